@@ -1,5 +1,6 @@
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using Blockchain.Host.Http;
 using Refit;
 
@@ -19,14 +20,18 @@ public static class PaymentApi
     public static IPaymentApi Connect(string address, string folder)
     {
         string token = File.ReadAllText(Path.Combine(folder, "token")).Trim();
-        HttpClientHandler handler = new();
+
+        // .NET applies http_proxy to loopback too, which would send the token to the proxy.
+        SocketsHttpHandler handler = new() { UseProxy = !new Uri(address).IsLoopback };
         if (address.StartsWith("https:", StringComparison.OrdinalIgnoreCase))
         {
             using ECDsa key = ECDsa.Create();
             key.ImportFromPem(File.ReadAllText(Path.Combine(folder, "key.pem")));
             byte[] expected = key.ExportSubjectPublicKeyInfo();
-            handler.ServerCertificateCustomValidationCallback = (_, shown, _, _) =>
-                shown?.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(expected) ?? false;
+            handler.SslOptions.CertificateChainPolicy = OfflineChain.Policy();
+            handler.SslOptions.RemoteCertificateValidationCallback = (_, shown, _, _) =>
+                shown is X509Certificate2 certificate
+                && certificate.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(expected);
         }
 
         return RestService.ForGenerated<IPaymentApi>(

@@ -53,6 +53,7 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
             UseProxy = false,
             UseCookies = false,
             AllowAutoRedirect = false,
+            SslOptions = { CertificateChainPolicy = OfflineChain.Policy() },
         };
         if (self is not null)
         {

@@ -51,9 +51,12 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
         settings.TransportExceptionFactory = static (_, fault, _) => fault.InnerException is TimeoutException
             ? new HttpRequestException("the node did not answer in time", fault)
             : fault;
+
+        // .NET applies http_proxy to loopback too.
+        HttpClientHandler handler = new() { UseProxy = !new Uri(address).IsLoopback };
         return new RecordBook(
             RestService.ForGenerated<IRecordApi>(
-                new HttpClient(new WholeAnswerHandler(MostBytes) { InnerHandler = new HttpClientHandler() })
+                new HttpClient(new WholeAnswerHandler(MostBytes) { InnerHandler = handler })
                 {
                     BaseAddress = new Uri(address),
                 },
