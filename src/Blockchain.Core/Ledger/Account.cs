@@ -5,6 +5,8 @@ namespace Blockchain.Core.Ledger;
 /// <summary>An account of the ledger. It belongs to the client of the same number.</summary>
 public sealed class Account(int id, string name, Money deposit, PublicKey publicKey)
 {
+    private readonly List<Transfer> _keyed = [];
+
     /// <summary>Number, from 1.</summary>
     public int Id { get; } = id;
 
@@ -16,6 +18,11 @@ public sealed class Account(int id, string name, Money deposit, PublicKey public
 
     /// <summary>What it holds now; never below 0.</summary>
     public Money Balance { get; private set; } = deposit;
+
+    /// <summary>Its outgoing transfers that have an idempotency key, aborted ones included, in chain order.</summary>
+    public IReadOnlyList<Transfer> KeyedTransfers => _keyed;
+
+    internal void AddKeyed(Transfer transfer) => _keyed.Add(transfer);
 
     internal void Add(long minor)
     {

@@ -316,6 +316,11 @@ public sealed class LedgerState
 
     private void Move(Transfer transfer, Outcome outcome)
     {
+        if (transfer.PaymentKey.Length > 0)
+        {
+            Find(transfer.From)?.AddKeyed(transfer);
+        }
+
         if (outcome == Outcome.Success)
         {
             _accounts[transfer.From - 1].Add(-transfer.Amount.Minor);

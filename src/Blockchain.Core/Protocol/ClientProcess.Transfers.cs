@@ -7,6 +7,42 @@ namespace Blockchain.Core.Protocol;
 /// <content>The way of a payment: submitted, requested, applied by the bank, released (rules 2, 5, 6 and 8).</content>
 public sealed partial class ClientProcess
 {
+    /// <summary>Whether a transfer is pending and its signature has provably never left this client.</summary>
+    public bool CanCancel(TransferId id) => Phase != ClientPhase.Stopped && _intents.Cancellable(id).Count > 0;
+
+    private void OnCancel(TransferId id)
+    {
+        IReadOnlyList<TransferId> ids = _intents.Cancellable(id);
+        if (ids.Count == 0)
+        {
+            return;
+        }
+
+        foreach (TransferId each in ids)
+        {
+            _intents.Settle(each, out _);
+        }
+
+        Emit(new ClientOutput.EraseIntents(ids));
+        if (_own is { } own && own.Transfers.Any(transfer => ids.Contains(transfer.Id)))
+        {
+            // The request keeps its place in every queue, and releases the lock as soon as it holds it.
+            own.IsWithdrawn = true;
+            if (own.HasEntered)
+            {
+                Ask(own);
+            }
+        }
+    }
+
+    private void OnErased(IReadOnlyList<TransferId> ids)
+    {
+        foreach (TransferId id in ids)
+        {
+            Tell(new ClientEvent.Rejected(id, SubmitFault.Cancelled));
+        }
+    }
+
     private void OnSubmit(ClientInput.Submit submit)
     {
         if (Refuse(submit) is { } fault)
@@ -114,7 +150,16 @@ public sealed partial class ClientProcess
     private void Ask(OwnRequest own)
     {
         own.AskedMs = _nowMs;
-        SendToBank(new ToBank.Apply(own.Signed()));
+        if (own.IsWithdrawn)
+        {
+            _intents.WaitAgain(own.Transfers);
+            Leave(own, null);
+        }
+        else if (_bankUp)
+        {
+            _intents.MarkSent(own.Transfers);
+            SendToBank(new ToBank.Apply(own.Signed()));
+        }
     }
 
     private void OnReceipt(FromBank.Receipt receipt)

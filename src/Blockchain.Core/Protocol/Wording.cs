@@ -105,6 +105,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         SubmitFault.TooManyPending =>
             $"{Limits.PendingTransfers} transfers are waiting already. Wait until some have settled.",
         SubmitFault.DuplicateId => "the id of the transfer was used before. Try again.",
+        SubmitFault.Cancelled => "the transfer was cancelled.",
         SubmitFault.Stopped => "the client is leaving or has stopped. Start it again under its name.",
         _ => throw new InvariantException($"{fault} has no words"),
     };
