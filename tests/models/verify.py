@@ -26,6 +26,9 @@ G = (0x6B17D1F2E12C4247F8BCE6E563A440F277037D812DEB33A0F4A13945D898C296,
 MAX_AMOUNT = 10**15
 OUTCOMES = [None, "INSUFFICIENT_FUNDS", "UNKNOWN_ACCOUNT", "SELF_TRANSFER", "INVALID_AMOUNT", "ALREADY_PAID",
             "PAYMENT_KEY_USED"]
+COMMON_MEMBERS = "index kind epoch clock client seq timestamp previousHash hash settled"
+KIND_MEMBERS = {"OPEN": "account name amount publicKey", "VIEW": "members bankKey",
+                "TRANSFER": "txid from to amount status reason memo paymentKey", "KEY": "account publicKey signature"}
 NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]{0,30}[A-Za-z0-9_-])?")
 
 
@@ -228,8 +231,43 @@ def signed_by_bank(bank_key, ledger, checkpoint):
     return verifies(bank_key, b"blockchain/checkpoint/1" + ledger + checkpoint[:40], checkpoint[40:])
 
 
+def unique_members(pairs):
+    require(len(dict(pairs)) == len(pairs), "a member is duplicated")
+    return dict(pairs)
+
+
+def read_objects(data):
+    """Yields the objects of an export or a receipt, whatever its encoding and layout."""
+    text = data.decode(json.detect_encoding(data)).strip(" \t\r\n")
+    decoder, space, at = json.JSONDecoder(object_pairs_hook=unique_members), re.compile(r"[ \t\r\n]*"), 0
+    if text.startswith("["):
+        yield from decoder.decode(text)
+        return
+    while at < len(text):
+        value, at = decoder.raw_decode(text, at)
+        at = space.match(text, at).end()
+        yield value
+
+
+def require_members(value, names):
+    require(set(value) == set(names.split()), "a member was added or is missing")
+
+
+def check_block_members(block):
+    """Rejects values that the hash of the block does not cover."""
+    own = f"{COMMON_MEMBERS} {KIND_MEMBERS[block['kind']]}".split()
+    if block["kind"] == "TRANSFER" and block["seq"] == 0:
+        own += ["transfers", "signature"]
+    require_members(block, " ".join([COMMON_MEMBERS, "transfers", *KIND_MEMBERS.values()]))
+    require(all(name in own or value is None for name, value in block.items()), "it has a value of another kind")
+    require(block["settled"] is True and block["status"] in (None, "SUCCESS", "ABORT"), "its status was changed")
+    require(block["amount"] is None or re.fullmatch(r"(0|[1-9][0-9]*)\.[0-9]{2}", block["amount"]),
+            "its amount is malformed")
+
+
 def checkpoint_bytes(checkpoint):
     """The canonical bytes of a checkpoint that is given as JSON."""
+    require_members(checkpoint, "index hash signature")
     return checkpoint["index"].to_bytes(8, "big") + bytes.fromhex(checkpoint["hash"] + checkpoint["signature"])
 
 
@@ -247,6 +285,7 @@ def milliseconds(text):
 
 def encode(block):
     """The canonical bytes of a block that is given as JSON."""
+    check_block_members(block)
     time = milliseconds(block["timestamp"]).to_bytes(8, "big")
     kind = ["OPEN", "VIEW", "TRANSFER", "KEY"].index(block["kind"]) + 1
     head = bytes([2, kind]) + block["epoch"].to_bytes(4, "big") + block["clock"].to_bytes(8, "big")
@@ -276,6 +315,7 @@ def from_json(blocks, end):
     for place, block in enumerate(blocks):
         require(not end, "something follows the end")
         if block["kind"] == "END":
+            require_members(block, "kind blocks head checkpoint")
             end.update(block)
         else:
             require(block["index"] == place, "another block should stand here")
@@ -294,6 +334,7 @@ def verify_export(blocks):
 
 def verify_receipt(receipt):
     """Checks what shows one payment without its ledger."""
+    require_members(receipt, "kind ledger bankKey payerKey block request signature following checkpoint")
     block, checkpoint = receipt["block"], receipt["checkpoint"]
     ledger, data = bytes.fromhex(receipt["ledger"]), encode(block)
     head = hashlib.sha256(bytes.fromhex(block["previousHash"]) + data).digest()
@@ -316,8 +357,8 @@ def verify_receipt(receipt):
     return "account {from} pays account {to} {amount}: {status}, block {index}".format(**block)
 
 
-def from_hex(lines):
-    for line in lines:
+def from_hex(data):
+    for line in filter(str.strip, data.decode(json.detect_encoding(data)).splitlines()):
         yield bytes.fromhex(line.strip()), None, None
 
 
@@ -369,19 +410,20 @@ def main(arguments):
         if arguments[:1] == ["--vectors"] and len(arguments) == 2:
             ledger = verify_vectors(arguments[1])
         elif arguments[:1] == ["--hex"] and len(arguments) == 2:
-            with open(arguments[1], encoding="ascii") as lines:
-                ledger = verify(from_hex(lines))
+            with open(arguments[1], "rb") as file:
+                ledger = verify(from_hex(file.read()))
         elif not arguments:
-            lines = map(json.loads, sys.stdin)
+            lines = read_objects(sys.stdin.buffer.read())
             first = next(lines, {})
             if first.get("kind") == "RECEIPT":
+                require(not list(lines), "unexpected text after the receipt")
                 print(verify_receipt(first))
                 return 0
             ledger = verify_export(chain([first], lines))
         else:
             print(__doc__, file=sys.stderr)
             return 2
-    except (Fault, ValueError, KeyError, TypeError, IndexError) as fault:
+    except (Fault, ValueError, KeyError, TypeError, IndexError, AttributeError, OverflowError) as fault:
         print(f"FAILED {fault}")
         return 4
     total = sum(ledger.balances.values())

@@ -489,7 +489,9 @@ def verify_vectors(path):
 
 def verify_hex(path, name):
     chain = Chain(name)
-    with open(path, encoding="ascii") as lines:
+    with open(path, "rb") as file:
+        data = file.read()
+        lines = filter(str.strip, data.decode(json.detect_encoding(data), "replace").splitlines())
         for height, line in enumerate(lines, 1):
             try:
                 chain.add(Block(bytes.fromhex(line.strip())))

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using Blockchain.Commands;
+using Blockchain.Commands.Json;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -9,12 +9,22 @@ using Blockchain.Host.Http;
 
 namespace Blockchain.Cli.Ledgers;
 
-/// <summary>A file that <c>export</c> wrote. Each of its bytes counts: a line is good only when <c>export</c> would
-/// write it just so.</summary>
-public sealed class ExportSource(string title, string path) : LedgerSource(title)
+/// <summary>A file that <c>export</c> wrote. Each of its values counts: a block is good only when <c>export</c>
+/// would write the same members and values for it.</summary>
+public sealed class ExportSource(string title, ExportFile file) : LedgerSource(title)
 {
     private const int LongestLine = 1 << 16;
     private Checkpoint? _checkpoint;
+    private bool _isScanned;
+
+    /// <summary>The export at a path.</summary>
+    public ExportSource(string title, string path)
+        : this(title, new ExportFile(path))
+    {
+    }
+
+    /// <inheritdoc/>
+    public override long? LineOf(long index) => file.LineOf(index);
 
     /// <inheritdoc/>
     public override string Kind => "file";
@@ -23,16 +33,25 @@ public sealed class ExportSource(string title, string path) : LedgerSource(title
     public override async IAsyncEnumerable<RawBlock> ReadAsync(
         Action<AuditFault> fault, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        await using BufferedStream file = new(File.OpenRead(path), 1 << 16);
+        using ExportFile reading = file;
         Hash previous = Hash.Empty;
         for (long index = 0; ; index++)
         {
             cancellation.ThrowIfCancellationRequested();
-            byte[]? line = ExportLine.Read(file, LongestLine);
-            if (line is null || IsEnd(line))
+            byte[] line;
+            try
             {
-                string? wrong = line is null ? "the file breaks off here" : FaultOfEnd(line, index, previous, file);
-                if (wrong is not null)
+                line = file.Read(LongestLine);
+            }
+            catch (FormatFaultException broken)
+            {
+                fault(new AuditFault(index, AuditFaultKind.Unreadable, broken.Message));
+                yield break;
+            }
+
+            if (JsonValues.Has(line, "kind", LedgerExport.EndKind))
+            {
+                if (FaultOfEnd(line, index, previous) is { } wrong)
                 {
                     fault(new AuditFault(index, AuditFaultKind.Unreadable, wrong));
                 }
@@ -70,15 +89,19 @@ public sealed class ExportSource(string title, string path) : LedgerSource(title
     /// <inheritdoc/>
     public override async Task<Checkpoint?> ReadCheckpointAsync(long? block, CancellationToken cancellation)
     {
-        await foreach (RawBlock _ in ReadAsync(static _ => { }, cancellation))
+        // Only once: a later call may come in the middle of another pass over the file.
+        if (!_isScanned)
         {
-            // It stands at the end.
+            await foreach (RawBlock _ in ReadAsync(static _ => { }, cancellation))
+            {
+                // It stands at the end.
+            }
+
+            _isScanned = true;
         }
 
         return _checkpoint;
     }
-
-    private static bool IsEnd(byte[] line) => line.AsSpan().StartsWith("{\"kind\":\"END\""u8);
 
     private static (RawBlock Block, string? Fault) Read(byte[] line, long index, Hash previous)
     {
@@ -92,9 +115,10 @@ public sealed class ExportSource(string title, string path) : LedgerSource(title
 
             // A wrong place and a wrong hash are better explained by the audit.
             bool isExplained = dto.Index != index || (raw.Hash is not null && stated != hash);
-            return isExplained || line.AsSpan().SequenceEqual(LedgerExport.Bytes(block, index, previous, hash))
-                ? (raw, null)
-                : (raw, "its text is not what 'export' writes for this block");
+            return !isExplained
+                && JsonValues.FindDifference(line, LedgerExport.Bytes(block, index, previous, hash)) is { } difference
+                ? (raw, $"its text is not what 'export' writes for this block: {difference}")
+                : (raw, null);
         }
         catch (JsonException)
         {
@@ -106,7 +130,7 @@ public sealed class ExportSource(string title, string path) : LedgerSource(title
         }
     }
 
-    private string? FaultOfEnd(byte[] line, long blocks, Hash head, Stream file)
+    private string? FaultOfEnd(byte[] line, long blocks, Hash head)
     {
         try
         {
@@ -118,11 +142,11 @@ public sealed class ExportSource(string title, string path) : LedgerSource(title
             return $"it is no end of a ledger: {fault.Message}";
         }
 
-        if (!line.AsSpan().SequenceEqual(LedgerExport.Bytes(blocks, head, _checkpoint)))
+        if (JsonValues.FindDifference(line, LedgerExport.Bytes(blocks, head, _checkpoint)) is { } difference)
         {
-            return $"it does not fit the {blocks} blocks before it, which end with hash {head}";
+            return $"it does not fit the {blocks} blocks before it, which end with hash {head}: {difference}";
         }
 
-        return file.ReadByte() < 0 ? null : "something follows it, and it is the end";
+        return file.ReadEnd() ? null : "something follows it, and it is the end";
     }
 }

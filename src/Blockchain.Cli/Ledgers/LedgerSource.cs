@@ -28,6 +28,9 @@ public abstract class LedgerSource(string title)
     /// <summary>Hash of every block, where the source knows better than the audit; null otherwise.</summary>
     public virtual IReadOnlyList<Hash>? Hashes => null;
 
+    /// <summary>The line of an audited file on which a block starts; null for other sources.</summary>
+    public virtual long? LineOf(long index) => null;
+
     /// <summary>What the source turns out to be, once it is asked.</summary>
     public virtual Task<LedgerSource> ResolveAsync(CancellationToken cancellation) => Task.FromResult(this);
 

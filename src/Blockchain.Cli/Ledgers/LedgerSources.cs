@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
+using Blockchain.Commands.Json;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
@@ -57,7 +58,7 @@ public static partial class LedgerSources
             return [Address(text, folders)];
         }
 
-        if (File.Exists(text))
+        if (text == ExportFile.StandardInput || File.Exists(text))
         {
             return [FromFile(text)];
         }
@@ -98,12 +99,11 @@ public static partial class LedgerSources
 
     private static LedgerSource FromFile(string path)
     {
-        byte[] head = new byte[32];
-        using FileStream file = File.OpenRead(path);
-        int length = file.ReadAtLeast(head, head.Length, throwOnEndOfStream: false);
-        return Receipt.IsOne(head.AsSpan(0, length)) ? new ReceiptSource(path, path)
-            : ChainSource.From(path, head.AsSpan(0, length)) is { } chain ? new NodeSource(path, chain)
-            : new ExportSource(path, path);
+        ExportFile file = new(path);
+        byte[] first = file.Peek();
+        return Receipt.IsOne(first) ? new ReceiptSource(path, file)
+            : JsonValues.Has(first, "header") ? new NodeSource(path, ChainSource.From(file), file)
+            : new ExportSource(path, file);
     }
 
     private static UrlSource Address(string text, DataFolders folders)

@@ -1,3 +1,4 @@
+using Blockchain.Commands.Json;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -10,7 +11,7 @@ using Block = Blockchain.Open.Core.Chain.Block;
 namespace Blockchain.Cli.Ledgers;
 
 /// <summary>A chain of the open network. It has rules of its own, and no bank.</summary>
-internal sealed class NodeSource(string title, ChainSource chain) : LedgerSource(title)
+internal sealed class NodeSource(string title, ChainSource chain, ExportFile? file = null) : LedgerSource(title)
 {
     private readonly List<Hash> _hashes = [];
 
@@ -19,6 +20,9 @@ internal sealed class NodeSource(string title, ChainSource chain) : LedgerSource
 
     /// <inheritdoc/>
     public override IReadOnlyList<Hash> Hashes => _hashes;
+
+    /// <inheritdoc/>
+    public override long? LineOf(long index) => file?.LineOf(index);
 
     /// <inheritdoc/>
     public override IAsyncEnumerable<RawBlock> ReadAsync(Action<AuditFault> fault, CancellationToken cancellation) =>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Blockchain.Commands.Json;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -88,14 +89,14 @@ internal sealed record Receipt(
                     WireConvert.ToCheckpoint(dto.Checkpoint))
                 : throw Broken();
         }
-        catch (Exception fault) when (fault is JsonException or FormatException)
+        catch (Exception fault) when (fault is JsonException or FormatException or ArgumentNullException)
         {
             throw Broken();
         }
     }
 
-    /// <summary>Whether a file begins like a receipt.</summary>
-    public static bool IsOne(ReadOnlySpan<byte> head) => head.StartsWith("{\"kind\":\"RECEIPT\""u8);
+    /// <summary>Whether a JSON object claims to be a receipt.</summary>
+    public static bool IsOne(ReadOnlySpan<byte> json) => JsonValues.Has(json, "kind", Kind);
 
     /// <summary>The receipt as JSON, on one line.</summary>
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(

@@ -1,3 +1,4 @@
+using Blockchain.Commands.Json;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -8,7 +9,7 @@ using Blockchain.Host.Audit;
 namespace Blockchain.Cli.Ledgers;
 
 /// <summary>A file that <c>receipt</c> wrote: one payment of a ledger, which it shows without the rest.</summary>
-internal sealed class ReceiptSource(string title, string path) : LedgerSource(title)
+internal sealed class ReceiptSource(string title, ExportFile file) : LedgerSource(title)
 {
     /// <inheritdoc/>
     public override string Kind => "receipt";
@@ -22,16 +23,17 @@ internal sealed class ReceiptSource(string title, string path) : LedgerSource(ti
         Task.FromResult<Checkpoint?>(null);
 
     /// <inheritdoc/>
-    public override async Task<AuditReport> AuditAsync(ParallelAudit audit, CancellationToken cancellation)
+    public override Task<AuditReport> AuditAsync(ParallelAudit audit, CancellationToken cancellation)
     {
-        byte[] bytes = await File.ReadAllBytesAsync(path, cancellation);
+        using ExportFile reading = file;
         string? fault;
         try
         {
+            byte[] bytes = file.Read(ExportFile.MaxReceiptLength);
             Receipt receipt = Receipt.Read(bytes);
-            fault = bytes.AsSpan().TrimEnd("\r\n"u8).SequenceEqual(receipt.ToBytes())
-                ? receipt.FindFault(new EcdsaP256())
-                : "its text is not what 'receipt' writes";
+            fault = JsonValues.FindDifference(bytes, receipt.ToBytes()) is { } difference
+                ? $"its text is not what 'receipt' writes: {difference}"
+                : file.ReadEnd() ? receipt.FindFault(new EcdsaP256()) : "unexpected text after the receipt";
             BankKey = receipt.BankKey;
             Transfer transfer = receipt.Payment.Transfer;
             string memo = transfer.Memo.Length == 0 ? string.Empty : $" ({Wording.Plain(transfer.Memo)})";
@@ -48,6 +50,6 @@ internal sealed class ReceiptSource(string title, string path) : LedgerSource(ti
             audit.Ledger.Fail(VerificationText.NoBlock, AuditFaultKind.Unreadable, fault);
         }
 
-        return audit.Ledger.Finish(null);
+        return Task.FromResult(audit.Ledger.Finish(null));
     }
 }

@@ -23,7 +23,11 @@ public sealed record SourceResult(
     int FailureCode = 0,
     string? Note = null,
     string? Finding = null,
-    string? BankKey = null);
+    string? BankKey = null)
+{
+    /// <summary>The line of a file on which the faulty block starts; null if there is none.</summary>
+    public long? FaultLine { get; init; }
+}
 
 /// <summary>Sources that hold the same block where others hold another.</summary>
 /// <param name="Hash">Hash of their block.</param>
@@ -71,7 +75,10 @@ public static class Verification
                     + $"{hash}; ask the bank for the hash of its key, and give that with --bank-key";
             return new SourceResult(
                 source.Title, source.Kind, report, source.Hashes ?? audit.Ledger.Hashes, Note: note,
-                Finding: source.Finding, BankKey: hash);
+                Finding: source.Finding, BankKey: hash)
+            {
+                FaultLine = report.Fault is { } found ? source.LineOf(found.Index) : null,
+            };
         }
         catch (Exception fault) when (fault is not OperationCanceledException and not InvariantException)
         {

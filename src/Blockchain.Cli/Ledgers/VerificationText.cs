@@ -72,7 +72,8 @@ public static class VerificationText
         if (report.Fault is { } fault)
         {
             string place = fault.Index == NoBlock ? string.Empty
-                : result.Kind is "file" or "chain" ? $" at line {fault.Index + 1}" : $" at block {fault.Index}";
+                : result.Kind is "file" or "chain" ? $" at line {result.FaultLine ?? fault.Index + 1}"
+                : $" at block {fault.Index}";
             return $"{result.Title}: BAD{place}: {fault.Explanation}";
         }
 

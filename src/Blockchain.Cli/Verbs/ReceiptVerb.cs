@@ -18,15 +18,17 @@ public static class ReceiptVerb
         Argument<string> txid = new("TXID") { Description = "Id of the transfer; 'print full' and 'block' show it." };
         Argument<string> source = new("SOURCE") { Description = "The ledger, as for 'export'." };
         Setting<string> data = CommonSettings.Data();
+        Setting<string?> output = OutputFile.Setting();
         return Verb.Create(
             "receipt",
             "Prints a receipt for one payment, which 'verify' checks without the ledger and without a network.",
-            "blockchain receipt 01a2134a882a71018e6e96dd9137edb3 http://127.0.0.1:8000 > r.json\n"
+            "blockchain receipt 01a2134a882a71018e6e96dd9137edb3 http://127.0.0.1:8000 --output r.json\n"
                 + "blockchain verify r.json",
-            [txid, source, data.Option],
+            [txid, source, output.Option, data.Option],
             async context =>
             {
                 string? folder = context.Settings.Read(data);
+                string? path = context.Settings.Read(output);
                 context.Settings.ThrowIfFaulty();
                 if (!TransferId.TryParse(context.Parsed.GetRequiredValue(txid), out TransferId id))
                 {
@@ -36,7 +38,10 @@ public static class ReceiptVerb
                 LedgerSource ledger = await LedgerSources.FindOne(
                     context.Parsed.GetRequiredValue(source), DataFolders.Find(folder)).ResolveAsync(context.Stopping);
                 Receipt receipt = await Receipt.MakeAsync(ledger, id, context.Stopping);
-                Console.Out.WriteLine(Encoding.ASCII.GetString(receipt.ToBytes()));
+                byte[] line = [.. receipt.ToBytes(), (byte)'\n'];
+                await (path is null
+                    ? Console.Out.WriteAsync(Encoding.ASCII.GetString(line))
+                    : OutputFile.WriteAsync(path, file => file.WriteAsync(line).AsTask()));
                 return ExitCode.Done;
             });
     }

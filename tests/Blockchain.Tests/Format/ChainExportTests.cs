@@ -51,6 +51,22 @@ public sealed class ChainExportTests : IDisposable
     }
 
     [Fact]
+    public async Task A_resaved_chain_verifies_unless_a_value_is_added_or_duplicated()
+    {
+        string path = await ExportAsync(Chain());
+        string text = await File.ReadAllTextAsync(path);
+        byte[] indented = Encoding.UTF8.GetBytes(Resaving.Indented(text));
+        foreach ((string layout, byte[] bytes) in Resaving.Of(text).Append(("indented", indented)))
+        {
+            await File.WriteAllBytesAsync(path, bytes);
+            VerificationText.Describe([await VerifyAsync(path)], null).Should().Contain("good: 5 blocks", layout);
+        }
+
+        await BreaksAsync(path, Join([text.Replace("\"fee\":", "\"fee\":7,\"fee\":")]), 5, "of a duplicate");
+        await BreaksAsync(path, Join([text.Replace("\"fee\":", "\"tip\":7,\"fee\":")]), 5, "of an addition");
+    }
+
+    [Fact]
     public async Task Any_byte_changed_in_the_file_is_found_and_its_line_is_named()
     {
         string path = await ExportAsync(Chain());

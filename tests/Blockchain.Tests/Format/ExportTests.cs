@@ -45,6 +45,13 @@ public sealed class ExportTests : IDisposable
             {
                 byte[] changed = [.. file];
                 changed[place] ^= (byte)(place % 2 == 0 ? 0x20 : 1);
+
+                // The case of the digits in a \u escape is layout.
+                if (place % 2 == 0 && file.AsSpan(Math.Max(0, place - 5)..place).IndexOf("\\u"u8) >= 0)
+                {
+                    changed[place] ^= 1;
+                }
+
                 await BreaksAsync(changed, line, $"of byte {place}, '{(char)file[place]}' changed");
             }
 

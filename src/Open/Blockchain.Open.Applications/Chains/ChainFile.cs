@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Blockchain.Commands;
+using Blockchain.Commands.Json;
 using Blockchain.Core.Bytes;
 using Blockchain.Host.Files;
 using Blockchain.Open.Core.Chain;
@@ -8,9 +8,9 @@ using Blockchain.Open.Node.Http;
 
 namespace Blockchain.Open.Applications.Chains;
 
-/// <summary>A file that <see cref="ChainSource.WriteAsync"/> wrote. Each of its bytes counts: a line is good only when
-/// it would be written just so.</summary>
-internal sealed class ChainFile(string path) : ChainSource
+/// <summary>A file that <see cref="ChainSource.WriteAsync"/> wrote. Each of its values counts: a block is good only
+/// when the same members and values would be written for it.</summary>
+internal sealed class ChainFile(ExportFile file) : ChainSource
 {
     // A full block of short messages takes about eight times its bytes.
     private const int LongestLine = 16 << 20;
@@ -26,33 +26,38 @@ internal sealed class ChainFile(string path) : ChainSource
     private protected override async IAsyncEnumerable<Block> ReadBlocksAsync(
         [EnumeratorCancellation] CancellationToken cancellation)
     {
-        await using BufferedStream file = new(File.OpenRead(path), 1 << 16);
+        using ExportFile reading = file;
         BlockHash tip = BlockHash.Zero;
         for (int height = 0; ; height++)
         {
             cancellation.ThrowIfCancellationRequested();
-            byte[] line = ExportLine.Read(file, LongestLine)
-                ?? throw new IntegrityException(height, "the file breaks off here");
-            if (line.AsSpan().StartsWith(ChainLine.EndMark))
+            if (Read(height, tip) is not { } block)
             {
-                CheckEnd(line, height, tip, file);
                 yield break;
             }
 
-            Block block = Read(line, height);
             tip = block.Hash;
             yield return block;
         }
     }
 
-    private static Block Read(byte[] line, int height)
+    /// <returns>Null after the last block.</returns>
+    private Block? Read(int height, BlockHash tip)
     {
         try
         {
+            byte[] line = file.Read(LongestLine);
+            if (JsonValues.Has(line, "kind", "END"))
+            {
+                CheckEnd(line, height, tip);
+                return null;
+            }
+
             Block block = ChainLine.Read(line);
-            return line.AsSpan().SequenceEqual(ChainLine.Of(block, height))
-                ? block
-                : throw new IntegrityException(height, "its text is not what 'export' writes for this block here");
+            return JsonValues.FindDifference(line, ChainLine.Of(block, height)) is { } difference
+                ? throw new IntegrityException(
+                    height, $"its text is not what 'export' writes for this block here: {difference}")
+                : block;
         }
         catch (FormatFaultException fault)
         {
@@ -60,15 +65,15 @@ internal sealed class ChainFile(string path) : ChainSource
         }
     }
 
-    private static void CheckEnd(byte[] line, int blocks, BlockHash tip, Stream file)
+    private void CheckEnd(byte[] line, int blocks, BlockHash tip)
     {
-        if (!line.AsSpan().SequenceEqual(ChainLine.OfEnd(blocks, tip)))
+        if (JsonValues.FindDifference(line, ChainLine.OfEnd(blocks, tip)) is { } difference)
         {
             throw new IntegrityException(
-                blocks, $"it does not fit the {blocks} blocks before it, which end with {tip}");
+                blocks, $"it does not fit the {blocks} blocks before it, which end with {tip}: {difference}");
         }
 
-        if (file.ReadByte() >= 0)
+        if (!file.ReadEnd())
         {
             throw new IntegrityException(blocks, "something follows it, and it is the end");
         }

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Blockchain.Commands.Json;
 using Blockchain.Host.Files;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
@@ -30,7 +31,10 @@ public abstract class ChainSource
     /// <summary>The chain in a file; null when <see cref="WriteAsync"/> does not write such files.</summary>
     /// <param name="head">How the file begins.</param>
     public static ChainSource? From(string file, ReadOnlySpan<byte> head) =>
-        head.StartsWith(ChainLine.BlockMark) ? new ChainFile(file) : null;
+        head.StartsWith(ChainLine.BlockMark) ? From(new ExportFile(file)) : null;
+
+    /// <summary>The chain in an export, in any layout.</summary>
+    public static ChainSource From(ExportFile file) => new ChainFile(file);
 
     /// <summary>Reads the chain from its first block on. Each block was checked before it is given.</summary>
     /// <exception cref="IntegrityException">Something is wrong; says at which height.</exception>

@@ -1,0 +1,57 @@
+using Blockchain.Commands.Settings;
+using Blockchain.Host;
+using Blockchain.Host.Files;
+
+namespace Blockchain.Cli.Ledgers;
+
+/// <summary>The <c>--output</c> option. Unlike a shell redirection, it keeps an earlier file when the subcommand fails
+/// and never changes the encoding.</summary>
+internal static class OutputFile
+{
+    /// <summary>Creates the option. Its value is null for standard output.</summary>
+    public static Setting<string?> Setting() => new(
+        "--output", "Write to this file instead of standard output. It is replaced only on success.", "FILE", null,
+        text => text == "-" ? null : Texts.Path(text));
+
+    /// <summary>Writes to a temporary file, then puts the complete result at <paramref name="path"/>.</summary>
+    public static async Task WriteAsync(string path, Func<Stream, Task> write)
+    {
+        FileInfo target = new(path);
+        if (Directory.Exists(path) || target.Directory is not { Exists: true })
+        {
+            throw new CliException(ExitCode.Usage, $"--output '{path}': name a file in an existing directory.");
+        }
+
+        // Renaming over a link, a device or a pipe would replace it. The last two look like empty files.
+        bool inPlace = target.LinkTarget is not null || target is { Exists: true, Length: 0 };
+        string temporary = Path.Combine(
+            inPlace ? Path.GetTempPath() : target.Directory.FullName, $"{target.Name}.{Path.GetRandomFileName()}");
+        try
+        {
+            await using (FileStream file = target.Exists ? PrivateFile.Create(temporary) : File.Create(temporary))
+            {
+                await write(file);
+                file.Flush(flushToDisk: true);
+            }
+
+            if (inPlace)
+            {
+                await using FileStream from = File.OpenRead(temporary);
+                await using FileStream to = new(path, FileMode.Create, FileAccess.Write, FileShare.ReadWrite);
+                await from.CopyToAsync(to);
+                return;
+            }
+
+            if (target.Exists && !OperatingSystem.IsWindows())
+            {
+                File.SetUnixFileMode(temporary, target.UnixFileMode);
+            }
+
+            File.Move(temporary, path, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(temporary);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Host;
+using Blockchain.Host.Files;
+
+namespace Blockchain.Commands.Json;
+
+/// <summary>The JSON objects of an export or a receipt, in a file or a pipe. The first can be inspected without
+/// consuming it. After <see cref="Dispose"/>, a regular file can be read again from the start.</summary>
+/// <param name="path">The file, or <see cref="StandardInput"/>.</param>
+public sealed class ExportFile(string path) : IDisposable
+{
+    /// <summary>The path that means standard input.</summary>
+    public const string StandardInput = "-";
+
+    private readonly List<long> _lines = [];
+    private JsonObjectReader? _reader;
+    private Lazy<byte[]?>? _peeked;
+    private bool _isPipe;
+
+    /// <summary>The size limit of a receipt, in characters. A receipt holds every block up to the next checkpoint, so
+    /// only memory bounds it.</summary>
+    public static int MaxReceiptLength => (int)Math.Min(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 16, 1 << 29);
+
+    /// <summary>The first object; empty if it is missing or malformed, which <see cref="Read"/> then reports.</summary>
+    public byte[] Peek()
+    {
+        try
+        {
+            return (_peeked ??= new(() => ReadNext(MaxReceiptLength))).Value ?? [];
+        }
+        catch (FormatFaultException)
+        {
+            return [];
+        }
+        finally
+        {
+            if (!_isPipe)
+            {
+                Dispose();
+            }
+        }
+    }
+
+    /// <summary>Reads the next object as UTF-8.</summary>
+    /// <exception cref="FormatFaultException">It is missing, malformed or too long.</exception>
+    public byte[] Read(int maxLength)
+    {
+        (Lazy<byte[]?>? peeked, _peeked) = (_peeked, null);
+        return (peeked is null ? ReadNext(maxLength) : peeked.Value)
+            ?? throw new FormatFaultException("the file breaks off here");
+    }
+
+    /// <summary>Reads past the last object, and returns whether the file ends there.</summary>
+    public bool ReadEnd()
+    {
+        try
+        {
+            return ReadNext(maxLength: 0) is null;
+        }
+        catch (FormatFaultException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>The line on which the object with this index starts; null if reading did not get that far.</summary>
+    public long? LineOf(long index) => index >= 0 && index < _lines.Count ? _lines[(int)index] : null;
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        _reader?.Dispose();
+        (_reader, _peeked) = (null, null);
+    }
+
+    private byte[]? ReadNext(int maxLength)
+    {
+        _reader ??= Open();
+        try
+        {
+            return _reader.Read(maxLength);
+        }
+        finally
+        {
+            _lines.Add(_reader.Line);
+        }
+    }
+
+    private JsonObjectReader Open()
+    {
+        if (_isPipe)
+        {
+            throw new CliException(
+                ExitCode.Usage, $"{path} is a pipe, but this subcommand reads its source twice. Save it to a file.");
+        }
+
+        StreamReader text = path == StandardInput ? new(Console.OpenStandardInput()) : UserText.Open(path);
+        _isPipe = !text.BaseStream.CanSeek;
+        _lines.Clear();
+        return new JsonObjectReader(text);
+    }
+}

@@ -1,0 +1,119 @@
+using System.Text;
+using Blockchain.Core.Bytes;
+
+namespace Blockchain.Commands.Json;
+
+/// <summary>Splits text into top-level JSON objects: one per line, indented, or the elements of one array.</summary>
+/// <remarks>It finds only their boundaries; callers parse each object. The streaming deserializer of System.Text.Json
+/// neither limits the size of a value nor reports the line on which it starts.</remarks>
+public sealed class JsonObjectReader(TextReader text) : IDisposable
+{
+    private const int End = -1;
+    private readonly StringBuilder _object = new();
+    private int _next = ' ';
+    private long _line = 1;
+    private bool _started;
+    private bool _inArray;
+
+    /// <summary>The line on which the latest object, or the failed attempt to read one, starts.</summary>
+    public long Line { get; private set; } = 1;
+
+    /// <summary>Reads the next object as UTF-8; null at the end of the text.</summary>
+    /// <exception cref="FormatFaultException">The text is malformed, or the object is too long.</exception>
+    public byte[]? Read(int maxLength)
+    {
+        bool isSeparated = SkipSeparator();
+        Line = _line;
+        if (_next == End && !_inArray)
+        {
+            return null;
+        }
+
+        if (!isSeparated || _next != '{')
+        {
+            throw new FormatFaultException("expected a JSON object");
+        }
+
+        CopyObject(maxLength);
+        return IsSpace(_next) || _next is End or '{' || (_inArray && _next is ',' or ']')
+            ? Encoding.UTF8.GetBytes(_object.ToString())
+            : throw new FormatFaultException("unexpected text after the JSON object");
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => text.Dispose();
+
+    private static bool IsSpace(int character) => character is ' ' or '\t' or '\r' or '\n';
+
+    private bool SkipSeparator()
+    {
+        SkipSpace();
+        if (!_started)
+        {
+            (_started, _inArray) = (true, Skip('['));
+            return true;
+        }
+
+        if (!_inArray || Skip(','))
+        {
+            return true;
+        }
+
+        _inArray = !Skip(']');
+        return false;
+    }
+
+    private void CopyObject(int maxLength)
+    {
+        _object.Clear();
+        (int depth, bool inString, bool isEscaped) = (0, false, false);
+        do
+        {
+            if (_next == End || (inString && _next is '\r' or '\n'))
+            {
+                throw new FormatFaultException(_next == End ? "the file breaks off here" : "a string is not closed");
+            }
+
+            if (_object.Length == maxLength)
+            {
+                throw new FormatFaultException($"the JSON object is longer than {maxLength} characters");
+            }
+
+            depth += inString ? 0 : _next switch { '{' => 1, '}' => -1, _ => 0 };
+            inString ^= _next == '"' && !isEscaped;
+            isEscaped = _next == '\\' && !isEscaped;
+            _object.Append((char)_next);
+            Advance();
+        }
+        while (depth > 0);
+    }
+
+    private bool Skip(char expected)
+    {
+        if (_next != expected)
+        {
+            return false;
+        }
+
+        Advance();
+        SkipSpace();
+        return true;
+    }
+
+    private void SkipSpace()
+    {
+        while (IsSpace(_next))
+        {
+            Advance();
+        }
+    }
+
+    private void Advance()
+    {
+        (int previous, _next) = (_next, text.Read());
+        if (previous == '\n' || (previous == '\r' && _next != '\n'))
+        {
+            _line++;
+        }
+    }
+}
