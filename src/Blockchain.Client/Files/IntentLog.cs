@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Files;
@@ -12,10 +13,15 @@ namespace Blockchain.Client.Files;
 /// </summary>
 public sealed class IntentLog : IDisposable
 {
+    private const int Version = 3;
+    private const byte Header = 0;
     private const byte Accepted = 1;
     private const byte Settled = 2;
     private const int PrefixBytes = 2;
     private const int ChecksumBytes = 4;
+    private const int MaxRecordBytes = PrefixBytes + 1 + Transfer.FixedBytes
+        + (4 * (Limits.MemoCharacters + Limits.PaymentKeyCharacters)) + ChecksumBytes;
+
     private const long CompactAboveBytes = 16 << 20;
     private readonly string _path;
     private readonly CanonicalWriter _pending = new();
@@ -131,57 +137,67 @@ public sealed class IntentLog : IDisposable
             ReadOnlySpan<byte> rest = bytes[at..];
             int length = rest.Length < PrefixBytes ? 0 : BinaryPrimitives.ReadUInt16BigEndian(rest);
             int size = PrefixBytes + length + ChecksumBytes;
-            if (rest.Length < size || !ChainFormat.ChecksumHolds(rest[..size])
-                || !Apply(rest.Slice(PrefixBytes, length)))
+            if (rest.Length < size || !ChainFormat.ChecksumHolds(rest[..size]))
             {
                 RefuseDamage(rest, size, path);
                 break;
             }
 
+            Apply(rest.Slice(PrefixBytes, length), open, order, path);
             at += size;
         }
 
         // A transfer that was settled and accepted again stands in the order twice.
         return [.. order.Distinct().Where(open.ContainsKey).Select(id => open[id])];
-
-        bool Apply(ReadOnlySpan<byte> content) => TryApply(content, open, order);
     }
 
-    private static bool TryApply(ReadOnlySpan<byte> content, Dictionary<TransferId, Transfer> open,
-        List<TransferId> order)
+    // The checksum matches, so this is not a torn write: a record that is not understood must not be dropped.
+    private static void Apply(
+        ReadOnlySpan<byte> content, Dictionary<TransferId, Transfer> open, List<TransferId> order, string path)
     {
         try
         {
             CanonicalReader reader = new(content);
-            byte kind = reader.U8();
-            if (kind == Accepted)
+            switch (reader.U8())
             {
-                Transfer transfer = Transfer.Read(ref reader);
-                reader.End();
-                if (!open.TryAdd(transfer.Id, transfer))
-                {
-                    return false;
-                }
+                case Header:
+                    if (reader.U32() is > Version and var version)
+                    {
+                        throw StoreFaults.Newer(path, $"format {version}");
+                    }
 
-                order.Add(transfer.Id);
-                return true;
+                    break;
+                case Accepted:
+                    Transfer transfer = ReadAccepted(ref reader);
+                    if (!open.TryAdd(transfer.Id, transfer))
+                    {
+                        throw new FormatFaultException($"transfer {transfer.Id} is accepted twice");
+                    }
+
+                    order.Add(transfer.Id);
+                    break;
+                case Settled:
+                    open.Remove(new TransferId(reader.U128()));
+                    break;
+                case var kind:
+                    throw StoreFaults.Newer(path, $"record kind {kind}");
             }
 
-            if (kind != Settled)
-            {
-                return false;
-            }
-
-            TransferId id = new(reader.U128());
             reader.End();
-            open.Remove(id);
-            return true;
         }
-        catch (FormatFaultException)
+        catch (FormatFaultException fault)
         {
-            return false;
+            throw new IntegrityException(
+                -1, $"{path} has a record that cannot be read: {fault.Message}. It may hold an accepted transfer, so "
+                    + "the file was left unchanged");
         }
     }
+
+    // A record of 0.1.0 ends after the memo.
+    private static Transfer ReadAccepted(ref CanonicalReader reader) => Transfer.ReadFormat1(ref reader) with
+    {
+        PaymentKey = reader.Remaining > 0 ? reader.Text(Limits.PaymentKeyCharacters) : string.Empty,
+    };
 
     /// <summary>
     /// A crash damages only what was written last. Whole records behind a damaged one mean that something else changed
@@ -189,19 +205,30 @@ public sealed class IntentLog : IDisposable
     /// </summary>
     private static void RefuseDamage(ReadOnlySpan<byte> rest, int size, string path)
     {
-        if (size + PrefixBytes + ChecksumBytes >= rest.Length)
+        // The length itself may be the damaged part. A length of zero is reserved space that was never written.
+        bool isFollowed = IsRecordAt(rest, size);
+        for (int at = 1; at <= MaxRecordBytes && size > PrefixBytes + ChecksumBytes; at++)
         {
-            return;
+            isFollowed |= IsRecordAt(rest, at);
         }
 
-        ReadOnlySpan<byte> behind = rest[size..];
-        int next = PrefixBytes + BinaryPrimitives.ReadUInt16BigEndian(behind) + ChecksumBytes;
-        if (next <= behind.Length && ChainFormat.ChecksumHolds(behind[..next]))
+        if (isFollowed)
         {
             throw new IntegrityException(
                 -1, $"{path} was changed: a transfer that was accepted cannot be read. Move the file away to go on "
                     + "without it");
         }
+    }
+
+    private static bool IsRecordAt(ReadOnlySpan<byte> bytes, int at)
+    {
+        if (at + PrefixBytes + ChecksumBytes >= bytes.Length)
+        {
+            return false;
+        }
+
+        int end = at + PrefixBytes + BinaryPrimitives.ReadUInt16BigEndian(bytes[at..]) + ChecksumBytes;
+        return end <= bytes.Length && ChainFormat.ChecksumHolds(bytes[at..end]);
     }
 
     private void WriteAccepted(CanonicalWriter target, Transfer transfer)
@@ -224,6 +251,9 @@ public sealed class IntentLog : IDisposable
     private DurableFile Compact()
     {
         CanonicalWriter writer = new();
+        _content.U8(Header);
+        _content.U32(Version);
+        WriteRecord(writer);
         List<TransferId> open = [.. _order.Where(_open.ContainsKey)];
         foreach (TransferId id in open)
         {

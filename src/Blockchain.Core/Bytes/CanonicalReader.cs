@@ -5,7 +5,7 @@ namespace Blockchain.Core.Bytes;
 
 /// <summary>Thrown by decoders on bytes that are not the encoding of anything: bad input, named for the sender's
 /// sake.</summary>
-public sealed class FormatFaultException(string message) : Exception(message);
+public class FormatFaultException(string message) : Exception(message);
 
 /// <summary>
 /// Reads what <see cref="CanonicalWriter"/> writes. Every value has exactly one encoding, so whatever decodes

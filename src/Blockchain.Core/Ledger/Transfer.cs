@@ -30,19 +30,31 @@ public sealed record Transfer(
     /// <summary>Appends the canonical form (FORMAT.md, "Transfer").</summary>
     public void Write(CanonicalWriter writer)
     {
+        WriteFormat1(writer);
+        writer.Text(PaymentKey);
+    }
+
+    /// <summary>Appends the form of format 1, which has no idempotency key.</summary>
+    public void WriteFormat1(CanonicalWriter writer)
+    {
         writer.U128(Id.Value);
         writer.U32(From);
         writer.U32(To);
         writer.U64(Amount.Minor);
         writer.U64(UnixMs);
         writer.Text(Memo);
-        writer.Text(PaymentKey);
     }
 
     /// <summary>Reads the canonical form. The amount's limits are not checked here: the bank records such a transfer
     /// as aborted, so that even a dishonest request leaves its trace.</summary>
     /// <exception cref="FormatFaultException">The bytes are no transfer.</exception>
-    public static Transfer Read(ref CanonicalReader reader)
+    public static Transfer Read(ref CanonicalReader reader) => Read(ref reader, hasKey: true);
+
+    /// <summary>Reads the form of format 1.</summary>
+    /// <exception cref="FormatFaultException">The bytes are not a transfer.</exception>
+    public static Transfer ReadFormat1(ref CanonicalReader reader) => Read(ref reader, hasKey: false);
+
+    private static Transfer Read(ref CanonicalReader reader, bool hasKey)
     {
         TransferId id = new(reader.U128());
         int from = reader.U32();
@@ -50,6 +62,7 @@ public sealed record Transfer(
         Money amount = new(reader.U64());
         long unixMs = reader.U64();
         string memo = reader.Text(Limits.MemoCharacters);
-        return new Transfer(id, from, to, amount, memo, unixMs, reader.Text(Limits.PaymentKeyCharacters));
+        string key = hasKey ? reader.Text(Limits.PaymentKeyCharacters) : string.Empty;
+        return new Transfer(id, from, to, amount, memo, unixMs, key);
     }
 }

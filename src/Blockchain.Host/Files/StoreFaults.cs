@@ -1,3 +1,5 @@
+using Blockchain.Core.Bytes;
+
 namespace Blockchain.Host.Files;
 
 /// <summary>Turns what a platform reports about a disk into one line that names cause and remedy.</summary>
@@ -7,6 +9,11 @@ public static class StoreFaults
     private const int NoSpace = 28;
     private const int ReadOnlyFileSystem = 30;
     private const int QuotaExceeded = 122;
+
+    /// <summary>Refuses data that a later release wrote.</summary>
+    /// <param name="evidence">What shows it, such as "format 3".</param>
+    public static StoreFaultException Newer(string path, string evidence) =>
+        new(NewerFormatException.Describe(path, evidence));
 
     /// <summary>Describes a failed access.</summary>
     public static StoreFaultException From(Exception fault, string path)

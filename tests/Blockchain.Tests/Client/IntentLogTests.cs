@@ -70,7 +70,7 @@ public sealed class IntentLogTests : IDisposable
         int first = (int)new FileInfo(Path).Length;
         Write(log => log.Accept(Make(2)));
         byte[] whole = File.ReadAllBytes(Path);
-        for (int at = 2; at < first; at++)
+        for (int at = 0; at < first; at++)
         {
             byte[] changed = [.. whole];
             changed[at] ^= 0x10;

@@ -179,8 +179,9 @@ internal sealed class FileTargets : IDisposable
             again.Should().Equal(open, "what was read is kept");
             return true;
         }
-        catch (IntegrityException)
+        catch (Exception fault) when (fault is IntegrityException or StoreFaultException)
         {
+            File.ReadAllBytes(IntentPath).Should().Equal(bytes, "a refused file is left unchanged");
             return false;
         }
     }
