@@ -18,6 +18,9 @@ internal sealed class ClientLink(
     private int _received;
 
     /// <inheritdoc/>
+    public ProgramVersion Version { get; init; } = ProgramVersion.Undeclared;
+
+    /// <inheritdoc/>
     public void Send(FromBank message) => connection.Post(cache.Encode(message));
 
     /// <inheritdoc/>

@@ -1,3 +1,4 @@
+using Blockchain.Core;
 using Blockchain.Core.Messages;
 
 namespace Blockchain.Bank.Service;
@@ -6,6 +7,9 @@ namespace Blockchain.Bank.Service;
 /// sockets.</summary>
 public interface IBankLink
 {
+    /// <summary>What the client declared when it opened the connection.</summary>
+    ProgramVersion Version => ProgramVersion.Current;
+
     /// <summary>Enqueues a message for the next <see cref="Flush"/> and returns at once.</summary>
     void Send(FromBank message);
 

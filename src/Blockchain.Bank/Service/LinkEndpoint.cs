@@ -30,6 +30,7 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
             return;
         }
 
+        ProgramVersion version = VersionText.Exchange(context);
         using WebSocket socket = await context.WebSockets.AcceptWebSocketAsync();
         CancellationToken aborted = context.RequestAborted;
         int client = 0;
@@ -42,7 +43,8 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
             LogUp(client);
             ClientLink link = new(
                 client, key, new LinkConnection(socket, service.LinkCounters), _cache, service,
-                context.Request.IsHttps);
+                context.Request.IsHttps)
+            { Version = version };
 
             // When the bank stops, its loop closes the links, so that what it said last is still sent.
             await link.RunAsync(aborted);

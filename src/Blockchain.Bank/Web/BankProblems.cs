@@ -41,7 +41,7 @@ internal static class BankProblems
     {
         BankRoutes.Join =>
             "the body must be a JSON object with 'ledger', 'name', 'publicKey', 'incarnation', 'attempt', 'endpoint' "
-            + "and 'signature'",
+            + "and 'signature' (a client of version 0.1 needs an upgrade)",
         BankRoutes.Leave => "the body must be a JSON object with 'client', 'epoch' and 'signature'",
         _ => null,
     };

@@ -96,7 +96,11 @@ internal static class MembershipEndpoints
             return BankProblems.Refused(JoinRefusal.InvalidKey);
         }
 
-        return signatures.Verify(request.PublicKey, JoinProof.Digest(service.LedgerId, request), signature)
+        Hash join = JoinProof.Digest(service.LedgerId, request);
+        bool isVersionSigned = body.Version is null
+            || (Signature.TryParse(body.VersionSignature, out Signature second)
+                && signatures.Verify(request.PublicKey, JoinProof.VersionDigest(join, body.Version), second));
+        return isVersionSigned && signatures.Verify(request.PublicKey, join, signature)
             ? null
             : BankProblems.BadSignature("the join is not signed with the key that it names.");
     }

@@ -112,10 +112,14 @@ internal sealed class BankCalls : IDisposable
         try
         {
             Hash ledger = known ?? await AskLedgerAsync(cancellationToken).ConfigureAwait(false);
-            Signature proof = _keys.Sign(JoinProof.Digest(ledger, request));
             JoinAnswerDto answer = await _bank
-                .JoinAsync(JoinBody.From(ledger, request, proof), cancellationToken).ConfigureAwait(false);
+                .JoinAsync(JoinBody.Signed(ledger, request, _keys.Sign), cancellationToken).ConfigureAwait(false);
             return new ClientInput.Joined(answer.ToAccepted());
+        }
+        catch (ApiException refused) when (refused.Type == ProblemTypes.Of(JoinRefusal.UpgradeRequired))
+        {
+            // Only the bank knows which version is needed, so its message is passed on.
+            throw new CliException(ExitCode.Failed, refused.Message);
         }
         catch (ApiException refused) when (ProblemTypes.ToJoinRefusal(refused.Type) is { } reason)
         {

@@ -3,6 +3,7 @@ using Blockchain.Client.Files;
 using Blockchain.Core;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
 using Blockchain.Host.Links;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -96,8 +97,8 @@ internal sealed partial class BankLink(
             Trouble = null;
             backoff.Reset();
             LogUp();
-            await inbox.PostAsync(_ => Hear(connection, new ClientInput.BankConnected()), cancellationToken)
-                .ConfigureAwait(false);
+            ClientInput.BankConnected connected = new() { Version = VersionText.OfServer(socket) };
+            await inbox.PostAsync(_ => Hear(connection, connected), cancellationToken).ConfigureAwait(false);
             await connection.RunAsync(
                 frame => OnFrameAsync(frame, cancellationToken), cancellationToken).ConfigureAwait(false);
             return "the bank closed it";

@@ -21,6 +21,9 @@ public abstract class Block
         Key = key;
     }
 
+    /// <summary>The format of its canonical bytes. A block keeps the format in which it was written.</summary>
+    public byte Format { get; init; } = FormatVersion;
+
     /// <summary>The view in which the block was made.</summary>
     public int Epoch { get; }
 

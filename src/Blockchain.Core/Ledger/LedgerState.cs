@@ -23,6 +23,15 @@ public sealed class LedgerState
     // Transfers of the last request that are to follow.
     private int _missing;
 
+    /// <summary>Format of the first block, which is the lowest in the ledger.</summary>
+    public byte FirstFormat { get; private set; } = Block.FormatVersion;
+
+    /// <summary>Format of the last block, which is the highest in the ledger; 0 before the first.</summary>
+    public byte Format { get; private set; }
+
+    /// <summary>The format in which the bank writes its next view.</summary>
+    public byte NextFormat => Math.Max(Format, Block.FormatVersion);
+
     /// <summary>Number of blocks.</summary>
     public long Count => _hashes.Count;
 
@@ -309,6 +318,8 @@ public sealed class LedgerState
                 break;
         }
 
+        FirstFormat = Count == 0 ? block.Format : FirstFormat;
+        Format = block.Format;
         LastKey = block.Key;
         Head = hash;
         _hashes.Add(hash);

@@ -93,6 +93,9 @@ public sealed record MemberInfo(int Id, string Endpoint);
 public sealed record JoinRequest(
     string Name, PublicKey PublicKey, long Incarnation, long Attempt, string Endpoint, Checkpoint? Checkpoint)
 {
+    /// <summary>What the client supports.</summary>
+    public ProgramVersion Version { get; init; } = ProgramVersion.Current;
+
     /// <summary>Whether it was made later than another of the same client.</summary>
     public bool IsLaterThan(long incarnation, long attempt) =>
         (Incarnation, Attempt).CompareTo((incarnation, attempt)) > 0;
@@ -139,4 +142,7 @@ public enum JoinRefusal
 
     /// <summary>The client is new and brings no invitation that is good.</summary>
     Uninvited,
+
+    /// <summary>The ledger has blocks in a format that the client cannot replay.</summary>
+    UpgradeRequired,
 }

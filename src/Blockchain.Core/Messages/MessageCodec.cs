@@ -107,6 +107,7 @@ public static class MessageCodec
         byte version = reader.U8();
         return version == FormatVersion
             ? reader
-            : throw new FormatFaultException($"a message has format {version}; this program reads {FormatVersion}");
+            : throw new FormatFaultException(
+                $"a message has format {version}; this program reads {FormatVersion}: upgrade the older side");
     }
 }

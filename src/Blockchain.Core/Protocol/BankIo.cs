@@ -27,7 +27,11 @@ public abstract record BankInput
 
     /// <summary>A client's link is up. The host has checked that it holds the key of account
     /// <paramref name="Client"/>.</summary>
-    public sealed record Connected(int Client) : BankInput;
+    public sealed record Connected(int Client) : BankInput
+    {
+        /// <summary>What the client declared on this link.</summary>
+        public ProgramVersion Version { get; init; } = ProgramVersion.Current;
+    }
 
     /// <summary>A client's link is down. The client stays a member if it is soon back.</summary>
     public sealed record Disconnected(int Client) : BankInput;

@@ -6,6 +6,34 @@ namespace Blockchain.Core.Protocol;
 /// <content>Who asks to join, and who is refused.</content>
 public sealed partial class BankProcess
 {
+    /// <summary>What a client declared on its latest link; null if it has had none since the bank started.</summary>
+    public ProgramVersion? VersionOf(int client) => _clients.GetValueOrDefault(client)?.Version;
+
+    private bool CanReplay(ProgramVersion version) =>
+        version.Reads(Ledger.FirstFormat) && version.Reads(Ledger.NextFormat);
+
+    // A member that cannot replay the ledger would never install a view, and all others would wait for its replies.
+    private void OnVersion(int client, ProgramVersion version)
+    {
+        Of(client).Version = version;
+        if (!CanReplay(version))
+        {
+            RemoveMember(client, "needs an upgrade");
+        }
+    }
+
+    /// <summary>Keeps out of the next view all clients that cannot replay it. The format may have risen since they
+    /// connected or asked to join.</summary>
+    private void ExcludeOldClients(SortedSet<int> members)
+    {
+        members.RemoveWhere(member => VersionOf(member) is { } version && !CanReplay(version));
+        foreach (BankInput.Join join in _waitingJoins.FindAll(join => !CanReplay(join.Request.Version)))
+        {
+            _waitingJoins.Remove(join);
+            Emit(new BankOutput.RefuseJoin(join.Call, JoinRefusal.UpgradeRequired));
+        }
+    }
+
     private void OnJoin(BankInput.Join join)
     {
         if (Reject(join.Request) is { } reason)
@@ -55,6 +83,11 @@ public sealed partial class BankProcess
 
     private JoinRefusal? Reject(JoinRequest request)
     {
+        if (!CanReplay(request.Version))
+        {
+            return JoinRefusal.UpgradeRequired;
+        }
+
         Account? account = Ledger.FindOwner(request.PublicKey);
         if (account is null && !ClientName.IsFree(request.Name))
         {

@@ -237,6 +237,7 @@ public sealed partial class BankProcess
         RefuseOutdatedJoins();
         List<NewAccount> opened = [];
         SortedSet<int> members = [.. Ledger.Members.Where(member => !_leavers.ContainsKey(member))];
+        ExcludeOldClients(members);
         List<BankInput.Join> admitted = _waitingJoins.FindAll(IsAdmissible);
         _waitingJoins.RemoveAll(admitted.Contains);
         foreach (JoinRequest request in admitted.Select(join => join.Request))

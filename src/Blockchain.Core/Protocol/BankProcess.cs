@@ -128,6 +128,7 @@ public sealed partial class BankProcess
                 OnChangeKey(change.Key);
                 break;
             case BankInput.Connected connected:
+                OnVersion(connected.Client, connected.Version);
                 OnConnected(connected.Client);
                 break;
             case BankInput.Disconnected disconnected:

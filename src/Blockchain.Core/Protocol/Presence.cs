@@ -5,6 +5,9 @@ internal sealed class Presence
 {
     public bool IsConnected { get; set; }
 
+    /// <summary>What it declared on its latest link; null before the first.</summary>
+    public ProgramVersion? Version { get; set; }
+
     public long LastHeardMs { get; set; }
 
     /// <summary>Since when it has had no link, while it has none.</summary>

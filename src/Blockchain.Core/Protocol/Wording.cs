@@ -125,6 +125,9 @@ public sealed partial class Wording(Func<int, string?> nameOf)
             "a client holds a checkpoint that contradicts the bank's ledger, so the bank has stopped. Its prompt says "
                 + "what to do.",
         JoinRefusal.OtherLedger => "the client belongs to another ledger. Give the address of its own bank.",
+        JoinRefusal.UpgradeRequired =>
+            "this ledger has blocks that the client cannot read. Upgrade the client to version "
+                + $"{ProgramVersion.Current.Release} or later; it keeps its account and pending transfers.",
         JoinRefusal.Uninvited =>
             "a new client needs an invitation that is good. Ask whoever runs the bank for the line of "
                 + "'blockchain invite', and give it with --bank.",

@@ -20,6 +20,25 @@ public sealed record JoinBody(
     string Signature,
     CheckpointDto? Checkpoint = null)
 {
+    /// <summary>What the client supports (<see cref="VersionText"/>); absent before 0.4.0.</summary>
+    public string? Version { get; init; }
+
+    /// <summary>Signature over <see cref="JoinProof.VersionDigest"/>. It is separate so that a bank that ignores the
+    /// version can still check the join.</summary>
+    public string? VersionSignature { get; init; }
+
+    /// <summary>Signs a request and the version that it declares.</summary>
+    public static JoinBody Signed(Hash ledger, JoinRequest request, Func<Hash, Signature> sign)
+    {
+        Hash join = JoinProof.Digest(ledger, request);
+        string version = VersionText.Format(request.Version);
+        return From(ledger, request, sign(join)) with
+        {
+            Version = version,
+            VersionSignature = sign(JoinProof.VersionDigest(join, version)).ToString(),
+        };
+    }
+
     /// <summary>Makes the body from the request and its signature.</summary>
     public static JoinBody From(Hash ledger, JoinRequest request, Signature signature) => new(
         ledger.ToString(),
@@ -42,7 +61,10 @@ public sealed record JoinBody(
             Parse.Range(Incarnation, "incarnation"),
             Parse.Range(Attempt, "attempt"),
             Parse.Text(Endpoint, Limits.EndpointCharacters, "endpoint"),
-            Checkpoint is null ? null : WireConvert.ToCheckpoint(Checkpoint));
+            Checkpoint is null ? null : WireConvert.ToCheckpoint(Checkpoint))
+        {
+            Version = VersionText.Read(Version),
+        };
     }
 }
 
@@ -50,6 +72,16 @@ public sealed record JoinBody(
 public static class JoinProof
 {
     private static readonly byte[] Domain = Encoding.ASCII.GetBytes("blockchain/join/2");
+
+    /// <summary>Binds a declared version to the digest of one join.</summary>
+    public static Hash VersionDigest(Hash join, string version)
+    {
+        CanonicalWriter writer = new();
+        writer.Raw("blockchain/version/1"u8);
+        writer.Hash(join);
+        writer.Text(version);
+        return Hash.Of(writer.Written);
+    }
 
     /// <summary>SHA-256 of the domain, the ledger and everything that the join says.</summary>
     public static Hash Digest(Hash ledger, JoinRequest request)

@@ -65,6 +65,7 @@ public static class ProblemTypes
         JoinRefusal.Forked => "forked",
         JoinRefusal.OtherLedger => "other-ledger",
         JoinRefusal.Uninvited => "uninvited",
+        JoinRefusal.UpgradeRequired => "upgrade-required",
         _ => throw new InvariantException($"{reason} has no name"),
     };
 

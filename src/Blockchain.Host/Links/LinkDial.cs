@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.WebSockets;
+using Blockchain.Core;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 
@@ -18,6 +19,7 @@ public static class LinkDial
         Uri address, CancellationToken cancellationToken, KeyPair? self = null)
     {
         ClientWebSocket socket = new() { Options = { CollectHttpResponseDetails = true } };
+        socket.Options.SetRequestHeader(VersionText.Header, VersionText.Format(ProgramVersion.Current));
         try
         {
             using HttpMessageInvoker http = new(new DirectHandler(address, self));

@@ -95,7 +95,7 @@ public sealed class WireFormTests
     {
         JoinRequest asked =
             new("anna", Key, 3, 12, "http://127.0.0.1:1", new Checkpoint(1, Hash.Empty, new Signature(Key.X, Key.Y)));
-        JoinBody body = JoinBody.From(Hash.Empty, asked, new Signature(Key.Y, Key.X));
+        JoinBody body = JoinBody.Signed(Hash.Empty, asked, _ => new Signature(Key.Y, Key.X));
         string json = JsonSerializer.Serialize(body, WireJson.Default.JoinBody);
 
         JsonSerializer.Deserialize(json, WireJson.Default.JoinBody)!.ToRequest(out Signature signature).Should()
