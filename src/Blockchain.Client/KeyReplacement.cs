@@ -35,6 +35,7 @@ public static class KeyReplacement
         try
         {
             await ReplaceAsync(folder, cancellationToken).ConfigureAwait(false);
+            folder.Update(folder.Identity);
         }
         catch (Exception fault) when (!folder.HasNextKeys && IsWithoutEffect(fault))
         {

@@ -22,6 +22,7 @@ public sealed class ClientFolder : IDisposable
     private const int TokenBytes = 32;
     private const string IncarnationName = "incarnation";
     private readonly FolderLock _lock;
+    private ClientIdentity? _savedIdentity;
 
     private ClientFolder(string path, FolderLock folderLock)
     {
@@ -147,10 +148,11 @@ public sealed class ClientFolder : IDisposable
     /// <exception cref="StoreFaultException">The disk is full or broken.</exception>
     public void Update(ClientIdentity identity)
     {
-        if (identity != Identity)
+        Identity = identity;
+        if (identity != _savedIdentity)
         {
-            Identity = identity;
             identity.Write(File(IdentityName));
+            _savedIdentity = identity;
         }
     }
 
@@ -224,9 +226,12 @@ public sealed class ClientFolder : IDisposable
         HasNextKeys = System.IO.File.Exists(File(NextKeyName));
         Identity = stored ?? new ClientIdentity(name, ClientIdentity.UsualBank, 0, null, null);
         Identity = bank is null ? Identity : Identity.At(new Uri(bank));
-        if (Identity != stored)
+        _savedIdentity = stored;
+
+        // An account keeps its saved address until the bank at the new one has accepted it.
+        if (stored is not { Id: > 0 })
         {
-            Identity.Write(File(IdentityName));
+            Update(Identity);
         }
 
         Incarnation = CountLife(time.GetUtcNow().ToUnixTimeMilliseconds());
