@@ -23,7 +23,7 @@ public static class Failures
         StoreFaultException or ListenFaultException => (ExitCode.Failed, fault.Message),
         InvariantException => (
             ExitCode.Integrity, $"{fault.Message}. This is a defect of the program.{Environment.NewLine}{fault}"),
-        ApiException => (ExitCode.Failed, fault.Message),
+        ApiException or FormatFaultException or PlatformNotSupportedException => (ExitCode.Failed, fault.Message),
         WrongKeyException => (ExitCode.Unreachable, fault.Message),
         HttpRequestException or SocketException => (
             ExitCode.Unreachable,

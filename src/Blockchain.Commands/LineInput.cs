@@ -1,6 +1,7 @@
 using System.Text;
 using System.Threading.Channels;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 
 namespace Blockchain.Commands;
 
@@ -41,7 +42,7 @@ public sealed class LineInput : TextReader
     /// <summary>Completes when the source has ended, whether or not its lines were taken.</summary>
     public Task Ended => _ended.Task;
 
-    /// <summary>Standard input as UTF-8.</summary>
+    /// <summary>Standard input as UTF-8, or UTF-16 with a byte order mark.</summary>
     public static LineInput OfConsole() => new(
         new StreamReader(Console.OpenStandardInput(), new UTF8Encoding(false)),
         Prompting.IsDumbTerminal ? Console.Error : null);
@@ -98,7 +99,7 @@ public sealed class LineInput : TextReader
     {
         try
         {
-            while (ReadOne() is { } line)
+            foreach (string line in UserText.Lines(_source, MaxLine))
             {
                 ValueTask written = _lines.Writer.WriteAsync(new Line(line, _time.GetTimestamp()));
                 written.AsTask().GetAwaiter().GetResult();
@@ -106,36 +107,16 @@ public sealed class LineInput : TextReader
 
             _lines.Writer.Complete();
         }
+        catch (FormatException fault)
+        {
+            _lines.Writer.Complete(new CliException(ExitCode.Usage, $"standard input: {fault.Message}.", fault));
+        }
         catch (Exception fault)
         {
             _lines.Writer.Complete(fault);
         }
 
         _ended.TrySetResult();
-    }
-
-    private string? ReadOne()
-    {
-        StringBuilder line = new();
-        while (true)
-        {
-            int next = _source.Read();
-            switch (next)
-            {
-                case -1:
-                    return line.Length == 0 ? null : line.ToString();
-                case '\n':
-                    return line.ToString().TrimEnd('\r');
-            }
-
-            if (line.Length == MaxLine)
-            {
-                throw new CliException(
-                    ExitCode.Usage, $"a line of the input is longer than {MaxLine} characters. Give shorter ones.");
-            }
-
-            line.Append((char)next);
-        }
     }
 
     private readonly record struct Line(string Text, long EndedAt);

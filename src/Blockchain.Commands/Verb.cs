@@ -60,7 +60,7 @@ public static class Verb
         command.SetAction(async (parsed, _) =>
         {
             using Interruption interruption = new();
-            SettingsReader settings = new(parsed, Configuration.SectionOf(words[0]));
+            SettingsReader settings = new(parsed, Configuration.SectionOf(words[0], parsed.RootCommandResult.Command));
             VerbContext context = new(parsed, settings, interruption) 
             {
                 LogLevel = settings.Read(level),

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Blockchain.Core.Tracing;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Open.Simulator;
 using Blockchain.Simulator.Lessons;
@@ -111,11 +112,26 @@ internal static class SoakRecordings
         return violation is null ? ExitCode.Done : ExitCode.Integrity;
     }
 
+    /// <summary>The text of a scenario file.</summary>
+    /// <exception cref="CliException">It is too long, or not text.</exception>
+    public static string ReadScenario(string file)
+    {
+        const int MaxLength = 1 << 18;
+        try
+        {
+            return UserText.ReadAll(file, MaxLength);
+        }
+        catch (FormatException fault)
+        {
+            throw new CliException(ExitCode.Usage, $"{file} is not a scenario: {fault.Message}.", fault);
+        }
+    }
+
     private static Script ReadFile(string file)
     {
         try
         {
-            return Script.Read(File.ReadAllText(file));
+            return Script.Read(ReadScenario(file));
         }
         catch (FormatException fault)
         {

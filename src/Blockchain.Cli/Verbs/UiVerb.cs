@@ -114,7 +114,7 @@ public static class UiVerb
     private static string PageOf(string open) =>
         UiHost.HasPage(open) && !File.Exists(open)
         ? open
-        : $"worlds?script={Uri.EscapeDataString(File.ReadAllText(open))}";
+        : $"worlds?script={Uri.EscapeDataString(SoakRecordings.ReadScenario(open))}";
 
     private static async Task<bool> AnswersAsync(Uri bank, CancellationToken cancel)
     {

@@ -1,3 +1,4 @@
+using System.CommandLine;
 using Blockchain.Host;
 using Microsoft.Extensions.Configuration;
 
@@ -10,12 +11,27 @@ namespace Blockchain.Commands.Settings;
 /// </summary>
 public static class Configuration
 {
-    private const string Root = "Blockchain";
+    internal const string Root = "Blockchain";
     private const string FileName = "appsettings.json";
+    private const int MaxBytes = 1 << 20;
 
     /// <summary>The section of one verb.</summary>
     /// <exception cref="CliException">The file cannot be read.</exception>
-    public static IConfigurationSection SectionOf(string verb)
+    public static IConfigurationSection SectionOf(string verb) => Load().GetSection($"{Root}:{verb}");
+
+    /// <summary>The same, with a warning on standard error for each setting that has no effect.</summary>
+    internal static IConfigurationSection SectionOf(string verb, Command root)
+    {
+        IConfigurationRoot all = Load();
+        foreach (string warning in new UnknownSettings(root, verb).Warnings(all))
+        {
+            Console.Error.WriteLine($"warning: {warning}");
+        }
+
+        return all.GetSection($"{Root}:{verb}");
+    }
+
+    private static IConfigurationRoot Load()
     {
         try
         {
@@ -25,12 +41,16 @@ public static class Configuration
                     ExitCode.Failed, "the working directory is gone. Go to one that is there, and start again.");
             }
 
+            if (new FileInfo(FileName) is { Exists: true, Length: > MaxBytes })
+            {
+                throw new InvalidDataException("it is larger than 1 MiB.");
+            }
+
             return new ConfigurationBuilder()
                 .SetBasePath(folder)
                 .AddJsonFile(FileName, optional: true, reloadOnChange: false)
                 .AddEnvironmentVariables()
-                .Build()
-                .GetSection($"{Root}:{verb}");
+                .Build();
         }
         catch (Exception fault) when (fault is InvalidDataException or FormatException or IOException
             or UnauthorizedAccessException)

@@ -62,7 +62,7 @@ public static class Texts
     {
         try
         {
-            return Url(File.ReadAllText(Path(path)).Trim());
+            return Url(InvitationFile.Read(Path(path)));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

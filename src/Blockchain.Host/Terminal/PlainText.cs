@@ -23,6 +23,9 @@ public static class PlainText
         return plain.ToString();
     }
 
+    /// <summary>The same on a single line, so that it cannot pose as further output. Line breaks show as \n.</summary>
+    public static string Line(string text) => Of(text.ReplaceLineEndings(@"\n"));
+
     /// <summary>Whether the text has lost characters: U+FFFD stands where bytes were no UTF-8, from a pipe as on a
     /// command line.</summary>
     public static bool IsDamaged(string text) => text.Contains('\ufffd');

@@ -9,6 +9,7 @@ namespace Blockchain.Simulator.Worlds;
 internal sealed class ScriptReader
 {
     private const int MostLines = 500;
+    private const int MaxShown = 100;
     private const int MostMs = 60_000;
     private const string VectorsRule = "write 'clocks vectors', or leave the line out for Lamport's clocks alone";
     private static readonly string[] BetweenClients = ["REQUEST", "REPLY", "RELEASE"];
@@ -25,10 +26,15 @@ internal sealed class ScriptReader
     /// <exception cref="FormatException">A line is not understood.</exception>
     public static Script Read(string text)
     {
-        string[] lines = text.Split('\n');
+        string[] lines = text.TrimStart('\ufeff').Split(["\r\n", "\r", "\n"], StringSplitOptions.None);
         if (lines.Length > MostLines)
         {
             throw new FormatException($"a script has at most {MostLines} lines");
+        }
+
+        if (lines.All(line => string.IsNullOrWhiteSpace(line.Split('#')[0])))
+        {
+            throw new FormatException("the scenario is empty. Add a line such as 'at 10ms 1 pays 2 5.00'");
         }
 
         // What a line about a client may say depends on how many there are, wherever that stands.
@@ -61,7 +67,8 @@ internal sealed class ScriptReader
             }
             catch (FormatException fault)
             {
-                throw new FormatException($"line {i + 1}, '{line}': {fault.Message}", fault);
+                string shown = Characters.Plain(line.Length > MaxShown ? $"{line[..MaxShown]}..." : line);
+                throw new FormatException($"line {i + 1}, '{shown}': {fault.Message}", fault);
             }
         }
     }

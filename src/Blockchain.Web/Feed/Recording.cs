@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Blockchain.Core.Bytes;
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Web.Feed;
@@ -14,13 +15,26 @@ internal static class Recording
     /// <exception cref="FormatFaultException">It is no such file.</exception>
     public static void Read(string path, StepLog log)
     {
+        using StreamReader file = UserText.Open(path);
+        try
+        {
+            Read(path, UserText.Lines(file, StepLine.LongestLine), log);
+        }
+        catch (FormatException fault)
+        {
+            throw new FormatFaultException($"{path}: {fault.Message}");
+        }
+    }
+
+    private static void Read(string path, IEnumerable<string> lines, StepLog log)
+    {
         int number = 0;
-        foreach (string line in File.ReadLines(path))
+        foreach ((int index, string line) in lines.Index().Where(line => !string.IsNullOrWhiteSpace(line.Item)))
         {
             number++;
             if (FaultOf(line, number) is { } fault)
             {
-                throw new FormatFaultException($"{path}, line {number}: {fault}");
+                throw new FormatFaultException($"{path}, line {index + 1}: {fault}");
             }
 
             if (number == 1)
@@ -58,7 +72,8 @@ internal static class Recording
 
     private static string? FaultOfHeader(JsonElement header)
     {
-        if (!header.TryGetProperty("format", out JsonElement format) || !format.ValueEquals(TraceJson.Format))
+        if (!header.TryGetProperty("format", out JsonElement format) || format.ValueKind != JsonValueKind.String
+            || !format.ValueEquals(TraceJson.Format))
         {
             return $"a file of steps begins with its format. {Remedy}";
         }

@@ -49,6 +49,26 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
     }
 
     [Fact]
+    public async Task Names_with_a_slash_are_tallied_and_differ_from_their_escaped_form()
+    {
+        RunResult slash = await node.AskAsync("vote", "--election", "board-2026/27", "-c", "a 4/b red; d");
+        RunResult escaped = await node.AskAsync("vote", "--election", "board-2026%2F27", "-c", "d");
+        using HttpClient http = new() { BaseAddress = new Uri(node.Url) };
+
+        slash.Lines.Should().Contain("red         1");
+        escaped.Output.Should().Contain("No votes yet");
+        (await http.GetStringAsync("/elections/board-2026%2F27/ballots/4%2fb")).Should().Contain("\"red\"");
+    }
+
+    [Fact]
+    public async Task A_newline_in_a_record_cannot_forge_an_output_line()
+    {
+        await node.AskAsync("record", "add", "first\n   99  forged");
+
+        (await node.AskAsync("record", "list")).Lines.Should().ContainMatch(@"*first\n   99  forged");
+    }
+
+    [Fact]
     public async Task From_a_pipe_the_questions_are_asked_too_and_with_c_they_are_not()
     {
         RunResult piped = await ProcessRunner.RunAsync(

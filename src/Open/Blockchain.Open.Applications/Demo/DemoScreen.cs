@@ -41,5 +41,5 @@ internal sealed class DemoScreen(TextWriter output, TimeProvider time)
         what));
 
     private static string Row(string time, string at, string name, string height, string hash, string what) =>
-        PlainText.Of($"{time,-8}  {at,-6}  {name,-14}  {height,6}  {hash,-HashWidth}  {what}").TrimEnd();
+        PlainText.Line($"{time,-8}  {at,-6}  {name,-14}  {height,6}  {hash,-HashWidth}  {what}").TrimEnd();
 }

@@ -27,7 +27,7 @@ internal sealed class OracleText(TextWriter output, bool asJson)
                 writer.WriteEndArray();
             },
             [
-                $"Starting up: Transaction Oracle on network {PlainText.Of(network)}",
+                $"Starting up: Transaction Oracle on network {PlainText.Line(network)}",
                 .. wallets.Select((wallet, i) => string.Create(CultureInfo.InvariantCulture, $"Wallet {i}: {wallet}")),
             ]);
     }
@@ -99,7 +99,7 @@ internal sealed class OracleText(TextWriter output, bool asJson)
             writer.WriteString("txid", txid);
             writer.WriteString("reason", reason);
         },
-        [PlainText.Of($"Not paid: {reason}")]);
+        [PlainText.Line($"Not paid: {reason}")]);
 
     private void Say(Action<System.Text.Json.Utf8JsonWriter> json, IEnumerable<string> lines)
     {

@@ -32,13 +32,12 @@ internal sealed class RecordCommands(INodeApi node, TextWriter output, bool asJs
             return RecordText.Write(RecordText.Read(argument))!;
         }
 
-        string path = argument[1..];
+        string path = argument.Length > 1
+            ? argument[1..]
+            : throw new CliException(ExitCode.Usage, "'@' must be followed by a file name.");
         try
         {
-            string text = new FileInfo(path).Length <= FileBytes
-                ? new UTF8Encoding(false, throwOnInvalidBytes: true).GetString(File.ReadAllBytes(path))
-                    .TrimStart('\ufeff')
-                : throw new CliException(ExitCode.Usage, $"{path} is longer than a record can be. Name another file.");
+            string text = ReadFile(path);
             return !path.EndsWith(".json", StringComparison.OrdinalIgnoreCase) ? text
                 : JsonNode.Parse(text) is { } data && RecordText.Write(data) is { } written ? written
                 : throw new CliException(ExitCode.Usage, $"{path} has neither a text nor an object nor a list.");
@@ -108,8 +107,8 @@ internal sealed class RecordCommands(INodeApi node, TextWriter output, bool asJs
                 {
                     table.Add(
                         record.Height.ToString(CultureInfo.InvariantCulture),
-                        PlainText.Of(WatchText.Short(record.Writer)),
-                        PlainText.Of(RecordText.Write(record.Data) ?? string.Empty));
+                        PlainText.Line(WatchText.Short(record.Writer)),
+                        PlainText.Line(RecordText.Write(record.Data) ?? string.Empty));
                 }
             }
 
@@ -122,6 +121,17 @@ internal sealed class RecordCommands(INodeApi node, TextWriter output, bool asJs
         }
 
         return ExitCode.Done;
+    }
+
+    // A record keeps its text exactly, line endings included. A pipe has no length to check first.
+    private static string ReadFile(string path)
+    {
+        using StreamReader reader = new(path, new UTF8Encoding(true, throwOnInvalidBytes: true));
+        char[] text = new char[FileBytes + 1];
+        int length = reader.ReadBlock(text);
+        return length <= FileBytes
+            ? new string(text, 0, length)
+            : throw new CliException(ExitCode.Usage, $"{path} is longer than a record can be. Name another file.");
     }
 
     private static void Write(Utf8JsonWriter writer, Record record)

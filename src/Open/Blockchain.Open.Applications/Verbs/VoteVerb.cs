@@ -20,7 +20,10 @@ internal static class VoteVerb
     private static readonly Setting<Uri?> Node = OpenSettings.Node();
 
     private static readonly Setting<string?> Election = new(
-        "--election", "Name of the election.", "NAME", null, text => Texts.Text(text));
+        "--election", "Name of the election.", "NAME", null,
+        text => text is "." or ".."
+            ? throw new FormatException("a URL cannot hold this name. Choose another")
+            : Texts.Text(text));
 
     private static readonly Setting<int> Confirmations = OpenSettings.Confirmations();
     private static readonly Setting<TimeSpan> Patience = OpenSettings.Patience();
@@ -78,15 +81,15 @@ internal static class VoteVerb
                     context.Settings.Fault("--choices names nothing: give one at least, or leave it out");
                 }
 
-                string? file = context.Settings.Read(roll);
+                IReadOnlyList<RollEntry> voters = context.Settings.Read(roll) is { } file ? RollFile.Read(file) : [];
                 return UseAsync(
-                    context, Console.Error.WriteLine, session => OpenAsync(context, session, list, file));
+                    context, Console.Error.WriteLine, session => OpenAsync(context, session, list, voters));
             });
     }
 
-    private static async Task<int> OpenAsync(VerbContext context, VoteSession session, string[] choices, string? roll)
+    private static async Task<int> OpenAsync(
+        VerbContext context, VoteSession session, string[] choices, IReadOnlyList<RollEntry> voters)
     {
-        IReadOnlyList<RollEntry> voters = roll is null ? [] : RollFile.Read(roll);
         int height = await session.OpenAsync(choices, voters, context.Stopping);
         Console.Out.WriteLine(context.Settings.Read(Json)
             ? JsonLine.Of(writer =>
@@ -97,7 +100,7 @@ internal static class VoteVerb
             })
             : string.Create(
                 CultureInfo.InvariantCulture,
-                $"election {PlainText.Of(session.Election)} is open: block {height}"));
+                $"election {PlainText.Line(session.Election)} is open: block {height}"));
         return ExitCode.Done;
     }
 
@@ -126,7 +129,7 @@ internal static class VoteVerb
                         writer.WriteString("voter", id);
                         writer.WriteString("key", key);
                     })
-                    : $"{PlainText.Of(id)} {key}");
+                    : RollFile.LineOf(PlainText.Line(id), key));
                 return Task.FromResult(ExitCode.Done);
             });
     }

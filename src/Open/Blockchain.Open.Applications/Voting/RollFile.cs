@@ -1,4 +1,7 @@
+using System.Text.RegularExpressions;
+using Blockchain.Core.Bytes;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Blockchain.Host.Terminal;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Transactions;
@@ -6,17 +9,28 @@ using Blockchain.Open.Node.Http;
 
 namespace Blockchain.Open.Applications.Voting;
 
-/// <summary>A file with the voters of an election: a line each, the id, a blank, the key; <c>#</c> begins a
-/// comment.</summary>
-internal static class RollFile
+/// <summary>A file with the voters of an election: a line each, the id, a space, tab, comma or semicolon, and the
+/// key; <c>#</c> begins a comment. Either may be quoted as in CSV.</summary>
+internal static partial class RollFile
 {
+    private const int MaxLength = 1 << 20;
+
+    /// <summary>The line for a voter, with the id quoted if it would otherwise be read differently.</summary>
+    public static string LineOf(string voter, string key) => voter is ['#' or '"' or ',' or ';', ..] or [.., ',' or ';']
+        ? $"\"{voter.Replace("\"", "\"\"")}\" {key}"
+        : $"{voter} {key}";
+
     /// <summary>Reads a file.</summary>
     /// <exception cref="CliException">It cannot be read, or a line is not one voter.</exception>
     public static IReadOnlyList<RollEntry> Read(string path)
     {
         try
         {
-            return Parse(File.ReadLines(path), path);
+            return Parse(UserText.ReadAll(path, MaxLength).Split('\n'), path);
+        }
+        catch (FormatException fault)
+        {
+            throw new CliException(ExitCode.Usage, $"{path} is not a voter roll: {fault.Message}.", fault);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
@@ -36,8 +50,8 @@ internal static class RollFile
         foreach (string line in lines)
         {
             number++;
-            string text = line.Trim();
-            if (text.Length == 0 || text[0] == '#')
+            string text = line.Trim().Trim(',', ';').Trim();
+            if (text.Length == 0 || text[0] == '#' || (roll.Count == 0 && Heading().IsMatch(text)))
             {
                 continue;
             }
@@ -47,13 +61,20 @@ internal static class RollFile
                 throw Wrong(name, number, "it is not UTF-8. Save the file as UTF-8");
             }
 
-            int blank = text.LastIndexOfAny([' ', '\t']);
-            if (blank < 0 || !Ed25519Key.TryParse(text.AsSpan(blank + 1), out Ed25519Key key))
+            Match row = Row().Match(text);
+            if (!Ed25519Key.TryParse(row.Groups["key"].ValueSpan, out Ed25519Key key))
             {
                 throw Wrong(name, number, "it is not a voter's id, a blank and a key of 64 hexadecimal digits");
             }
 
-            string voter = VotingNames.Of(text[..blank].TrimEnd());
+            string voter = VotingNames.Of(row.Groups["quoted"] is { Success: true } quoted
+                ? quoted.Value.Replace("\"\"", "\"").Trim()
+                : row.Groups["id"].Value);
+            if (FaultOf(voter, row) is { } fault)
+            {
+                throw Wrong(name, number, fault);
+            }
+
             if (!voters.Add(voter))
             {
                 throw Wrong(name, number, $"voter '{voter}' stands on the roll already");
@@ -72,6 +93,28 @@ internal static class RollFile
             : throw new CliException(
                 ExitCode.Usage, $"the roll {name} has no voter. Leave --roll out to let everybody vote.");
     }
+
+    // An election cannot be amended, so an id that its voter cannot type would exclude that voter for good.
+    private static string? FaultOf(string voter, Match row) =>
+        Characters.Count(voter) is 0 or > OpenLimits.BallotCharacters
+            ? $"a voter's id has 1 to {OpenLimits.BallotCharacters} characters"
+        : row.Groups["id"].ValueSpan.ContainsAny($"\t{row.Groups["separator"]}")
+            ? "it has more than two columns. Remove the others, or quote the id"
+        : Invisible().Match(voter) is { Success: true } found
+            ? $"the voter's id contains the invisible character U+{(int)found.Value[0]:X4}"
+        : null;
+
+    [GeneratedRegex(
+        """^("(?<quoted>([^"]|"")*)"|(?<id>.*?))(\s*(?<separator>[,;])\s*|\s+)"?(?<key>[0-9a-fA-F]+)"?$""",
+        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex Row();
+
+    [GeneratedRegex("""^"?(voter|id|voter.?id|name)"?[\s,;]+"?(public.?)?key"?$""", RegexOptions.IgnoreCase)]
+    private static partial Regex Heading();
+
+    // Between letters, joiners and the ideographic space are ordinary spelling in some scripts.
+    [GeneratedRegex(@"[\p{Cc}\p{Cf}\p{Z}-[ \u200c\u200d\u3000]]|^\p{Cf}|\p{Cf}$")]
+    private static partial Regex Invisible();
 
     private static CliException Wrong(string name, int number, string cause) =>
         new(ExitCode.Usage, $"{name}, line {number}: {cause}. 'blockchain vote key VOTER' prints such a line.");

@@ -23,7 +23,7 @@ internal static class VoteText
     public const string Invalid = "Invalid/duplicate vote";
 
     /// <summary>What became of a vote.</summary>
-    public static string Describe(VoteOutcome outcome) => PlainText.Of(outcome switch
+    public static string Describe(VoteOutcome outcome) => PlainText.Line(outcome switch
     {
         { Result: VoteResult.Accepted, Height: { } height } =>
             string.Create(CultureInfo.InvariantCulture, $"Vote added: block {height}"),
@@ -58,7 +58,7 @@ internal static class VoteText
             .Select(choice => new TallyDto(choice, 0));
         foreach (TallyDto line in election.Tally.Concat(unchosen))
         {
-            table.Add(PlainText.Of(line.Choice), line.Votes.ToString(CultureInfo.InvariantCulture));
+            table.Add(PlainText.Line(line.Choice), line.Votes.ToString(CultureInfo.InvariantCulture));
         }
 
         string roll = election.RollSize > 0
@@ -94,7 +94,7 @@ internal static class VoteText
     });
 
     /// <summary>Where a ballot has gone.</summary>
-    public static string Describe(CastBallot ballot) => PlainText.Of(ballot.State switch
+    public static string Describe(CastBallot ballot) => PlainText.Line(ballot.State switch
     {
         BallotState.Counted => string.Create(
             CultureInfo.InvariantCulture, $"the ballot of {ballot.Voter} is in block {ballot.Height} now"),
@@ -108,7 +108,7 @@ internal static class VoteText
     });
 
     /// <summary>Where a ballot is at the end.</summary>
-    public static string DescribeFinal(CastBallot ballot) => PlainText.Of(ballot.State switch
+    public static string DescribeFinal(CastBallot ballot) => PlainText.Line(ballot.State switch
     {
         BallotState.Counted => string.Create(
             CultureInfo.InvariantCulture,

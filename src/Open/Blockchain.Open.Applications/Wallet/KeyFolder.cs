@@ -28,7 +28,7 @@ internal sealed class KeyFolder(string folder, string kind)
     public void Add(string name, KeyFile file)
     {
         string path = PathOf(name);
-        string temporary = $"{path}.{Environment.ProcessId}.new";
+        string temporary = $"{path}.{Guid.NewGuid():n}.new";
         try
         {
             Directory.CreateDirectory(folder);
@@ -38,6 +38,8 @@ internal sealed class KeyFolder(string folder, string kind)
                 stream.Flush(flushToDisk: true);
             }
 
+            // On Unix, File.Move checks for the target and then renames, so two processes could both succeed.
+            using FileStream exclusive = Lock($"{path}.lock");
             File.Move(temporary, path, overwrite: false);
         }
         catch (IOException) when (File.Exists(path))
@@ -104,6 +106,29 @@ internal sealed class KeyFolder(string folder, string kind)
             ExitCode.Failed, $"the passphrase does not open {path}. Try again with the right one."),
         _ => throw new ArgumentOutOfRangeException(nameof(fault), fault, "nothing is wrong"),
     };
+
+    private static FileStream Lock(string path)
+    {
+        FileStream? file = null;
+        SpinWait.SpinUntil(TryOpen, TimeSpan.FromSeconds(2));
+        return file ?? Open();
+
+        FileStream Open() =>
+            new(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None, 0, FileOptions.DeleteOnClose);
+
+        bool TryOpen()
+        {
+            try
+            {
+                file = Open();
+                return true;
+            }
+            catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+            {
+                return false;
+            }
+        }
+    }
 
     private CliException Exists(string name) => new(
         ExitCode.Failed,

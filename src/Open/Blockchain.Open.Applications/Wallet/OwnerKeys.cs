@@ -28,6 +28,19 @@ internal static class OwnerKeys
         }
     }
 
+    /// <summary>Creates a key unless it exists or another process creates it first; then returns null.</summary>
+    public static OwnerKey? AddIfMissing(KeyFolder folder, string name, string? passphrase)
+    {
+        try
+        {
+            return folder.Has(name) ? null : AddNew(folder, name, passphrase);
+        }
+        catch (CliException) when (folder.Has(name))
+        {
+            return null;
+        }
+    }
+
     /// <summary>Opens the key of a file.</summary>
     /// <param name="folder">Where the file is.</param>
     /// <param name="name">Name of the file.</param>

@@ -13,9 +13,8 @@ internal readonly record struct RewardWallet(Address Address, string Path)
     /// <summary>The wallet of that name; made, without a passphrase, when there is none.</summary>
     public static RewardWallet Find(KeyFolder wallets)
     {
-        Ed25519Key key = wallets.Has(DefaultName)
-            ? new Ed25519Key(wallets.Read(DefaultName).PublicKey)
-            : OwnerKeys.AddNew(wallets, DefaultName, passphrase: null).PublicKey;
+        OwnerKeys.AddIfMissing(wallets, DefaultName, passphrase: null);
+        Ed25519Key key = new(wallets.Read(DefaultName).PublicKey);
         return new RewardWallet(Address.Of(key), wallets.PathOf(DefaultName));
     }
 }

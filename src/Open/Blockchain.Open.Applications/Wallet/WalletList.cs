@@ -53,7 +53,7 @@ internal sealed class WalletList(KeyFolder folder, TextWriter output, TextWriter
     private static IEnumerable<string> Table(List<(string Name, string Address)> wallets)
     {
         TextTable table = new("wallet", "address");
-        wallets.ForEach(wallet => table.Add(PlainText.Of(wallet.Name), wallet.Address));
+        wallets.ForEach(wallet => table.Add(PlainText.Line(wallet.Name), wallet.Address));
         return table.Lines();
     }
 }

@@ -16,7 +16,7 @@ internal static class WatchText
     public const string Heading = "time      event           height  hash              what";
 
     /// <summary>Which network is watched, and where it stands.</summary>
-    public static string Banner(Uri node, NodeInfoDto info) => PlainText.Of(string.Create(
+    public static string Banner(Uri node, NodeInfoDto info) => PlainText.Line(string.Create(
         CultureInfo.InvariantCulture,
         $"network {info.Name} at {node.GetLeftPart(UriPartial.Authority)}: height {info.Height}, "
             + $"tip {Short(info.Tip)}, {Count(info.Peers, "peer")}, {Count(info.Pending, "transaction")} waiting"));
@@ -31,7 +31,7 @@ internal static class WatchText
         What(happened));
 
     /// <summary>What a transaction does, in words.</summary>
-    public static string Describe(TransactionDto transaction) => PlainText.Of(transaction.Kind switch
+    public static string Describe(TransactionDto transaction) => PlainText.Line(transaction.Kind switch
     {
         "coinbase" => $"{Amounts.Text(transaction.Value ?? 0)} to {Receivers(transaction)}",
         "payment" => $"{Paid(transaction)}, fee {Amounts.Text(transaction.Fee ?? 0)}",
@@ -56,7 +56,7 @@ internal static class WatchText
 
     /// <summary>Anything else in the same columns.</summary>
     public static string Row(DateTimeOffset time, string name, string height, string hash, string what) =>
-        PlainText.Of(string.Create(
+        PlainText.Line(string.Create(
             CultureInfo.InvariantCulture,
             $"{time:HH:mm:ss}  {name,-14}  {height,6}  {hash,-HashDigits}  {what}")).TrimEnd();
 

@@ -121,14 +121,19 @@ internal sealed class LedgerEndpoints(NodeService service)
             cancel));
     }
 
-    private async Task<Ok<ElectionDto>> ElectionAsync(string name, CancellationToken cancel) =>
-        TypedResults.Ok(await service.ReadAsync(node => Election(node, VotingNames.Of(name)), cancel)
+    private async Task<Ok<ElectionDto>> ElectionAsync(string name, HttpContext context, CancellationToken cancel)
+    {
+        name = VotingNames.Of(RouteText.Decode(context, name, ^1));
+        return TypedResults.Ok(await service.ReadAsync(node => Election(node, name), cancel)
             ?? throw new NodeRequestException(Problems.NotFound(
                 "there is neither an election nor a ballot of this name.")));
+    }
 
-    private async Task<Ok<BallotDto>> BallotAsync(string name, string voter, CancellationToken cancel)
+    private async Task<Ok<BallotDto>> BallotAsync(
+        string name, string voter, HttpContext context, CancellationToken cancel)
     {
-        (name, voter) = (VotingNames.Of(name), VotingNames.Of(voter));
+        name = VotingNames.Of(RouteText.Decode(context, name, ^3));
+        voter = VotingNames.Of(RouteText.Decode(context, voter, ^1));
         (Where? where, TransactionId id) = await service.ReadAsync(
             node =>
             {
