@@ -52,3 +52,24 @@ build() {
         fail "the build failed; what the compiler said stands above."
     fi
 }
+
+# Reads lines of "PROGRAM DEBIAN_PACKAGE..." and installs the packages of the programs that are missing. Installing
+# requires root and apt-get; otherwise this names the packages and returns 1.
+install_tools() {
+    missing=''
+    while read -r program package; do
+        command -v "$program" >/dev/null 2>&1 || missing="$missing $package"
+    done
+    [ -n "$missing" ] || return 0
+    if command -v apt-get >/dev/null 2>&1 && [ "$(id -u)" = 0 ]; then
+        # shellcheck disable=SC2086 # one argument per package
+        set -- env DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends $missing
+        if apt_log=$({ "$@" || { apt-get update && "$@"; }; } 2>&1 </dev/null); then
+            echo "${0##*/}: installed$missing"
+            return 0
+        fi
+        printf '%s\n' "$apt_log" | tail -n 5 >&2
+    fi
+    echo "${0##*/}: missing tools. On Debian, run as root: apt-get install$missing" >&2
+    return 1
+}
