@@ -1,3 +1,6 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using System.Net;
 using System.Text.RegularExpressions;
 using Blockchain.Host.Files;
 using Blockchain.Host.Links;
@@ -17,6 +20,15 @@ public sealed partial class PostgresAddress
 
     /// <summary>The ledger's schema: "Search Path" of the text.</summary>
     public string Schema { get; }
+
+    /// <summary>A warning if a server is remote and no SSL mode was chosen; otherwise null. Npgsql's default accepts
+    /// any certificate and falls back to plain text.</summary>
+    public string? Warning =>
+        _text.Host!.Split(',', StringSplitOptions.TrimEntries).All(IsLocal)
+        || new DbConnectionStringBuilder { ConnectionString = _text.ConnectionString }.ContainsKey("SSL Mode")
+            ? null
+            : $"the connection to {_text.Host} may be unencrypted, and the server is not authenticated. Add "
+                + "'SSL Mode=VerifyFull', or 'SSL Mode=Prefer' to accept this.";
 
     /// <summary>Whether a text means PostgreSQL, right or wrong, and not a folder or an address.</summary>
     public static bool IsMeant(string text) => Host().IsMatch(text);
@@ -80,26 +92,38 @@ public sealed partial class PostgresAddress
     /// each connection: one that is gone without a word would hold up every one of them.</summary>
     internal async Task<NpgsqlMultiHostDataSource> FindAsync(string purpose, int seconds, CancellationToken cancel)
     {
-        (_, NpgsqlMultiHostDataSource found) = await FirstAnswer.TakeAsync(
-            _text.Host!.Split(','),
-            async (server, stop) =>
+        ConcurrentDictionary<string, Exception> faults = [];
+        try
+        {
+            return (await FirstAnswer.TakeAsync(_text.Host!.Split(','), OpenAsync, cancel)).Link;
+        }
+        catch (NpgsqlException) when (faults.Count > 1)
+        {
+            throw new NoPrimaryException(faults);
+        }
+
+        async Task<NpgsqlMultiHostDataSource> OpenAsync(string server, CancellationToken stop)
+        {
+            NpgsqlMultiHostDataSource source = Connect(purpose, seconds, server);
+            try
             {
-                NpgsqlMultiHostDataSource source = Connect(purpose, seconds, server);
-                try
-                {
-                    await using NpgsqlConnection first =
-                        await source.OpenConnectionAsync(TargetSessionAttributes.Primary, stop);
-                    return source;
-                }
-                catch
-                {
-                    await source.DisposeAsync();
-                    throw;
-                }
-            },
-            cancel);
-        return found;
+                await using NpgsqlConnection first =
+                    await source.OpenConnectionAsync(TargetSessionAttributes.Primary, stop);
+                return source;
+            }
+            catch (Exception fault)
+            {
+                faults[server] = fault;
+                await source.DisposeAsync();
+                throw;
+            }
+        }
     }
+
+    // A path, or a name that starts with '@', is a Unix socket.
+    private static bool IsLocal(string server) => Path.IsPathRooted(server) || server.StartsWith('@')
+        || server.Split(':')[0].Equals("localhost", StringComparison.OrdinalIgnoreCase)
+        || (IPEndPoint.TryParse(server, out IPEndPoint? endpoint) && IPAddress.IsLoopback(endpoint.Address));
 
     [GeneratedRegex(@"(^|;)\s*(Host|Server)\s*=", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Host();

@@ -100,7 +100,12 @@ public sealed class PostgresLedger : ILedgerReader
         Execute($"""
             BEGIN;
             SELECT pg_advisory_xact_lock(hashtextextended('blockchain {schema}', 0));
-            CREATE SCHEMA IF NOT EXISTS {schema};
+            DO $$ BEGIN
+                -- Even with IF NOT EXISTS, CREATE SCHEMA needs the CREATE privilege on the database.
+                IF NOT EXISTS (SELECT FROM pg_namespace WHERE nspname = '{schema}') THEN
+                    CREATE SCHEMA IF NOT EXISTS {schema};
+                END IF;
+            END $$;
             CREATE TABLE IF NOT EXISTS {schema}.ledger (
                 idx bigint PRIMARY KEY, block bytea NOT NULL, hash bytea NOT NULL);
             CREATE TABLE IF NOT EXISTS {schema}.accounts (

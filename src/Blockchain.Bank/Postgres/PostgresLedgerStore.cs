@@ -200,7 +200,7 @@ public sealed class PostgresLedgerStore : ILedgerStore
         long sent = Stopwatch.GetTimestamp();
         try
         {
-            if (command.ExecuteScalar() is not 1L)
+            if (ReplicatedCommit.Run(command, static commit => commit.ExecuteScalar()) is not 1L)
             {
                 throw new StoreFaultException($"{_address}: another bank has taken the ledger over");
             }

@@ -68,6 +68,7 @@ public sealed class PostgresStandby(
 
     private static bool MayPass(Exception fault) => fault is NpgsqlException or StoreFaultException
         && fault.GetBaseException() is not StoreFaultException
+        && (fault is not NoPrimaryException all || all.Faults.Any(MayPass))
         && !(fault.GetBaseException() is PostgresException refused
             && Lasting.Any(kind => refused.SqlState.StartsWith(kind, StringComparison.Ordinal)));
 
@@ -105,6 +106,7 @@ public sealed class PostgresStandby(
         try
         {
             writer = source.OpenConnection(TargetSessionAttributes.Primary);
+            MakeDurable(writer);
             string beat = seen.Beat?.ToString(CultureInfo.InvariantCulture) ?? "NULL";
             using NpgsqlCommand take = new(
                 $"""
@@ -116,9 +118,8 @@ public sealed class PostgresStandby(
                 writer);
             take.Parameters.Add(new NpgsqlParameter<string> { TypedValue = self });
             long sent = Stopwatch.GetTimestamp();
-            if (Read(take) is { } taken)
+            if (ReplicatedCommit.Run(take, Read) is { } taken)
             {
-                MakeDurable(writer);
                 return new PostgresLedgerStore(address, source, writer, taken, sent);
             }
         }
@@ -135,10 +136,12 @@ public sealed class PostgresStandby(
     }
 
     // Commits are flushed whatever the server's default is. Its copies are the business of who looks after it.
+    // ReplicatedCommit needs to receive warnings.
     private void MakeDurable(NpgsqlConnection writer)
     {
         using NpgsqlCommand command = new(
             """
+            SET client_min_messages = warning;
             SELECT set_config('synchronous_commit', 'on', false)
             WHERE current_setting('synchronous_commit') IN ('off', 'local', 'remote_write');
             SELECT count(*) > 0 AND current_setting('synchronous_standby_names') = '' FROM pg_stat_replication

@@ -78,11 +78,22 @@ public static partial class LedgerSources
     {
         try
         {
-            return PostgresAddress.Parse(text);
+            PostgresAddress address = PostgresAddress.Parse(text);
+            WarnIfInsecure(address);
+            return address;
         }
         catch (FormatException fault)
         {
             throw new CliException(ExitCode.Usage, $"the server is wrong: {fault.Message}.", fault);
+        }
+    }
+
+    /// <summary>Prints the address's warning, if it has one.</summary>
+    internal static void WarnIfInsecure(PostgresAddress? address)
+    {
+        if (address?.Warning is { } warning)
+        {
+            Console.Error.WriteLine($"warning: {warning}");
         }
     }
 

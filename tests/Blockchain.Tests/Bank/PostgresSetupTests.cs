@@ -1,0 +1,91 @@
+using Blockchain.Bank.Postgres;
+using Blockchain.Bank.Store;
+using Blockchain.Host.Files;
+using Npgsql;
+
+namespace Blockchain.Tests.Bank;
+
+/// <summary>Replication, privileges, TLS and several hosts, as operators configure them.</summary>
+[Collection(PostgresFixture.Name)]
+public sealed class PostgresSetupTests(PostgresFixture server)
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
+
+    [PostgresFact]
+    public async Task A_commit_whose_wait_for_the_replica_is_cancelled_is_not_durable()
+    {
+        using PostgresLedgerStore store =
+            await TakeAsync($"{server.NewLedger()};Options=-c client_min_messages=error");
+        RequireReplica("absent");
+        try
+        {
+            Task writing = Task.Run(() => SpinWait.SpinUntil(
+                () =>
+                {
+                    store.Append(new LedgerBatch(0, [], [], null));
+                    return false;
+                },
+                Timeout));
+            const string Cancel = "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+            SpinWait.SpinUntil(() => server.Query(Cancel) is true, Timeout).Should().BeTrue();
+
+            (await Assert.ThrowsAsync<StoreFaultException>(() => writing.WaitAsync(Timeout)))
+                .Message.Should().Contain("may not be replicated");
+        }
+        finally
+        {
+            RequireReplica(string.Empty);
+        }
+    }
+
+    [PostgresFact]
+    public async Task Owning_an_existing_schema_is_enough()
+    {
+        server.Query("CREATE ROLE tenant LOGIN; CREATE SCHEMA rented AUTHORIZATION tenant");
+
+        using PostgresLedgerStore store = await TakeAsync($"{server.Server};Username=tenant;Search Path=rented");
+
+        server.Query("SELECT epoch FROM rented.writer").Should().Be(1L);
+    }
+
+    [PostgresFact]
+    public async Task The_error_of_each_host_is_reported_and_the_bank_waits_while_one_may_recover()
+    {
+        using TemporaryFolder noSocket = new();
+        using CancellationTokenSource stop = new(Timeout);
+        string host = new NpgsqlConnectionStringBuilder(server.Server).Host!;
+        string? report = null;
+        PostgresStandby standby = new(
+            PostgresAddress.Parse($"Host={noSocket.Path},{host};Username=nobody"), "test", _ => { },
+            message =>
+            {
+                report = message;
+                stop.Cancel();
+            });
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => standby.TakeAsync(false, stop.Token));
+
+        report.Should().Contain($"{noSocket.Path}: ").And.Contain($"{host}: 28000");
+        await Assert.ThrowsAsync<StoreFaultException>(
+            () => TakeAsync($"Host={host},{host.Replace("127.0.0.1", "localhost")};Username=nobody"));
+    }
+
+    [Theory]
+    [InlineData("Host=localhost,db2", true)]
+    [InlineData("Host=192.0.2.1:5432", true)]
+    [InlineData("Host=db1;SSL Mode=VerifyFull", false)]
+    [InlineData("Host=db1;sslmode=prefer", false)]
+    [InlineData("Host=localhost:5433,127.0.0.1,[::1]:5432,/run/postgresql", false)]
+    public void A_remote_server_without_an_SSL_mode_gets_a_warning(string text, bool warns) =>
+        (PostgresAddress.Parse(text).Warning is not null).Should().Be(warns);
+
+    private static Task<PostgresLedgerStore> TakeAsync(string text) =>
+        new PostgresStandby(PostgresAddress.Parse(text), "test", _ => { }, _ => { })
+            .TakeAsync(false, default).WaitAsync(Timeout);
+
+    private void RequireReplica(string name)
+    {
+        server.Query($"ALTER SYSTEM SET synchronous_standby_names = '{name}'");
+        server.Query("SELECT pg_reload_conf()");
+    }
+}
