@@ -7,6 +7,8 @@ RUN dotnet publish src/Blockchain.Cli -c Release -o /app
 FROM mcr.microsoft.com/dotnet/aspnet:10.0
 COPY --from=build /app /app
 ENV BLOCKCHAIN_DATA=/data
+# Npgsql tries GSS encryption first, and this image has no Kerberos library.
+ENV PGGSSENCMODE=disable
 RUN mkdir /data && chown $APP_UID /data
 USER $APP_UID
 VOLUME /data

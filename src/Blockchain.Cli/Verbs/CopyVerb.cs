@@ -6,12 +6,15 @@ using Blockchain.Cli.Ledgers;
 using Blockchain.Commands;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 
 namespace Blockchain.Cli.Verbs;
 
 /// <summary><c>blockchain copy SOURCE STORE</c>: takes the ledger of a stopped bank to PostgreSQL, or back.</summary>
 public static class CopyVerb
 {
+    private const string BackupHint = "To copy the ledger of a running bank, use 'blockchain backup'.";
+
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
@@ -54,6 +57,18 @@ public static class CopyVerb
                 LedgerSources.Server(text), "blockchain copy", static _ => { },
                 static what => Console.Error.WriteLine($"blockchain: copy {what}"));
             return await standby.TakeAsync(isBackup: isTarget, cancel);
+        }
+
+        if (text.Contains("://", StringComparison.Ordinal))
+        {
+            throw new CliException(
+                ExitCode.Usage,
+                $"copy takes a directory or a connection string (Host=...), not a URL. {BackupHint}");
+        }
+
+        if (!isTarget && FolderLock.IsHeld(text))
+        {
+            throw new CliException(ExitCode.Failed, $"{text} is in use by a running bank. Stop it first. {BackupHint}");
         }
 
         LedgerFolder folder = new(Path.GetFullPath(text));

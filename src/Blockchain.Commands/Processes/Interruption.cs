@@ -8,6 +8,8 @@ namespace Blockchain.Commands.Processes;
 /// </summary>
 public sealed class Interruption : IDisposable
 {
+    private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(30);
+    private readonly TaskCompletionSource _finished = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly List<PosixSignalRegistration> _registrations = [];
     private int _signals;
@@ -17,7 +19,8 @@ public sealed class Interruption : IDisposable
     {
         foreach (PosixSignal signal in (PosixSignal[])[PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP])
         {
-            _registrations.Add(PosixSignalRegistration.Create(signal, OnSignal));
+            _registrations.Add(PosixSignalRegistration.Create(
+                signal, OperatingSystem.IsWindows() ? OnWindowsSignal : OnSignal));
         }
     }
 
@@ -33,8 +36,25 @@ public sealed class Interruption : IDisposable
     /// <inheritdoc/>
     public void Dispose()
     {
+        // First: on Windows, unregistering waits for a running handler.
+        _finished.TrySetResult();
         _registrations.ForEach(registration => registration.Dispose());
         _stop.Dispose();
+    }
+
+    // When the console closes or the system shuts down, Windows ends the process as soon as the handler returns.
+    internal void OnWindowsSignal(PosixSignalContext context)
+    {
+        if (context.Signal == PosixSignal.SIGINT)
+        {
+            OnSignal(context);
+            return;
+        }
+
+        // Asynchronously, so that shutdown never reaches Dispose on the handler's own thread.
+        context.Cancel = true;
+        _ = _stop.CancelAsync();
+        _finished.Task.Wait(ShutdownTimeout);
     }
 
     internal void OnSignal(PosixSignalContext context)

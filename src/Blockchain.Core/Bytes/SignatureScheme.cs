@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Security.Cryptography;
 
 namespace Blockchain.Core.Bytes;
@@ -21,6 +22,9 @@ public sealed class EcdsaP256 : ISignatureScheme
     private const int MaxCachedKeys = 1024;
     private readonly Dictionary<PublicKey, ECDsa> _keys = [];
 
+    /// <summary>Imports a key into the platform's cryptography.</summary>
+    internal Func<ECParameters, ECDsa> Import { get; init; } = ECDsa.Create;
+
     /// <inheritdoc/>
     public bool Verify(PublicKey key, Hash digest, Signature signature)
     {
@@ -34,6 +38,17 @@ public sealed class EcdsaP256 : ISignatureScheme
     /// <summary>Whether the coordinates are a point of the curve, so that something can be signed by its
     /// holder.</summary>
     public bool IsValid(PublicKey key) => TryImport(key, out _);
+
+    // y^2 = x^3 - 3x + b (mod p), with the parameters of NIST SP 800-186.
+    private static bool IsOnCurve(ECPoint point)
+    {
+        BigInteger p = Of(Convert.FromHexString("FFFFFFFF00000001000000000000000000000000FFFFFFFFFFFFFFFFFFFFFFFF"));
+        BigInteger b = Of(Convert.FromHexString("5AC635D8AA3A93E7B3EBBD55769886BC651D06B0CC53B0F63BCE3C3E27D2604B"));
+        (BigInteger x, BigInteger y) = (Of(point.X), Of(point.Y));
+        return x < p && y < p && ((x * x * x) - (3 * x) + b - (y * y)) % p == 0;
+
+        static BigInteger Of(ReadOnlySpan<byte> bytes) => new(bytes, isUnsigned: true, isBigEndian: true);
+    }
 
     private bool TryImport(PublicKey key, [System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out ECDsa? verifier)
     {
@@ -51,11 +66,15 @@ public sealed class EcdsaP256 : ISignatureScheme
         };
         try
         {
-            verifier = ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, Q = point });
+            verifier = Import(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, Q = point });
         }
-        catch (CryptographicException)
+        catch (Exception fault) when (fault is CryptographicException or PlatformNotSupportedException)
         {
-            return false;
+            // Platforms report an invalid point and their own failure alike. Only the first is evidence of forgery.
+            return IsOnCurve(point)
+                ? throw new PlatformNotSupportedException(
+                    $"cannot check signatures: this system failed to load a valid P-256 key ({fault.Message})", fault)
+                : false;
         }
 
         // Importing a key costs more than checking a signature, and a ledger has few keys.

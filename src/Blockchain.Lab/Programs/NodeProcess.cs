@@ -46,11 +46,15 @@ public sealed partial class NodeProcess : INode
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            StandardInputEncoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false),
+            StandardOutputEncoding = Encoding.UTF8,
+            StandardErrorEncoding = Encoding.UTF8,
             UseShellExecute = false,
             CreateNoWindow = true,
         };
         start.Environment[Mark] = _mark;
         start.Environment["PYTHONHASHSEED"] = "0"; // without it the order of a set of strings is another each time
+        start.Environment["PYTHONIOENCODING"] = "utf-8";
         start.Environment["PYTHONUNBUFFERED"] = "1";
         try
         {

@@ -1,8 +1,9 @@
+using Blockchain.Host.Files;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.IntegrationTests.Cli;
 
-/// <summary>Oversized files and misspelled settings, given to real processes.</summary>
+/// <summary>Oversized files, misspelled settings and other unexpected input on the command line.</summary>
 public sealed class InputFileTests
 {
     [UnixFact]
@@ -33,6 +34,29 @@ public sealed class InputFileTests
 
             (result.Output + result.Errors).Should().Contain("longer than").And.NotContain("\n");
             result.ExitCode.Should().Be(exit, result.ToString());
+        }
+    }
+
+    [Fact]
+    public async Task Piped_output_is_UTF8_in_any_locale()
+    {
+        using TempFolder data = new();
+        Dictionary<string, string> latin1 = new() { ["LC_ALL"] = "en_US.ISO-8859-1" };
+
+        await using ProcessRunner vote = ProcessRunner.Start(data, latin1, "vote", "key", "Ж李");
+
+        (await vote.WaitForExitAsync()).Output.Should().StartWith("Ж李 ");
+    }
+
+    [Fact]
+    public async Task Copy_points_to_backup_for_a_running_bank()
+    {
+        using TempFolder data = new();
+        using FolderLock running = FolderLock.Take(data.Sub("bank"));
+
+        foreach (string source in new[] { data.Sub("bank"), "http://127.0.0.1:1" })
+        {
+            (await InProcess.RunAsync(null, "copy", source, data.Sub("copy"))).Errors.Should().Contain(" backup'");
         }
     }
 

@@ -91,6 +91,16 @@ public sealed class OutboundRequestTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task The_API_reference_has_remote_fonts_telemetry_and_chat_turned_off()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        using HttpClient http = new(new DirectHandler(network.Bank.Address));
+
+        (await http.GetStringAsync(new Uri(network.Bank.Address, "/scalar/"))).Should().ContainAll(
+            "\"withDefaultFonts\":false", "\"telemetry\":false", "\"agent\":{\"disabled\":true");
+    }
+
     private SslStreamCertificateContext CertificateWithIssuerUrl()
     {
         using ECDsa issuer = ECDsa.Create(ECCurve.NamedCurves.nistP256);

@@ -21,7 +21,7 @@ public sealed class StoppedNode : IDisposable
         _path = path;
         _connection = new SqliteConnection(new SqliteConnectionStringBuilder
         {
-            DataSource = hasLog ? path : $"{new Uri(Path.GetFullPath(path)).AbsoluteUri}?immutable=1",
+            DataSource = hasLog ? path : SqliteUri.Immutable(path),
             Mode = hasLog ? SqliteOpenMode.ReadWrite : SqliteOpenMode.ReadOnly,
             Pooling = false,
         }.ToString());
