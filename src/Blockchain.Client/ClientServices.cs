@@ -1,9 +1,12 @@
 using System.Diagnostics.Metrics;
+using Blockchain.Client.Application;
 using Blockchain.Client.Files;
 using Blockchain.Client.Links;
+using Blockchain.Client.Remote;
 using Blockchain.Client.Service;
 using Blockchain.Client.Web;
 using Blockchain.Host.Http;
+using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
@@ -28,6 +31,9 @@ internal static class ClientServices
         services.AddSingleton<ClientMetrics>();
         services.AddFiles(options, folder);
         services.AddPart<ClientService>();
+        services.AddSingleton(provider => new ClientApplication(provider.GetRequiredService<ClientService>(), time));
+        services.AddSingleton<CommandServer>();
+        services.Configure<OpenApiOptions>("v1", ClientOpenApi.Describe);
         services.AddLinks(options, folder);
         services.AddHealthChecks().AddCheck<MemberCheck>("member");
         return services;

@@ -1,9 +1,10 @@
+using System.Text.Json.Serialization;
 using Refit;
 
 namespace Blockchain.Payments;
 
-/// <summary>An open client, which pays from its account. All methods throw <see cref="ApiException"/> when the answer
-/// is no.</summary>
+/// <summary>A running client, which pays from its account. All methods throw <see cref="ApiException"/> for an error
+/// response, and <see cref="ApiRequestException"/> if the connection fails.</summary>
 public interface IPaymentApi : IDisposable
 {
     /// <summary>Pays, and waits for the outcome.</summary>
@@ -23,11 +24,24 @@ public interface IPaymentApi : IDisposable
 /// <param name="To">Name of the client that gets it, or the number of its account.</param>
 /// <param name="Amount">Digits with at most two decimals behind a point: "5" or "5.00".</param>
 /// <param name="Memo">At most 70 characters for the one who gets it.</param>
-public sealed record PaymentRequest(string To, string Amount, string? Memo = null);
+public sealed record PaymentRequest(string To, string Amount, string? Memo = null)
+{
+    /// <summary>The idempotency key, as an alternative to the header. If both are given, they must be equal.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? Key { get; init; }
+
+    /// <summary>Validates the transfer and predicts its outcome without paying it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool DryRun { get; init; }
+
+    /// <summary>The account that you expect to pay from. Any other client refuses the request.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? From { get; init; }
+}
 
 /// <summary>A payment and what has become of it.</summary>
-/// <param name="Id">32 hexadecimal digits.</param>
-/// <param name="Status">SUCCESS, ABORT, or PENDING while it is kept and not made yet.</param>
+/// <param name="Id">32 hexadecimal digits; empty in a dry run.</param>
+/// <param name="Status">SUCCESS, ABORT, PENDING, CANCELLED, or READY for a dry run that would succeed.</param>
 /// <param name="Reason">Why ABORT, else null.</param>
 /// <param name="From">Number of the paying account.</param>
 /// <param name="To">Number of the account paid.</param>
@@ -35,4 +49,29 @@ public sealed record PaymentRequest(string To, string Amount, string? Memo = nul
 /// <param name="Key">The key under which it is made once at most; null for none.</param>
 /// <param name="Block">Index of its block; null while it is pending.</param>
 public sealed record Payment(
-    string Id, string Status, string? Reason, int From, int To, string Amount, string Memo, string? Key, long? Block);
+    string Id, string Status, string? Reason, int From, int To, string Amount, string Memo, string? Key, long? Block)
+{
+    /// <summary>Whether an earlier request with the same idempotency key created the transfer.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Replayed { get; init; }
+
+    /// <summary>Whether this answers a dry run, which paid nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool DryRun { get; init; }
+
+    /// <summary>Parts of the request that were ignored or look like mistakes; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public IReadOnlyList<string>? Warnings { get; init; }
+
+    /// <summary>While pending: the names of the clients that it waits for, or "the bank".</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public IReadOnlyList<string>? WaitingFor { get; init; }
+
+    /// <summary>Compares the transfers and not the responses, so a replay equals the original.</summary>
+    public bool Equals(Payment? other) => other is not null
+        && (Id, Status, Reason, From, To) == (other.Id, other.Status, other.Reason, other.From, other.To)
+        && (Amount, Memo, Key, Block) == (other.Amount, other.Memo, other.Key, other.Block);
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Id, Status);
+}

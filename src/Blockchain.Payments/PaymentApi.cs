@@ -1,6 +1,7 @@
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using Blockchain.Host.Http;
 using Refit;
 
@@ -17,12 +18,18 @@ public static class PaymentApi
     /// that it is this client.</param>
     /// <exception cref="IOException">The folder has no token or no key.</exception>
     /// <exception cref="UnauthorizedAccessException">They belong to somebody else.</exception>
-    public static IPaymentApi Connect(string address, string folder)
+    public static IPaymentApi Connect(string address, string folder) => ConnectAccount(address, folder);
+
+    /// <summary>Like <see cref="Connect"/>, with the balance, history, event stream and cancellation too.</summary>
+    public static IAccountApi ConnectAccount(string address, string folder)
     {
         string token = File.ReadAllText(Path.Combine(folder, "token")).Trim();
 
         // .NET applies http_proxy to loopback too, which would send the token to the proxy.
         SocketsHttpHandler handler = new() { UseProxy = !new Uri(address).IsLoopback };
+
+        // Idempotency keys may contain any text.
+        handler.RequestHeaderEncodingSelector = static (_, _) => Encoding.UTF8;
         if (address.StartsWith("https:", StringComparison.OrdinalIgnoreCase))
         {
             using ECDsa key = ECDsa.Create();
@@ -34,7 +41,7 @@ public static class PaymentApi
                 && certificate.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(expected);
         }
 
-        return RestService.ForGenerated<IPaymentApi>(
+        return RestService.ForGenerated<IAccountApi>(
             new HttpClient(new WholeAnswerHandler(MostBytes) { InnerHandler = handler })
             {
                 BaseAddress = new Uri(address),

@@ -6,4 +6,6 @@ namespace Blockchain.Payments;
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(PaymentRequest))]
 [JsonSerializable(typeof(Payment))]
+[JsonSerializable(typeof(PaymentPage))]
+[JsonSerializable(typeof(AccountBalance))]
 internal sealed partial class PaymentJson : JsonSerializerContext;

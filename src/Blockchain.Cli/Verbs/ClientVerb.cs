@@ -46,6 +46,13 @@ public static class ClientVerb
     /// <returns>The exit code.</returns>
     internal static async Task<int> RunAsync(ClientOptions options, ClientManner manner, VerbContext context)
     {
+        if (manner is { IsInteractive: false, Stay: false })
+        {
+            using ClientScript script = new(manner);
+            return await script.RunAsync(
+                options, async own => (await RunOnceAsync(own, manner, context, script)).ExitCode, context.Stopping);
+        }
+
         (int exitCode, string name) = await RunOnceAsync(options, manner, context);
         while (exitCode == PromptSession.Suspended && !OperatingSystem.IsWindows())
         {
@@ -57,7 +64,7 @@ public static class ClientVerb
     }
 
     private static async Task<(int ExitCode, string Name)> RunOnceAsync(
-        ClientOptions options, ClientManner manner, VerbContext context)
+        ClientOptions options, ClientManner manner, VerbContext context, ClientScript? script = null)
     {
         using Logs logs = new(context.LogLevel, manner.IsInteractive);
         await using ClientHost host = await ClientHost.StartAsync(
@@ -69,7 +76,16 @@ public static class ClientVerb
             _ => ended.CancelAsync(), CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
         int exitCode = manner.Stay
             ? await StayAsync(host, manner.Json, ended.Token)
-            : await RunCommandsAsync(host.Session, manner, Path.Combine(options.DataDirectory, "history"), ended.Token);
+            : await (script?.RunOnAsync(host.Session, ended.Token)
+                ?? PromptAsync(host.Session, Path.Combine(options.DataDirectory, "history"), ended.Token));
+
+        // A script finishes the commands that other scripts have sent it. A person who quits is not kept waiting.
+        Task served = host.Commands.CloseAsync();
+        if (script is not null && !manner.WithParent)
+        {
+            await served.WaitAsync(ended.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
         if (host.Completion.IsFaulted)
         {
             await host.Completion;
@@ -101,31 +117,12 @@ public static class ClientVerb
         }
     }
 
-    private static async Task<int> RunCommandsAsync(
-        IClientSession session, ClientManner manner, string historyPath, CancellationToken cancellation)
+    private static async Task<int> PromptAsync(
+        IClientSession session, string historyPath, CancellationToken cancellation)
     {
-        if (manner.IsInteractive)
-        {
-            using ConsoleTerminal terminal = new();
-            using PromptSession prompt = new(session, terminal, historyPath, TimeProvider.System);
-            return await prompt.RunAsync(cancellation);
-        }
-
-        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        using TextReader input = manner.Commands is { } commands ? new StringReader(commands) : LineInput.OfConsole();
-        if (manner.WithParent && input is LineInput lines)
-        {
-            // Whoever drives this client takes every answer before it ends the input, so nobody waits for one now.
-            _ = lines.Ended.ContinueWith(
-                _ => stop.CancelAsync(), cancellation, TaskContinuationOptions.None, TaskScheduler.Default);
-        }
-
-        bool isPerson = Prompting.IsDumbTerminal && manner is { Commands: null, Json: false };
-        ScriptOptions options = isPerson
-            ? new ScriptOptions(Json: false, KeepGoing: true, "> ")
-            : new ScriptOptions(manner.Json, manner.KeepGoing);
-        ScriptSession script = new(session, input, Console.Out, Console.Error, options, TimeProvider.System);
-        return await script.RunAsync(stop.Token);
+        using ConsoleTerminal terminal = new();
+        using PromptSession prompt = new(session, terminal, historyPath, TimeProvider.System);
+        return await prompt.RunAsync(cancellation);
     }
 
     /// <summary>Keeps the chain and takes part in the agreement until told to stop.</summary>

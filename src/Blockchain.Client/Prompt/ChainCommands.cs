@@ -1,4 +1,5 @@
 using System.Globalization;
+using Blockchain.Client.Application;
 using Blockchain.Client.Service;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
@@ -11,7 +12,7 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Prompt;
 
 /// <summary>Commands about the own chain.</summary>
-internal sealed class ChainCommands(IClientSession session)
+internal sealed class ChainCommands(IClientSession session, ClientQueries queries)
 {
     private const int DefaultBlocks = 100;
     private const int MaxBlocks = 10_000;
@@ -54,7 +55,7 @@ internal sealed class ChainCommands(IClientSession session)
 
     public async Task<Reply> HistoryAsync(int? account, long? last)
     {
-        int id = account ?? await session.ReadAsync(process => process.Id);
+        int id = account ?? (await queries.StatusAsync()).Id;
         int most = (int)Math.Min(last ?? DefaultBlocks, MaxBlocks);
         Queue<StoredBlock> shown = new();
         long count = 0;
@@ -119,8 +120,7 @@ internal sealed class ChainCommands(IClientSession session)
         return null;
     }
 
-    private Task<long> CountAsync() =>
-        session.ReadAsync(process => process.Chain.SettledCount + process.Chain.Provisional.Count);
+    private async Task<long> CountAsync() => (await queries.StatusAsync()).Blocks;
 
     private async Task<List<StoredBlock>> ReadAsync(long from, long count)
     {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Blockchain.Client.Application;
 using Blockchain.Core.Ledger;
 
 namespace Blockchain.Client.Prompt;
@@ -13,6 +14,9 @@ public readonly record struct AccountWord(int Number, string? Name = null)
     /// <summary>The number of the account that is meant; null where no client has the name.</summary>
     public int? Find(LedgerState ledger) => Name is { } name ? ledger.FindNamed(name)?.Id : Number;
 
+    internal static AccountWord Of(string word) =>
+        TransferOrder.NumberOf(word) is { } number ? number : new AccountWord(0, word);
+
     /// <inheritdoc/>
     public override string ToString() => Name ?? Number.ToString(CultureInfo.InvariantCulture);
 }
@@ -24,16 +28,43 @@ public abstract record Command
     {
     }
 
+    /// <summary>What the client must have before it runs the command.</summary>
+    internal Needs Needs => this switch
+    {
+        Transfer { DryRun: true } or Pay { DryRun: true } or Balance or Balances => Needs.Bank,
+        Chain or OneBlock or History or Verify => Needs.Chain,
+        Queue or Why or Clock or Peers => Needs.View,
+        Cancel or Help or Log or Clear or Exit => Needs.Nothing,
+        _ => Needs.Membership,
+    };
+
     /// <summary>Pay from the own account.</summary>
     /// <param name="Amount">How much; above zero and within the limit.</param>
     /// <param name="Wait">Whether the prompt waits for the outcome; scripts always do.</param>
     /// <param name="PaymentKey">Under which the payment is made once at most; empty for none.</param>
     public sealed record Transfer(
-        AccountWord To, Money Amount, string Memo, bool Wait, string PaymentKey = "") : Command;
+        AccountWord To, Money Amount, string Memo, bool Wait, string PaymentKey = "") : Command
+    {
+        /// <summary>Only check it, and show what would be paid.</summary>
+        public bool DryRun { get; init; }
+    }
 
     /// <summary>Pay a list.</summary>
     /// <param name="DryRun">Only check it, and show what would be paid.</param>
-    public sealed record Pay(string File, bool DryRun) : Command;
+    public sealed record Pay(string File, bool DryRun) : Command
+    {
+        /// <summary>Do not ask for confirmation when the list has warnings.</summary>
+        public bool Yes { get; init; }
+
+        /// <summary>The bytes of the file, once they have been read.</summary>
+        internal byte[]? Content { get; set; }
+
+        internal OnWarning Warnings { get; init; }
+    }
+
+    /// <summary>Withdraw a pending transfer.</summary>
+    /// <param name="Which">Its id or idempotency key; null if only one is pending.</param>
+    public sealed record Cancel(string? Which) : Command;
 
     /// <summary>One balance, from the bank.</summary>
     /// <param name="Account">The account; null for the own one.</param>

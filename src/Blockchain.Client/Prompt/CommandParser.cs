@@ -9,10 +9,26 @@ public static class CommandParser
     /// comment.</summary>
     public static IReadOnlyList<ReadResult> Parse(string line)
     {
-        List<ReadResult> results = [];
-        foreach (CommandWords words in CommandTokenizer.Split(line))
+        IReadOnlyList<CommandWords> commands = CommandTokenizer.Split(line, IsText);
+        ReadResult[] results = new ReadResult[commands.Count];
+
+        // In "t bob 5 rent; May --key k" the semicolon cuts the key off. So a command is shown whatever follows it and
+        // is not a command, just as it is shown its comment.
+        List<string> cutOff = [];
+        for (int i = commands.Count - 1; i >= 0; i--)
         {
-            results.Add(words.Fault is { } fault ? fault : Read(words.Words));
+            CommandWords words = commands[i];
+            string source = string.Join(' ', words.Raw);
+            ReadResult read = words.Fault is { } fault ? fault : Read(words, cutOff);
+            results[i] = read with { Source = source };
+            if (read.Command is null && CommandTable.Find(words.Raw[0])?.ReadWritten is null)
+            {
+                cutOff.Add($"; {source} {words.Comment}");
+            }
+            else
+            {
+                cutOff.Clear();
+            }
         }
 
         return results;
@@ -28,8 +44,14 @@ public static class CommandParser
         return new ParseFault($"no such command: {shown}. {remedy}");
     }
 
-    private static ReadResult Read(IReadOnlyList<string> words)
+    // "#12" in a memo is a reference and the value of an option is a value; "# 12" and "#note" begin comments.
+    private static bool IsText(IReadOnlyList<string> before, string word) =>
+        before.Count > 0 && word.Length > 1 && CommandTable.Find(before[0])?.ReadWritten is not null
+            && (before[^1].Equals("--key", StringComparison.OrdinalIgnoreCase) || word.Any(char.IsAsciiDigit));
+
+    private static ReadResult Read(CommandWords written, List<string> cutOff)
     {
+        IReadOnlyList<string> words = written.Words;
         CommandSpec? spec = null;
         int used = 2;
         if (words.Count >= 2)
@@ -49,7 +71,16 @@ public static class CommandParser
         }
 
         List<string> arguments = [.. words.Skip(used)];
-        return spec.Name != "transfer" && arguments.Count > spec.MaxArguments
+        if (spec.ReadWritten is { } read)
+        {
+            return read(new CommandWords(arguments, null)
+            {
+                Raw = [.. written.Raw.Skip(used)],
+                Comment = written.Comment + string.Concat(cutOff),
+            });
+        }
+
+        return arguments.Count > spec.MaxArguments
             ? new ParseFault($"{spec.Name}: too many words. Usage: {spec.Usage}")
             : spec.Read(arguments);
     }

@@ -1,5 +1,5 @@
+using Blockchain.Client.Application;
 using Blockchain.Client.Service;
-using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
@@ -9,16 +9,33 @@ namespace Blockchain.Client.Prompt;
 
 /// <summary>Carries out commands on a running client. What they print is made here, so prompt, pipe and <c>-c</c>
 /// agree.</summary>
-/// <param name="notice">Told in a line that a command waits for the bank; null for nobody.</param>
-/// <param name="listed">Told the payment keys of a list before it is paid; null for nobody.</param>
-public sealed class CommandRunner(
-    IClientSession session, TimeProvider time, Action<string>? notice = null, Action<HashSet<string>>? listed = null)
+public sealed class CommandRunner
 {
-    private static readonly TimeSpan LocalPatience = TimeSpan.FromSeconds(3);
-    private readonly ChainCommands _chain = new(session);
-    private readonly StateCommands _state = new(session);
-    private readonly PaymentCommands _payments = new(session, new BankWait(session, time, notice));
-    private readonly ListCommand _list = new(session, new BankWait(session, time, notice), listed);
+    private readonly ClientApplication _app;
+    private readonly Action<string>? _notice;
+    private readonly ChainCommands _chain;
+    private readonly StateCommands _state;
+    private readonly TransferCommand _transfer;
+    private readonly ListCommand _list;
+
+    /// <summary>Runs commands on a session.</summary>
+    /// <param name="notice">Receives warnings, progress, and what a command waits for; null for nobody.</param>
+    /// <param name="listed">Told the payment keys of a list before it is paid; null for nobody.</param>
+    public CommandRunner(
+        IClientSession session, TimeProvider time, Action<string>? notice = null,
+        Action<HashSet<string>>? listed = null)
+        : this(new ClientApplication(session, time), notice, listed)
+    {
+    }
+
+    internal CommandRunner(ClientApplication app, Action<string>? notice, Action<HashSet<string>>? listed = null)
+    {
+        (_app, _notice) = (app, notice);
+        _chain = new ChainCommands(app.Session, app.Queries);
+        _state = new StateCommands(app.Session, app.Queries);
+        _transfer = new TransferCommand(app, notice);
+        _list = new ListCommand(app, notice, listed);
+    }
 
     /// <summary>Carries out one command and waits for its outcome.</summary>
     /// <exception cref="OperationCanceledException">The caller, or the client, has stopped.</exception>
@@ -33,7 +50,7 @@ public sealed class CommandRunner(
         {
             return Reply.Error(
                 ExitCode.Unreachable, "unreachable",
-                $"the bank at {session.BankAddress} cannot be reached. Is it running? The client keeps trying.");
+                $"the bank at {_app.Session.BankAddress} cannot be reached. Is it running? The client keeps trying.");
         }
         catch (CliException e)
         {
@@ -52,7 +69,7 @@ public sealed class CommandRunner(
         {
             // The bank's own words name a route of HTTP, where a person at a prompt needs a command.
             return command is Command.Balance { Account: { } account }
-                ? Replies.NoSuchClient(account)
+                ? await NotFoundAsync(account)
                 : Reply.Error(ExitCode.Failed, "not-found", e.Message);
         }
         catch (ApiException e)
@@ -67,60 +84,29 @@ public sealed class CommandRunner(
     /// </summary>
     /// <returns>Null to go on; otherwise why the client is no member.</returns>
     /// <exception cref="OperationCanceledException">The caller, or the client, has stopped.</exception>
-    public async Task<Reply?> WaitForMembershipAsync(Command command, CancellationToken cancellationToken)
-    {
-        bool needsBank =
-            command is Command.Transfer or Command.Pay or Command.Balance or Command.Balances or Command.All;
-        TimeSpan patience = needsBank ? BankWait.Patience : LocalPatience;
-        long since = time.GetTimestamp();
-        BankWait wait = new(session, time, needsBank ? notice : null);
-        while (true)
-        {
-            ClientPhase phase = await session.ReadAsync(process => process.Phase);
-            if (phase == ClientPhase.Member || command is Command.Help or Command.Log)
-            {
-                return null;
-            }
-
-            if (phase == ClientPhase.Stopped)
-            {
-                return needsBank ? throw new OperationCanceledException("the client has stopped") : null;
-            }
-
-            if (wait.IsInVain() || time.GetElapsedTime(since) > patience)
-            {
-                return needsBank ? Unreachable(command) : null;
-            }
-
-            wait.Notice(time.GetElapsedTime(since));
-            await Task.Delay(BankWait.LookAgain, time, cancellationToken);
-        }
-    }
+    public async Task<Reply?> WaitForMembershipAsync(Command command, CancellationToken cancellationToken) =>
+        await _app.Wait(_notice).ReadyAsync(command.Needs, cancellationToken) is { } no ? Replies.Of(no) : null;
 
     /// <summary>Hands a transfer to the client, which keeps it whatever happens from then on.</summary>
     /// <returns>The transfer under way, or the reply that refuses it or says that it was made before.</returns>
     public Task<(SubmitResult? Accepted, Reply? Answered)> SubmitAsync(Command.Transfer transfer) =>
-        _payments.SubmitAsync(transfer);
-
-    /// <summary>Waits for the outcome of a transfer that was handed over.</summary>
-    internal Task<Reply> FinishAsync(
-        Command.Transfer transfer, SubmitResult accepted, CancellationToken cancellationToken) =>
-        _payments.FinishAsync(transfer, accepted, cancellationToken);
+        _transfer.SubmitAsync(transfer);
 
     private async Task<Reply> DispatchAsync(Command command, CancellationToken cancellationToken) => command switch
     {
-        Command.Transfer transfer => await _payments.TransferAsync(transfer, cancellationToken),
+        Command.Transfer transfer => await _transfer.RunAsync(transfer, cancellationToken),
         Command.Pay list => await _list.PayAsync(list, cancellationToken),
+        Command.Cancel cancel => await CancelCommand.RunAsync(cancel, _app),
         Command.Balance { Account: { } account } => await FindAsync(account) is { } id
             ? await _state.BalanceAsync(id, cancellationToken)
-            : await PaymentCommands.NotFoundAsync(session, account),
+            : await NotFoundAsync(account),
         Command.Balance => await _state.BalanceAsync(null, cancellationToken),
         Command.Balances => await _state.BalancesAsync(cancellationToken),
         Command.Chain chain => await _chain.ChainAsync(chain.Last, chain.Full),
         Command.OneBlock block => await _chain.BlockAsync(block.Which),
         Command.History { Account: { } account } history => await FindAsync(account) is { } id
             ? await _chain.HistoryAsync(id, history.Last)
-            : await PaymentCommands.NotFoundAsync(session, account),
+            : await NotFoundAsync(account),
         Command.History history => await _chain.HistoryAsync(null, history.Last),
         Command.Queue => await _state.QueueAsync(),
         Command.Why => await _state.WhyAsync(),
@@ -128,16 +114,19 @@ public sealed class CommandRunner(
         Command.Peers => await _state.PeersAsync(),
         Command.Verify => await VerifyAsync(cancellationToken),
         Command.All => await AllAsync(cancellationToken),
-        Command.Log log => Replies.Log(session.LogPath, log.Lines),
+        Command.Log log => Replies.Log(_app.Session.LogPath, log.Lines),
         Command.Help help => Replies.Help(help.Topic),
         _ => new Reply(ExitCode.Done, [], new LinesAnswer(command.GetType().Name.ToLowerInvariant(), [])),
     };
 
-    private Task<int?> FindAsync(AccountWord account) => session.ReadAsync(process => account.Find(process.Ledger));
+    private Task<int?> FindAsync(AccountWord account) => _app.Queries.ResolveAsync(account.ToString());
+
+    private async Task<Reply> NotFoundAsync(AccountWord account) =>
+        Replies.Of(Rejection.NoSuchAccount(account.ToString(), (await _app.Queries.StatusAsync()).Id != 0));
 
     private async Task<Reply> VerifyAsync(CancellationToken cancellationToken)
     {
-        VerifyResult result = await session.VerifyAsync(cancellationToken);
+        VerifyResult result = await _app.Session.VerifyAsync(cancellationToken);
         VerifyAnswer answer = new(
             "verify", result.Fault is null, result.Count, result.Head.ToString(), result.Total.ToString(),
             result.Comparison, result.Fault?.Index, result.Fault?.Explanation);
@@ -157,14 +146,4 @@ public sealed class CommandRunner(
             ExitCode.Done, [.. balances.Lines, string.Empty, .. chain.Lines, string.Empty, .. queue.Lines],
             new AllAnswer("all", (BalancesAnswer)balances.Json, (ChainAnswer)chain.Json, (QueueAnswer)queue.Json));
     }
-
-    private Reply Unreachable(Command command) => Reply.Error(
-        ExitCode.Unreachable, "unreachable",
-        $"the bank at {session.BankAddress} "
-        + (session.IsAnswered ? "cannot be used" : $"has not answered for {BankWait.Patience.TotalSeconds:0} s")
-        + (session.BankTrouble is { } trouble ? $": {trouble}" : string.Empty)
-        + (session.IsAnswered
-            ? ". Check the address in --bank, and any proxy."
-            : ". Start it, or name another with --bank.")
-        + (command is Command.Transfer or Command.Pay ? " Nothing was paid: give the command again then." : ""));
 }

@@ -1,7 +1,5 @@
 using System.Globalization;
-using Blockchain.Core;
-using Blockchain.Core.Bytes;
-using Blockchain.Core.Ledger;
+using Blockchain.Client.Application;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
@@ -19,11 +17,24 @@ public sealed record CommandSpec(
 {
     /// <summary>The usage line: name and arguments.</summary>
     public string Usage => Arguments.Length == 0 ? Name : $"{Name} {Arguments}";
+
+    /// <summary>Set for a command with options or free text, which must also see quotes and comments.</summary>
+    internal Func<CommandWords, ReadResult>? ReadWritten { get; private init; }
+
+    internal static CommandSpec WithOptions(
+        string name, string[] aliases, string arguments, string summary, Func<CommandWords, ReadResult> read) =>
+        new(name, aliases, arguments, summary, int.MaxValue, words => read(new CommandWords(words, null)))
+        {
+            ReadWritten = read,
+        };
 }
 
 /// <summary>A command, or why the words are none.</summary>
 public readonly record struct ReadResult(Command? Command, ParseFault? Fault)
 {
+    /// <summary>The command as it was written, without its comment.</summary>
+    internal string? Source { get; init; }
+
     /// <summary>A command.</summary>
     public static implicit operator ReadResult(Command command) => new(command, null);
 
@@ -31,7 +42,7 @@ public readonly record struct ReadResult(Command? Command, ParseFault? Fault)
     public static implicit operator ReadResult(ParseFault fault) => new(null, fault);
 }
 
-/// <summary>Every command of the client and how its words are read: the one place that knows the grammar.</summary>
+/// <summary>Every command of the client, and the grammar of the simple ones.</summary>
 public static class CommandTable
 {
     private const int DefaultLogLines = 20;
@@ -40,10 +51,9 @@ public static class CommandTable
     /// <summary>The commands, in the order in which help shows them.</summary>
     public static readonly IReadOnlyList<CommandSpec> All =
     [
-        new("transfer", ["t"], "TO AMOUNT [MEMO] [--key KEY] [--wait]",
-            "pay AMOUNT to client TO; under one KEY once at most", 6, ReadTransfer),
-        new("pay", [], "FILE.csv [--dry-run]",
-            "pay a list with the columns to, amount, key and memo", 2, ReadPay),
+        TransferCommand.Spec,
+        ListCommand.Spec,
+        CancelCommand.Spec,
         new("balance", ["bal", "b"], "[CLIENT|all]", "the balance of a client, or of all, from the bank", 1,
             ReadBalance),
         new("print chain", ["print_chain", "print", "p", "chain"], "[full] [N|last N]",
@@ -84,84 +94,6 @@ public static class CommandTable
         }
 
         return index;
-    }
-
-    private static ReadResult ReadTransfer(IReadOnlyList<string> words)
-    {
-        const string Usage = "Usage: transfer TO AMOUNT [MEMO] [--key KEY] [--wait]";
-        List<string> values = [.. words.Where(word => !IsWait(word))];
-        bool waits = values.Count < words.Count;
-        int option = values.FindIndex(word => word.Equals("--key", StringComparison.OrdinalIgnoreCase));
-        string paymentKey = string.Empty;
-        if (option >= 0)
-        {
-            if (option + 1 == values.Count || values[option + 1].Length == 0)
-            {
-                return new ParseFault($"--key needs a value. {Usage}");
-            }
-
-            paymentKey = values[option + 1];
-            values.RemoveRange(option, 2);
-        }
-
-        if (values.Count is < 2 or > 3)
-        {
-            string cause = values.Count < 2 ? "a receiver and an amount are needed" : "too many words";
-            string remedy = values.Count < 2 ? string.Empty : "Put a memo of several words in quotes. ";
-            return new ParseFault($"transfer: {cause}. {remedy}{Usage}");
-        }
-
-        if (values.Find(value => value.StartsWith("--", StringComparison.Ordinal)) is { } unknown)
-        {
-            return new ParseFault($"transfer has no option {Quote(unknown)}; it has --key and --wait.");
-        }
-
-        return ReadPayment(values[0], values[1], values.Count == 3 ? values[2] : string.Empty, paymentKey, waits);
-    }
-
-    /// <summary>A payment, wherever its parts were written.</summary>
-    internal static ReadResult ReadPayment(string to, string amount, string memo, string paymentKey, bool wait)
-    {
-        if (!TryAccount(to, out AccountWord account))
-        {
-            return NoAccount(to);
-        }
-
-        AmountFault fault = Money.Parse(amount, out Money money);
-        if (fault != AmountFault.None)
-        {
-            return new ParseFault($"{Quote(amount)} is refused: {Money.Describe(fault)}.");
-        }
-
-        ParseFault? bad = CheckText("memo", memo, Limits.MemoCharacters)
-            ?? CheckText("payment key", paymentKey, Limits.PaymentKeyCharacters);
-        return bad is not null ? bad : new Command.Transfer(account, money, memo, wait, paymentKey);
-    }
-
-    private static ReadResult ReadPay(IReadOnlyList<string> words)
-    {
-        string[] files = [.. words.Where(word => !word.Equals("--dry-run", StringComparison.OrdinalIgnoreCase))];
-        return files is [{ Length: > 0 } file] && !file.StartsWith("--", StringComparison.Ordinal)
-            ? new Command.Pay(file, files.Length < words.Count)
-            : new ParseFault(
-                "pay: one file is needed. Usage: pay FILE.csv [--dry-run]. To pay one client, use transfer.");
-    }
-
-    private static ParseFault? CheckText(string what, string text, int most)
-    {
-        if (PlainText.IsDamaged(text))
-        {
-            return new ParseFault($"the {what} has lost characters: what was given is not UTF-8. Convert it.");
-        }
-
-        if (!Characters.ArePlain(text))
-        {
-            return new ParseFault(
-                $"the {what} has characters that cannot be kept; write plain text on one line.");
-        }
-
-        int count = Characters.Count(text);
-        return count <= most ? null : new ParseFault($"the {what} has {count} characters; {most} is the most.");
     }
 
     private static ReadResult ReadBalance(IReadOnlyList<string> words)
@@ -246,25 +178,14 @@ public static class CommandTable
 
     private static bool IsLast(string word) => word.Equals("last", StringComparison.OrdinalIgnoreCase);
 
-    private static bool IsWait(string word) => word.Equals("--wait", StringComparison.OrdinalIgnoreCase);
-
-    // A number always means the account of this number, also where a client is called so.
     private static bool TryAccount(string word, out AccountWord account)
     {
-        bool isNumber = int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out int number);
-        account = isNumber ? number : new AccountWord(0, word);
-        return isNumber ? number >= 1 : ClientName.IsValid(word) && !word.All(char.IsAsciiDigit);
+        account = AccountWord.Of(word);
+        return TransferOrder.CheckAccount(word) is null;
     }
 
     private static bool TryCount(string word, out long count) =>
         long.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out count) && count >= 1;
 
-    private static ParseFault NoAccount(string word) => new(
-        $"{Quote(word)} is no client. 'balance all' shows the clients.");
-
-    private static string Quote(string word)
-    {
-        const int Shown = 40;
-        return word.Length == 0 ? "\"\"" : word.Length <= Shown ? word : $"{word[..Shown]}...";
-    }
+    private static ParseFault NoAccount(string word) => new(TransferOrder.CheckAccount(word)!.Message);
 }

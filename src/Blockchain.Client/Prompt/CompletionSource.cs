@@ -29,7 +29,7 @@ internal static class CompletionSource
     {
         ("transfer", 1) => names,
         ("transfer", > 2) => ["--key", "--wait"],
-        ("pay", 2) => ["--dry-run"],
+        ("pay", 2) => ["--dry-run", "--yes"],
         ("balance", 1) => [.. names, "all"],
         ("history", 1) => [.. names, "last"],
         ("history", 2) => ["last"],

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Blockchain.Client.Application;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
@@ -10,6 +11,7 @@ namespace Blockchain.Client.Prompt;
 /// once what came of it.</summary>
 internal sealed class EarlierPayments(IClientSession session)
 {
+    private readonly ClientQueries _queries = new(session);
     private readonly ConcurrentDictionary<TransferId, bool> _told = new();
 
     /// <summary>Whether a payment is to be told now, and not again.</summary>
@@ -24,12 +26,10 @@ internal sealed class EarlierPayments(IClientSession session)
             return [];
         }
 
-        (TransferId Id, long Index)[] settled = await session.ReadAsync(process => open
-            .Select(transfer => (transfer.Id, Index: process.Ledger.TryFind(transfer.Id, out long at, out _) ? at : -1))
-            .Where(each => each.Index >= 0).OrderBy(each => each.Index).ToArray());
+        Dictionary<TransferId, long> settled = await _queries.BlocksOfAsync(open);
         Wording wording = await session.NamesAsync();
         List<Reply> replies = [];
-        foreach ((TransferId id, long index) in settled.Where(each => TryTell(each.Id)))
+        foreach ((_, long index) in settled.OrderBy(each => each.Value).Where(each => TryTell(each.Key)))
         {
             StoredBlock block = (await session.ReadBlocksAsync(index, 1))[0];
             replies.Add(Replies.Earlier((Block.Payment)block.Block, index, block.Hash, wording));
@@ -41,8 +41,7 @@ internal sealed class EarlierPayments(IClientSession session)
     /// <summary>Completes when all have settled.</summary>
     public async Task SettleAsync(TimeProvider time, CancellationToken cancellationToken)
     {
-        while (session.Unfinished.Count > 0 && !await session.ReadAsync(
-            process => session.Unfinished.All(transfer => process.Ledger.TryFind(transfer.Id, out _, out _))))
+        while ((await _queries.BlocksOfAsync(session.Unfinished)).Count < session.Unfinished.Count)
         {
             await Task.Delay(BankWait.LookAgain, time, cancellationToken);
         }

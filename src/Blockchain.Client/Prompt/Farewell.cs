@@ -1,3 +1,4 @@
+using Blockchain.Client.Application;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
@@ -12,6 +13,7 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
 
     // Longer than a payment takes with members that answer. Who leaves does not wait for others.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private readonly ClientQueries _queries = new(session);
 
     /// <summary>Waits a moment for what is under way, before the client leaves.</summary>
     public async Task WaitAsync()
@@ -20,7 +22,7 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
         try
         {
             while (session.BankReachable && time.GetElapsedTime(since) < Patience
-                && await session.ReadAsync(process => process.Pending.Any()))
+                && (await _queries.PendingAsync()).Count > 0)
             {
                 await Task.Delay(BankWait.LookAgain, time);
             }
@@ -42,11 +44,11 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
         }
 
         Wording wording = await session.NamesAsync();
+        Dictionary<TransferId, long> settled = await _queries.BlocksOfAsync(untold);
         List<Transfer> kept = [];
         foreach (Transfer transfer in untold)
         {
-            if (await session.ReadAsync(process =>
-                process.Ledger.TryFind(transfer.Id, out long at, out _) ? at : (long?)null) is not { } index)
+            if (!settled.TryGetValue(transfer.Id, out long index))
             {
                 kept.Add(transfer);
                 continue;

@@ -1,5 +1,6 @@
 using System.Globalization;
-using Blockchain.Client.Service;
+using Blockchain.Client.Application;
+using Blockchain.Client.Csv;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
@@ -8,167 +9,176 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
-/// <summary>Pays a list: all of it or, when a line is wrong, nothing.</summary>
+/// <summary><c>pay</c>: its grammar, handler and output. If any row of the list is wrong, nothing is paid.</summary>
 /// <param name="listed">Told the payment keys before they are paid under; null for nobody.</param>
-internal sealed class ListCommand(IClientSession session, BankWait wait, Action<HashSet<string>>? listed)
+internal sealed class ListCommand(ClientApplication app, Action<string>? notice, Action<HashSet<string>>? listed)
 {
-    private const string Ready = "READY";
+    public const string Question = "pay anyway? [y/N] ";
 
-    /// <summary>Checks every line, and pays what was not paid before.</summary>
-    public async Task<Reply> PayAsync(Command.Pay pay, CancellationToken cancellationToken)
+    private const string Unconfirmed = "unconfirmed";
+    private const int LongList = 1_000;
+
+    public static readonly CommandSpec Spec = CommandSpec.WithOptions(
+        "pay", [], "FILE.csv [--dry-run] [--yes]", "pay a list with the columns to, amount, key and memo", Read);
+
+    /// <summary>The part that runs where the user is: reads the file once, and asks about any warnings.</summary>
+    /// <param name="run">Runs the command, in this process or in a running client.</param>
+    /// <param name="ask">Shows <see cref="Question"/> and reads the answer; null if nobody is there to ask.</param>
+    public static async Task<Reply> LoadAndRunAsync(
+        Command.Pay pay, Func<Command.Pay, Task<Reply>> run, Func<Task<string?>>? ask, CancellationToken cancellation)
     {
-        IReadOnlyList<ListedPayment> lines;
         try
         {
-            lines = PaymentList.Read(pay.File);
+            // Kept in the command, because a pipe cannot be read again if the command has to be retried.
+            pay.Content ??= await Task.Run(() => ListFile.Read(pay.File), cancellation).WaitAsync(cancellation);
         }
-        catch (Exception fault) when (
-            fault is IOException or UnauthorizedAccessException or InvalidDataException)
+        catch (InvalidDataException error)
         {
-            return Refuse([$"{pay.File} cannot be paid: {fault.Message}"]);
+            return Unusable(pay, error);
         }
 
-        Wording wording = await session.NamesAsync();
-        (Row[] rows, Money balance) = await session.ReadAsync(process => (
-            lines.Select(line => Row.Of(process, line, wording)).ToArray(),
-            process.Ledger.Find(process.Id)?.Balance ?? Money.Zero));
-        string[] faults = [.. rows.Where(row => row.Fault is not null).Select(row => $"line {row.Line}: {row.Fault}")];
-        if (faults.Length > 0)
+        Reply reply = await run(pay with { Warnings = ask is null || pay.Yes ? OnWarning.Report : OnWarning.Stop });
+        return reply.Json is ProblemDto { Type: ProblemTypes.Prefix + Unconfirmed }
+            && (await ask!())?.Trim().ToLowerInvariant() is "y" or "yes"
+                ? await run(pay with { Warnings = OnWarning.Confirmed })
+                : reply;
+    }
+
+    /// <summary>Checks every row, and pays those that were not paid before.</summary>
+    public async Task<Reply> PayAsync(Command.Pay pay, CancellationToken cancellation)
+    {
+        TransferList list;
+        try
         {
-            return Refuse([.. faults, $"nothing of {pay.File} was paid. Correct it, and give it again."]);
+            list = TransferList.Parse(pay.Content ?? ListFile.Read(pay.File));
+        }
+        catch (InvalidDataException error)
+        {
+            return Unusable(pay, error);
         }
 
-        Row[] open = [.. rows.Where(row => row.Status == Ready)];
-        decimal needed = open.Sum(row => (decimal)row.Order!.Amount.Minor);
-        if (needed > balance.Minor)
+        Wording wording = await app.Session.NamesAsync();
+        BatchPlan plan = await app.Batches.PlanAsync(list.Rows);
+        string[] warnings = [.. list.Notes, .. plan.Warnings.Lines];
+        foreach (string warning in pay.Warnings == OnWarning.Confirmed ? [] : warnings)
         {
-            return Refuse([$"{pay.File} needs {Text(needed)} and the account has {balance}: nothing was paid."]);
+            notice?.Invoke($"warning: {warning}");
         }
 
-        return pay.DryRun || open.Length == 0 || await PayAsync(open, cancellationToken)
-            ? Show(rows, pay.DryRun) with { Outcomes = [.. open.Select(row => row.Id).OfType<TransferId>()] }
+        if (Refusal(pay, plan) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (pay.DryRun)
+        {
+            return Render(plan.Items, warnings, wording, dryRun: true);
+        }
+
+        bool mustAsk = pay.Warnings == OnWarning.Stop && plan.Warnings.Count > 0;
+        if (mustAsk || plan.Unpaid.Count() >= LongList)
+        {
+            notice?.Invoke($"transfers to pay: {plan.Unpaid.Count()}, total {Total(plan.Unpaid)}");
+        }
+
+        if (mustAsk)
+        {
+            return Reply.Error(ExitCode.Failed, Unconfirmed, $"{pay.File} was not confirmed; nothing was paid.");
+        }
+
+        listed?.Invoke([.. plan.Unpaid.Select(item => item.Order.Key)]);
+        BankWait wait = app.Wait(notice);
+        return await app.Batches.PayAsync(plan, wait, cancellation) is { } items
+            ? Render(items, warnings, wording, dryRun: false)
             : Reply.Error(
                 ExitCode.Unreachable, "unreachable",
-                $"{wait.Describe()}. All payments of {pay.File} are kept, and made when this client runs again. Give "
-                    + "the same command then: it pays nothing twice, and shows what came of each.");
+                $"{wait.Describe()}. The transfers of {pay.File} are stored, and complete when this client reaches "
+                    + "the bank again. Repeat the command then to see their results; nothing is paid twice.");
     }
 
-    /// <returns>False when the bank was out of reach for too long.</returns>
-    private async Task<bool> PayAsync(Row[] open, CancellationToken cancellationToken)
+    private static ReadResult Read(CommandWords words)
     {
-        listed?.Invoke([.. open.Select(row => row.Order!.PaymentKey)]);
-        Task<ClientEvent[]> paying = session.SubmitAllAsync([.. open.Select(row => row.Order!)]);
-        if (!await wait.UntilAsync(paying, cancellationToken))
+        // "pay bob 5" is a transfer.
+        Arguments either = new("pay", words, ["--key"], ["--wait", "--dry-run", "--yes"]);
+        if (either.Values is [_, var second, ..] && second.Text.Any(char.IsAsciiDigit)
+            && !either.Values.Take(2).Any(word => word.Text.EndsWith(".csv", StringComparison.OrdinalIgnoreCase)))
         {
-            return false;
+            return TransferCommand.Read(words);
         }
 
-        ClientEvent[] outcomes = await paying;
-        for (int i = 0; i < open.Length; i++)
-        {
-            open[i].Take(outcomes[i]);
-        }
-
-        return true;
+        Arguments arguments = new("pay", words, [], ["--dry-run", "--yes"]);
+        return arguments.Fault is { } fault ? fault
+            : arguments.Values is [{ Text: { Length: > 0 } file }]
+                ? new Command.Pay(file, arguments.Has("--dry-run")) { Yes = arguments.Has("--yes") }
+                : new ParseFault(
+                    $"pay: name one file, in quotes if it has spaces. Usage: {Spec.Usage}, or pay TO AMOUNT [MEMO]");
     }
 
-    // A list may ask for more than there can be.
-    private static string Text(decimal minor) => (minor / 100).ToString("0.00", CultureInfo.InvariantCulture);
+    private static Reply Unusable(Command.Pay pay, InvalidDataException error) =>
+        Refuse($"{pay.File} cannot be paid: {error.Message}");
 
-    private static Reply Refuse(string[] sentences) =>
-        Reply.Error(ExitCode.Failed, "refused", string.Join('\n', sentences)) with { Lines = sentences };
+    private static Reply? Refusal(Command.Pay pay, BatchPlan plan) =>
+        plan.Errors.Count is > 0 and var count
+            ? Refuse(
+                [.. plan.Errors.Lines, $"{pay.File} has {count} error{(count == 1 ? "" : "s")}: nothing was paid."])
+        : plan.IsCovered ? null
+        : Refuse($"{pay.File} needs {Total(plan.Unpaid)} and the account has {plan.Available}: nothing was paid.");
 
-    private static Reply Show(Row[] rows, bool dryRun)
+    private static Reply Refuse(params string[] lines) => Replies.Error(ExitCode.Failed, "refused", lines);
+
+    private static string Total(IEnumerable<BatchItem> items) =>
+        BatchPlan.Sum(items).ToString("0.00", CultureInfo.InvariantCulture);
+
+    private static Reply Render(IReadOnlyList<BatchItem> items, string[] warnings, Wording wording, bool dryRun)
     {
-        TextTable table = new(">line", "to", ">amount", "key", "status", ">block");
-        foreach (Row row in rows)
+        PaymentLine[] rows =
+        [
+            .. items.Select(item => new PaymentLine(
+                item.Line, item.To, item.Order.Amount.ToString(), item.Order.Key, NameOf(item.Status), item.Reason,
+                item.Index)
+            {
+                Memo = item.Order.Memo,
+            }),
+        ];
+        string memo = rows.Any(row => row.Memo.Length > 0) ? "memo" : string.Empty;
+        TextTable table = new(">line", "to", ">amount", "key", "status", ">block", memo);
+        foreach (PaymentLine row in rows)
         {
             table.Add(
-                row.Line.ToString(), row.Name, row.Order!.Amount.ToString(), row.Order.PaymentKey,
-                row.Reason is null ? row.Status : $"{row.Status} {row.Reason}", row.Index?.ToString() ?? string.Empty);
+                row.Line.ToString(), wording.Account(row.To), row.Amount, row.Key,
+                row.Reason is null ? row.Status : $"{row.Status} {row.Reason}", $"{row.Index}", row.Memo);
         }
 
-        string total = Text(rows.Sum(row => (decimal)row.Order!.Amount.Minor));
-        string counts = string.Join(
-            ", ", rows.GroupBy(row => row.Status).Select(status => $"{status.Count()} {status.Key}"));
-        string sum = rows.Length == 0 ? "no payments" : $"{total} in all: {counts}";
-        PaymentLine[] json =
-        [
-            .. rows.Select(row => new PaymentLine(
-                row.Line, row.Order!.To, row.Order.Amount.ToString(), row.Order.PaymentKey, row.Status, row.Reason,
-                row.Index)),
-        ];
-        bool isDone = rows.All(row => row.Status is Ready or Row.Paid or Row.Before);
+        string counts = string.Join(", ", rows.CountBy(row => row.Status).Select(each => $"{each.Value} {each.Key}"));
+        bool failed = items.Any(item => item.Status is BatchStatus.Aborted or BatchStatus.Refused);
         return new Reply(
-            isDone ? ExitCode.Done : ExitCode.Failed, rows.Length == 0 ? [sum] : [.. table.Lines(), sum],
-            new PaymentsAnswer("pay", dryRun, json, total));
+            failed ? ExitCode.Failed : ExitCode.Done,
+            rows.Length == 0 ? ["no payments"] : [.. table.Lines(), $"{Total(items)} in all: {counts}"],
+            new PaymentsAnswer("pay", dryRun, rows, Total(items)) { Warnings = warnings })
+        {
+            Outcomes = [.. items.Select(item => item.Id).OfType<TransferId>()],
+        };
     }
 
-    /// <summary>A line and what becomes of it.</summary>
-    private sealed class Row(int line, string name)
+    private static string NameOf(BatchStatus status) => status switch
     {
-        public const string Paid = "SUCCESS";
-        public const string Before = "PAID_BEFORE";
+        BatchStatus.Ready => "READY",
+        BatchStatus.Success => "SUCCESS",
+        BatchStatus.PaidBefore => "PAID_BEFORE",
+        BatchStatus.Aborted => "ABORT",
+        _ => "REFUSED",
+    };
+}
 
-        public int Line => line;
+/// <summary>What <c>pay</c> does with a list that has warnings.</summary>
+internal enum OnWarning
+{
+    /// <summary>Print them and pay.</summary>
+    Report,
 
-        public string Name => name;
+    /// <summary>Print them and pay nothing, so that the user can be asked.</summary>
+    Stop,
 
-        public PaymentOrder? Order { get; private set; }
-
-        public string? Fault { get; private set; }
-
-        public string Status { get; private set; } = Ready;
-
-        public string? Reason { get; private set; }
-
-        public long? Index { get; private set; }
-
-        public TransferId? Id { get; private set; }
-
-        public static Row Of(ClientProcess process, ListedPayment listed, Wording wording)
-        {
-            if (listed.Payment is not { } payment)
-            {
-                return new Row(listed.Line, string.Empty) { Fault = listed.Fault };
-            }
-
-            int to = payment.To.Find(process.Ledger) ?? 0;
-            Row row = new(listed.Line, wording.Account(to))
-            {
-                Order = new PaymentOrder(to, payment.Amount, payment.Memo, payment.PaymentKey),
-            };
-            PaidBefore? before = PaidBefore.Find(process, payment.PaymentKey);
-            if (process.Ledger.Find(to) is null || to == process.Id)
-            {
-                row.Fault = to == process.Id ? Wording.Of(SubmitFault.SelfTransfer) : $"no client is {payment.To}.";
-            }
-            else if (before?.IsSame(to, payment) == false)
-            {
-                row.Fault = $"{before.Describe(wording)}.";
-            }
-            else if (before is not null)
-            {
-                (row.Status, row.Index) = (Before, before.Index);
-            }
-
-            return row;
-        }
-
-        public void Take(ClientEvent outcome)
-        {
-            if (outcome is ClientEvent.Settled settled)
-            {
-                bool isBefore = settled.Block.Outcome == Outcome.AlreadyPaid;
-                Status = isBefore ? Before : settled.Block.Outcome.Status();
-                Reason = isBefore ? null : settled.Block.Outcome.Reason();
-                Index = settled.Index;
-                Id = settled.Block.Transfer.Id;
-            }
-            else
-            {
-                (Status, Reason) = ("REFUSED", Wording.Of(((ClientEvent.Rejected)outcome).Reason));
-            }
-        }
-    }
+    /// <summary>Pay; the user has seen them.</summary>
+    Confirmed,
 }

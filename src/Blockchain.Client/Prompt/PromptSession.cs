@@ -20,6 +20,8 @@ public sealed class PromptSession : IDisposable
     private readonly LineEditor _editor;
     private readonly PromptWatch _watch;
     private CancellationTokenSource? _command;
+    private Func<Task<string?>>? _ask;
+    private volatile string? _question;
 
     /// <summary>Makes the prompt.</summary>
     /// <param name="historyPath">File of the lines typed before; null keeps them in memory.</param>
@@ -58,6 +60,14 @@ public sealed class PromptSession : IDisposable
         Channel<string?> lines = Channel.CreateBounded<string?>(1);
         using SemaphoreSlim turn = new(1);
         StartReading(lines, turn, stop.Token);
+        _ask = async () =>
+        {
+            _question = $"  {ListCommand.Question}";
+            turn.Release();
+            string? answer = await NextAsync(lines, watching, stop.Token);
+            _question = null;
+            return answer ?? throw new OperationCanceledException("the input has ended");
+        };
         bool left = false;
         try
         {
@@ -102,7 +112,7 @@ public sealed class PromptSession : IDisposable
                 while (true)
                 {
                     turn.Wait(cancellationToken);
-                    string? line = _editor.ReadLine(_watch.Prompt);
+                    string? line = _editor.ReadLine(() => _question ?? _watch.Prompt());
                     lines.Writer.TryWrite(line);
                     if (line is null)
                     {
@@ -141,6 +151,7 @@ public sealed class PromptSession : IDisposable
     {
         using CancellationTokenSource command = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         Volatile.Write(ref _command, command);
+        _watch.IsCommandWaiting = true;
         try
         {
             return await ExecuteCommandsAsync(line, command.Token);
@@ -155,6 +166,7 @@ public sealed class PromptSession : IDisposable
         finally
         {
             Volatile.Write(ref _command, null);
+            _watch.IsCommandWaiting = false;
         }
     }
 
@@ -190,9 +202,12 @@ public sealed class PromptSession : IDisposable
                     await SubmitAsync(transfer);
                     break;
                 default:
-                    Reply reply = await _runner.RunAsync(read.Command, cancellationToken);
+                    Reply reply = read.Command is Command.Pay pay
+                        ? await ListCommand.LoadAndRunAsync(
+                            pay, loaded => _runner.RunAsync(loaded, cancellationToken), _ask, cancellationToken)
+                        : await _runner.RunAsync(read.Command, cancellationToken);
                     _watch.Listed = reply.IsError ? [] : _watch.Listed;
-                    if (reply.Json is not TransferAnswer)
+                    if (reply.Json is not TransferAnswer { Replayed: false })
                     {
                         Show(reply);
                     }

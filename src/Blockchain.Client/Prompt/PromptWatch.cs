@@ -1,3 +1,4 @@
+using Blockchain.Client.Application;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
@@ -14,12 +15,12 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     private const int MostPayments = 3;
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan LongWait = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(50);
     private readonly Broadcast<ClientEvent>.Listener _events = session.Events.Follow();
     private readonly Dictionary<TransferId, Token> _tokens = [];
     private readonly HashSet<TransferId> _accepted = [];
     private readonly List<Transfer> _received = [];
+    private readonly ClientQueries _queries = new(session);
     private readonly EarlierPayments _earlier = new(session);
     private Dictionary<int, string> _names = [];
     private (int Count, long Minor) _more;
@@ -28,10 +29,11 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     private long _seenBlocks;
     private bool _bankWasReachable;
     private string? _trouble;
+    private string? _stall;
 
-    // How many blocks had settled when somebody began to wait, and since when; null for nobody, and when it is told.
+    // How many blocks had settled when somebody began to wait, and since when; null for nobody.
     private long? _standsAt;
-    private long? _standsSince;
+    private long _standsSince;
 
     /// <summary>The clients that there are: number and name.</summary>
     public IReadOnlyDictionary<int, string> Accounts => _names;
@@ -42,6 +44,9 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
 
     /// <summary>Payment keys of a list that is being paid: a table will tell what came of them.</summary>
     public HashSet<string> Listed { get; set; } = [];
+
+    /// <summary>Whether a command is running, which reports stalls itself.</summary>
+    public bool IsCommandWaiting { get; set; }
 
     private Wording Wording => new(id => _names.GetValueOrDefault(id));
 
@@ -62,10 +67,9 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         }
 
         await LookAsync();
-        (_shownEpoch, int[] peers, _seenBlocks) = await session.ReadAsync(process => (
-            process.View?.Epoch ?? 0,
-            process.View?.Members.Select(member => member.Id).Where(id => id != process.Id).ToArray() ?? [],
-            process.Chain.SettledCount));
+        ClientStatus status = await _queries.StatusAsync();
+        (_shownEpoch, _seenBlocks) = (status.Epoch, status.Settled);
+        int[] peers = [.. status.Members.Where(id => id != status.Id)];
         _bankWasReachable = session.BankReachable;
         string dot = Console.OutputEncoding.WebName == "utf-8" ? "·" : "-";
         string others = peers.Length == 0 ? "no peers yet" : $"peers {string.Join(' ', peers.Select(Wording.Account))}";
@@ -100,12 +104,9 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     {
         try
         {
-            int known = _names.Count;
-            (_clock, Dictionary<int, string>? names) = await session.ReadAsync(process => (
-                process.Clock, process.Ledger.Accounts.Count == known
-                    ? null
-                    : process.Ledger.Accounts.ToDictionary(account => account.Id, account => account.Name)));
-            _names = names ?? _names;
+            ClientStatus status = await _queries.StatusAsync();
+            _clock = status.Clock;
+            _names = status.Accounts == _names.Count ? _names : await _queries.AccountNamesAsync();
         }
         catch (OperationCanceledException)
         {
@@ -117,7 +118,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     public void Dispose() => _events.Dispose();
 
     // The bank's answer and its blocks come over HTTP, so a client can be a member before its link is up.
-    private async Task<bool> IsSettledInAsync() => await session.ReadAsync(process => process.Phase) switch
+    private async Task<bool> IsSettledInAsync() => (await _queries.StatusAsync()).Phase switch
     {
         ClientPhase.Member => session.BankReachable,
         ClientPhase.Stopped => true,
@@ -169,9 +170,9 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 _accepted.Add(transfer.Id);
                 string remark = session.BankReachable ? string.Empty : "; it is paid when the bank is there";
                 return _tokens.ContainsKey(transfer.Id) ? null : $"{Wording.Of(transfer)}: accepted{remark}";
-            case ClientEvent.Settled { Block.Transfer.Id: var id }:
+            case ClientEvent.Settled { Block.Transfer: { Id: var id } transfer }:
                 _tokens.Remove(id);
-                return _accepted.Remove(id) ? Wording.Of(happened)
+                return _accepted.Remove(id) ? Wording.Of(happened) + Replies.Details(transfer)
                     : _earlier.TryTell(id) ? $"from before: {Wording.Of(happened)}" : null;
             case ClientEvent.Installed installed when installed.View.Epoch <= _shownEpoch:
 
@@ -201,7 +202,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         Token[] queue;
         try
         {
-            queue = await session.ReadAsync(process => process.Queue.Select(entry => entry.Token).ToArray());
+            queue = [.. (await _queries.QueueAsync()).Entries.Select(entry => entry.Token)];
         }
         catch (OperationCanceledException)
         {
@@ -265,24 +266,19 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         (_bankWasReachable, _trouble) = (isReachable, trouble);
     }
 
-    /// <summary>Says once why payments wait when the bank is there and takes none.</summary>
+    /// <summary>Says whom pending transfers wait for when the bank is reachable and nothing settles.</summary>
     private async Task LookAtWaitAsync(CancellationToken cancellationToken)
     {
-        long? standsAt = await session.ReadAsync(process =>
-            process.NextInQueue == 0 ? (long?)null : process.Chain.SettledCount);
+        long? standsAt = (await _queries.PendingAsync()).Count == 0 ? null : (await _queries.StatusAsync()).Settled;
         if (standsAt != _standsAt)
         {
-            (_standsAt, _standsSince) = (standsAt, time.GetTimestamp());
+            (_standsAt, _standsSince, _stall) = (standsAt, time.GetTimestamp(), null);
         }
-        else if (standsAt is not null && session.BankReachable
-            && _standsSince is { } since && time.GetElapsedTime(since) > LongWait)
+        else if (standsAt is not null && _stall is null && session.BankReachable && !IsCommandWaiting
+            && time.GetElapsedTime(_standsSince) >= BankWait.StallAfter)
         {
-            string? reason = await session.AskRefusalAsync(cancellationToken);
-            _standsSince = reason is null ? time.GetTimestamp() : null;
-            if (reason is not null)
-            {
-                Notice($"the bank takes no payments now: {reason}. Accepted transfers are kept.");
-            }
+            _stall = await _queries.ExplainWaitAsync(cancellationToken);
+            Notice(_stall);
         }
     }
 

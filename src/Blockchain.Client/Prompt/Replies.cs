@@ -1,4 +1,5 @@
 using System.Text;
+using Blockchain.Client.Application;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
@@ -23,14 +24,15 @@ public static class Replies
         };
         return new Reply(
             block.Outcome == Outcome.Success ? ExitCode.Done : ExitCode.Failed,
-            [wording.Place(block, settled.Index), Wording.Balance(settled)], answer);
+            [wording.Place(block, settled.Index) + Details(block.Transfer), Wording.Balance(settled)], answer);
     }
 
     /// <summary>A payment that was made before under the same payment key: its outcome stands.</summary>
     public static Reply PaidBefore(Block.Payment block, long index, Hash hash, Wording wording) => new(
         ExitCode.Done,
-        [$"{wording.Place(block, index)}   paid before as {Wording.Plain(block.Transfer.PaymentKey)}"],
-        Answer(block, index, hash));
+        [$"{wording.Place(block, index)}   paid before as {Wording.Plain(block.Transfer.PaymentKey)}"
+            + Details(block.Transfer with { PaymentKey = string.Empty })],
+        Answer(block, index, hash) with { Replayed = true });
 
     /// <summary>A payment that an earlier run had left unfinished.</summary>
     public static Reply Earlier(Block.Payment block, long index, Hash hash, Wording wording) => new(
@@ -40,14 +42,40 @@ public static class Replies
         Outcomes = [block.Transfer.Id],
     };
 
-    /// <summary>That nobody has this name or number.</summary>
-    internal static Reply NoSuchClient(AccountWord account) => Reply.Error(
-        ExitCode.Failed, "not-found", $"there is no client {account}. 'balance all' shows the clients.");
+    /// <summary>A transfer that was found in the chain.</summary>
+    internal static Reply Recorded(Block.Payment block, long index, Hash hash, Wording wording) => new(
+        block.Outcome == Outcome.Success ? ExitCode.Done : ExitCode.Failed,
+        [wording.Place(block, index) + Details(block.Transfer)], Answer(block, index, hash))
+    {
+        Outcomes = [block.Transfer.Id],
+    };
+
+    /// <summary>The memo and key of a transfer, to append to its result line.</summary>
+    internal static string Details(Transfer transfer) => Wording.Plain(
+        (transfer.Memo.Length == 0 ? string.Empty : $"   memo \"{transfer.Memo}\"")
+            + (transfer.PaymentKey.Length == 0 ? string.Empty : $"   key {transfer.PaymentKey}"));
+
+    internal static Reply Of(Rejection rejection) => Reply.Error(
+        rejection.Code switch
+        {
+            RejectionCode.Invalid => ExitCode.Usage,
+            RejectionCode.Unreachable => ExitCode.Unreachable,
+            _ => ExitCode.Failed,
+        },
+        rejection.Kind, rejection.Message);
+
+    /// <summary>An error of several lines.</summary>
+    internal static Reply Error(int exit, string kind, string[] lines) =>
+        Reply.Error(exit, kind, string.Join('\n', lines)) with { Lines = lines };
 
     private static TransferAnswer Answer(Block.Payment block, long index, Hash hash) => new(
         "transfer", block.Transfer.Id.ToString(), block.Transfer.From, block.Transfer.To,
         block.Transfer.Amount.ToString(), block.Key.Token.Clock, block.Key.Token.Client, block.Key.Seq,
-        block.Outcome.Status(), block.Outcome.Reason(), index, hash.ToString(), null, null);
+        block.Outcome.Status(), block.Outcome.Reason(), index, hash.ToString(), null, null)
+    {
+        Memo = block.Transfer.Memo,
+        Key = block.Transfer.PaymentKey.Length == 0 ? null : block.Transfer.PaymentKey,
+    };
 
     /// <summary>All commands, or one.</summary>
     public static Reply Help(CommandSpec? topic)
@@ -72,7 +100,7 @@ public static class Replies
 
             lines.AddRange(table.Lines());
             lines.Add(
-                "Case does not matter. ';' separates commands, '#' begins a comment, quotes keep a memo together.");
+                "Case does not matter. ';' separates commands and '# ' begins a comment, except inside quotes.");
         }
 
         return new Reply(ExitCode.Done, lines, new LinesAnswer("help", [.. lines]));

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Blockchain.Client.Application;
 using Blockchain.Client.Service;
 using Blockchain.Core.Exclusion;
 using Blockchain.Core.Ledger;
@@ -10,14 +11,14 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Prompt;
 
 /// <summary>Commands about balances, the queue, the clock and the members.</summary>
-internal sealed class StateCommands(IClientSession session)
+internal sealed class StateCommands(IClientSession session, ClientQueries queries)
 {
     private const int ShownTransfers = 3;
     private const int ShownOwn = 20;
 
     public async Task<Reply> BalanceAsync(int? account, CancellationToken cancellationToken)
     {
-        int id = account ?? await session.ReadAsync(process => process.Id);
+        int id = account ?? (await queries.StatusAsync()).Id;
         if (id == 0)
         {
             return Reply.Error(
@@ -51,25 +52,19 @@ internal sealed class StateCommands(IClientSession session)
 
     public async Task<Reply> QueueAsync()
     {
-        (int id, IReadOnlyList<QueueEntry> entries, Transfer[] waiting) = await session.ReadAsync(process => (
-            process.Id, process.Queue, process.Pending.Except(
-                process.Queue.Where(entry => entry.Token.Client == process.Id).SelectMany(entry => entry.Transfers))
-                .ToArray()));
-        QueueEntryDto[] json =
-        [
-            .. entries.Select(entry => new QueueEntryDto(
-                entry.Token.Clock, entry.Token.Client, entry.Transfers.Count, entry.Heard, entry.Needed)),
-        ];
+        QueueStatus queue = await queries.QueueAsync();
+        (int id, _, IReadOnlyList<QueueEntry> entries) = queue;
+        Transfer[] waiting = [.. (await queries.PendingAsync()).Except(entries.SelectMany(entry => entry.Transfers))];
         Wording wording = await session.NamesAsync();
         return new Reply(
             ExitCode.Done,
             entries.Count + waiting.Length == 0 ? ["the queue is empty"] : QueueTable(id, entries, waiting, wording),
-            new QueueAnswer("queue", json, waiting.Length));
+            new QueueAnswer("queue", queue.ToDtos(), waiting.Length));
     }
 
     public async Task<Reply> WhyAsync()
     {
-        WhyReport report = await session.ReadAsync(process => process.Why());
+        WhyReport report = await queries.WhyAsync();
         string head = report.Token is { } token ? $"{token}  {report.State}" : report.State;
         Wording wording = await session.NamesAsync();
         string[] texts = [.. report.Conditions.Select(TextOf)];
@@ -94,10 +89,10 @@ internal sealed class StateCommands(IClientSession session)
 
     public async Task<Reply> ClockAsync()
     {
-        ClockAnswer answer = await session.ReadAsync(process => new ClockAnswer(
-            "clock", process.Id, process.Clock, process.Phase.ToString(), process.View?.Epoch ?? 0,
-            [.. process.View?.Members.Select(member => member.Id) ?? []], process.Chain.SettledCount,
-            process.Chain.Provisional.Count, process.Pending.Count));
+        ClientStatus status = await queries.StatusAsync();
+        ClockAnswer answer = new(
+            "clock", status.Id, status.Clock, status.Phase.ToString(), status.Epoch, status.Members, status.Settled,
+            status.Provisional, (await queries.PendingAsync()).Count);
         Wording wording = await session.NamesAsync();
         string members = answer.Members.Length == 0 ? "none" : string.Join(' ', answer.Members.Select(wording.Account));
         return new Reply(
@@ -113,12 +108,7 @@ internal sealed class StateCommands(IClientSession session)
 
     public async Task<Reply> PeersAsync()
     {
-        PeerLine[] peers = await session.ReadAsync(process => process.View?.Members
-            .Where(member => member.Id != process.Id)
-            .Select(member => new PeerLine(
-                member.Id, process.Ledger.Find(member.Id)?.Name ?? string.Empty, member.Endpoint,
-                process.ConnectedPeers.Contains(member.Id)))
-            .ToArray() ?? []);
+        PeerLine[] peers = await queries.PeersAsync();
         TextTable table = new(">client", "name", "address", "link");
         foreach (PeerLine peer in peers)
         {

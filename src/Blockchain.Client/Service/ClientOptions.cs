@@ -43,6 +43,9 @@ public sealed record ClientOptions : ICheckedOptions
     /// <summary>Whether to speak https where only this machine can connect, too.</summary>
     public bool Tls { get; init; }
 
+    /// <summary>Whether an existing account with nothing pending joins only when a command requires it.</summary>
+    public bool JoinOnDemand { get; init; }
+
     /// <summary>Most transfers in one request; for measurements.</summary>
     public int MaxBatch { get; init; } = Limits.RequestTransfers;
 

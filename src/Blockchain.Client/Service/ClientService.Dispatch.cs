@@ -45,6 +45,10 @@ internal sealed partial class ClientService
             case ClientOutput.ForgetIntent forget:
                 _untold.Settle(forget.Id);
                 break;
+            case ClientOutput.EraseIntents erase:
+                erase.Ids.ToList().ForEach(_untold.Tell);
+                intents.Erase(erase.Ids);
+                break;
             case ClientOutput.Sign sign:
                 _unsigned = sign;
                 break;
@@ -85,6 +89,7 @@ internal sealed partial class ClientService
         ClientInput answer;
         try
         {
+            await _join.Wanted.WaitAsync(stoppingToken).ConfigureAwait(false);
             answer = await calls.JoinAsync(request, folder.Identity.Ledger, stoppingToken).ConfigureAwait(false);
             _bankTrouble = null;
         }

@@ -22,7 +22,8 @@ internal sealed partial class ClientService
     public string BankAddress => calls.Address.Authority;
 
     /// <inheritdoc/>
-    public string LogPath { get; init; } = string.Empty;
+    public string LogPath => new DirectoryInfo(folder.Path).EnumerateFiles("client*.log")
+        .MaxBy(file => (file.Name.Length, file.LastWriteTimeUtc))?.FullName ?? string.Empty;
 
     /// <inheritdoc/>
     public bool BankReachable => bank.IsUp;
@@ -66,6 +67,36 @@ internal sealed partial class ClientService
         return SubmitResult.FollowAllAsync(
             Events, [.. submits.Select(submit => submit.Id)],
             () => inbox.PostAsync(new ClientInput.SubmitAll(submits), CancellationToken.None));
+    }
+
+    /// <inheritdoc/>
+    public void Join()
+    {
+        _join.Request();
+        if (folder.Identity.Id > 0)
+        {
+            bank.Open();
+        }
+    }
+
+    /// <inheritdoc/>
+    public async Task<bool> TryCatchUpAsync(CancellationToken cancellationToken) =>
+        await _join.TryCatchUpAsync(cancellationToken) && await ReadAsync(_ =>
+        {
+            // The bank has proved itself with a signed checkpoint, so its address is saved as after a join.
+            folder.Update(folder.Identity);
+            return true;
+        });
+
+    /// <inheritdoc/>
+    public async Task<bool> CancelAsync(TransferId id)
+    {
+        using Broadcast<ClientEvent>.Listener end = Events.Follow(happened => SubmitResult.EndOf(happened) == id);
+        bool inTime = false;
+        await inbox.PostAsync(
+            process => (inTime = process.CanCancel(id)) ? new ClientInput.Cancel(id) : null, CancellationToken.None);
+        return await ReadAsync(_ => inTime)
+            && (await end.Reader.WaitToReadAsync() ? true : throw new OperationCanceledException("the client stopped"));
     }
 
     /// <summary>Asks for the same payment several times, all to be carried together. What becomes of each is told as an

@@ -4,6 +4,7 @@ using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Core.Tracing;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Host.Loop;
@@ -34,6 +35,11 @@ internal sealed partial class ClientService(
     private readonly HeldRequest _held = new(options.Value.Hold, inbox, bank, time);
     private readonly UntoldPayments _untold = new(intents, folder.OpenIntents);
     private readonly OwnSignatures _signatures = new(folder.Keys.PublicKey);
+    private readonly DeferredJoin _join = new(
+        options.Value.JoinOnDemand && folder.OpenIntents.Count == 0
+            && folder.Ledger.FindOwner(folder.Keys.PublicKey) is not null,
+        inbox, calls);
+
     private ClientProcess _process = null!;
     private Wording _wording = Wording.Numbers;
     private ClientOutput.Sign? _unsigned;
@@ -43,6 +49,10 @@ internal sealed partial class ClientService(
 
     /// <summary>Each step of the algorithm, for whoever draws it.</summary>
     public StepFeed Steps { get; } = new(time);
+
+    /// <summary>The events with which a new listener's trace starts.</summary>
+    public Task<IReadOnlyList<TraceEvent>> TraceStartAsync() => ReadAsync<IReadOnlyList<TraceEvent>>(
+        process => [new TraceEvent.Started(Steps.NowMs, process.Id, Name, process.Clock)]);
 
     /// <summary>Begins to take part.</summary>
     /// <param name="endpoint">Where the other members reach this client.</param>
@@ -72,7 +82,7 @@ internal sealed partial class ClientService(
 
     private ClientProcess Create(string endpoint)
     {
-        if (folder.Identity.Id > 0)
+        if (folder.Identity.Id > 0 && _join.Wanted.IsCompleted)
         {
             bank.Open();
         }

@@ -70,6 +70,19 @@ public interface IClientSession
     /// <exception cref="OperationCanceledException">The client has stopped.</exception>
     Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<PaymentOrder> orders);
 
+    /// <summary>Cancels a pending transfer. Completes when the cancellation is on disk.</summary>
+    /// <returns>False if it is not pending, or the bank may already have received it.</returns>
+    Task<bool> CancelAsync(TransferId id) => Task.FromResult(false);
+
+    /// <summary>Makes a client with <see cref="ClientOptions.JoinOnDemand"/> join the view.</summary>
+    void Join()
+    {
+    }
+
+    /// <summary>Brings the chain of a client that has not joined up to date, without adding a block.</summary>
+    /// <returns>False if the client has to join instead, or is already doing so.</returns>
+    Task<bool> TryCatchUpAsync(CancellationToken cancellationToken) => Task.FromResult(false);
+
     /// <summary>Words that call the clients by their names.</summary>
     async Task<Wording> NamesAsync()
     {

@@ -23,6 +23,9 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
     /// <summary>Takes a settled transfer, to be noted. A crash may lose the note: the ledger says it, too.</summary>
     public void Settle(TransferId id) => _notes.Writer.TryWrite(new Note(0, null, id));
 
+    /// <summary>Takes cancelled transfers, whose removal is flushed before the process hears of it.</summary>
+    public void Erase(IReadOnlyList<TransferId> ids) => _notes.Writer.TryWrite(new Note(0, null, default, ids));
+
     /// <summary>Writes until told to stop, and then what was taken before.</summary>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -30,12 +33,21 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
         while (await _notes.Reader.WaitToReadAsync(CancellationToken.None).ConfigureAwait(false))
         {
             long upTo = 0;
+            List<TransferId> erased = [];
             while (_notes.Reader.TryRead(out Note note))
             {
                 upTo = Math.Max(upTo, Write(note));
+                erased.AddRange(note.Erased ?? []);
             }
 
-            folder.Intents.Flush(durably: upTo > 0);
+            erased.ForEach(folder.Intents.Settle);
+            folder.Intents.Flush(durably: upTo > 0 || erased.Count > 0);
+            if (erased.Count > 0)
+            {
+                await inbox.PostAsync(new ClientInput.IntentsErased(erased), CancellationToken.None)
+                    .ConfigureAwait(false);
+            }
+
             if (upTo > 0)
             {
                 await inbox.PostAsync(new ClientInput.IntentsPersisted(upTo), CancellationToken.None)
@@ -51,7 +63,7 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
         {
             folder.Intents.Accept(transfer);
         }
-        else
+        else if (note.Erased is null)
         {
             folder.Intents.Settle(note.Id);
         }
@@ -59,5 +71,6 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
         return note.Number;
     }
 
-    private readonly record struct Note(long Number, Transfer? Transfer, TransferId Id);
+    private readonly record struct Note(
+        long Number, Transfer? Transfer, TransferId Id, IReadOnlyList<TransferId>? Erased = null);
 }

@@ -55,7 +55,7 @@ public sealed record SubmitResult(TransferId Id, SubmitFault? Fault, Task<Client
         return ends;
     }
 
-    private static TransferId? EndOf(ClientEvent happened) => happened switch
+    internal static TransferId? EndOf(ClientEvent happened) => happened switch
     {
         ClientEvent.Rejected rejected => rejected.Id,
         ClientEvent.Settled settled => settled.Block.Transfer.Id,
@@ -74,7 +74,8 @@ public sealed record SubmitResult(TransferId Id, SubmitFault? Fault, Task<Client
     {
         using (told)
         {
-            return (ClientEvent.Settled)await NextAsync(told).ConfigureAwait(false);
+            return await NextAsync(told).ConfigureAwait(false) as ClientEvent.Settled
+                ?? throw new OperationCanceledException("the transfer was cancelled");
         }
     }
 

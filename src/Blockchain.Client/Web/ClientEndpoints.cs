@@ -1,12 +1,10 @@
 using System.Net.ServerSentEvents;
 using System.Net.WebSockets;
 using System.Runtime.CompilerServices;
-using Blockchain.Client.Files;
+using Blockchain.Client.Application;
 using Blockchain.Client.Links;
 using Blockchain.Client.Service;
-using Blockchain.Core.Bytes;
 using Blockchain.Core.Protocol;
-using Blockchain.Core.Tracing;
 using Blockchain.Host.Http;
 using Blockchain.Host.Loop;
 using Microsoft.AspNetCore.Builder;
@@ -24,31 +22,31 @@ internal static class ClientEndpoints
     /// <summary>Adds the routes of a client.</summary>
     public static void MapClient(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet(ClientRoutes.Chain, ChainAsync)
+        routes.MapGet(ClientRoutes.Chain, ChainAsync).WithName("getChain")
             .WithSummary($"Blocks of the chain: JSON, or canonical bytes when {BlockStream.ContentType} is accepted.");
-        routes.MapGet(ClientRoutes.Queue, static (ClientService service) => service.ReadAsync(Queue))
-            .WithSummary("The request queue.");
-        routes.MapGet(ClientRoutes.Clock, static (ClientService service) => service.ReadAsync(
-            process => new ClockDto(process.Id, process.Clock, process.Phase.ToString())))
+        routes.MapGet(ClientRoutes.Queue, QueueAsync).WithName("getQueue").WithSummary("The request queue.");
+        routes.MapGet(ClientRoutes.Clock, ClockAsync).WithName("getClock")
             .WithSummary("The Lamport clock, and whether the client is a member.");
-        routes.MapGet(ClientRoutes.Checkpoint, CheckpointAsync)
+        routes.MapGet(ClientRoutes.Checkpoint, CheckpointAsync).WithName("getCheckpoint")
             .WithSummary("The latest checkpoint of the bank that this client has.");
-        routes.MapGet(SharedRoutes.Events, Events).WithSummary("What happens, as server-sent events.");
-        routes.MapGet(SharedRoutes.Steps, Steps)
+        routes.MapGet(SharedRoutes.Events, Events).WithName("streamEvents")
+            .WithSummary("What happens, as server-sent events.");
+        routes.MapGet(SharedRoutes.Steps, Steps).WithName("streamSteps")
             .WithSummary("Each step of the algorithm, as server-sent events.");
         routes.MapTransfers();
+        routes.MapAccount();
         routes.Map(ClientRoutes.Link, LinkAsync).ExcludeFromDescription();
     }
 
     private static async Task<IResult> ChainAsync(
-        HttpRequest request, ClientService service, long from = 0, int limit = DefaultLimit)
+        HttpRequest request, ClientApplication app, long from = 0, int limit = DefaultLimit)
     {
         if (from < 0 || limit < 0)
         {
             return Problems.BadRequest("from and limit are not negative numbers.");
         }
 
-        StoredBlock[] blocks = await service.ReadBlocksAsync(from, limit).ConfigureAwait(false);
+        StoredBlock[] blocks = await app.Session.ReadBlocksAsync(from, limit).ConfigureAwait(false);
         if (request.Headers.Accept.Contains(BlockStream.ContentType))
         {
             return TypedResults.Bytes(
@@ -56,57 +54,53 @@ internal static class ClientEndpoints
                 BlockStream.ContentType);
         }
 
-        (long total, Hash head) = await service.ReadAsync(process => (
-            process.Chain.SettledCount + process.Chain.Provisional.Count,
-            process.Chain.Provisional.Count > 0
-                ? process.Chain.Provisional[^1].Hash
-                : process.Ledger.Head)).ConfigureAwait(false);
+        ClientStatus status = await app.Queries.StatusAsync().ConfigureAwait(false);
         BlockDto[] page =
         [
             .. blocks.Select(
                 block => BlockJson.From(block.Block, block.Index, block.Previous, block.Hash, block.Settled)),
         ];
-        return TypedResults.Ok(new LedgerPageDto(page, total, head.ToString()));
+        return TypedResults.Ok(new LedgerPageDto(page, status.Blocks, status.Head.ToString()));
     }
 
-    private static QueueDto Queue(ClientProcess process) => new(process.View?.Epoch ?? 0,
-    [
-        .. process.Queue.Select(entry => new QueueEntryDto(
-            entry.Token.Clock, entry.Token.Client, entry.Transfers.Count, entry.Heard, entry.Needed)),
-    ]);
-
-    private static async Task<IResult> CheckpointAsync(ClientService service)
+    private static async Task<QueueDto> QueueAsync(ClientApplication app)
     {
-        LedgerCheckpointDto? checkpoint = await service.ReadAsync(process => process.Checkpoint is { } kept
-            ? WireConvert.ToDto(kept, process.Ledger.LedgerId, process.Ledger.BankKey)
-            : null).ConfigureAwait(false);
+        QueueStatus queue = await app.Queries.QueueAsync().ConfigureAwait(false);
+        return new QueueDto(queue.Epoch, queue.ToDtos());
+    }
+
+    private static async Task<ClockDto> ClockAsync(ClientApplication app)
+    {
+        ClientStatus status = await app.Queries.StatusAsync().ConfigureAwait(false);
+        return new ClockDto(status.Id, status.Clock, status.Phase.ToString());
+    }
+
+    private static async Task<IResult> CheckpointAsync(ClientApplication app)
+    {
+        LedgerCheckpointDto? checkpoint = await app.Queries.CheckpointAsync().ConfigureAwait(false);
         return checkpoint is null
             ? Problems.NotFound("the bank has not signed a checkpoint for this client yet.")
             : TypedResults.Ok(checkpoint);
     }
 
-    private static IResult Steps(ClientService service, ClientFolder folder, CancellationToken cancellationToken) =>
-        service.Steps.Follow(
-            () => service.ReadAsync<IReadOnlyList<TraceEvent>>(process =>
-                [new TraceEvent.Started(service.Steps.NowMs, process.Id, folder.Identity.Name, process.Clock)]),
-            cancellationToken);
+    private static IResult Steps(ClientService service, CancellationToken cancellationToken) =>
+        service.Steps.Follow(service.TraceStartAsync, cancellationToken);
 
-    private static IResult Events(ClientService service, CancellationToken cancellationToken) =>
-        service.Events.Subscribe() is { } listener
-            ? TypedResults.ServerSentEvents(EventsAsync(service, listener, cancellationToken))
+    private static IResult Events(ClientApplication app, CancellationToken cancellationToken) =>
+        app.Session.Events.Subscribe() is { } listener
+            ? TypedResults.ServerSentEvents(EventsAsync(app, listener, cancellationToken))
             : Problems.Unavailable(
                 $"{Broadcast<ClientEvent>.MaxListeners} listen already. Try again when one has gone.");
 
     private static async IAsyncEnumerable<SseItem<string>> EventsAsync(
-        ClientService service, Broadcast<ClientEvent>.Listener listener,
+        ClientApplication app, Broadcast<ClientEvent>.Listener listener,
         [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         using (listener)
         {
             // The first event comes at once, so that a listener knows from where on it hears everything.
-            (long settled, long clock) = await service.ReadAsync(
-                process => ((long)process.Chain.SettledCount, process.Clock)).ConfigureAwait(false);
-            yield return ClientEventJson.Listening(settled - 1, clock);
+            ClientStatus status = await app.Queries.StatusAsync().ConfigureAwait(false);
+            yield return ClientEventJson.Listening(status.Settled - 1, status.Clock);
             await foreach (ClientEvent happened in listener.Reader.ReadAllAsync(cancellationToken)
                 .ConfigureAwait(false))
             {

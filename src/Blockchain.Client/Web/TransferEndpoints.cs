@@ -1,137 +1,141 @@
-using System.Security.Cryptography;
-using System.Text;
+using System.Globalization;
 using System.Text.RegularExpressions;
-using Blockchain.Client.Files;
-using Blockchain.Client.Prompt;
-using Blockchain.Client.Service;
+using Blockchain.Client.Application;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
 using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
 using Blockchain.Payments;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 
 namespace Blockchain.Client.Web;
 
-/// <summary>Pays for programs of the client's owner. Who knows the token in the client's folder is one.</summary>
+/// <summary>Creates, finds and cancels transfers for the owner's programs.</summary>
 internal static partial class TransferEndpoints
 {
     /// <summary>What <see cref="PayAsync"/> takes.</summary>
-    public const string Expected =
-        """the body is JSON such as {"to": "bob", "amount": "5.00", "memo": "lunch"}: all are texts""";
+    public const string Expected = """expected JSON such as {"to": "bob", "amount": "5.00", "memo": "lunch"}""";
 
-    private const string Pending = "PENDING";
+    private const string BadId = "a transfer id has 32 hexadecimal digits.";
 
     /// <summary>Adds the routes.</summary>
     public static void MapTransfers(this IEndpointRouteBuilder routes)
     {
-        RouteGroupBuilder group = routes.MapGroup(ClientRoutes.Transfers).AddEndpointFilter(AdmitAsync);
-        group.MapPost(string.Empty, PayAsync)
-            .WithSummary("Pays from the client's account, and waits for the outcome. The header Idempotency-Key names "
-                + "the payment: under one key it is made once at most.")
-            .Produces<Payment>().Produces<Payment>(202)
-            .ProducesProblem(400).ProducesProblem(401).ProducesProblem(422).ProducesProblem(503);
-        group.MapGet("/{txid}", FindAsync).WithSummary("A payment, and what has become of it.")
-            .Produces<Payment>().ProducesProblem(400).ProducesProblem(401).ProducesProblem(404);
+        RouteGroupBuilder group = routes.MapGroup(ClientRoutes.Transfers).RequireOwner().ProducesProblem(400);
+        group.MapPost(string.Empty, PayAsync).WithName("createTransfer")
+            .WithSummary("Pays from the client's account, at most once per idempotency key, and waits for the outcome.")
+            .Accepts<PaymentRequest>("application/json").Produces<Payment>().Produces<Payment>(202)
+            .ProducesProblem(409).ProducesProblem(422).ProducesProblem(503);
+        group.MapGet(string.Empty, FindByKeyAsync).WithName("findTransferByKey")
+            .WithSummary("The transfer with an idempotency key.").Produces<Payment>().ProducesProblem(404);
+        group.MapGet("/{txid}", FindAsync).WithName("getTransfer").WithSummary("A transfer and its status.")
+            .Produces<Payment>().ProducesProblem(404);
+        group.MapDelete("/{txid}", CancelAsync).WithName("cancelTransfer")
+            .WithSummary("Cancels a pending transfer that has not been sent to the bank.")
+            .Produces<Payment>().ProducesProblem(404).ProducesProblem(409);
     }
 
-    private static async ValueTask<object?> AdmitAsync(
-        EndpointFilterInvocationContext context, EndpointFilterDelegate next)
+    private static async Task<IResult> PayAsync(HttpContext http, ClientApplication app, CancellationToken cancellation)
     {
-        HttpContext http = context.HttpContext;
-        ClientFolder folder = (ClientFolder)http.RequestServices.GetService(typeof(ClientFolder))!;
-        byte[] given = Encoding.UTF8.GetBytes(http.Request.Headers.Authorization.ToString());
-        if (CryptographicOperations.FixedTimeEquals(given, Encoding.UTF8.GetBytes($"Bearer {folder.Token}")))
+        if (!http.Request.HasJsonContentType() && http.Request.ContentLength != 0)
         {
-            return await next(context).ConfigureAwait(false);
+            return Problems.NotJson();
         }
 
-        http.Response.Headers.WWWAuthenticate = "Bearer";
-        return Problems.Of(
-            StatusCodes.Status401Unauthorized, ProblemTypes.Prefix + "no-token", "The token is missing or wrong",
-            "send the header 'Authorization: Bearer TOKEN' with what the file 'token' in the client's folder says.");
+        RequestFields fields = await RequestFields.ReadAsync(http.Request, "to", "amount", "memo", "from");
+        if (fields.Error is not null || fields["to"] is not { } to || fields["amount"] is not { } amount)
+        {
+            return Problems.BadRequest(fields.Error ?? $"'to' and 'amount' are required: {Expected}.");
+        }
+
+        if (!TransferOrder.TryCreate(to, amount, fields["memo"] ?? "", fields["key"], out var order, out var invalid))
+        {
+            return invalid.ToProblem();
+        }
+
+        BankWait wait = app.Wait(limit: WaitLimit(http.Request));
+        if (await wait.ReadyAsync(fields.DryRun ? Needs.Bank : Needs.Membership, cancellation) is { } unreachable)
+        {
+            return unreachable.ToProblem();
+        }
+
+        if (fields["from"] is { } from && await app.Queries.ResolveAsync(from) != (await app.Queries.StatusAsync()).Id)
+        {
+            return Problems.BadRequest(
+                $"'from' is {Rejection.Excerpt(from)}, but this client pays only from {app.Session.Name}'s account.");
+        }
+
+        TransferResult result = fields.DryRun
+            ? await app.Transfers.PreviewAsync(order)
+            : await app.Transfers.PayAsync(order, wait, cancellation);
+        return Respond(result, fields, http, app);
     }
 
-    private static async Task<IResult> PayAsync(
-        PaymentRequest body, [FromHeader(Name = "Idempotency-Key")] string? key, ClientService service,
-        TimeProvider time, CancellationToken cancellation)
+    private static IResult Respond(TransferResult result, RequestFields fields, HttpContext http, ClientApplication app)
     {
-        if (body.To is null || body.Amount is null)
+        if (result is TransferResult.Rejected rejected)
         {
-            return Problems.BadRequest($"{Expected}.");
+            return rejected.Reason.ToProblem();
         }
 
-        ReadResult read = CommandTable.ReadPayment(
-            body.To, body.Amount, body.Memo ?? string.Empty, Unquoted(key ?? string.Empty), wait: true);
-        if (read.Command is not Command.Transfer transfer)
+        if (result is TransferResult.Settled settled)
         {
-            return Problems.BadRequest(read.Fault!.Message);
+            app.Session.Told(settled.Event.Block.Transfer.Id);
         }
 
-        CommandRunner runner = new(service, time);
-        if (await runner.WaitForMembershipAsync(transfer, cancellation).ConfigureAwait(false) is { } problem)
+        if (result.IsReplay)
         {
-            return Problems.Unavailable($"{problem.Lines[0]} Nothing is kept of this payment.");
+            http.Response.Headers["Idempotent-Replayed"] = "true";
         }
 
-        (SubmitResult? accepted, Reply? answer) = await runner.SubmitAsync(transfer).ConfigureAwait(false);
-        answer ??= await runner.FinishAsync(transfer, accepted!, cancellation).ConfigureAwait(false);
-        answer.Outcomes.ToList().ForEach(service.Told);
-        if (answer.Exit == ExitCode.Unreachable)
-        {
-            return TypedResults.Accepted(
-                $"{ClientRoutes.Transfers}/{accepted!.Id}",
-                await DescribeAsync(service, accepted.Id).ConfigureAwait(false));
-        }
-
-        return answer.Json is TransferAnswer { Txid: var txid } && TransferId.TryParse(txid, out TransferId id)
-            ? TypedResults.Ok(await DescribeAsync(service, id).ConfigureAwait(false))
-            : Refuse((ProblemDto)answer.Json);
+        result = result with { Warnings = [.. fields.Warnings, .. result.Warnings] };
+        Payment payment = result.ToPayment() with { DryRun = fields.DryRun };
+        return result is TransferResult.Pending
+            ? TypedResults.Accepted($"{ClientRoutes.Transfers}/{payment.Id}", payment)
+            : TypedResults.Ok(payment);
     }
 
-    // The draft of the header writes a string of RFC 8941, section 3.3.3: "api-1" in quotes is the key api-1.
-    private static string Unquoted(string key) => key is ['"', .. var inner, '"']
-        ? QuotedCharacter().Replace(inner, "$1")
-        : key;
+    // RFC 7240, section 4.3.
+    private static TimeSpan WaitLimit(HttpRequest request) =>
+        PreferredWait().Match(request.Headers["Prefer"].ToString()) is { Success: true } match
+            ? TimeSpan.FromSeconds(int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture))
+            : BankWait.Patience;
 
-    [GeneratedRegex(@"\\([""\\])")]
-    private static partial Regex QuotedCharacter();
-
-    private static IResult Refuse(ProblemDto problem) => Problems.Of(
-        StatusCodes.Status422UnprocessableEntity, problem.Type!, "The payment is refused", problem.Detail!);
-
-    private static async Task<IResult> FindAsync(string txid, ClientService service)
+    private static async Task<IResult> FindByKeyAsync(string? key, HttpRequest request, ClientApplication app)
     {
-        if (!TransferId.TryParse(txid, out TransferId id))
+        if (string.IsNullOrEmpty(key) || request.Query["key"].Count > 1)
         {
-            return Problems.BadRequest("a transfer id has 32 hexadecimal digits.");
+            return Problems.BadRequest("give one idempotency key as ?key=. GET /history lists all transfers.");
         }
 
-        return await DescribeAsync(service, id).ConfigureAwait(false) is { } payment
-            ? TypedResults.Ok(payment)
-            : Problems.NotFound($"this client knows no transfer {id}.");
-    }
-
-    private static async Task<Payment?> DescribeAsync(ClientService service, TransferId id)
-    {
-        (long? index, Transfer? waiting) = await service.ReadAsync(process =>
-            process.Ledger.TryFind(id, out long at, out _)
-                ? (at, null)
-                : ((long?)null, process.Pending.FirstOrDefault(transfer => transfer.Id == id))).ConfigureAwait(false);
-        if (index is not { } found)
+        // A client that is still catching up would wrongly report that the key is unused.
+        if (await app.Transfers.FindIdAsync(key) is null
+            && await app.Wait().ReadyAsync(Needs.Bank, request.HttpContext.RequestAborted) is { } unreachable)
         {
-            return waiting is null ? null : ToPayment(waiting, Pending, null, null);
+            return unreachable.ToProblem();
         }
 
-        StoredBlock[] blocks = await service.ReadBlocksAsync(found, 1).ConfigureAwait(false);
-        Block.Payment block = (Block.Payment)blocks[0].Block;
-        return ToPayment(block.Transfer, block.Outcome.Status(), block.Outcome.Reason(), found);
+        return await app.Transfers.FindIdAsync(key) is { } id && await app.Transfers.FindAsync(id) is { } found
+            ? TypedResults.Ok(found.ToPayment())
+            : Problems.NotFound($"this account has no transfer with the key {Rejection.Excerpt(key)}.");
     }
 
-    private static Payment ToPayment(Transfer transfer, string status, string? reason, long? block) => new(
-        transfer.Id.ToString(), status, reason, transfer.From, transfer.To, transfer.Amount.ToString(), transfer.Memo,
-        transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, block);
+    private static async Task<IResult> FindAsync(string txid, ClientApplication app) =>
+        !TransferId.TryParse(txid, out TransferId id) ? Problems.BadRequest(BadId)
+        : await app.Transfers.FindAsync(id) is { } found ? TypedResults.Ok(found.ToPayment())
+        : Problems.NotFound($"this client knows no transfer {id}.");
+
+    private static async Task<IResult> CancelAsync(string txid, ClientApplication app) =>
+        !TransferId.TryParse(txid, out TransferId id)
+            ? Problems.BadRequest(BadId)
+            : await app.Transfers.CancelAsync(id) switch
+            {
+                TransferResult.Rejected { Reason: { Code: RejectionCode.NotFound } no } =>
+                    Problems.NotFound(no.Message),
+                TransferResult.Rejected rejected => rejected.Reason.ToProblem(),
+                var cancelled => TypedResults.Ok(cancelled.ToPayment()),
+            };
+
+    [GeneratedRegex(@"\bwait\s*=\s*""?([0-9]{1,6})\b", RegexOptions.IgnoreCase)]
+    private static partial Regex PreferredWait();
 }

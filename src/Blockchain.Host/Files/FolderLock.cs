@@ -63,6 +63,14 @@ public sealed class FolderLock : IDisposable
         }
     }
 
+    /// <summary>Whether a given process holds the folder.</summary>
+    public static bool IsHeldBy(string folder, int process) =>
+        Holder(folder) == $" (process {process})" && IsHeld(folder);
+
+    /// <summary>Whether <see cref="Take"/> failed because another process held the folder.</summary>
+    public static bool IsConflict(string folder, StoreFaultException error) =>
+        error.InnerException is IOException cause && IsTaken(folder, cause);
+
     /// <inheritdoc/>
     public void Dispose() => _file.Dispose();
 

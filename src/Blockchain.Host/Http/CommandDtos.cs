@@ -23,14 +23,37 @@ namespace Blockchain.Host.Http;
 public sealed record TransferAnswer(
     string Command, string Txid, int From, int To, string Amount, long Clock, int Client, int Seq, string Status,
     string? Reason, long Index, string Hash, string? BalanceBefore, string? BalanceAfter,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? Earlier = null);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? Earlier = null)
+{
+    /// <summary>The memo that was recorded.</summary>
+    public string Memo { get; init; } = string.Empty;
+
+    /// <summary>The idempotency key that was recorded; null for none.</summary>
+    public string? Key { get; init; }
+
+    /// <summary>True if an earlier command with the same key made the transfer; otherwise left out.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Replayed { get; init; }
+}
+
+/// <summary>A transfer that has no block.</summary>
+/// <param name="Command">"transfer" or "cancel".</param>
+/// <param name="Txid">Null in a dry run.</param>
+/// <param name="Status">READY or ABORT in a dry run; otherwise PENDING or CANCELLED.</param>
+public sealed record UnsettledAnswer(
+    string Command, string? Txid, int From, int To, string Amount, string Status, string? Reason, string Memo,
+    string? Key, bool DryRun);
 
 /// <summary>A list of payments.</summary>
 /// <param name="Command">"pay".</param>
 /// <param name="DryRun">Whether nothing was paid, and only looked what would be.</param>
 /// <param name="Payments">One for each line.</param>
 /// <param name="Total">Their sum.</param>
-public sealed record PaymentsAnswer(string Command, bool DryRun, PaymentLine[] Payments, string Total);
+public sealed record PaymentsAnswer(string Command, bool DryRun, PaymentLine[] Payments, string Total)
+{
+    /// <summary>Ignored parts of the file, and rows that might not mean what they say.</summary>
+    public string[] Warnings { get; init; } = [];
+}
 
 /// <summary>One line of <see cref="PaymentsAnswer"/>.</summary>
 /// <param name="Line">Its place in the file, from 1.</param>
@@ -41,7 +64,11 @@ public sealed record PaymentsAnswer(string Command, bool DryRun, PaymentLine[] P
 /// <param name="Reason">Why it was aborted or refused, else null.</param>
 /// <param name="Index">Index of the block; null for none.</param>
 public sealed record PaymentLine(
-    int Line, int To, string Amount, string Key, string Status, string? Reason, long? Index);
+    int Line, int To, string Amount, string Key, string Status, string? Reason, long? Index)
+{
+    /// <summary>The row's memo.</summary>
+    public string Memo { get; init; } = string.Empty;
+}
 
 /// <summary>One balance.</summary>
 /// <param name="Command">"balance".</param>

@@ -23,7 +23,9 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        request.Headers.Authorization = Pin.RightOf(address) is { } right ? new(Scheme, right) : null;
+        request.Headers.Authorization = Pin.RightOf(address) is { } right
+            ? new(Scheme, right)
+            : request.Headers.Authorization;
         try
         {
             return await base.SendAsync(request, cancellationToken).ConfigureAwait(false);

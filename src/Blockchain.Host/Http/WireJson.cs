@@ -26,6 +26,7 @@ namespace Blockchain.Host.Http;
 [JsonSerializable(typeof(NewKeyBody))]
 [JsonSerializable(typeof(ProblemDto))]
 [JsonSerializable(typeof(TransferAnswer))]
+[JsonSerializable(typeof(UnsettledAnswer))]
 [JsonSerializable(typeof(PaymentsAnswer))]
 [JsonSerializable(typeof(BalanceAnswer))]
 [JsonSerializable(typeof(BalancesAnswer))]

@@ -16,7 +16,9 @@ public sealed record Reply(int Exit, IReadOnlyList<string> Lines, object Json)
     public bool IsError => Json is ProblemDto;
 
     /// <summary>The object for programs, on one line.</summary>
-    public string JsonText => JsonSerializer.Serialize(Json, Json.GetType(), WireJson.Default);
+    public string JsonText => Json is JsonElement relayed
+        ? relayed.GetRawText()
+        : JsonSerializer.Serialize(Json, Json.GetType(), WireJson.Default);
 
     /// <summary>An error of one sentence.</summary>
     public static Reply Error(int exit, string kind, string sentence) => new(

@@ -123,7 +123,7 @@ public sealed class ClientVerbTests : IAsyncLifetime
     {
         await using ProcessRunner first = await StayAsync("a");
 
-        RunResult second = await RunAsync("a", "b");
+        RunResult second = await InProcess.RunAsync(_data, "client", "--name", "a", "--stay");
 
         second.ExitCode.Should().Be(1, second.ToString());
         second.Errors.Split('\n').Should().ContainSingle().Which

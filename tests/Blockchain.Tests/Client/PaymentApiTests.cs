@@ -58,14 +58,14 @@ public sealed class PaymentApiTests
             Path.Combine(network.DataDirectory, "clients", "alice", "token"))).Trim();
 
         await AnswersAsync("wrong", """{"to":"bob","amount":"1"}""", 401, "file 'token'");
-        await AnswersAsync(token, """{"to":"bob","amount":1}""", 400, "at $.amount");
-        await AnswersAsync(token, """{"to":"bob"}""", 400, "all are texts");
-        await AnswersAsync(token, string.Empty, 400, "all are texts");
+        await AnswersAsync(token, """{"to":"bob","amount":1}""", 400, "must be a string");
+        await AnswersAsync(token, """{"to":"bob"}""", 400, "are required");
+        await AnswersAsync(token, string.Empty, 400, "not a valid JSON");
         await AnswersAsync(token, """{"to":"bob","amount":"-1"}""", 400, "more than 0");
         await AnswersAsync(token, """{"to":"nobody","amount":"1"}""", 422, "there is no client nobody");
         await AnswersAsync(token, """{"to":"2","amount":"1"}""", 200, "\"status\":\"SUCCESS\"");
-        await AnswersAsync(token, """{"to":"2","amount":"2"}""", 422, "stands for another payment");
-        await AnswersAsync(token, """{"to":"2","amount":"2"}""", 422, "stands for another payment", key: "\"key\"");
+        await AnswersAsync(token, """{"to":"2","amount":"2"}""", 422, "payment-key-used");
+        await AnswersAsync(token, """{"to":"2","amount":"2"}""", 422, "payment-key-used", key: "\"key\"");
         await AnswersAsync(token, """{"to":"2","amount":"99"}""", 200, "INSUFFICIENT_FUNDS", key: "other");
 
         async Task AnswersAsync(string bearer, string body, int status, string words, string key = "key")

@@ -23,6 +23,10 @@ public sealed class CommandGrammarTests
         { "\tt  2\t1  ", new Command.Transfer(2, new Money(100), "", false) },
         { "t bob 5 rent --key may-17", new Command.Transfer(Bob, new Money(500), "rent", false, "may-17") },
         { "t --key k 2 5", new Command.Transfer(2, new Money(500), "", false, "k") },
+        { "send bob $5", new Command.Transfer(Bob, new Money(500), "", false) },
+        { "pay bob 5", new Command.Transfer(Bob, new Money(500), "", false) },
+        { "cancel", new Command.Cancel(null) },
+        { "cancel --key k", new Command.Cancel("k") },
         { "pay may.csv", new Command.Pay("may.csv", false) },
         { "pay --dry-run 'for May.csv'", new Command.Pay("for May.csv", true) },
         { "b Bob", new Command.Balance(Bob with { Name = "Bob" }) },
@@ -104,15 +108,15 @@ public sealed class CommandGrammarTests
         Fault($"t 2 {amount}").Should().Be(new ParseFault(message));
 
     [Theory]
-    [InlineData("t ? 1", "? is no client. 'balance all' shows the clients.")]
-    [InlineData("t 0 1", "0 is no client. 'balance all' shows the clients.")]
-    [InlineData("t -1 1", "-1 is no client. 'balance all' shows the clients.")]
+    [InlineData("t ? 1", "? is not a client name or number. 'balance all' shows the clients.")]
+    [InlineData("t 0 1", "0 is not a client name or number. 'balance all' shows the clients.")]
+    [InlineData("t -1 1", "-1 is not a client name or number. 'balance all' shows the clients.")]
     [InlineData("t 2147483648 1",
-        "2147483648 is no client. 'balance all' shows the clients.")]
-    [InlineData("b b/b", "b/b is no client. 'balance all' shows the clients.")]
-    [InlineData("history ''", "\"\" is no client. 'balance all' shows the clients.")]
-    [InlineData("t 2 1 M\ufffdrz", "the memo has lost characters: what was given is not UTF-8. Convert it.")]
-    [InlineData("t 2 1 \"a\u001bb\"", "the memo has characters that cannot be kept; write plain text on one line.")]
+        "2147483648 is not a client name or number. 'balance all' shows the clients.")]
+    [InlineData("b b/b", "b/b is not a client name or number. 'balance all' shows the clients.")]
+    [InlineData("history ''", "\"\" is not a client name or number. 'balance all' shows the clients.")]
+    [InlineData("t 2 1 M\ufffdrz", "the memo is not valid UTF-8. Convert the input.")]
+    [InlineData("t 2 1 \"a\u001bb\"", "the memo has a line break or control character; write plain text on one line.")]
     public void A_value_that_is_refused_is_named(string line, string message) =>
         Fault(line).Should().Be(new ParseFault(message));
 
@@ -122,13 +126,14 @@ public sealed class CommandGrammarTests
     [InlineData("queu", "no such command: queu. Did you mean queue?")]
     [InlineData("frobnicate", "no such command: frobnicate. 'help' lists the commands.")]
     [InlineData("help tranfer", "no such command: tranfer. Did you mean transfer?")]
-    [InlineData("t", "transfer: a receiver and an amount are needed. " + Usage)]
-    [InlineData("t 2", "transfer: a receiver and an amount are needed. " + Usage)]
-    [InlineData("t 2 --wait", "transfer: a receiver and an amount are needed. " + Usage)]
-    [InlineData("t 2 1 for lunch", "transfer: too many words. Put a memo of several words in quotes. " + Usage)]
-    [InlineData("t 2 1 --now", "transfer has no option --now; it has --key and --wait.")]
+    [InlineData("t", "transfer: a payee and an amount are needed. " + Usage)]
+    [InlineData("t 2", "transfer: a payee and an amount are needed. " + Usage)]
+    [InlineData("t 2 --wait", "transfer: a payee and an amount are needed. " + Usage)]
+    [InlineData("t 2 1 --now",
+        "transfer has no option --now; it has --key, --wait, --dry-run. If it is text, put the whole text in quotes.")]
     [InlineData("pay --dry-run",
-        "pay: one file is needed. Usage: pay FILE.csv [--dry-run]. To pay one client, use transfer.")]
+        "pay: name one file, in quotes if it has spaces. Usage: pay FILE.csv [--dry-run] [--yes], "
+        + "or pay TO AMOUNT [MEMO]")]
     [InlineData("balance 1 2", "balance: too many words. Usage: balance [CLIENT|all]")]
     [InlineData("queue 1", "queue: too many words. Usage: queue")]
     [InlineData("history 2 5",
@@ -153,7 +158,7 @@ public sealed class CommandGrammarTests
     public void A_memo_may_have_70_characters_as_people_count_them_and_no_more()
     {
         CommandParser.Parse($"t 2 1 {new string('x', 70)}")[0].Fault.Should().BeNull();
-        Fault($"t 2 1 {new string('x', 71)}").Message.Should().Be("the memo has 71 characters; 70 is the most.");
+        Fault($"t 2 1 {new string('x', 71)}").Message.Should().Be("the memo has 71 characters; the limit is 70.");
     }
 
     [Fact]

@@ -30,8 +30,8 @@ public sealed class ListTests : IDisposable
         exit.Should().Be(0);
         first.Should().Be(
             """
-            line  to        amount  key  status   block
-               2  client-2    1.50  a1   SUCCESS     10
+            line  to        amount  key  status   block  memo
+               2  client-2    1.50  a1   SUCCESS     10  rent, May
                3  client-3    2.00  a2   SUCCESS     11
             3.50 in all: 2 SUCCESS
 
@@ -51,16 +51,17 @@ public sealed class ListTests : IDisposable
         exit.Should().Be(0);
         output.Should().Be(
             """{"command":"pay","dryRun":true,"payments":[{"line":2,"to":2,"amount":"1.50","key":"a1","""
-            + "\"status\":\"READY\",\"reason\":null,\"index\":null}],\"total\":\"1.50\"}\n"
+            + "\"status\":\"READY\",\"reason\":null,\"index\":null,\"memo\":\"\"}],\"total\":\"1.50\","
+            + "\"warnings\":[]}\n"
             + """{"command":"balance","account":1,"balance":"10.00"}""" + "\n");
     }
 
     [Theory]
     [InlineData("2,1,a\nnobody,1,b\n2,0,c\n2,1,\n2,1,a\n1,1,d",
-        "line 3: no client is nobody.|line 4: 0 is refused: an amount must be more than 0.|line 5: it has no key.*"
-        + "|line 6: its key a is that of line 2, too.|line 7: a client cannot pay itself.*|nothing of * was paid.*")]
+        "line 3: there is no client nobody.*|line 4: 0 is refused: *more than 0.|line 5: the row has no key.*"
+        + "|line 6: the key a repeats that of line 2.|line 7: *cannot pay itself.*|* has 5 errors: nothing was paid.")]
     [InlineData("2,6,a\n3,5,b", "* needs 11.00 and the account has 10.00: nothing was paid.")]
-    [InlineData("2,6,a\n3,\"5\"x,b", "* cannot be paid: line 3 has a quote in a wrong place.*")]
+    [InlineData("2,6,a\n3,\"5\"x,b", "line 3: a quote is unclosed or misplaced.*|* has 1 error: nothing was paid.")]
     public async Task A_list_with_anything_wrong_is_not_paid_and_says_what(string lines, string faults)
     {
         Write($"to,amount,key\n{lines}\n");
@@ -74,8 +75,8 @@ public sealed class ListTests : IDisposable
 
     [Theory]
     [InlineData("to,amount,memo", "*names no column 'key'*")]
-    [InlineData("to,amount,key,mem", "*names a column 'mem'*")]
-    [InlineData("", "*names no column 'to'*")]
+    [InlineData("to,amount,key,mem", "*ignored columns: 'mem' (did you mean memo?)*")]
+    [InlineData("", "*has no heading row*")]
     public async Task A_file_that_is_no_list_is_refused_with_the_reason(string head, string fault)
     {
         Write(head);
@@ -92,7 +93,7 @@ public sealed class ListTests : IDisposable
         await RunAsync("t 2 1 --key a1");
         Write("to,amount,key\n3,1,a1\n");
         (await RunAsync($"pay {_file}")).Output.Should().StartWith(
-            "line 2: the payment key a1 stands for another payment, in block 10: client-1 pays client-2 1.00.\n");
+            "line 2: the idempotency key a1 belongs to another transfer (block 10: client-1 pays client-2 1.00).");
     }
 
     private void Write(string text) => File.WriteAllText(_file, text);

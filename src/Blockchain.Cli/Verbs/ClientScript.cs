@@ -1,0 +1,118 @@
+using System.Diagnostics;
+using Blockchain.Client.Files;
+using Blockchain.Client.Prompt;
+using Blockchain.Client.Remote;
+using Blockchain.Client.Service;
+using Blockchain.Commands;
+using Blockchain.Core;
+using Blockchain.Host;
+using Blockchain.Host.Files;
+
+namespace Blockchain.Cli.Verbs;
+
+/// <summary>The commands of <c>client -c</c> or a pipe, and the choice of the client that runs them.</summary>
+internal sealed class ClientScript : IDisposable
+{
+    private static readonly TimeSpan FolderTimeout = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+    private readonly ClientManner _manner;
+    private readonly TextReader _input;
+    private readonly Script _script;
+    private LineInput? _console;
+
+    public ClientScript(ClientManner manner)
+    {
+        _manner = manner;
+        _input = manner.Commands is { } commands ? new StringReader(commands) : _console = LineInput.OfConsole();
+        ScriptOptions options = Prompting.IsDumbTerminal && manner is { Commands: null, Json: false }
+            ? new ScriptOptions(Json: false, KeepGoing: true, "> ")
+            : new ScriptOptions(manner.Json, manner.KeepGoing);
+        _script = new Script(_input, Console.Out, Console.Error, options)
+        {
+            ReadAnswer = Console.IsInputRedirected || Console.IsErrorRedirected
+                ? null
+                : cancellation => (_console ??= LineInput.OfConsole()).ReadLineAsync(cancellation).AsTask(),
+        };
+    }
+
+    /// <summary>Uses the running client of this name if there is one, and otherwise starts one. If the running client
+    /// stops between two commands, the script continues with the next.</summary>
+    /// <param name="start">Starts a client, calls <see cref="RunOnAsync"/> and stops the client.</param>
+    public async Task<int> RunAsync(
+        ClientOptions options, Func<ClientOptions, Task<int>> start, CancellationToken cancellation)
+    {
+        if (options.Name is null || _manner.WithParent)
+        {
+            return await start(options);
+        }
+
+        string folder = ClientFolder.PathOf(options.DataDirectory, options.Name);
+        RemoteTarget remote = new(folder, _script, _manner.Json);
+        Stopwatch waited = Stopwatch.StartNew();
+        while (true)
+        {
+            int answered = remote.Answered;
+            try
+            {
+                if (remote.Find() is null || waited.Elapsed > FolderTimeout)
+                {
+                    return await start(options with { JoinOnDemand = !Prompting.IsDumbTerminal || _console is null });
+                }
+
+                CheckOptions(options, folder);
+                return await _script.RunAsync(remote, cancellation);
+            }
+            catch (ClientGoneException)
+            {
+                waited = remote.Answered > answered || remote.Find() is null ? Stopwatch.StartNew() : waited;
+            }
+            catch (StoreFaultException error)
+                when (FolderLock.IsConflict(folder, error) && waited.Elapsed < FolderTimeout)
+            {
+                // The process that holds the folder is starting or stopping.
+            }
+
+            await Task.Delay(RetryDelay, cancellation);
+        }
+    }
+
+    /// <summary>Runs the remaining commands on a client in this process.</summary>
+    public async Task<int> RunOnAsync(IClientSession session, CancellationToken cancellation)
+    {
+        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        if (_manner.WithParent && _input is LineInput lines)
+        {
+            // The parent reads every answer before it closes the input, so nobody is waiting for one.
+            _ = lines.Ended.ContinueWith(
+                _ => stop.CancelAsync(), cancellation, TaskContinuationOptions.None, TaskScheduler.Default);
+        }
+
+        return await new LocalTarget(session, _script, TimeProvider.System).RunScriptAsync(stop.Token);
+    }
+
+    public void Dispose()
+    {
+        _input.Dispose();
+        _console?.Dispose();
+    }
+
+    private void CheckOptions(ClientOptions options, string folder)
+    {
+        string? option = options.Hold > TimeSpan.Zero ? "--hold"
+            : options.Delay > TimeSpan.Zero ? "--delay"
+            : options.History is not null ? "--history"
+            : options.MaxBatch != Limits.RequestTransfers ? "--batch"
+            : null;
+        if (option is not null)
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                $"{options.Name} is already running, so {option} cannot be applied. Omit it, or stop that client.");
+        }
+
+        if (options.Bank is { } given && ClientFolder.FindBank(folder) is { } used && given.Authority != used.Authority)
+        {
+            _script.Notice($"warning: --bank is ignored: {options.Name} is already running with {used.Authority}.");
+        }
+    }
+}

@@ -1,0 +1,159 @@
+using Blockchain.Client.Service;
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>How long a command waits for a bank that is out of reach.</summary>
+/// <param name="notice">Told in a line that it waits; null for nobody.</param>
+/// <param name="limit">When to stop waiting even though the bank is reachable; null for never.</param>
+internal sealed class BankWait(
+    IClientSession session, TimeProvider time, Action<string>? notice, TimeSpan? limit = null)
+{
+    /// <summary>Without a bank for longer than this, nobody waits.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    /// <summary>How often one looks whether it has come.</summary>
+    public static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>After this long without progress, the user is told whom a transfer waits for.</summary>
+    public static readonly TimeSpan StallAfter = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan NoticeAfter = TimeSpan.FromSeconds(2);
+
+    // A bank that ends or begins may answer strangely for a moment.
+    private static readonly TimeSpan Doubt = TimeSpan.FromSeconds(1);
+    private readonly ClientQueries _queries = new(session);
+    private bool _isNoticed;
+    private long? _answeredSince;
+
+    /// <summary>Says once that the bank is waited for, when that has taken a while.</summary>
+    public void Notice(TimeSpan waited)
+    {
+        if (!_isNoticed && waited > NoticeAfter)
+        {
+            _isNoticed = true;
+            notice?.Invoke($"waiting for the bank at {session.BankAddress}, {Patience.TotalSeconds:0} s in all");
+        }
+    }
+
+    /// <summary>Whether somebody answers at the bank's address who is no bank for this client: more time does not help.
+    /// To be asked again and again.</summary>
+    public bool IsInVain()
+    {
+        _answeredSince = session.IsAnswered ? _answeredSince ?? time.GetTimestamp() : null;
+        return _answeredSince is { } since && time.GetElapsedTime(since) > Doubt;
+    }
+
+    /// <summary>That the bank was out of reach for too long, and why where that is known.</summary>
+    public string Describe() => (session.IsAnswered
+            ? "the bank cannot be used"
+            : $"the bank has not been reachable for {Patience.TotalSeconds:0} s")
+        + (session.BankTrouble is { } trouble ? $": {trouble}" : string.Empty);
+
+    /// <summary>Waits until an operation can run. One that works without the bank waits only briefly.</summary>
+    /// <returns>Null to go ahead; otherwise why not.</returns>
+    public async Task<Rejection?> ReadyAsync(Needs needs, CancellationToken cancellationToken)
+    {
+        long since = time.GetTimestamp();
+        if (needs == Needs.Nothing
+            || (needs is Needs.Chain or Needs.Bank && await session.TryCatchUpAsync(cancellationToken)))
+        {
+            return null;
+        }
+
+        session.Join();
+        bool needsBank = needs is Needs.Bank or Needs.Membership;
+        string? refusal = null;
+        TimeSpan askAt = StallAfter;
+        while ((await _queries.StatusAsync()).Phase is not ClientPhase.Member and var phase)
+        {
+            TimeSpan waited = time.GetElapsedTime(since);
+            if (phase == ClientPhase.Stopped)
+            {
+                return needsBank ? throw new OperationCanceledException("the client has stopped") : null;
+            }
+
+            if (IsInVain() || waited > (needsBank ? Patience : CatchUpTimeout))
+            {
+                return needsBank ? Unreachable(needs, refusal) : null;
+            }
+
+            Notice(needsBank ? waited : TimeSpan.Zero);
+            if (waited > askAt && session.BankTrouble is null)
+            {
+                askAt += StallAfter;
+                string? reason = await session.AskRefusalAsync(cancellationToken);
+                refusal = Report(reason is null ? null : $"the bank is not accepting transfers: {reason}", refusal);
+            }
+
+            await Task.Delay(LookAgain, time, cancellationToken);
+        }
+
+        return null;
+    }
+
+    /// <summary>Waits for something that needs the bank, for as long as it can be reached.</summary>
+    /// <param name="progress">Describes the progress of a long operation; reported whenever it changes.</param>
+    /// <returns>False when the bank was out of reach for too long, or the limit has passed.</returns>
+    public async Task<bool> UntilAsync(
+        Task done, CancellationToken cancellationToken, Func<Task<string?>>? progress = null)
+    {
+        _isNoticed = false;
+        long startedAt = time.GetTimestamp();
+        (long reachedAt, long reportedAt, long movedAt) = (startedAt, startedAt, startedAt);
+        (string? state, string? stall) = (null, null);
+        while (await Task.WhenAny(done, Task.Delay(LookAgain, time, cancellationToken)) != done)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            bool isReachable = session.BankReachable;
+            reachedAt = isReachable ? time.GetTimestamp() : reachedAt;
+            TimeSpan away = time.GetElapsedTime(reachedAt);
+            if (time.GetElapsedTime(startedAt) > limit || (!isReachable && (away > Patience || IsInVain())))
+            {
+                return false;
+            }
+
+            if (!isReachable)
+            {
+                Notice(away);
+            }
+            else if (notice is not null && time.GetElapsedTime(reportedAt) >= ReportEvery)
+            {
+                reportedAt = time.GetTimestamp();
+                if (progress is not null && await progress() is var now && now != state)
+                {
+                    (state, movedAt) = (Report(now, state), reportedAt);
+                }
+                else if (time.GetElapsedTime(movedAt) >= StallAfter)
+                {
+                    (stall, movedAt) = (Report(await _queries.ExplainWaitAsync(cancellationToken), stall), reportedAt);
+                }
+            }
+        }
+
+        return true;
+    }
+
+    private string? Report(string? line, string? previous)
+    {
+        if (line is not null && line != previous)
+        {
+            notice?.Invoke(line);
+        }
+
+        return line;
+    }
+
+    private Rejection Unreachable(Needs needs, string? refusal)
+    {
+        string trouble = session.BankTrouble is { } known ? $": {known}" : string.Empty;
+        string cause = refusal ?? $"the bank at {session.BankAddress} " + (session.IsAnswered
+            ? $"cannot be used{trouble}. Check the address in --bank, and any proxy"
+            : $"has not answered for {Patience.TotalSeconds:0} s{trouble}. Start it, or name another with --bank");
+        return new Rejection(
+            RejectionCode.Unreachable,
+            needs == Needs.Membership ? $"{cause}. Nothing was paid, so it is safe to retry." : $"{cause}.");
+    }
+}

@@ -1,0 +1,39 @@
+using Blockchain.Client.Service;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>
+/// The typed operations of a client. The prompt, scripts, CSV files and HTTP are adapters over them that only parse
+/// input and render results. Any thread may call them; they throw <see cref="OperationCanceledException"/> once the
+/// client has stopped.
+/// </summary>
+internal sealed class ClientApplication
+{
+    private readonly TimeProvider _time;
+
+    public ClientApplication(IClientSession session, TimeProvider time)
+    {
+        KeyIndex keys = new();
+        _time = time;
+        Session = session;
+        Queries = new ClientQueries(session);
+        Transfers = new TransferOperations(session, Queries, keys);
+        Batches = new BatchOperations(session, keys);
+        History = new TransferHistory(session, Queries);
+    }
+
+    public IClientSession Session { get; }
+
+    public ClientQueries Queries { get; }
+
+    public TransferOperations Transfers { get; }
+
+    public BatchOperations Batches { get; }
+
+    public TransferHistory History { get; }
+
+    /// <summary>How one caller waits.</summary>
+    /// <param name="notice">Receives a line about whom a slow operation waits for.</param>
+    /// <param name="limit">When to stop waiting even though the bank is reachable; null for never.</param>
+    public BankWait Wait(Action<string>? notice = null, TimeSpan? limit = null) => new(Session, _time, notice, limit);
+}

@@ -1,0 +1,99 @@
+using Blockchain.Client.Service;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Exclusion;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>Where a client stands.</summary>
+/// <param name="Id">Its account; 0 before the first join.</param>
+/// <param name="Head">Hash of the last block, provisional ones included.</param>
+internal sealed record ClientStatus(
+    int Id, long Clock, ClientPhase Phase, int Epoch, int[] Members, long Settled, int Provisional, Hash Head,
+    int Accounts, int NextInQueue)
+{
+    public long Blocks => Settled + Provisional;
+}
+
+/// <summary>The request queue, earliest first.</summary>
+internal sealed record QueueStatus(int Id, int Epoch, IReadOnlyList<QueueEntry> Entries)
+{
+    public QueueEntryDto[] ToDtos() =>
+    [
+        .. Entries.Select(entry => new QueueEntryDto(
+            entry.Token.Clock, entry.Token.Client, entry.Transfers.Count, entry.Heard, entry.Needed)),
+    ];
+}
+
+/// <summary>Snapshots of the client's state, so that adapters never touch the state machine.</summary>
+internal sealed class ClientQueries(IClientSession session)
+{
+    /// <summary>Names the bank among those a transfer waits for. No account name contains a space.</summary>
+    public const string TheBank = "the bank";
+
+    public Task<ClientStatus> StatusAsync() => session.ReadAsync(process => new ClientStatus(
+        process.Id, process.Clock, process.Phase, process.View?.Epoch ?? 0,
+        [.. process.View?.Members.Select(member => member.Id) ?? []], process.Chain.SettledCount,
+        process.Chain.Provisional.Count, process.Chain.Provisional is [.., var last] ? last.Hash : process.Ledger.Head,
+        process.Ledger.Accounts.Count, process.NextInQueue));
+
+    public Task<Dictionary<int, string>> AccountNamesAsync() => session.ReadAsync(
+        process => process.Ledger.Accounts.ToDictionary(account => account.Id, account => account.Name));
+
+    public Task<int?> ResolveAsync(string account) =>
+        session.ReadAsync(process => TransferOrder.Resolve(account, process.Ledger));
+
+    public Task<QueueStatus> QueueAsync() =>
+        session.ReadAsync(process => new QueueStatus(process.Id, process.View?.Epoch ?? 0, process.Queue));
+
+    public Task<IReadOnlyCollection<Transfer>> PendingAsync() => session.ReadAsync(process => process.Pending);
+
+    public Task<WhyReport> WhyAsync() => session.ReadAsync(process => process.Why());
+
+    public Task<PeerLine[]> PeersAsync() => session.ReadAsync(process => process.View?.Members
+        .Where(member => member.Id != process.Id)
+        .Select(member => new PeerLine(
+            member.Id, process.Ledger.Find(member.Id)?.Name ?? string.Empty, member.Endpoint,
+            process.ConnectedPeers.Contains(member.Id)))
+        .ToArray() ?? []);
+
+    public Task<LedgerCheckpointDto?> CheckpointAsync() => session.ReadAsync(process => process.Checkpoint is { } kept
+        ? WireConvert.ToDto(kept, process.Ledger.LedgerId, process.Ledger.BankKey)
+        : null);
+
+    /// <summary>The block of each of these transfers that has settled.</summary>
+    public Task<Dictionary<TransferId, long>> BlocksOfAsync(IReadOnlyList<Transfer> transfers) =>
+        session.ReadAsync(process => transfers
+            .Select(each => (each.Id, Index: process.Ledger.TryFind(each.Id, out long at, out _) ? at : -1))
+            .Where(each => each.Index >= 0).ToDictionary());
+
+    /// <summary>The transfer in a block that is known to hold one.</summary>
+    public async Task<TransferResult.Recorded> RecordedAsync(long index)
+    {
+        StoredBlock stored = (await session.ReadBlocksAsync(index, 1))[0];
+        return new TransferResult.Recorded((Block.Payment)stored.Block, index, stored.Hash);
+    }
+
+    /// <summary>Whom pending transfers wait for: the head of the queue and members that have not replied, or else the
+    /// bank.</summary>
+    public async Task<IReadOnlyList<string>> WaitingForAsync()
+    {
+        string[] members = await session.ReadAsync(process => process.Unheard
+            .Except(process.Queue.Select(entry => entry.Token.Client))
+            .Prepend(process.NextInQueue).Where(id => id != 0 && id != process.Id)
+            .Select(Wording.With(process.Ledger).Account).ToArray());
+        return members.Length > 0 && session.BankReachable ? members : [TheBank];
+    }
+
+    /// <summary>The same as a sentence, with the bank's reason if it is not accepting transfers.</summary>
+    public async Task<string> ExplainWaitAsync(CancellationToken cancellation) =>
+        await session.AskRefusalAsync(cancellation) is { } reason
+            ? $"waiting for the bank, which is not accepting transfers: {reason}. Accepted transfers are kept."
+            : await WaitingForAsync() switch
+            {
+                [TheBank] => "waiting for the bank",
+                var members => $"waiting for {string.Join(", ", members)} to reply or release the lock",
+            };
+}

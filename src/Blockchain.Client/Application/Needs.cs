@@ -1,0 +1,19 @@
+namespace Blockchain.Client.Application;
+
+/// <summary>What an operation requires before it can run. Only the last two make a client join the view.</summary>
+internal enum Needs
+{
+    Nothing,
+
+    /// <summary>The client's chain, brought up to date if the bank is reachable.</summary>
+    Chain,
+
+    /// <summary>An up-to-date chain and an answer from the bank.</summary>
+    Bank,
+
+    /// <summary>Membership of the view, if the bank is reachable.</summary>
+    View,
+
+    /// <summary>Membership of the view.</summary>
+    Membership,
+}

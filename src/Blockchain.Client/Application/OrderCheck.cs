@@ -1,0 +1,94 @@
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>What the ledger says about an order before it is submitted.</summary>
+/// <param name="To">The payee's account.</param>
+internal sealed record OrderCheck(int To)
+{
+    public Rejection? Rejection { get; private init; }
+
+    /// <summary>The same transfer, already paid or pending under the same key.</summary>
+    public Transfer? Original { get; private init; }
+
+    /// <summary>The block of <see cref="Original"/>; null while it is pending.</summary>
+    public long? PaidAt { get; private init; }
+
+    public string? Warning { get; private init; }
+
+    /// <param name="fromSpreadsheet">Whether a spreadsheet may have reformatted the key.</param>
+    public static OrderCheck Of(TransferOrder order, ClientProcess process, KeyIndex keys, bool fromSpreadsheet)
+    {
+        LedgerState ledger = process.Ledger;
+        if (TransferOrder.Resolve(order.To, ledger) is not { } to)
+        {
+            return new(0) { Rejection = Rejection.NoSuchAccount(order.To, process.Id != 0) };
+        }
+
+        SubmitFault? fault = ledger.Find(process.Id) is null ? SubmitFault.NoAccount
+            : to == process.Id ? SubmitFault.SelfTransfer
+            : ledger.Find(to) is null ? SubmitFault.UnknownAccount
+            : null;
+        if (fault is not null)
+        {
+            return new(to) { Rejection = Rejection.Of(fault.Value) };
+        }
+
+        Transfer[] matches = order.Key.Length == 0 ? [] : [.. keys.Matching(order.Key)];
+        return matches.Length == 0 ? new(to)
+            : Array.Find(matches, match => match.PaymentKey == order.Key) is { } original
+                ? Retry(order, to, original, ledger)
+                : Lookalike(order, to, matches, ledger, fromSpreadsheet);
+    }
+
+    private static OrderCheck Retry(TransferOrder order, int to, Transfer original, LedgerState ledger)
+    {
+        bool sameMoney = (original.To, original.Amount) == (to, order.Amount);
+        long? paidAt = BlockOf(original, ledger);
+        if (sameMoney && original.Memo == order.Memo)
+        {
+            return new(to) { Original = original, PaidAt = paidAt };
+        }
+
+        string message = sameMoney
+            ? $"{order.Key} is already {(paidAt is null ? "pending" : "paid")} ({Describe(original, ledger)}); only "
+                + $"the memo differs: \"{original.Memo}\" was recorded. Use that memo, or a new key to pay again."
+            : $"the idempotency key {order.Key} belongs to another transfer ({Describe(original, ledger)}). "
+                + "Choose another key.";
+        return new(to) { Rejection = new Rejection(RejectionCode.KeyConflict, message) };
+    }
+
+    private static OrderCheck Lookalike(
+        TransferOrder order, int to, Transfer[] matches, LedgerState ledger, bool fromSpreadsheet)
+    {
+        Func<string, string> form = fromSpreadsheet ? KeyForms.Resaved : KeyForms.Visible;
+        Transfer? duplicate = Array.Find(matches, match =>
+            (match.To, match.Amount) == (to, order.Amount) && form(match.PaymentKey) == form(order.Key));
+        if (duplicate is null)
+        {
+            return new(to)
+            {
+                Warning = $"the key '{order.Key}' resembles '{matches[0].PaymentKey}' "
+                    + $"({Describe(matches[0], ledger)}), but counts as a new key.",
+            };
+        }
+
+        string cause = KeyForms.Visible(duplicate.PaymentKey) == KeyForms.Visible(order.Key)
+            ? "The keys differ only in invisible or lookalike characters."
+            : "A spreadsheet may have reformatted the key.";
+        return new(to)
+        {
+            Rejection = new Rejection(
+                RejectionCode.KeyLookalike,
+                $"'{order.Key}' seems to be paid already as '{duplicate.PaymentKey}' ({Describe(duplicate, ledger)}). "
+                    + $"{cause} Use the original key, or a clearly different one to pay again."),
+        };
+    }
+
+    private static long? BlockOf(Transfer transfer, LedgerState ledger) =>
+        ledger.TryFind(transfer.Id, out long index, out _) ? index : null;
+
+    private static string Describe(Transfer transfer, LedgerState ledger) =>
+        $"{(BlockOf(transfer, ledger) is { } at ? $"block {at}" : "pending")}: {Wording.With(ledger).Of(transfer)}";
+}

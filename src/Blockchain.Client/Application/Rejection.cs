@@ -1,0 +1,66 @@
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>Why an operation was not carried out. Adapters choose exit codes and HTTP statuses by it.</summary>
+internal enum RejectionCode
+{
+    /// <summary>A payee, amount, memo or key is malformed.</summary>
+    Invalid,
+
+    /// <summary>There is no such account or transfer.</summary>
+    NotFound,
+
+    /// <summary>The client does not accept the transfer, for example one to its own account.</summary>
+    Refused,
+
+    /// <summary>The idempotency key belongs to a different transfer.</summary>
+    KeyConflict,
+
+    /// <summary>The same transfer was made under a key that looks like this one.</summary>
+    KeyLookalike,
+
+    /// <summary>The transfer was cancelled while the caller waited for it.</summary>
+    Cancelled,
+
+    /// <summary>The transfer can no longer be cancelled.</summary>
+    TooLate,
+
+    /// <summary>The bank cannot be reached. Nothing was stored, so a retry is safe.</summary>
+    Unreachable,
+}
+
+/// <summary>An operation that changed nothing: a code for programs and a message for people.</summary>
+internal sealed record Rejection(RejectionCode Code, string Message)
+{
+    /// <summary>The last part of the problem type, in <c>--json</c> output and over HTTP.</summary>
+    public string Kind => Code switch
+    {
+        RejectionCode.Invalid => "bad-request",
+        RejectionCode.NotFound => "not-found",
+        RejectionCode.KeyConflict => "payment-key-used",
+        RejectionCode.KeyLookalike => "key-lookalike",
+        RejectionCode.Cancelled => "cancelled",
+        RejectionCode.TooLate => "too-late",
+        RejectionCode.Unreachable => "unreachable",
+        _ => "refused",
+    };
+
+    public static Rejection Invalid(string message) => new(RejectionCode.Invalid, message);
+
+    public static Rejection Of(SubmitFault fault) => fault == SubmitFault.Cancelled
+        ? new(RejectionCode.Cancelled, Wording.Of(fault))
+        : new(RejectionCode.Refused, $"refused: {Wording.Of(fault)}");
+
+    /// <summary>A client that has never reached its bank knows no accounts, and says that instead.</summary>
+    public static Rejection NoSuchAccount(string account, bool hasJoined = true) => hasJoined
+        ? new(RejectionCode.NotFound, $"there is no client {account}. 'balance all' shows the clients.")
+        : new(RejectionCode.Refused, Wording.Of(SubmitFault.NoAccount));
+
+    /// <summary>User input as a message shows it: shortened, and on one line.</summary>
+    public static string Excerpt(string text)
+    {
+        const int Shown = 40;
+        return text.Length == 0 ? "\"\"" : Wording.Plain(text.Length <= Shown ? text : $"{text[..Shown]}...");
+    }
+}

@@ -1,0 +1,41 @@
+using Blockchain.Client.Service;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>The state of a transfer after an operation on it.</summary>
+internal abstract record TransferResult
+{
+    private TransferResult()
+    {
+    }
+
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>Whether an earlier request with the same idempotency key created the transfer.</summary>
+    public bool IsReplay { get; init; }
+
+    /// <summary>It is stored on disk, and the caller did not wait for more.</summary>
+    public sealed record Accepted(SubmitResult Submission) : TransferResult;
+
+    /// <summary>It settled while the caller waited, as SUCCESS or ABORT.</summary>
+    public sealed record Settled(ClientEvent.Settled Event) : TransferResult;
+
+    /// <summary>It was already in the chain.</summary>
+    public sealed record Recorded(Block.Payment Block, long Index, Hash Hash) : TransferResult;
+
+    /// <summary>It is stored on disk and will settle unless it is cancelled.</summary>
+    /// <param name="WaitingFor">The clients that it waits for, or "the bank".</param>
+    public sealed record Pending(Transfer Transfer, IReadOnlyList<string> WaitingFor) : TransferResult;
+
+    /// <summary>A dry run: the outcome that it would have now. The transfer has no id.</summary>
+    public sealed record Preview(Transfer Transfer, Outcome Outcome) : TransferResult;
+
+    /// <summary>It was withdrawn and will never be paid.</summary>
+    public sealed record Cancelled(Transfer Transfer) : TransferResult;
+
+    /// <summary>Nothing was changed.</summary>
+    public sealed record Rejected(Rejection Reason) : TransferResult;
+}

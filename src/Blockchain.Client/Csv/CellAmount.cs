@@ -1,0 +1,40 @@
+using System.Text.RegularExpressions;
+using Blockchain.Client.Application;
+
+namespace Blockchain.Client.Csv;
+
+/// <summary>An amount as a spreadsheet formats it, in any locale.</summary>
+/// <param name="Plain">Digits and a decimal point if the meaning is certain; otherwise the cell unchanged.</param>
+/// <param name="Currency">Its currency sign or code; empty for none.</param>
+/// <param name="IsAmbiguous">Whether its only separator could mark either thousands or decimals.</param>
+internal readonly partial record struct CellAmount(string Plain, string Currency, bool IsAmbiguous)
+{
+    private const int MaxLength = 64;
+    private const string CurrencyPattern = $"(?<currency>[{TransferOrder.CurrencySigns}]|USD|EUR|GBP|CHF|JPY|INR)";
+
+    public static CellAmount Of(string cell)
+    {
+        if (cell.Length > MaxLength || Number().Match(cell) is not { Success: true } match
+            || match.Groups["currency"].Captures.Count > 1)
+        {
+            return new CellAmount(cell, string.Empty, false);
+        }
+
+        string whole = string.Concat(match.Groups["whole"].Value.Where(char.IsAsciiDigit)).PadLeft(1, '0');
+        string decimals = match.Groups["decimals"].Value;
+        decimals = decimals.Length > 2 ? decimals.TrimEnd('0') : decimals;
+        return new CellAmount(
+            decimals.Length == 0 ? whole : $"{whole}.{decimals}",
+            match.Groups["currency"].Value,
+            Ambiguous().IsMatch(match.Groups["number"].ValueSpan));
+    }
+
+    [GeneratedRegex(
+        $@"^\s*{CurrencyPattern}?\s*\+?(?=[.,]?[0-9])(?<number>"
+        + @"(?<whole>[0-9]*|[1-9][0-9]{0,2}(?<group>[.,'\u2019\p{Zs}])[0-9]{3}(?:\k<group>[0-9]{3})*)"
+        + $@"(?:(?!\k<group>)[.,](?<decimals>[0-9]+))?)\s*{CurrencyPattern}?\s*\z")]
+    private static partial Regex Number();
+
+    [GeneratedRegex(@"^[1-9][0-9]*[.,][0-9]{3}\z")]
+    private static partial Regex Ambiguous();
+}

@@ -1,0 +1,109 @@
+using System.Text.RegularExpressions;
+using Blockchain.Client.Application;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary>A word of a command, without and with its quotes.</summary>
+internal readonly record struct Argument(string Text, string Raw)
+{
+    public bool IsQuoted => Raw is ['"' or '\'', ..] && Raw != Text;
+}
+
+/// <summary>Separates a command's options from its other words. Whatever looks like an option and is not one is an
+/// error, because a mistyped <c>--key</c> that became memo text would let a retry pay twice.</summary>
+internal sealed partial class Arguments
+{
+    private readonly Dictionary<string, string> _options = [];
+    private readonly List<Argument> _values = [];
+
+    /// <param name="valued">Options that take a value, as the next word or after <c>=</c>.</param>
+    /// <param name="flags">Options that take none.</param>
+    public Arguments(string command, CommandWords words, string[] valued, string[] flags)
+    {
+        Queue<Argument> rest = new(words.Words.Zip(words.Raw, (text, raw) => new Argument(text, raw)));
+        while (Fault is null && rest.TryDequeue(out Argument word))
+        {
+            string[] parts = word.Text.Split('=', 2);
+            string name = parts[0].ToLowerInvariant();
+            if (parts.Length == 1 && flags.Contains(name))
+            {
+                _options[name] = string.Empty;
+            }
+            else if (valued.Contains(name))
+            {
+                Fault = Take(name, parts.Length == 2 ? parts[1] : rest.TryDequeue(out Argument next) ? next.Text : "");
+            }
+            else
+            {
+                _values.Add(word);
+            }
+        }
+
+        string? unknown = _values.Find(word => word.Text.StartsWith("--", StringComparison.Ordinal)).Text
+            ?? FindOption(string.Join(' ', _values.Where(word => !word.IsQuoted).Select(word => word.Raw)));
+        if (unknown is not null)
+        {
+            string known = string.Join(", ", [.. valued, .. flags]);
+            Fault ??= new ParseFault(
+                $"{command} has no option {Rejection.Excerpt(unknown)}; it has {known}. "
+                    + "If it is text, put the whole text in quotes.");
+        }
+
+        if (FindOption(words.Comment) is { } hidden)
+        {
+            Fault ??= new ParseFault(
+                $"{command}: '{words.Comment[0]}' ends the command, so {Rejection.Excerpt(hidden)} would be ignored. "
+                    + "Put the memo in quotes, or move the option before it.");
+        }
+    }
+
+    public ParseFault? Fault { get; }
+
+    /// <summary>The words that are not options.</summary>
+    public IReadOnlyList<Argument> Values => _values;
+
+    /// <summary>The value of an option; null if it was not given.</summary>
+    public string? this[string option] => _options.GetValueOrDefault(option);
+
+    public bool Has(string option) => _options.ContainsKey(option);
+
+    /// <summary>The words from a position on, as a memo. Quotes around only a part of it belong to the text.</summary>
+    public string TextFrom(int position) => _values.Count == position + 1
+        ? _values[position].Text
+        : string.Join(' ', _values.Skip(position).Select(word => word.Raw));
+
+    /// <summary>Refuses an amount that the next word might continue, as in <c>1 200.00</c>.</summary>
+    public ParseFault? CheckAmountEnds(int position)
+    {
+        if (position + 1 >= _values.Count || _values[position + 1].IsQuoted)
+        {
+            return null;
+        }
+
+        (string amount, string next) = (_values[position].Text, _values[position + 1].Text);
+        return amount is [.., >= '0' and <= '9'] && !amount.Contains('.') && AmountTail().IsMatch(next)
+            ? new ParseFault(
+                $"the amount {Rejection.Excerpt($"{amount} {next}")} is ambiguous. Write it without spaces, such as "
+                    + "1200.00, or put the memo in quotes.")
+            : null;
+    }
+
+    private static string? FindOption(string text) =>
+        OptionLike().Match(text) is { Success: true } match ? match.Value : null;
+
+    private ParseFault? Take(string option, string value) =>
+        value.Length == 0 || value == "=" || value.StartsWith("--", StringComparison.Ordinal)
+            ? new ParseFault($"{option} needs a value.")
+            : _options.TryAdd(option, value) ? null : new ParseFault($"{option} is given twice.");
+
+    // Dashes of any kind before a letter, or a known option with its dashes detached, glued on or replaced.
+    [GeneratedRegex(
+        @"(?<![^\s#;\p{Cf}])([\p{Pd}\u2212]{1,4}\p{L}\S*|([\p{Pd}\u2212]{1,4}\s|/|__)(key|wait|dry-?run|atomic)(?!\S)"
+        + @"|key[=:]\S*)|(--|[\u2013\u2014])(key|wait|dry-?run|atomic)(?![^\s=])",
+        RegexOptions.IgnoreCase)]
+    private static partial Regex OptionLike();
+
+    [GeneratedRegex(@"^([0-9]{3}([.,\s][0-9-]*)*|[.,][0-9]+)(\p{Sc}|[A-Z]{3})?\z")]
+    private static partial Regex AmountTail();
+}

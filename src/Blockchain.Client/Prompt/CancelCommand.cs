@@ -1,0 +1,48 @@
+using Blockchain.Client.Application;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary><c>cancel</c>: its grammar, handler and output.</summary>
+internal static class CancelCommand
+{
+    private const int MaxListed = 20;
+
+    public static readonly CommandSpec Spec = CommandSpec.WithOptions(
+        "cancel", [], "[TXID|KEY]", "withdraw a pending transfer that has not been sent to the bank", Read);
+
+    public static async Task<Reply> RunAsync(Command.Cancel command, ClientApplication app)
+    {
+        Wording wording = await app.Session.NamesAsync();
+        IReadOnlyCollection<Transfer> pending = await app.Queries.PendingAsync();
+        TransferId? id = command.Which is { } which
+            ? await app.Transfers.FindIdAsync(which) ?? (TransferId.TryParse(which, out TransferId txid) ? txid : null)
+            : pending.Count == 1 ? pending.First().Id : null;
+        if (id is not null)
+        {
+            return TransferCommand.Render(await app.Transfers.CancelAsync(id.Value), wording);
+        }
+
+        string cause = command.Which is not null ? $"no transfer has the id or key {Rejection.Excerpt(command.Which)}."
+            : pending.Count == 0 ? "no transfer is pending."
+            : $"{pending.Count} transfers are pending. Name one by its id or key:";
+        return Replies.Error(
+            ExitCode.Failed, "not-found",
+            [cause, .. pending.Take(MaxListed).Select(one => $"{one.Id}  {wording.Of(one)}{Replies.Details(one)}")]);
+    }
+
+    private static ReadResult Read(CommandWords words)
+    {
+        Arguments arguments = new("cancel", words, ["--key"], []);
+        return (arguments.Fault, arguments.Values, arguments["--key"]) switch
+        {
+            ({ } fault, _, _) => fault,
+            (_, [], not "" and var key) => new Command.Cancel(key),
+            (_, [{ Text.Length: > 0 } which], null) => new Command.Cancel(which.Text),
+            _ => new ParseFault($"cancel: name one transfer. Usage: {Spec.Usage}"),
+        };
+    }
+}

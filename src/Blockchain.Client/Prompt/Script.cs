@@ -1,0 +1,113 @@
+using Blockchain.Host;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary>Runs the commands of a script: a client in this process, or one that is already running.</summary>
+internal interface IScriptTarget
+{
+    /// <param name="source">The command as it was written.</param>
+    Task<Reply> RunAsync(Command command, string source, CancellationToken cancellation);
+
+    /// <summary>Called once the user has been shown a reply.</summary>
+    void Printed(Reply reply);
+
+    /// <summary>Waits for the next line of input.</summary>
+    Task<string?> AwaitInputAsync(Task<string?> line, CancellationToken cancellation);
+
+    /// <summary>Called when the script ends, unless a failure has stopped it.</summary>
+    Task FinishAsync(CancellationToken cancellation);
+}
+
+/// <summary>Reads commands one after another and prints their replies. If a target throws, the script keeps its place
+/// and can continue on another.</summary>
+internal sealed class Script(TextReader input, TextWriter output, TextWriter errors, ScriptOptions options)
+{
+    private readonly Queue<ReadResult> _unrun = new();
+    private int _exit = ExitCode.Done;
+
+    /// <summary>Where a person answers questions; null if there is none.</summary>
+    public Func<CancellationToken, Task<string?>>? ReadAnswer { get; init; }
+
+    /// <summary>Runs to the end of the input, to <c>exit</c>, or to the first failure.</summary>
+    /// <returns>The exit code of the first command that failed, else 0.</returns>
+    public async Task<int> RunAsync(IScriptTarget target, CancellationToken cancellation)
+    {
+        while (await PeekAsync(target, cancellation) is { Command: not Command.Exit } read)
+        {
+            Reply reply = read.Command switch
+            {
+                null => Reply.Error(ExitCode.Usage, "command", read.Fault!.Message),
+                Command.Pay pay => await ListCommand.LoadAndRunAsync(
+                    pay, loaded => target.RunAsync(loaded, read.Source!, cancellation),
+                    ReadAnswer is null ? null : () => AskAsync(cancellation), cancellation),
+                var command => await target.RunAsync(command, read.Source!, cancellation),
+            };
+            _unrun.Dequeue();
+            await PrintAsync(reply);
+            target.Printed(reply);
+            _exit = _exit == ExitCode.Done && options.Prompt is null ? reply.Exit : _exit;
+            if (_exit != ExitCode.Done && !options.KeepGoing)
+            {
+                return _exit;
+            }
+        }
+
+        await target.FinishAsync(cancellation);
+        return _exit;
+    }
+
+    /// <summary>Prints a warning or a progress line.</summary>
+    public void Notice(string line) => errors.WriteLine(PlainText.Of(line));
+
+    public async Task PrintAsync(Reply reply)
+    {
+        if (options.Json)
+        {
+            await output.WriteLineAsync(reply.JsonText);
+        }
+        else
+        {
+            foreach (string line in reply.Lines)
+            {
+                await (reply.IsError ? errors : output).WriteLineAsync(PlainText.Of(line));
+            }
+        }
+
+        await output.FlushAsync();
+        await errors.FlushAsync();
+    }
+
+    private async Task<string?> AskAsync(CancellationToken cancellation)
+    {
+        await errors.WriteAsync(ListCommand.Question);
+        await errors.FlushAsync(cancellation);
+        return await ReadAnswer!(cancellation);
+    }
+
+    private async Task<ReadResult?> PeekAsync(IScriptTarget target, CancellationToken cancellation)
+    {
+        while (_unrun.Count == 0 && await target.AwaitInputAsync(ReadLineAsync(cancellation), cancellation) is { } line)
+        {
+            CommandParser.Parse(line).ToList().ForEach(_unrun.Enqueue);
+        }
+
+        return _unrun.Count == 0 ? default(ReadResult?) : _unrun.Peek();
+    }
+
+    private async Task<string?> ReadLineAsync(CancellationToken cancellation)
+    {
+        await output.WriteAsync(options.Prompt);
+        try
+        {
+            await output.FlushAsync(cancellation);
+            return await input.ReadLineAsync(cancellation);
+        }
+        catch (OperationCanceledException) when (options.Prompt is not null)
+        {
+            // The reason for stopping is printed below the prompt.
+            await output.WriteLineAsync();
+            throw;
+        }
+    }
+}

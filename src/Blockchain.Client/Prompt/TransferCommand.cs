@@ -1,0 +1,117 @@
+using Blockchain.Client.Application;
+using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary><c>transfer</c>: its grammar, handler and output.</summary>
+internal sealed class TransferCommand(ClientApplication app, Action<string>? notice)
+{
+    public static readonly CommandSpec Spec = CommandSpec.WithOptions(
+        "transfer", ["t", "send"], "TO AMOUNT [MEMO] [--key KEY] [--wait]",
+        "pay AMOUNT to client TO, at most once per KEY; --dry-run only checks", Read);
+
+    public static ReadResult Read(CommandWords words)
+    {
+        Arguments arguments = new("transfer", words, ["--key"], ["--wait", "--dry-run"]);
+        if ((arguments.Fault ?? arguments.CheckAmountEnds(1)) is { } fault)
+        {
+            return fault;
+        }
+
+        if (arguments.Values is not [var to, var amount, ..])
+        {
+            return new ParseFault($"transfer: a payee and an amount are needed. Usage: {Spec.Usage}");
+        }
+
+        if (!TransferOrder.TryCreate(
+            to.Text, amount.Text, arguments.TextFrom(2), arguments["--key"], out var order, out var rejection))
+        {
+            return new ParseFault(rejection.Message);
+        }
+
+        bool dryRun = arguments.Has("--dry-run");
+        return new Command.Transfer(
+            AccountWord.Of(order.To), order.Amount, order.Memo, dryRun || arguments.Has("--wait"), order.Key)
+        {
+            DryRun = dryRun,
+        };
+    }
+
+    /// <summary>Pays, and waits for the outcome.</summary>
+    public async Task<Reply> RunAsync(Command.Transfer command, CancellationToken cancellation)
+    {
+        // Before the wait: a client that has stopped can no longer be asked for names.
+        Wording wording = await app.Session.NamesAsync();
+        BankWait wait = app.Wait(notice);
+        TransferResult result = command.DryRun
+            ? await app.Transfers.PreviewAsync(OrderOf(command))
+            : await app.Transfers.PayAsync(OrderOf(command), wait, cancellation);
+        Warn(result);
+        return result is TransferResult.Pending pending && !command.DryRun
+            ? Reply.Error(
+                ExitCode.Unreachable, "unreachable",
+                $"{wait.Describe()}. The transfer {pending.Transfer.Id} is stored and still pending. It completes "
+                    + "when this client reaches the bank again; do not repeat it without --key.")
+            : Render(result, wording);
+    }
+
+    /// <summary>Submits a transfer without waiting for its outcome.</summary>
+    public async Task<(SubmitResult? Accepted, Reply? Answered)> SubmitAsync(Command.Transfer command)
+    {
+        if (command.DryRun)
+        {
+            return (null, await RunAsync(command, CancellationToken.None));
+        }
+
+        TransferResult result = await app.Transfers.PayAsync(OrderOf(command), null, CancellationToken.None);
+        Warn(result);
+        return result is TransferResult.Accepted accepted
+            ? (accepted.Submission, null)
+            : (null, Render(result, await app.Session.NamesAsync()));
+    }
+
+    public static Reply Render(TransferResult result, Wording wording) => result switch
+    {
+        TransferResult.Settled { Event: var settled } =>
+            Replies.Settled(settled, wording) with { Outcomes = [settled.Block.Transfer.Id] },
+        TransferResult.Recorded { IsReplay: true, Block.Outcome: Outcome.Success } paid =>
+            Replies.PaidBefore(paid.Block, paid.Index, paid.Hash, wording),
+        TransferResult.Recorded recorded => Replies.Recorded(recorded.Block, recorded.Index, recorded.Hash, wording),
+        TransferResult.Preview { Outcome: Outcome.Success } preview =>
+            Unsettled("transfer", preview.Transfer, "READY", null, wording),
+        TransferResult.Preview preview =>
+            Unsettled("transfer", preview.Transfer, "ABORT", preview.Outcome.Reason(), wording),
+        TransferResult.Pending pending => Unsettled("transfer", pending.Transfer, "PENDING", null, wording),
+        TransferResult.Cancelled cancelled => Unsettled("cancel", cancelled.Transfer, "CANCELLED", null, wording),
+        TransferResult.Rejected rejected => Replies.Of(rejected.Reason),
+        _ => throw new ArgumentOutOfRangeException(nameof(result)),
+    };
+
+    private static TransferOrder OrderOf(Command.Transfer command) =>
+        new(command.To.ToString(), command.Amount, command.Memo, command.PaymentKey);
+
+    private static Reply Unsettled(string command, Transfer transfer, string status, string? reason, Wording wording)
+    {
+        bool dryRun = transfer.Id == default;
+        string state = $"{status} {reason}".TrimEnd() + (dryRun ? " (dry run)" : string.Empty);
+        return new Reply(
+            reason is null ? ExitCode.Done : ExitCode.Failed,
+            [$"{wording.Of(transfer)}: {state}{Replies.Details(transfer)}"],
+            new UnsettledAnswer(
+                command, dryRun ? null : transfer.Id.ToString(), transfer.From, transfer.To, transfer.Amount.ToString(),
+                status, reason, transfer.Memo, transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, dryRun));
+    }
+
+    private void Warn(TransferResult result)
+    {
+        foreach (string warning in result.Warnings)
+        {
+            notice?.Invoke($"warning: {warning}");
+        }
+    }
+}

@@ -1,0 +1,43 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Blockchain.Client.Prompt;
+using Blockchain.Host.Http;
+using Refit;
+
+namespace Blockchain.Client.Remote;
+
+/// <summary>How a script reaches its running client. This is private to the program, not a public API.</summary>
+internal interface ICommandApi : IDisposable
+{
+    /// <returns>One <see cref="CommandOutput"/> per line.</returns>
+    [Post(CommandRequest.Route)]
+    Task<HttpResponseMessage> RunAsync([Body] CommandRequest request, CancellationToken cancellationToken);
+}
+
+/// <param name="Source">One command, as it was written.</param>
+/// <param name="Json">Whether the caller prints JSON rather than text.</param>
+/// <param name="File">The list of a <c>pay</c> command. The running client never opens a caller's path.</param>
+internal sealed record CommandRequest(string Source, bool Json, byte[]? File, OnWarning Warnings)
+{
+    public const string Route = "/commands";
+}
+
+/// <summary>A notice, or else the command's reply, which is last.</summary>
+internal sealed record CommandOutput(
+    string? Notice = null, int Exit = 0, IReadOnlyList<string>? Lines = null, JsonElement? Answer = null,
+    ProblemDto? Problem = null);
+
+/// <summary>Where a running client listens. It is valid only while that process holds the folder's lock.</summary>
+internal sealed record RunningAddress(int Version, int Process, string Address)
+{
+    public const string FileName = "running.json";
+    public const int CurrentVersion = 1;
+}
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(CommandRequest))]
+[JsonSerializable(typeof(CommandOutput))]
+[JsonSerializable(typeof(RunningAddress))]
+internal sealed partial class CommandJson : JsonSerializerContext;

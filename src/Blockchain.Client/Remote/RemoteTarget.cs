@@ -1,0 +1,134 @@
+using System.Net;
+using System.Net.Http.Headers;
+using System.Text.Json;
+using Blockchain.Client.Prompt;
+using Blockchain.Host;
+using Blockchain.Host.Files;
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
+using Refit;
+
+namespace Blockchain.Client.Remote;
+
+/// <summary>The running client has gone, and certainly did not run the command.</summary>
+internal sealed class ClientGoneException() : Exception("the running client has stopped");
+
+/// <summary>Sends each command of a script to the client that holds a data folder.</summary>
+internal sealed class RemoteTarget(string folder, Script script, bool json) : IScriptTarget
+{
+    public static readonly Reply Interrupted = Reply.Error(
+        ExitCode.Unreachable, "unreachable",
+        "the running client stopped before it answered. A transfer may have been accepted: check 'history', or repeat "
+            + "the command only with the same --key.");
+
+    private static readonly TimeSpan SilenceNotice = TimeSpan.FromSeconds(10);
+
+    /// <summary>How many commands a running client has answered.</summary>
+    public int Answered { get; private set; }
+
+    /// <summary>The address of the running client; null if none is accepting commands.</summary>
+    public Uri? Find()
+    {
+        try
+        {
+            RunningAddress? running = JsonSerializer.Deserialize(
+                File.ReadAllBytes(Path.Combine(folder, RunningAddress.FileName)), CommandJson.Default.RunningAddress);
+
+            // After a crash another program may have the port, and it must not receive the token.
+            return running is { Version: RunningAddress.CurrentVersion } && FolderLock.IsHeldBy(folder, running.Process)
+                ? new Uri(running.Address)
+                : null;
+        }
+        catch (Exception error) when (
+            error is IOException or UnauthorizedAccessException or JsonException or UriFormatException)
+        {
+            return null;
+        }
+    }
+
+    /// <exception cref="ClientGoneException">The command was not run.</exception>
+    public async Task<Reply> RunAsync(Command command, string source, CancellationToken cancellation)
+    {
+        Command.Pay? pay = command as Command.Pay;
+
+        // With a new connection for each command, a failure to connect proves that nothing was sent.
+        using ICommandApi api = Connect(Find() ?? throw new ClientGoneException());
+        try
+        {
+            using HttpResponseMessage response = await AwaitResponseAsync(
+                api.RunAsync(new CommandRequest(source, json, pay?.Content, pay?.Warnings ?? default), cancellation));
+            return response.StatusCode switch
+            {
+                HttpStatusCode.OK =>
+                    await ReadAsync(await response.Content.ReadAsStreamAsync(cancellation), cancellation),
+                HttpStatusCode.Gone => throw new ClientGoneException(),
+                var status => Reply.Error(
+                    ExitCode.Failed, "refused", $"the running client answered HTTP {(int)status}. See its log."),
+            };
+        }
+        catch (HttpRequestException error) when (error.HttpRequestError == HttpRequestError.ConnectionError)
+        {
+            throw new ClientGoneException();
+        }
+        catch (Exception error) when (error is HttpRequestException or IOException or JsonException
+            || (error is OperationCanceledException && !cancellation.IsCancellationRequested))
+        {
+            return Interrupted;
+        }
+        catch (OperationCanceledException) when (command.Needs == Application.Needs.Membership)
+        {
+            script.Notice("interrupted. What the running client has accepted stays pending; see 'queue' and 'cancel'.");
+            throw;
+        }
+    }
+
+    public void Printed(Reply reply) => Answered++;
+
+    public Task<string?> AwaitInputAsync(Task<string?> line, CancellationToken cancellation) => line;
+
+    public Task FinishAsync(CancellationToken cancellation) => Task.CompletedTask;
+
+    private ICommandApi Connect(Uri address)
+    {
+        string token = File.ReadAllText(Path.Combine(folder, "token")).Trim();
+        RefitSettings settings = RefitSettings.ForJsonContext(CommandJson.Default);
+        settings.TransportExceptionFactory = static (_, error, _) => error;
+        return RestService.ForGenerated<ICommandApi>(
+            new HttpClient(new DirectHandler(address))
+            {
+                BaseAddress = new Uri(address.GetLeftPart(UriPartial.Authority)),
+                Timeout = Timeout.InfiniteTimeSpan,
+                DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Bearer", token) },
+            },
+            settings);
+    }
+
+    private async Task<HttpResponseMessage> AwaitResponseAsync(Task<HttpResponseMessage> response)
+    {
+        await ((Task)response).WaitAsync(SilenceNotice).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!response.IsCompleted)
+        {
+            script.Notice($"waiting for the running client {Path.GetFileName(folder)}");
+        }
+
+        return await response;
+    }
+
+    private async Task<Reply> ReadAsync(Stream body, CancellationToken cancellation)
+    {
+        using StreamReader reader = new(body);
+        while (await reader.ReadLineAsync(cancellation) is { } line
+            && JsonSerializer.Deserialize(line, CommandJson.Default.CommandOutput) is { } output)
+        {
+            if (output.Notice is null)
+            {
+                return new Reply(
+                    output.Exit, output.Lines ?? [], (object?)output.Problem ?? output.Answer.GetValueOrDefault());
+            }
+
+            script.Notice(output.Notice);
+        }
+
+        return Interrupted;
+    }
+}

@@ -1,0 +1,72 @@
+using Blockchain.Client.Links;
+using Blockchain.Core;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Client.Service;
+
+/// <summary>Holds back the join of a client that may only want to read, because joining and leaving each add a block.
+/// Until then the client catches up over HTTP, and verifies the blocks as usual.</summary>
+internal sealed class DeferredJoin(bool isDeferred, Inbox inbox, BankCalls calls)
+{
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(3);
+    private readonly TaskCompletionSource _wanted = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Completes when the client is to join.</summary>
+    public Task Wanted => isDeferred ? _wanted.Task : Task.CompletedTask;
+
+    public void Request() => _wanted.TrySetResult();
+
+    /// <returns>False if the client must join instead: the bank is unreachable or not ready, or its ledger does not
+    /// extend the client's. Only a join lets the bank recover lost blocks or detect a fork.</returns>
+    public async Task<bool> TryCatchUpAsync(CancellationToken cancellation)
+    {
+        if (Wanted.IsCompleted)
+        {
+            return false;
+        }
+
+        try
+        {
+            return await FindHeadAsync(cancellation) is { } head && await FetchAsync(head, cancellation);
+        }
+        catch (Exception error) when (BankCalls.IsExpected(error) && !cancellation.IsCancellationRequested)
+        {
+            return false;
+        }
+    }
+
+    private async Task<Checkpoint?> FindHeadAsync(CancellationToken cancellation)
+    {
+        using CancellationTokenSource timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        timeout.CancelAfter(ProbeTimeout);
+        (long count, Hash own) = await inbox.AskAsync(process => (process.Ledger.Count, process.Ledger.Head));
+        using HttpResponseMessage ready = await calls.Bank.GetReadyAsync(timeout.Token);
+        return ready.IsSuccessStatusCode
+            && await calls.Bank.GetLedgerAsync(count - 1, 1, timeout.Token) is ([var block], var total, _)
+            && block.Hash == own.ToString()
+                ? WireConvert.ToCheckpoint(await calls.Bank.GetCheckpointAtAsync(total - 1, timeout.Token)).Checkpoint
+                : null;
+    }
+
+    private async Task<bool> FetchAsync(Checkpoint head, CancellationToken cancellation)
+    {
+        long previous = -1;
+        while (await inbox.AskAsync(process => process.Chain.ContiguousCount) is var from
+            && from > previous && from <= head.Index)
+        {
+            int count = (int)Math.Min(Limits.FetchBlocks, head.Index + 1 - from);
+            IReadOnlyList<Block> blocks = await calls.Bank.GetBlocksAsync(from, count, cancellation);
+            await inbox.PostAsync(new ClientInput.Fetched(from, blocks), cancellation);
+            previous = from;
+        }
+
+        await inbox.PostAsync(new ClientInput.FromBank(new FromBank.Signed(head)), cancellation);
+
+        return await inbox.AskAsync(process => process.Phase != ClientPhase.Stopped && process.Ledger.Count > head.Index
+            && process.Checkpoint?.Index >= head.Index);
+    }
+}

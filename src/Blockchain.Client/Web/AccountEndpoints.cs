@@ -1,0 +1,98 @@
+using System.Globalization;
+using System.Net.ServerSentEvents;
+using System.Runtime.CompilerServices;
+using Blockchain.Client.Application;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Payments;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.AspNetCore.Routing;
+
+namespace Blockchain.Client.Web;
+
+/// <summary>The balance and the history of the client's account, for the owner's programs.</summary>
+internal static class AccountEndpoints
+{
+    private const int DefaultLimit = 100;
+    private const int MaxLimit = 500;
+
+    public static void MapAccount(this IEndpointRouteBuilder routes)
+    {
+        RouteGroupBuilder group = routes.MapGroup(string.Empty).RequireOwner();
+        group.MapGet("/balance", BalanceAsync).WithName("getBalance")
+            .WithSummary("The account's balance, from the bank.").Produces<AccountBalance>().ProducesProblem(503);
+        group.MapGet("/history", HistoryAsync).WithName("getHistory")
+            .WithSummary("A page of the account's settled transfers, oldest first, starting at block 'from'.")
+            .Produces<PaymentPage>().ProducesProblem(400);
+        group.MapGet($"{ClientRoutes.Transfers}/stream", Stream).WithName("streamTransfers")
+            .WithSummary("The account's settled transfers as server-sent events. The event id is the block index.")
+            .Produces<Payment>(200, "text/event-stream").ProducesProblem(400);
+    }
+
+    private static async Task<IResult> BalanceAsync(ClientApplication app, CancellationToken cancellation)
+    {
+        if (await app.Wait().ReadyAsync(Needs.Bank, cancellation) is { } unreachable)
+        {
+            return unreachable.ToProblem();
+        }
+
+        try
+        {
+            AccountDto account = await app.Session.BalanceAsync((await app.Queries.StatusAsync()).Id, cancellation);
+            return TypedResults.Ok(new AccountBalance(account.Id, account.Name, account.Balance));
+        }
+        catch (Exception error) when (error is HttpRequestException or ApiException or CliException)
+        {
+            return Problems.Unavailable($"the bank at {app.Session.BankAddress} gave no balance: {error.Message}");
+        }
+    }
+
+    private static async Task<IResult> HistoryAsync(
+        ClientApplication app, CancellationToken cancellation, long from = 0, int limit = DefaultLimit)
+    {
+        if (from < 0 || limit is < 1 or > MaxLimit)
+        {
+            return Problems.BadRequest($"'from' is a block index, and 'limit' is from 1 to {MaxLimit}.");
+        }
+
+        await app.Wait().ReadyAsync(Needs.Chain, cancellation);
+        List<TransferResult.Recorded> found =
+            await app.History.ReadAsync(from, cancellation).Take(limit + 1).ToListAsync(cancellation);
+        return TypedResults.Ok(new PaymentPage(
+            [.. found.Take(limit).Select(each => each.ToPayment())], found.ElementAtOrDefault(limit)?.Index));
+    }
+
+    // Last-Event-ID wins over 'from', because a reconnecting EventSource repeats its original URL.
+    private static IResult Stream(
+        HttpResponse response, ClientApplication app, CancellationToken cancellation,
+        [FromHeader(Name = "Last-Event-ID")] string? lastEventId, long from = 0)
+    {
+        if (!string.IsNullOrEmpty(lastEventId))
+        {
+            from = uint.TryParse(lastEventId, NumberStyles.None, CultureInfo.InvariantCulture, out uint last)
+                ? last + 1L
+                : -1;
+        }
+
+        return from < 0
+            ? Problems.BadRequest("Last-Event-ID and 'from' must be block indexes.")
+            : TypedResults.ServerSentEvents(EventsAsync(response, app, from, cancellation));
+    }
+
+    private static async IAsyncEnumerable<SseItem<Payment>> EventsAsync(
+        HttpResponse response, ClientApplication app, long from,
+        [EnumeratorCancellation] CancellationToken cancellation)
+    {
+        // Send the headers now: the first transfer may be hours away.
+        await response.Body.FlushAsync(cancellation);
+        await foreach (TransferResult.Recorded each in app.History.FollowAsync(from, cancellation))
+        {
+            yield return new SseItem<Payment>(each.ToPayment(), "transfer")
+            {
+                EventId = each.Index.ToString(CultureInfo.InvariantCulture),
+            };
+        }
+    }
+}

@@ -1,0 +1,71 @@
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
+using Blockchain.Payments;
+using Microsoft.AspNetCore.OpenApi;
+using Microsoft.OpenApi;
+
+namespace Blockchain.Client.Web;
+
+/// <summary>Adds to the client's OpenAPI document what cannot be inferred from its handlers.</summary>
+internal static class ClientOpenApi
+{
+    private const string Scheme = "clientToken";
+
+    public static void Describe(OpenApiOptions options) =>
+        options.AddOperationTransformer(DescribeOperation).AddSchemaTransformer(DescribeEnums);
+
+    private static Task DescribeOperation(
+        OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellation)
+    {
+        if (!context.Description.ActionDescriptor.EndpointMetadata.OfType<OwnerAccess.OwnerOnly>().Any())
+        {
+            return Task.CompletedTask;
+        }
+
+        context.Document!.AddComponent<IOpenApiSecurityScheme>(Scheme, new OpenApiSecurityScheme
+        {
+            Type = SecuritySchemeType.Http,
+            Scheme = "bearer",
+            Description = "The contents of the file 'token' in the client's data folder.",
+        });
+        operation.Security = [new() { [new OpenApiSecuritySchemeReference(Scheme, context.Document)] = [] }];
+        if (context.Description.HttpMethod == "POST")
+        {
+            operation.Parameters =
+            [
+                .. operation.Parameters ?? [],
+                Header("Idempotency-Key", "Makes the request safe to retry. 1 to 64 characters."),
+                Header("X-Idempotency-Key", "The same as Idempotency-Key."),
+                Header("Prefer", "wait=SECONDS: how long to wait for the outcome before answering 202. Default 30."),
+            ];
+        }
+
+        return Task.CompletedTask;
+    }
+
+    private static Task DescribeEnums(
+        OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken cancellation)
+    {
+        JsonPropertyInfo? property = context.JsonPropertyInfo;
+        IEnumerable<string?>? values = (property?.DeclaringType.Name, property?.Name) switch
+        {
+            (nameof(Payment), "status") => TransferResponses.Statuses,
+            (nameof(Payment), "reason") => Enum.GetValues<Outcome>().Select(outcome => outcome.Reason()),
+            (nameof(ClockDto), "phase") => Enum.GetNames<ClientPhase>(),
+            _ => null,
+        };
+        schema.Enum = values?.Select(value => (JsonNode)JsonValue.Create(value)!).ToList() ?? schema.Enum;
+        return Task.CompletedTask;
+    }
+
+    private static OpenApiParameter Header(string name, string description) => new()
+    {
+        Name = name,
+        In = ParameterLocation.Header,
+        Description = description,
+        Schema = new OpenApiSchema { Type = JsonSchemaType.String },
+    };
+}

@@ -1,0 +1,129 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Blockchain.Client.Application;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Primitives;
+
+namespace Blockchain.Client.Web;
+
+/// <summary>
+/// The fields of a request that moves money, from its JSON body, query and idempotency headers. Model binding drops
+/// unknown members and keeps one of two values; here the first becomes a warning and the second an error.
+/// </summary>
+internal sealed partial class RequestFields
+{
+    private const int MaxWarnings = 20;
+    private static readonly string[] KeyHeaders = ["Idempotency-Key", "X-Idempotency-Key"];
+    private readonly Dictionary<string, (string Value, string Source)> _values = [];
+    private readonly List<string> _warnings = [];
+    private readonly string[] _names;
+
+    private RequestFields(string[] names) => _names = names;
+
+    /// <summary>Why the request is malformed; null if it is not.</summary>
+    public string? Error { get; private set; }
+
+    public IReadOnlyList<string> Warnings => _warnings;
+
+    public bool DryRun => this["dryrun"] == bool.TrueString;
+
+    /// <summary>A field by its lower-case name; null if it is absent or null.</summary>
+    public string? this[string name] => _values.GetValueOrDefault(name).Value;
+
+    /// <param name="names">The route's fields besides <c>key</c> and <c>dryRun</c>.</param>
+    public static async Task<RequestFields> ReadAsync(HttpRequest request, params string[] names)
+    {
+        RequestFields fields = new([.. names, "key", "dryrun"]);
+        try
+        {
+            JsonElement body = await request.ReadFromJsonAsync<JsonElement>(request.HttpContext.RequestAborted);
+            foreach (JsonProperty member in body.EnumerateObject())
+            {
+                fields.AddMember(member);
+            }
+        }
+        catch (Exception error) when (error is JsonException or InvalidOperationException)
+        {
+            fields.Error = "the body is not a valid JSON object in UTF-8.";
+        }
+
+        foreach ((string name, StringValues values) in request.Query)
+        {
+            fields.AddAll(Canonical(name), values, $"the query parameter '{Rejection.Excerpt(name)}'");
+        }
+
+        foreach ((string name, StringValues values) in request.Headers)
+        {
+            if (name.Contains("idempoten", StringComparison.OrdinalIgnoreCase))
+            {
+                bool isKey = KeyHeaders.Any(header => Canonical(header) == Canonical(name));
+                fields.AddAll(isKey ? "key" : name, values.Select(Unquote), $"the header {Rejection.Excerpt(name)}");
+            }
+        }
+
+        return fields;
+    }
+
+    private static string Canonical(string name) => name.Replace("_", null).Replace("-", null).ToLowerInvariant() switch
+    {
+        "idempotencykey" or "paymentkey" => "key",
+        var other => other,
+    };
+
+    // The header's draft standard uses the strings of RFC 8941, section 3.3.3: "api-1" in quotes is the key api-1.
+    private static string? Unquote(string? key) =>
+        key is ['"', .. var inner, '"'] ? EscapedCharacter().Replace(inner, "$1") : key;
+
+    private void AddMember(JsonProperty member)
+    {
+        (string name, JsonElement value) = (Canonical(member.Name), member.Value);
+        string source = $"the member '{Rejection.Excerpt(member.Name)}'";
+        if (!_names.Contains(name) || value.ValueKind == JsonValueKind.String
+            || (name, value.ValueKind) is ("dryrun", not JsonValueKind.Null) or ("to" or "from", JsonValueKind.Number))
+        {
+            Add(name, value.ToString(), source);
+        }
+        else if (value.ValueKind != JsonValueKind.Null)
+        {
+            Error ??= $"{source} must be a string{(name == "amount" ? ", such as \"0.10\"" : string.Empty)}.";
+        }
+    }
+
+    private void AddAll(string name, IEnumerable<string?> values, string source)
+    {
+        foreach (string? value in values)
+        {
+            Add(name, value ?? string.Empty, source);
+        }
+    }
+
+    private void Add(string name, string value, string source)
+    {
+        if (!_names.Contains(name))
+        {
+            if (_warnings.Count <= MaxWarnings)
+            {
+                _warnings.Add(_warnings.Count < MaxWarnings ? $"{source} is unknown and was ignored." : "and more");
+            }
+
+            return;
+        }
+
+        if (name == "dryrun")
+        {
+            bool isValid = bool.TryParse(value, out bool dryRun);
+            Error ??= isValid ? null : $"{source} must be true or false.";
+            value = dryRun.ToString();
+        }
+
+        if (!_values.TryAdd(name, (value, source)) && _values[name] is var first && first.Value != value)
+        {
+            Error ??= first.Source == source
+                ? $"{source} is given twice, with different values."
+                : $"{first.Source} and {source} have different values.";
+        }
+    }
+
+    [GeneratedRegex(@"\\([""\\])")]
+    private static partial Regex EscapedCharacter();
+}

@@ -1,0 +1,47 @@
+using Blockchain.Client.Application;
+using Blockchain.Core.Ledger;
+using Blockchain.Host.Http;
+using Blockchain.Payments;
+using Microsoft.AspNetCore.Http;
+
+namespace Blockchain.Client.Web;
+
+/// <summary>Renders the results of transfer operations for HTTP.</summary>
+internal static class TransferResponses
+{
+    public static readonly string[] Statuses = ["SUCCESS", "ABORT", "PENDING", "READY", "CANCELLED"];
+
+    public static Payment ToPayment(this TransferResult result)
+    {
+        Payment payment = result switch
+        {
+            TransferResult.Settled settled => Of(settled.Event.Block, settled.Event.Index),
+            TransferResult.Recorded recorded => Of(recorded.Block, recorded.Index),
+            TransferResult.Pending pending => Of(pending.Transfer, "PENDING") with { WaitingFor = pending.WaitingFor },
+            TransferResult.Cancelled cancelled => Of(cancelled.Transfer, "CANCELLED"),
+            TransferResult.Preview { Outcome: Outcome.Success } preview => Of(preview.Transfer, "READY"),
+            TransferResult.Preview preview => Of(preview.Transfer, "ABORT") with { Reason = preview.Outcome.Reason() },
+            _ => throw new ArgumentOutOfRangeException(nameof(result)),
+        };
+        return payment with { Replayed = result.IsReplay, Warnings = result.Warnings is [] ? null : result.Warnings };
+    }
+
+    public static IResult ToProblem(this Rejection rejection) => rejection.Code switch
+    {
+        RejectionCode.Invalid => Problems.BadRequest(rejection.Message),
+        RejectionCode.Unreachable => Problems.Unavailable(rejection.Message),
+        RejectionCode.TooLate or RejectionCode.Cancelled => Problems.Of(
+            StatusCodes.Status409Conflict, ProblemTypes.Prefix + rejection.Kind, "The transfer has changed state",
+            rejection.Message),
+        _ => Problems.Of(
+            StatusCodes.Status422UnprocessableEntity, ProblemTypes.Prefix + rejection.Kind, "The payment is refused",
+            rejection.Message),
+    };
+
+    private static Payment Of(Block.Payment block, long index) =>
+        Of(block.Transfer, block.Outcome.Status()) with { Reason = block.Outcome.Reason(), Block = index };
+
+    private static Payment Of(Transfer transfer, string status) => new(
+        transfer.Id == default ? string.Empty : transfer.Id.ToString(), status, null, transfer.From, transfer.To,
+        transfer.Amount.ToString(), transfer.Memo, transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, null);
+}

@@ -1,0 +1,88 @@
+using Blockchain.Bank;
+using Blockchain.Client.Prompt;
+using Blockchain.Host.Http;
+using Blockchain.IntegrationTests.Support;
+
+namespace Blockchain.IntegrationTests.Cli;
+
+/// <summary>Scripts that find their client already running, or that only read.</summary>
+public sealed class RunningClientTests : IAsyncLifetime
+{
+    private readonly TempFolder _data = new();
+    private BankHost _bank = null!;
+
+    public async Task InitializeAsync()
+    {
+        _bank = BankHost.Build(new BankOptions { Listen = "127.0.0.1:0", DataDirectory = _data.Path });
+        await _bank.StartAsync(CancellationToken.None);
+        await RunAsync("bob", "b");
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _bank.StopAsync();
+        await _bank.DisposeAsync();
+        _data.Dispose();
+    }
+
+    [UnixFact]
+    public async Task Every_command_runs_against_a_real_client_process()
+    {
+        await using ProcessRunner alice = ProcessRunner.Start(_data, [.. Client("alice"), "--stay"]);
+        await alice.WaitForOutputAsync("view ");
+        (string Command, string Expected)[] cases =
+        [
+            ("transfer bob 1 Bob's #12 --key k", "memo \"Bob's #12\""), ("pay bob 1", "9.00 -> 8.00"),
+            ("cancel k", "too late"), ("balance", "alice  8.00"), ("print chain", "TRANSFER"), ("block 0", "VIEW"),
+            ("queue", "empty"), ("why", "no request"), ("all", "20.00"), ("clock", "Member"), ("peers", "no other"),
+            ("history", "Bob's #12"), ("verify", "verified"), ("log", "client.log"), ("help", "cancel"),
+            ("clear; b", "8.00"), ("b; exit", "8.00"),
+        ];
+        CommandTable.All.Should().OnlyContain(spec => cases.Any(each => each.Command.Contains(spec.Name)));
+
+        foreach ((string command, string expected) in cases)
+        {
+            (await RunAsync("alice", command)).ToString().Should().Contain(expected, command);
+        }
+
+        RunResult piped = await ProcessRunner.RunAsync(
+            _data, "to,amount,key\nbob,2,p\n", [.. Client("alice"), "--json", "-c", "pay /dev/stdin; b 9"]);
+        piped.ExitCode.Should().Be(1, piped.ToString());
+        piped.Output.Should().Match("{*\"SUCCESS\"*\"total\":\"2.00\"*}\n{*problem:not-found*}");
+        alice.HasExited.Should().BeFalse();
+
+        alice.Kill();
+        await alice.WaitForExitAsync();
+        (await RunAsync("alice", "b")).Output.Should().EndWith("alice  6.00");
+    }
+
+    [Fact]
+    public async Task Scripts_started_together_under_one_name_each_pay_once()
+    {
+        RunResult[] results = await Task.WhenAll(
+            Enumerable.Range(1, 4).Select(i => RunAsync("alice", string.Concat(Enumerable.Repeat("t bob 0.5;", i)))));
+
+        results.Should().OnlyContain(result => result.ExitCode == 0);
+        (await RunAsync("alice", "b")).Output.Should().EndWith("5.00");
+    }
+
+    [Fact]
+    public async Task A_read_only_script_sees_the_latest_transfer_and_adds_no_block()
+    {
+        await RunAsync("alice", "t bob 1 lunch");
+        using IBankApi bank = Rest.Bank(_bank.Address);
+        string head = (await bank.GetLedgerAsync(0, 1, default)).Head;
+
+        RunResult result = await RunAsync("bob", "history; b alice; b all; print; verify; t alice 11 --dry-run");
+
+        result.ExitCode.Should().Be(0, result.ToString());
+        result.Output.Should().Match("*lunch*alice  9.00*READY*");
+        (await bank.GetLedgerAsync(0, 1, default)).Head.Should().Be(head);
+        (await RunAsync("bob", "b; t alice 11")).Output.Should().EndWith("11.00 -> 0.00");
+    }
+
+    private string[] Client(string name) => ["client", "--name", name, "--bank", _bank.Address.ToString()];
+
+    private Task<RunResult> RunAsync(string name, string commands) =>
+        InProcess.RunAsync(_data, [.. Client(name), "-c", commands]);
+}

@@ -1,0 +1,19 @@
+using System.Text.RegularExpressions;
+
+namespace Blockchain.Tests.Tidy;
+
+/// <summary>The client's adapters work through its application layer.</summary>
+public sealed class AdapterTests
+{
+    private const string StateMachine = @"\bClientProcess\b|([sS]ession|[sS]ervice)\.ReadAsync\b";
+
+    [Theory]
+    [InlineData("Web", @"\bPrompt[.;]")]
+    [InlineData("Web", StateMachine)]
+    [InlineData("Prompt", StateMachine)]
+    [InlineData("Csv", StateMachine)]
+    [InlineData("Remote", StateMachine)]
+    public void An_adapter_uses_neither_another_adapter_nor_the_state_machine(string folder, string forbidden) =>
+        Repository.Files($"src/Blockchain.Client/{folder}", "*.cs").Should().NotBeEmpty()
+            .And.NotContain(path => Regex.IsMatch(File.ReadAllText(Repository.PathOf(path)), forbidden));
+}
