@@ -20,7 +20,7 @@ public static class Failures
         IntegrityException { Index: >= 0 } broken => (
             ExitCode.Integrity, Named($"block {broken.Index}", fault.Message)),
         IntegrityException => (ExitCode.Integrity, fault.Message),
-        StoreFaultException or ListenFaultException => (ExitCode.Failed, fault.Message),
+        StoreFaultException or NewerFormatException or ListenFaultException => (ExitCode.Failed, fault.Message),
         InvariantException => (
             ExitCode.Integrity, $"{fault.Message}. This is a defect of the program.{Environment.NewLine}{fault}"),
         ApiException or FormatFaultException or PlatformNotSupportedException => (ExitCode.Failed, fault.Message),

@@ -7,7 +7,7 @@ usage: blockchain export SOURCE | verify.py        JSON lines, one block each, a
        verify.py --hex FILE                        one block a line, in hexadecimal
 
 Prints one line. Exit code 0: everything holds; 4: something does not, and the line says which block and why.
-Needs nothing but Python 3.8.
+1: the ledger was written by a newer version. Needs nothing but Python 3.8.
 """
 import hashlib
 import json
@@ -29,11 +29,23 @@ OUTCOMES = [None, "INSUFFICIENT_FUNDS", "UNKNOWN_ACCOUNT", "SELF_TRANSFER", "INV
 COMMON_MEMBERS = "index kind epoch clock client seq timestamp previousHash hash settled"
 KIND_MEMBERS = {"OPEN": "account name amount publicKey", "VIEW": "members bankKey",
                 "TRANSFER": "txid from to amount status reason memo paymentKey", "KEY": "account publicKey signature"}
+LATER_MEMBERS = {"format": 1, "paymentKey": None, "transfers": None}
 NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]{0,30}[A-Za-z0-9_-])?")
 
 
 class Fault(Exception):
     """The ledger is not good; the text says why."""
+
+
+class NewerFormat(Exception):
+    """A later release wrote the block."""
+
+
+def check_format(number):
+    if number > 2:
+        raise NewerFormat(f"the ledger was written by a newer version (format {number})")
+    require(number > 0, "its format is unknown")
+    return number
 
 
 def require(holds, why):
@@ -118,16 +130,20 @@ class Ledger:
         self.balances, self.keys, self.names, self.ids = {}, {}, set(), set()
         self.all_keys, self.paid = set(), {}
         self.request, self.transfers, self.signature, self.signed = [], 0, None, 0
-        self.hashes = []
+        self.hashes, self.format = [], 0
 
     def add(self, block):
         reader = Reader(block)
-        require(reader.number(1) == 2, "its format is not 2")
+        format_ = check_format(reader.number(1))
         kind, epoch = reader.number(1), reader.number(4)
         key = (reader.number(8), reader.number(4), reader.number(2))
         require(kind == 2 if self.count == 0 else key > self.key, "its key does not rise")
+        if self.format == 1 and self.request and key[:2] != self.key[:2]:
+            self.check_request()
+        require(format_ == self.format or (format_ > self.format and key[1] == 0), "its format is not allowed here")
+        self.format = format_
         require(not self.request or key[:2] == self.key[:2], "the request before it is not finished")
-        require(kind in (1, 2, 3, 4), "its kind is unknown")
+        require(kind in (1, 2, 3) or (kind == 4 and format_ > 1), "its kind is unknown")
         (self.open, self.view, self.pay, self.change_key)[kind - 1](reader, epoch, key)
         require(reader.at == len(block), "bytes follow it")
         self.head = hashlib.sha256(self.head + block).digest()
@@ -174,14 +190,15 @@ class Ledger:
         outcome, start = reader.number(1), reader.at
         id_, sender, receiver, amount = reader.raw(16), reader.number(4), reader.number(4), reader.number(8)
         reader.number(8)
-        memo, name = reader.text(70), reader.text(64)
+        memo, name = reader.text(70), reader.text(64) if self.format > 1 else ""
         transfer = reader.data[start:reader.at]
         require(epoch == self.epoch and key[1] in self.members, "its maker is no member of its view")
         require(sender == key[1], "it pays from another's account")
         require(key[2] == len(self.request), "its place in the request is wrong")
         require(id_ not in self.ids, "its id stands in an earlier block")
         if key[2] == 0:
-            self.transfers, self.signature = reader.number(2), reader.raw(64)
+            # A format 1 request states no length: it ends at the next token, or at the limit.
+            self.transfers, self.signature = reader.number(2) if self.format > 1 else 8190, reader.raw(64)
             require(0 < self.transfers <= 8190, "its request has too many transfers, or none")
         self.request.append(transfer)
         self.ids.add(id_)
@@ -208,15 +225,18 @@ class Ledger:
     def check_request(self):
         """Checks the signature of the request whose last transfer was read."""
         clock, client, _ = self.key
+        domain = b"blockchain/request/1" if self.format == 1 else b"blockchain/request/2"
         signed = b"".join([
-            b"blockchain/request/2", self.ledger, self.epoch.to_bytes(4, "big"), clock.to_bytes(8, "big"),
+            domain, self.ledger, self.epoch.to_bytes(4, "big"), clock.to_bytes(8, "big"),
             client.to_bytes(4, "big"), len(self.request).to_bytes(2, "big"),
-            *(hashlib.sha256(transfer).digest() for transfer in self.request)])
+            *(transfer if self.format == 1 else hashlib.sha256(transfer).digest() for transfer in self.request)])
         require(verifies(self.keys[client], signed, self.signature),
                 f"the request that ends here was not signed by client {client}")
         self.request, self.signed = [], self.signed + 1
 
     def finish(self):
+        if self.format == 1 and self.request:
+            self.check_request()
         require(not self.request, f"{self.transfers - len(self.request)} transfers of its request are missing")
 
     def check_checkpoint(self, data):
@@ -285,10 +305,14 @@ def milliseconds(text):
 
 def encode(block):
     """The canonical bytes of a block that is given as JSON."""
+    block = dict(block)
+    require(block.get("format") != 2, "format 2 is never stated")
+    format_ = check_format(block.pop("format", 2))
     check_block_members(block)
+    require(format_ > 1 or (block["paymentKey"], block["transfers"]) == (None, None), "it has values of format 2")
     time = milliseconds(block["timestamp"]).to_bytes(8, "big")
     kind = ["OPEN", "VIEW", "TRANSFER", "KEY"].index(block["kind"]) + 1
-    head = bytes([2, kind]) + block["epoch"].to_bytes(4, "big") + block["clock"].to_bytes(8, "big")
+    head = bytes([format_, kind]) + block["epoch"].to_bytes(4, "big") + block["clock"].to_bytes(8, "big")
     head += block["client"].to_bytes(4, "big") + block["seq"].to_bytes(2, "big")
     if kind == 1:
         name = block["name"].encode()
@@ -303,11 +327,14 @@ def encode(block):
             block["publicKey"] + block["signature"])
     outcome, memo = OUTCOMES.index(block["reason"]), block["memo"].encode()
     name = (block.get("paymentKey") or "").encode()
-    owner = b"" if block["seq"] else block["transfers"].to_bytes(2, "big") + bytes.fromhex(block["signature"])
+    tail = b"" if block["seq"] else bytes.fromhex(block["signature"])
+    if format_ > 1:
+        count = b"" if block["seq"] else block["transfers"].to_bytes(2, "big")
+        tail = len(name).to_bytes(2, "big") + name + count + tail
     require((outcome == 0) == (block["status"] == "SUCCESS"), "its status and reason contradict each other")
     return head + bytes([outcome]) + bytes.fromhex(block["txid"]) + block["from"].to_bytes(4, "big") + block[
         "to"].to_bytes(4, "big") + minor(block["amount"]).to_bytes(8, "big") + time + len(memo).to_bytes(
-            2, "big") + memo + len(name).to_bytes(2, "big") + name + owner
+            2, "big") + memo + tail
 
 
 def from_json(blocks, end):
@@ -322,6 +349,13 @@ def from_json(blocks, end):
             yield encode(block), bytes.fromhex(block["previousHash"]), bytes.fromhex(block["hash"])
 
 
+def from_old_export(blocks):
+    """Gives the blocks of a 0.1.0 export, which has no END line, the members that they have today."""
+    for block in blocks:
+        require(block["kind"] != "END" and not LATER_MEMBERS.keys() & block.keys(), "0.1.0 did not write it")
+        yield {**block, **LATER_MEMBERS}
+
+
 def verify_export(blocks):
     end = {}
     ledger = verify(from_json(blocks, end))
@@ -334,7 +368,9 @@ def verify_export(blocks):
 
 def verify_receipt(receipt):
     """Checks what shows one payment without its ledger."""
-    require_members(receipt, "kind ledger bankKey payerKey block request signature following checkpoint")
+    is_format1 = check_format(receipt["block"].get("format", 2)) == 1
+    members = "kind ledger bankKey payerKey block request signature following checkpoint"
+    require_members(receipt, f"{members} transfers" if is_format1 else members)
     block, checkpoint = receipt["block"], receipt["checkpoint"]
     ledger, data = bytes.fromhex(receipt["ledger"]), encode(block)
     head = hashlib.sha256(bytes.fromhex(block["previousHash"]) + data).digest()
@@ -345,13 +381,16 @@ def verify_receipt(receipt):
             "the bank signed for another block")
     require(signed_by_bank(bytes.fromhex(receipt["bankKey"]), ledger, checkpoint_bytes(checkpoint)),
             "the bank did not sign its place")
-    digests = receipt["request"]
-    rest = 66 if block["seq"] == 0 else 0
-    transfer = data[21:len(data) - rest]
-    require(hashlib.sha256(transfer).hexdigest() == digests[block["seq"]] and block["from"] == block["client"],
-            "the payer signed another payment")
-    signed = b"blockchain/request/2" + ledger + data[2:18] + len(digests).to_bytes(2, "big") + bytes.fromhex(
-        "".join(digests))
+    if is_format1:
+        domain, parts = b"blockchain/request/1", [bytes.fromhex(part) for part in receipt["transfers"]]
+        own = data[21:] if block["seq"] else data[21:-64]
+        require(not receipt["request"] and all(len(part) == 42 + int.from_bytes(part[40:42], "big") for part in parts),
+                "its request is malformed")
+    else:
+        domain, parts = b"blockchain/request/2", [bytes.fromhex(part) for part in receipt["request"]]
+        own = hashlib.sha256(data[21:] if block["seq"] else data[21:-66]).digest()
+    require(own == parts[block["seq"]] and block["from"] == block["client"], "the payer signed another payment")
+    signed = domain + ledger + data[2:18] + len(parts).to_bytes(2, "big") + b"".join(parts)
     require(verifies(bytes.fromhex(receipt["payerKey"]), signed, bytes.fromhex(receipt["signature"])),
             "the payer did not sign it")
     return "account {from} pays account {to} {amount}: {status}, block {index}".format(**block)
@@ -419,10 +458,17 @@ def main(arguments):
                 require(not list(lines), "unexpected text after the receipt")
                 print(verify_receipt(first))
                 return 0
-            ledger = verify_export(chain([first], lines))
+            if "index" in first and not LATER_MEMBERS.keys() & first.keys():
+                ledger = verify(from_json(from_old_export(chain([first], lines)), {}))
+                print("this is a 0.1.0 export: the bank has not signed the file", file=sys.stderr)
+            else:
+                ledger = verify_export(chain([first], lines))
         else:
             print(__doc__, file=sys.stderr)
             return 2
+    except NewerFormat as newer:
+        print(f"not verified: {newer}")
+        return 1
     except (Fault, ValueError, KeyError, TypeError, IndexError, AttributeError, OverflowError) as fault:
         print(f"FAILED {fault}")
         return 4

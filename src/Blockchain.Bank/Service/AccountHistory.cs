@@ -12,23 +12,15 @@ internal sealed class AccountHistory
     /// <summary>Takes note of a durable block.</summary>
     public void Add(long index, Block block)
     {
-        switch (block)
+        if (block is Block.Open open)
         {
-            case Block.Open open:
-                _accounts.Add([index]);
-                Invariant.Holds(_accounts.Count == open.Account, "accounts are numbered in order");
-                break;
-            case Block.KeyChange change:
-                Note(change.Account, index);
-                break;
-            case Block.Payment { Transfer: var transfer }:
-                Note(transfer.From, index);
-                if (transfer.To != transfer.From)
-                {
-                    Note(transfer.To, index);
-                }
+            _accounts.Add([]);
+            Invariant.Holds(_accounts.Count == open.Account, "accounts are numbered in order");
+        }
 
-                break;
+        foreach (int account in block.AffectedAccounts)
+        {
+            Note(account, index);
         }
     }
 

@@ -32,18 +32,19 @@ public sealed class BalanceChanges
     {
         if (block is Block.Open open)
         {
+            // Its posting is the initial balance of the new row.
             _opened.Add(open);
+            return;
         }
-        else if (block is Block.KeyChange change)
+
+        if (block is Block.KeyChange change)
         {
             _keys.Add(change);
         }
-        else if (block is Block.Payment { Outcome: Outcome.Success, Transfer: var transfer })
+
+        foreach (Posting posting in block.Postings)
         {
-            Move(transfer.From, -transfer.Amount.Minor);
-            Move(transfer.To, transfer.Amount.Minor);
+            _minor[posting.Account] = _minor.GetValueOrDefault(posting.Account) + posting.Amount.Minor;
         }
     }
-
-    private void Move(int account, long minor) => _minor[account] = _minor.GetValueOrDefault(account) + minor;
 }

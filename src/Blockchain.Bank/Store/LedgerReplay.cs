@@ -87,7 +87,9 @@ public sealed class LedgerReplay(Action<long, Block>? visit = null)
     {
         if (fault is not null)
         {
-            throw new IntegrityException(fault.Index, fault.Explanation);
+            throw fault.Kind == AuditFaultKind.NewerFormat
+                ? new StoreFaultException(fault.Explanation)
+                : new IntegrityException(fault.Index, fault.Explanation);
         }
     }
 }

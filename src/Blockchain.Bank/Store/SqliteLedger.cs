@@ -1,3 +1,4 @@
+using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Files;
@@ -10,6 +11,9 @@ namespace Blockchain.Bank.Store;
 /// ledger of a stopped bank with it, and <see cref="SqliteLedgerStore"/> that of a running one.</summary>
 public sealed class SqliteLedger : ILedgerReader
 {
+    /// <summary>The store format of a ledger that 0.3.1 cannot read: not all its blocks have format 2.</summary>
+    internal const long MixedFormat = 3;
+
     private const long Format = 2;
     private const int MinBlockBytes = 20;
     private const int NoCheckpointOnClose = 1006;
@@ -106,7 +110,7 @@ public sealed class SqliteLedger : ILedgerReader
         : File.Exists(_folder.Seal) ? LedgerSeal.FindFault(_folder)
         : !File.Exists(_folder.Log) ? "blocks may be missing at the end: a ledger has ledger.seal or ledger.db-wal "
             + "beside it, and both are gone. Copy the whole folder of the bank"
-        : FindStructureFault();
+        : FindStructureFault() ?? LegacyMark.FindLoss(_folder, this);
 
     /// <summary>What SQLite finds wrong with tables, trees and indexes, in words; null for nothing.</summary>
     public string? FindStructureFault()
@@ -137,14 +141,13 @@ public sealed class SqliteLedger : ILedgerReader
             return;
         }
 
-        string program = typeof(SqliteLedger).Assembly.GetName().Version!.ToString(3);
         Execute($"""
             BEGIN IMMEDIATE;
             CREATE TABLE ledger (idx INTEGER PRIMARY KEY, block BLOB NOT NULL, hash BLOB NOT NULL);
             CREATE TABLE accounts (
                 id INTEGER PRIMARY KEY, name TEXT NOT NULL, public_key BLOB NOT NULL, balance INTEGER NOT NULL);
             CREATE TABLE meta (name TEXT PRIMARY KEY, value NOT NULL);
-            INSERT INTO meta VALUES ('format', {Format}), ('program', '{program}');
+            INSERT INTO meta VALUES ('format', {Format}), ('program', '{ProgramVersion.Current.Release}');
             COMMIT;
             """);
     }
@@ -207,17 +210,15 @@ public sealed class SqliteLedger : ILedgerReader
     private void CheckFormat()
     {
         object? format = ReadMeta("format");
-        if (format is not long)
+        if (format is not (long and > 0))
         {
             throw new IntegrityException(-1, "the format that ledger.db states is none");
         }
 
-        if (format is not Format)
+        if (format is > MixedFormat)
         {
-            string writer = ReadMeta("program") is string program ? $"version {program}" : "another version";
-            throw new StoreFaultException(
-                $"{_folder.Database} has format {format}, written by {writer} of this program, and this version reads "
-                    + $"format {Format}. Use the version that wrote it, or name another data folder.");
+            string writer = ReadMeta("program") is string program ? $", version {program}" : string.Empty;
+            throw StoreFaults.Newer(_folder.Database, $"format {format}{writer}");
         }
     }
 

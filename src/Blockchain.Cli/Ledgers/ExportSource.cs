@@ -1,5 +1,7 @@
 using System.Runtime.CompilerServices;
+using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Blockchain.Commands.Json;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
@@ -14,6 +16,10 @@ namespace Blockchain.Cli.Ledgers;
 public sealed class ExportSource(string title, ExportFile file) : LedgerSource(title)
 {
     private const int LongestLine = 1 << 16;
+
+    // An export of 0.1.0 is recognized by the absence of these members. It is all format 1 and has no END line.
+    private static readonly string[] LaterMembers = ["format", "paymentKey", "transfers"];
+
     private Checkpoint? _checkpoint;
     private bool _isScanned;
 
@@ -35,13 +41,14 @@ public sealed class ExportSource(string title, ExportFile file) : LedgerSource(t
     {
         using ExportFile reading = file;
         Hash previous = Hash.Empty;
+        bool isLegacy = false;
         for (long index = 0; ; index++)
         {
             cancellation.ThrowIfCancellationRequested();
-            byte[] line;
+            byte[]? line;
             try
             {
-                line = file.Read(LongestLine);
+                line = isLegacy ? file.ReadOrEnd(LongestLine) : file.Read(LongestLine);
             }
             catch (FormatFaultException broken)
             {
@@ -49,6 +56,13 @@ public sealed class ExportSource(string title, ExportFile file) : LedgerSource(t
                 yield break;
             }
 
+            if (line is null)
+            {
+                Note = "this is a 0.1.0 export: the bank has not signed the file, so blocks may be missing";
+                yield break;
+            }
+
+            isLegacy |= index == 0 && !LaterMembers.Any(member => JsonValues.Has(line, member));
             if (JsonValues.Has(line, "kind", LedgerExport.EndKind))
             {
                 if (FaultOfEnd(line, index, previous) is { } wrong)
@@ -59,7 +73,7 @@ public sealed class ExportSource(string title, ExportFile file) : LedgerSource(t
                 yield break;
             }
 
-            (RawBlock block, string? other) = Read(line, index, previous);
+            (RawBlock block, string? other) = Read(line, index, previous, isLegacy);
             if (other is not null)
             {
                 fault(new AuditFault(index, AuditFaultKind.NotABlock, other));
@@ -103,20 +117,21 @@ public sealed class ExportSource(string title, ExportFile file) : LedgerSource(t
         return _checkpoint;
     }
 
-    private static (RawBlock Block, string? Fault) Read(byte[] line, long index, Hash previous)
+    private static (RawBlock Block, string? Fault) Read(byte[] line, long index, Hash previous, bool isLegacy)
     {
         try
         {
             BlockDto dto = JsonSerializer.Deserialize(line, WireJson.Default.BlockDto)
                 ?? throw new JsonException("there is nothing");
-            Block block = BlockJson.ToBlock(dto);
+            Block block = BlockJson.ToBlock(isLegacy ? dto with { Format = 1 } : dto);
             Hash hash = block.HashAfter(previous);
             RawBlock raw = new(dto.Index, block.Canonical, Hash.TryParse(dto.Hash, out Hash stated) ? stated : null);
 
             // A wrong place and a wrong hash are better explained by the audit.
             bool isExplained = dto.Index != index || (raw.Hash is not null && stated != hash);
-            return !isExplained
-                && JsonValues.FindDifference(line, LedgerExport.Bytes(block, index, previous, hash)) is { } difference
+            byte[] expected = LedgerExport.Bytes(block, index, previous, hash);
+            expected = isLegacy ? WithoutLaterMembers(expected) : expected;
+            return !isExplained && JsonValues.FindDifference(line, expected) is { } difference
                 ? (raw, $"its text is not what 'export' writes for this block: {difference}")
                 : (raw, null);
         }
@@ -124,10 +139,18 @@ public sealed class ExportSource(string title, ExportFile file) : LedgerSource(t
         {
             return (default, "it is no block as 'export' writes it");
         }
-        catch (Exception fault) when (fault is FormatFaultException or InvariantException)
+        catch (Exception fault)
+            when (fault is (FormatFaultException and not NewerFormatException) or InvariantException)
         {
             return (default, $"it is no block: {fault.Message}");
         }
+    }
+
+    private static byte[] WithoutLaterMembers(byte[] line)
+    {
+        JsonObject block = JsonNode.Parse(line)!.AsObject();
+        Array.ForEach(LaterMembers, member => block.Remove(member));
+        return Encoding.UTF8.GetBytes(block.ToJsonString());
     }
 
     private string? FaultOfEnd(byte[] line, long blocks, Hash head)

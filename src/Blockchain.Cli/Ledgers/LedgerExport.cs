@@ -21,26 +21,54 @@ public static class LedgerExport
         Checkpoint? earlier = await source.ReadCheckpointAsync(null, cancellation);
         using MemoryStream request = new();
         (Hash previous, Hash head) = (Hash.Empty, Hash.Empty);
-        (long next, long written, int missing) = (0, 0, 0);
+        (long next, long written) = (0, 0);
+        List<Block> group = [];
+        LedgerState format1 = new();
         await foreach (RawBlock raw in source.ReadAsync(Refuse, cancellation))
         {
             Hash hash = Check(raw, next, previous);
             Block block = Decode(raw);
+            if (group.Count > 0 && !BlockGroup.Continues(group[0], block))
+            {
+                WriteGroup();
+            }
+
+            if (block.Format == 1 && format1.TryAppend(block, hash) is var fault and not LedgerFault.None)
+            {
+                throw new IntegrityException(next, fault.Describe());
+            }
+
             Line(request, Bytes(block, next, previous, hash));
             (previous, next) = (hash, next + 1);
-            missing = block is Block.Payment { Owner: { } owner } ? owner.Transfers - 1 : Math.Max(0, missing - 1);
-            if (missing == 0)
+            group.Add(block);
+            if (BlockGroup.IsFull(group[0], group.Count))
             {
-                // What a client had of a request when it was killed is no part of its ledger.
-                request.WriteTo(output);
-                request.SetLength(0);
-                (written, head) = (next, hash);
+                WriteGroup();
             }
+        }
+
+        if (group is [{ Format: 1 }, ..] && BlockGroup.Check(group, format1, new EcdsaP256()) == LedgerFault.None)
+        {
+            WriteGroup();
+        }
+
+        // What a client had of a request when it was killed is no part of its ledger.
+        if (group is [{ Format: 1 }, ..] && (source.Kind != "client" || earlier?.Index >= written))
+        {
+            throw new IntegrityException(written, "the last request is truncated or unsigned");
         }
 
         Checkpoint? latest = written == 0 ? null : await source.ReadCheckpointAsync(written - 1, cancellation);
         Checkpoint? fitting = latest?.Index < written ? latest : earlier?.Index < written ? earlier : null;
         Line(output, Bytes(written, head, fitting));
+
+        void WriteGroup()
+        {
+            request.WriteTo(output);
+            request.SetLength(0);
+            group.Clear();
+            (written, head) = (next, previous);
+        }
     }
 
     /// <summary>The line of a block, without its end.</summary>
@@ -83,7 +111,7 @@ public static class LedgerExport
         {
             return Block.Decode(raw.Canonical.Span);
         }
-        catch (FormatFaultException fault)
+        catch (FormatFaultException fault) when (fault is not NewerFormatException)
         {
             throw new IntegrityException(raw.Index, $"its bytes are no block: {fault.Message}");
         }

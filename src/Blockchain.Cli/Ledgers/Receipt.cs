@@ -22,6 +22,10 @@ internal sealed record Receipt(
 {
     private const string Kind = "RECEIPT";
 
+    /// <summary>All transfers of a format 1 request, whose signature covers them and not their digests. Empty for
+    /// later formats.</summary>
+    public IReadOnlyList<Transfer> Transfers { get; private init; } = [];
+
     /// <summary>Finds a payment and everything that shows it.</summary>
     /// <exception cref="CliException">The ledger does not hold it, or the bank has not signed for it yet.</exception>
     /// <exception cref="IntegrityException">The ledger is damaged.</exception>
@@ -63,10 +67,16 @@ internal sealed record Receipt(
                 following.Add(block.Canonical);
             }
 
-            if (found is not null && ledger.IsWhole && index >= found.Checkpoint.Index)
+            if (found is not null && ledger.IsWhole && index >= found.Checkpoint.Index
+                && (block.Format > 1 || !BlockGroup.Continues(found.Payment, block)))
             {
-                return found with { Request = [.. request.Select(each => each.Transfer.Digest())] };
+                return found.Complete(request);
             }
+        }
+
+        if (found is { Payment.Format: 1 } && ledger.Count > found.Checkpoint.Index)
+        {
+            return found.Complete(request);
         }
 
         throw new CliException(
@@ -87,6 +97,7 @@ internal sealed record Receipt(
                     Core.Bytes.Signature.TryParse(dto.Signature, out Signature signature) ? signature : throw Broken(),
                     [.. dto.Following.Select(text => new ReadOnlyMemory<byte>(Convert.FromHexString(text)))],
                     WireConvert.ToCheckpoint(dto.Checkpoint))
+                { Transfers = [.. (dto.Transfers ?? []).Select(DecodeFormat1)] }
                 : throw Broken();
         }
         catch (Exception fault) when (fault is JsonException or FormatException or ArgumentNullException)
@@ -104,7 +115,8 @@ internal sealed record Receipt(
             Kind, Ledger.ToString(), BankKey.ToString(), PayerKey.ToString(),
             BlockJson.From(Payment, Index, Previous, Payment.HashAfter(Previous), settled: true),
             [.. Request.Select(digest => digest.ToString())], Signature.ToString(),
-            [.. Following.Select(block => Convert.ToHexStringLower(block.Span))], WireConvert.ToDto(Checkpoint)),
+            [.. Following.Select(block => Convert.ToHexStringLower(block.Span))], WireConvert.ToDto(Checkpoint))
+        { Transfers = Payment.Format == 1 ? [.. Transfers.Select(EncodeFormat1)] : null },
         WireJson.Default.ReceiptDto);
 
     /// <summary>What is wrong with it, as a sentence; null when everything holds.</summary>
@@ -123,12 +135,41 @@ internal sealed record Receipt(
         }
 
         (Token token, int place) = (Payment.Key.Token, Payment.Key.Seq);
-        Hash signed = SignedRequest.Digest(Ledger, Payment.Epoch, token, Request);
-        bool isPart = place < Request.Count && Request[place] == Payment.Transfer.Digest()
-            && Payment.Transfer.From == token.Client;
-        return isPart && signatures.Verify(PayerKey, signed, Signature)
+        Hash signed = Payment.Format == 1
+            ? new SignedRequest(Payment.Epoch, token, Transfers, Signature) { Format = 1 }.Digest(Ledger)
+            : SignedRequest.Digest(Ledger, Payment.Epoch, token, Request);
+        bool isPart = Payment.Format == 1
+            ? Request.Count == 0 && Transfers.ElementAtOrDefault(place) == Payment.Transfer
+            : place < Request.Count && Request[place] == Payment.Transfer.Digest();
+        return isPart && Payment.Transfer.From == token.Client && signatures.Verify(PayerKey, signed, Signature)
             ? null
             : "the payment was not signed with the payer's key";
+    }
+
+    private Receipt Complete(List<Block.Payment> request)
+    {
+        if (Payment.Format > 1)
+        {
+            return this with { Request = [.. request.Select(each => each.Transfer.Digest())] };
+        }
+
+        Receipt whole = this with { Transfers = [.. request.Select(each => each.Transfer)] };
+        return whole.FindFault(new EcdsaP256()) is { } fault ? throw new IntegrityException(Index, fault) : whole;
+    }
+
+    private static string EncodeFormat1(Transfer transfer)
+    {
+        CanonicalWriter writer = new();
+        transfer.WriteFormat1(writer);
+        return Convert.ToHexStringLower(writer.Written);
+    }
+
+    private static Transfer DecodeFormat1(string hex)
+    {
+        CanonicalReader reader = new(Convert.FromHexString(hex));
+        Transfer transfer = Transfer.ReadFormat1(ref reader);
+        reader.End();
+        return transfer;
     }
 
     private static async Task<Checkpoint> FindCheckpointAsync(

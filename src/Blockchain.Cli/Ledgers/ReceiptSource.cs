@@ -40,7 +40,7 @@ internal sealed class ReceiptSource(string title, ExportFile file) : LedgerSourc
             Finding = $"{Wording.Numbers.Of(transfer)}{memo}: {Wording.Of(receipt.Payment.Outcome)}, block "
                 + $"{receipt.Index} of ledger {receipt.Ledger.Short}, signed by the payer and by the bank";
         }
-        catch (FormatFaultException broken)
+        catch (FormatFaultException broken) when (broken is not NewerFormatException)
         {
             fault = broken.Message;
         }

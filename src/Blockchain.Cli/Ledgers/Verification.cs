@@ -1,6 +1,7 @@
 using Blockchain.Commands;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
+using Blockchain.Host;
 using Blockchain.Host.Audit;
 
 namespace Blockchain.Cli.Ledgers;
@@ -56,6 +57,11 @@ public static class Verification
         {
             source = await source.ResolveAsync(cancellation);
             AuditReport report = await source.AuditAsync(audit, cancellation);
+            if (report.Fault is { Kind: AuditFaultKind.NewerFormat } newer)
+            {
+                return new SourceResult(source.Title, source.Kind, null, [], newer.Explanation, ExitCode.Failed);
+            }
+
             PublicKey? key = source.BankKey ?? (audit.Ledger.Ledger.Count > 0 ? audit.Ledger.Ledger.BankKey : null);
             string? hash = key is { } known ? BankKeyHash.Of(known) : null;
             if (report.Holds && bankKey is not null && bankKey != hash)
@@ -71,7 +77,8 @@ public static class Verification
             bool isVouchedFor = bankKey is not null || source.Kind is not ("file" or "receipt");
             string? note = isVouchedFor
                 ? source.Note
-                : "the file alone cannot prove that the key in it is the bank's. The hash of this key is "
+                : (source.Note is null ? string.Empty : $"{source.Note}; ")
+                    + "the file alone cannot prove that the key in it is the bank's. The hash of this key is "
                     + $"{hash}; ask the bank for the hash of its key, and give that with --bank-key";
             return new SourceResult(
                 source.Title, source.Kind, report, source.Hashes ?? audit.Ledger.Hashes, Note: note,

@@ -156,6 +156,7 @@ public static class VerificationText
                 json.WriteNumber("accounts", report.Accounts);
                 json.WriteString("total", report.Total.ToString());
                 json.WriteNumber("unfinished", report.Unfinished);
+                json.WriteNumber("unsigned", report.Unfinished);
                 Write(json, report.Checkpoint);
             }
 

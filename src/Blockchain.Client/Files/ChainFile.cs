@@ -1,4 +1,3 @@
-using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Files;
@@ -43,21 +42,22 @@ public sealed class ChainFile : IDisposable
     /// <exception cref="StoreFaultException">The file cannot be read or written.</exception>
     public static ChainFile Open(string path, StoredMark? mark, out LedgerState ledger)
     {
-        List<long> offsets = [];
-        long end = Replay(path, mark?.Count ?? 0, offsets, out ledger);
+        ChainReplay replay = new(path, mark?.Count ?? 0);
+        replay.Run();
+        ledger = replay.Ledger;
         if (mark is not null)
         {
             Compare(mark, ledger);
         }
 
         DurableFile file = DurableFile.Open(path);
-        if (file.Length > end)
+        if (file.Length > replay.End)
         {
-            file.Cut(end);
+            file.Cut(replay.End);
             file.Flush();
         }
 
-        return new ChainFile(file, offsets);
+        return new ChainFile(file, replay.Offsets);
     }
 
     /// <summary>Appends settled blocks. They survive the end of the process, and that of the machine after
@@ -175,85 +175,6 @@ public sealed class ChainFile : IDisposable
         }
 
         _written.Clear();
-    }
-
-    private static long Replay(string path, long required, List<long> offsets, out LedgerState ledger)
-    {
-        ledger = new LedgerState();
-        using ChainReader reader = ChainReader.Open(path);
-        string? fault = null;
-        long end = 0;
-        List<(Block Block, Hash Hash, long End)> request = [];
-        while (fault is null && reader.Read())
-        {
-            fault = Read(ledger, reader, request);
-            if (fault is not null || request[0].Block is Block.Payment { Owner.Transfers: var transfers }
-                && request.Count < transfers)
-            {
-                continue;
-            }
-
-            // Whole requests only: of one that breaks off, nobody could tell whether its owner signed it.
-            foreach ((Block block, Hash hash, long recordEnd) in request.TakeWhile(_ => fault is null))
-            {
-                fault = Append(ledger, block, hash);
-                if (fault is null)
-                {
-                    offsets.Add(Math.Max(end, ChainFormat.HeaderBytes));
-                    end = recordEnd;
-                }
-            }
-
-            request.Clear();
-        }
-
-        fault ??= reader.End == ChainEnd.Damaged ? reader.Explanation : null;
-        if (ledger.Count < required)
-        {
-            long bad = ledger.Count + request.Count;
-            throw new IntegrityException(
-                bad,
-                $"block {bad} of {path} is not as it was written: {fault ?? "it is missing"}. "
-                    + "Move this file and the checkpoint beside it away: the client then fetches its chain again.");
-        }
-
-        // Without a whole first block there is nothing that the header could still be right about.
-        return end;
-    }
-
-    /// <summary>Decodes the record read last.</summary>
-    /// <param name="request">Takes the block; holds those before it that belong to the same request.</param>
-    /// <returns>Why it does not belong there; null when it does.</returns>
-    private static string? Read(
-        LedgerState ledger, ChainReader reader, List<(Block Block, Hash Hash, long End)> request)
-    {
-        Hash stored = reader.StoredHash;
-        if (ledger.Count == 0 && stored != reader.Ledger)
-        {
-            return "it is not the first block of the ledger that the file's header names";
-        }
-
-        Hash before = request.Count > 0 ? request[^1].Hash : ledger.Head;
-        if (stored != Hash.Link(before, reader.Canonical))
-        {
-            return "its hash does not fit its content";
-        }
-
-        try
-        {
-            request.Add((Block.Decode(reader.Canonical), stored, reader.Offset));
-            return null;
-        }
-        catch (Exception fault) when (fault is FormatFaultException or InvariantException)
-        {
-            return fault.Message;
-        }
-    }
-
-    private static string? Append(LedgerState ledger, Block block, Hash hash)
-    {
-        LedgerFault misplaced = ledger.TryAppend(block, hash);
-        return misplaced == LedgerFault.None ? null : $"it cannot stand at its place: {misplaced.Describe()}";
     }
 
     private static void Compare(StoredMark mark, LedgerState ledger)

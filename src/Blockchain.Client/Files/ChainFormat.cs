@@ -51,8 +51,13 @@ public static class ChainFormat
         }
 
         ledger = new Hash(header.Slice(Magic.Length + 4, Hash.Size));
-        return version == Version ? null : $"it has format {version}; this program reads {Version}";
+        return version is >= 1 and <= Version ? null : $"it has format {version}; this program reads {Version}";
     }
+
+    /// <summary>The version in an intact header of a later release; null for any other header.</summary>
+    internal static int? FindNewerVersion(ReadOnlySpan<byte> header) =>
+        header.StartsWith(Magic) && ChecksumHolds(header)
+        && BinaryPrimitives.ReadInt32BigEndian(header[Magic.Length..]) is > Version and var version ? version : null;
 
     /// <summary>Appends the record of a block.</summary>
     public static void WriteRecord(CanonicalWriter writer, Block block, Hash hash)

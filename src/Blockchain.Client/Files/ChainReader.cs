@@ -64,7 +64,7 @@ public sealed class ChainReader : IDisposable
                 path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete, BufferBytes,
                 FileOptions.SequentialScan);
             ChainReader reader = new(stream);
-            reader.ReadHeader();
+            reader.ReadHeader(path);
             return reader;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
@@ -120,7 +120,7 @@ public sealed class ChainReader : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _stream.Dispose();
 
-    private void ReadHeader()
+    private void ReadHeader(string path)
     {
         Span<byte> header = stackalloc byte[ChainFormat.HeaderBytes];
         int got = Fill(header);
@@ -128,6 +128,12 @@ public sealed class ChainReader : IDisposable
         {
             Stop(got == 0 ? ChainEnd.Clean : ChainEnd.Torn);
             return;
+        }
+
+        if (ChainFormat.FindNewerVersion(header) is { } version)
+        {
+            Dispose();
+            throw StoreFaults.Newer(path, $"format {version}");
         }
 
         Offset = got;

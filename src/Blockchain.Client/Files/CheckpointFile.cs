@@ -69,8 +69,7 @@ public static class CheckpointFile
         int version = BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(Magic.Length));
         if (version != Version)
         {
-            throw new StoreFaultException(
-                $"{path} has format {version}; this program reads {Version}. Use the newer program.");
+            throw version > Version ? StoreFaults.Newer(path, $"format {version}") : Damaged(path);
         }
 
         try

@@ -16,6 +16,7 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
     /// <summary>Where a bank is when nobody says otherwise.</summary>
     public const string UsualBank = "http://127.0.0.1:8000";
 
+    private const int Format = 1;
     private const int MaxBytes = 1 << 16;
 
     /// <summary>The same client at another address. One that does not say whose it is means the bank that the client
@@ -46,7 +47,7 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
             }
 
             return new FileInfo(path).Length <= MaxBytes
-                ? Parse(File.ReadAllBytes(path))
+                ? Parse(File.ReadAllBytes(path), path)
                 : throw new FormatException("it is too long");
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
@@ -70,6 +71,7 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
         using (Utf8JsonWriter writer = new(stream, new JsonWriterOptions { Indented = true }))
         {
             writer.WriteStartObject();
+            writer.WriteNumber("format", Format);
             writer.WriteString("name", Name);
             writer.WriteString("bank", Bank);
             writer.WriteNumber("id", Id);
@@ -81,10 +83,15 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
         DurableFile.Replace(path, stream.ToArray(), isPrivate: true);
     }
 
-    private static ClientIdentity Parse(ReadOnlyMemory<byte> bytes)
+    private static ClientIdentity Parse(ReadOnlyMemory<byte> bytes, string path)
     {
         using JsonDocument document = JsonDocument.Parse(bytes);
         JsonElement root = document.RootElement;
+        if (root.TryGetProperty("format", out JsonElement format) && format.GetInt32() > Format)
+        {
+            throw StoreFaults.Newer(path, $"format {format}");
+        }
+
         string name = root.GetProperty("name").GetString() ?? string.Empty;
         string? ledger = root.GetProperty("ledger").GetString();
         string? bankKey = root.GetProperty("bankKey").GetString();

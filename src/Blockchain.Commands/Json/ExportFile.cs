@@ -43,11 +43,15 @@ public sealed class ExportFile(string path) : IDisposable
 
     /// <summary>Reads the next object as UTF-8.</summary>
     /// <exception cref="FormatFaultException">It is missing, malformed or too long.</exception>
-    public byte[] Read(int maxLength)
+    public byte[] Read(int maxLength) =>
+        ReadOrEnd(maxLength) ?? throw new FormatFaultException("the file breaks off here");
+
+    /// <summary>Reads the next object as UTF-8; null at the end of the file.</summary>
+    /// <exception cref="FormatFaultException">It is malformed or too long.</exception>
+    public byte[]? ReadOrEnd(int maxLength)
     {
         (Lazy<byte[]?>? peeked, _peeked) = (_peeked, null);
-        return (peeked is null ? ReadNext(maxLength) : peeked.Value)
-            ?? throw new FormatFaultException("the file breaks off here");
+        return peeked is null ? ReadNext(maxLength) : peeked.Value;
     }
 
     /// <summary>Reads past the last object, and returns whether the file ends there.</summary>

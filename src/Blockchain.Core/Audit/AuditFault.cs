@@ -36,6 +36,9 @@ public enum AuditFaultKind
 
     /// <summary>Another ledger of the same bank holds another block at this index.</summary>
     Parted,
+
+    /// <summary>A later release wrote the block, so this one cannot verify it. This is not damage.</summary>
+    NewerFormat,
 }
 
 /// <summary>The first thing that an audit found wrong.</summary>

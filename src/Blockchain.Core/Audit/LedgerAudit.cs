@@ -81,13 +81,16 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
     /// in any case.</param>
     public AuditReport Finish(Checkpoint? checkpoint, bool mayEndInsideRequest = false)
     {
-        int unfinished = Fault is null && !Ledger.IsWhole ? _request.Count : 0;
+        // Checked here even if other signatures are deferred or skipped: only it shows that a format 1 tail is whole.
+        bool isWhole = _request.Count == 0 || BlockGroup.Check(_request, Ledger, signatures) == LedgerFault.None;
+        int unfinished = Fault is null && !isWhole ? _request.Count : 0;
         long start = Hashes.Count - unfinished;
         if (unfinished > 0 && (!mayEndInsideRequest || checkpoint?.Index >= start))
         {
-            Fail(
-                start, AuditFaultKind.UnfinishedRequest,
-                $"client {_request[0].Key.Token.Client} signed {_request[0].Owner!.Value.Transfers} transfers as one "
+            int client = _request[0].Key.Token.Client;
+            Fail(start, AuditFaultKind.UnfinishedRequest, _request[0].Format == 1
+                ? $"the last request is truncated, or client {client} did not sign it"
+                : $"client {client} signed {_request[0].Owner!.Value.Transfers} transfers as one "
                     + $"request, and only {unfinished} of them stand here");
             unfinished = 0;
         }
@@ -140,6 +143,11 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
         {
             return Block.Decode(record.Canonical.Span);
         }
+        catch (NewerFormatException newer)
+        {
+            Fail(record.Index, AuditFaultKind.NewerFormat, newer.Message);
+            return null;
+        }
         catch (Exception fault) when (fault is FormatFaultException or InvariantException)
         {
             Fail(record.Index, AuditFaultKind.NotABlock, $"its bytes are no block: {fault.Message}");
@@ -149,11 +157,16 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
 
     private void Append(long index, Block block)
     {
-        if (block is Block.KeyChange change && !IsSigned(change))
+        if (_request is [{ Format: 1 } first, ..] && !BlockGroup.Continues(first, block))
         {
-            Fail(
-                index, AuditFaultKind.BadSignature,
-                $"the holder of the key before did not sign the new key of account {change.Account}");
+            CloseRequest();
+        }
+
+        if (block is not Block.Payment && BlockGroup.Check([block], Ledger, signatures) != LedgerFault.None)
+        {
+            Fail(index, AuditFaultKind.BadSignature, block is Block.KeyChange change
+                ? $"the holder of the key before did not sign the new key of account {change.Account}"
+                : $"the signature of this {block.Kind} block is invalid");
             return;
         }
 
@@ -170,25 +183,22 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
             _transfers++;
         }
 
-        if (Ledger.IsWhole)
+        if (_request.Count == 0 || BlockGroup.IsFull(_request[0], _request.Count))
         {
             CloseRequest();
-            (_wholeHead, _whole) = (_head, Counts);
         }
     }
 
-    private bool IsSigned(Block.KeyChange change) => Ledger.Find(change.Account) is { } account && signatures.Verify(
-        account.PublicKey, Block.KeyChange.Digest(Ledger.LedgerId, change.Account, change.PublicKey), change.Signature);
-
     private void CloseRequest()
     {
+        (_wholeHead, _whole) = (Ledger.Head, Counts);
         if (_request.Count == 0)
         {
             return;
         }
 
         RequestClaim claim = new(
-            Hashes.Count - _request.Count, SignedRequest.Of(_request), Ledger.LedgerId,
+            Ledger.Count - _request.Count, SignedRequest.Of(_request), Ledger.LedgerId,
             Ledger.Find(_request[0].Key.Token.Client)!.PublicKey, Counts);
         if (later is not null)
         {

@@ -27,6 +27,7 @@ public static class LedgerFaults
         LedgerFault.WrongOutcome => "its status is not what the replay of the blocks before it gives",
         LedgerFault.UnfinishedRequest => "the request before it has more transfers than stand here",
         LedgerFault.BadSignature => "its signature is not that of the account's owner",
+        LedgerFault.WrongFormat => "the format never decreases, and rises only at a block of the bank",
         _ => throw new InvariantException($"{(int)fault} is no fault of a ledger"),
     };
 }

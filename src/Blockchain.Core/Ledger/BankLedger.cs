@@ -135,6 +135,12 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
             return Refusal.Epoch;
         }
 
+        if (state.Format == 1)
+        {
+            // New requests never use format 1: they wait for the view that raises the format.
+            return Refusal.Recovering;
+        }
+
         if (rules.HasFlag(ProtocolRules.Epoch) && !state.IsMember(client))
         {
             return Refusal.NotMember;

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Text;
 using Blockchain.Core.Bytes;
@@ -10,10 +11,11 @@ namespace Blockchain.Core.Ledger;
 /// </summary>
 public abstract class Block
 {
-    /// <summary>The first byte of a block's canonical form.</summary>
+    /// <summary>The format of a new ledger.</summary>
     public const byte FormatVersion = 2;
 
     private ReadOnlyMemory<byte> _canonical;
+    private byte _format = FormatVersion;
 
     private Block(int epoch, BlockKey key)
     {
@@ -22,7 +24,14 @@ public abstract class Block
     }
 
     /// <summary>The format of its canonical bytes. A block keeps the format in which it was written.</summary>
-    public byte Format { get; init; } = FormatVersion;
+    public byte Format { get => _format; init => _format = value; }
+
+    /// <summary>How it changes balances. Their sum is the money that enters the ledger.</summary>
+    public abstract ImmutableArray<Posting> Postings { get; }
+
+    /// <summary>The accounts in whose history it appears, each once. An aborted transfer may name one that does not
+    /// exist.</summary>
+    public abstract ImmutableArray<int> AffectedAccounts { get; }
 
     /// <summary>The view in which the block was made.</summary>
     public int Epoch { get; }
@@ -43,17 +52,31 @@ public abstract class Block
     /// bytes).</summary>
     public Hash HashAfter(Hash previous) => Hash.Link(previous, Canonical.Span);
 
+    /// <summary>The signature that must verify before this block counts; null if it needs none.</summary>
+    /// <param name="ledger">Hash of the ledger's first block.</param>
+    /// <param name="group">All blocks of its <see cref="BlockGroup"/>.</param>
+    public abstract RequiredSignature? GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group);
+
+    /// <summary>Refuses a block format that this release cannot read.</summary>
+    /// <exception cref="NewerFormatException">It belongs to a later release.</exception>
+    /// <exception cref="FormatFaultException">No release has it.</exception>
+    public static void CheckFormat(int format)
+    {
+        if (!ProgramVersion.Current.Reads(format))
+        {
+            throw format > 0
+                ? new NewerFormatException("the ledger", format)
+                : new FormatFaultException($"{format} is not a block format");
+        }
+    }
+
     /// <summary>Reads one block and insists that nothing follows.</summary>
     /// <exception cref="FormatFaultException">The bytes are not exactly one block.</exception>
     public static Block Decode(ReadOnlySpan<byte> bytes)
     {
         CanonicalReader reader = new(bytes);
         byte version = reader.U8();
-        if (version != FormatVersion)
-        {
-            throw new FormatFaultException($"a block has format {version}; this program reads {FormatVersion}");
-        }
-
+        CheckFormat(version);
         byte kind = reader.U8();
         int epoch = reader.U32();
         BlockKey key = new(new Token(reader.U64(), reader.U32()), reader.U16());
@@ -61,11 +84,13 @@ public abstract class Block
         {
             Open.Code => Open.Read(ref reader, epoch, key),
             View.Code => View.Read(ref reader, epoch, key),
+            Payment.Code when version == 1 => Payment.ReadFormat1(ref reader, epoch, key),
             Payment.Code => Payment.Read(ref reader, epoch, key),
-            KeyChange.Code => KeyChange.Read(ref reader, epoch, key),
+            KeyChange.Code when version > 1 => KeyChange.Read(ref reader, epoch, key),
             _ => throw new FormatFaultException($"{kind} is no kind of block"),
         };
         reader.End();
+        block._format = version;
         block._canonical = bytes.ToArray();
         return block;
     }
@@ -77,7 +102,7 @@ public abstract class Block
     private byte[] Encode()
     {
         CanonicalWriter writer = CanonicalWriter.Take();
-        writer.U8(FormatVersion);
+        writer.U8(Format);
         writer.U8(KindCode);
         writer.U32(Epoch);
         writer.U64(Key.Token.Clock);
@@ -112,7 +137,16 @@ public abstract class Block
         /// <summary>Only the holder of this key can pay from the account.</summary>
         public PublicKey PublicKey { get; } = publicKey;
 
+        /// <inheritdoc/>
+        public override ImmutableArray<Posting> Postings => [new(Account, Deposit, Limits.Bank)];
+
+        /// <inheritdoc/>
+        public override ImmutableArray<int> AffectedAccounts => [Account];
+
         private protected override byte KindCode => Code;
+
+        /// <inheritdoc/>
+        public override RequiredSignature? GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group) => null;
 
         internal static Open Read(ref CanonicalReader reader, int epoch, BlockKey key)
         {
@@ -151,7 +185,16 @@ public abstract class Block
         /// <summary>The key with which the bank signs checkpoints; the same in every view of a ledger.</summary>
         public PublicKey BankKey { get; } = bankKey;
 
+        /// <inheritdoc/>
+        public override ImmutableArray<Posting> Postings => [];
+
+        /// <inheritdoc/>
+        public override ImmutableArray<int> AffectedAccounts => [];
+
         private protected override byte KindCode => Code;
+
+        /// <inheritdoc/>
+        public override RequiredSignature? GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group) => null;
 
         internal static View Read(ref CanonicalReader reader, int epoch, BlockKey key)
         {
@@ -219,7 +262,24 @@ public abstract class Block
         /// <summary>The client's signature over the whole request; only the block with place 0 has it.</summary>
         public OwnerSignature? Owner => _owner?.Value;
 
+        /// <inheritdoc/>
+        public override ImmutableArray<Posting> Postings => Outcome == Outcome.Success
+            ? [new(Transfer.From, new Money(-Transfer.Amount.Minor), Transfer.To),
+                new(Transfer.To, Transfer.Amount, Transfer.From)]
+            : [];
+
+        /// <inheritdoc/>
+        public override ImmutableArray<int> AffectedAccounts =>
+            Transfer.From == Transfer.To ? [Transfer.From] : [Transfer.From, Transfer.To];
+
         private protected override byte KindCode => Code;
+
+        /// <inheritdoc/>
+        public override RequiredSignature GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group)
+        {
+            SignedRequest request = SignedRequest.Of([.. group.Cast<Payment>()]);
+            return new RequiredSignature(request.Token.Client, request.Digest(ledger), request.Signature);
+        }
 
         /// <summary>The blocks that the bank has made of a request.</summary>
         /// <param name="epoch">The view of the request.</param>
@@ -248,9 +308,30 @@ public abstract class Block
             return new Payment(epoch, key, transfer, outcome, key.Seq == 0 ? OwnerSignature.Read(ref reader) : null);
         }
 
+        internal static Payment ReadFormat1(ref CanonicalReader reader, int epoch, BlockKey key)
+        {
+            Outcome outcome = Outcomes.Read(ref reader);
+            Transfer transfer = Transfer.ReadFormat1(ref reader);
+            OwnerSignature? owner = key.Seq == 0 ? OwnerSignature.OfFormat1(reader.Signature()) : null;
+            return outcome <= Outcome.InvalidAmount
+                ? new Payment(epoch, key, transfer, outcome, owner)
+                : throw new FormatFaultException($"format 1 has no outcome {(byte)outcome}");
+        }
+
         private protected override void WriteBody(CanonicalWriter writer)
         {
             writer.U8((byte)Outcome);
+            if (Format == 1)
+            {
+                Transfer.WriteFormat1(writer);
+                if (Owner is { } owner)
+                {
+                    writer.Signature(owner.Signature);
+                }
+
+                return;
+            }
+
             Transfer.Write(writer);
             _owner?.Value.Write(writer);
         }
@@ -280,7 +361,17 @@ public abstract class Block
         /// <summary>The word of the holder of the key before.</summary>
         public Signature Signature { get; } = signature;
 
+        /// <inheritdoc/>
+        public override ImmutableArray<Posting> Postings => [];
+
+        /// <inheritdoc/>
+        public override ImmutableArray<int> AffectedAccounts => [Account];
+
         private protected override byte KindCode => Code;
+
+        /// <inheritdoc/>
+        public override RequiredSignature GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group) =>
+            new(Account, Digest(ledger, Account, PublicKey), Signature);
 
         /// <summary>SHA-256 of what the holder of the key before signs.</summary>
         /// <param name="ledger">Hash of the ledger's first block.</param>

@@ -221,27 +221,21 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
     /// <param name="count">How many of them are to settle.</param>
     private LedgerFault CheckSignature(int place, int count)
     {
-        switch (_provisional[place].Block)
+        Block first = _provisional[place].Block;
+        if (place > 0 && BlockGroup.Continues(_provisional[place - 1].Block, first))
         {
-            case Block.Payment { Owner: { } owner } first when settled.Find(first.Key.Token.Client) is { } payer:
-                Block.Payment[] request =
-                [
-                    .. _provisional.Skip(place).Take(Math.Min(owner.Transfers, count - place))
-                        .Select(entry => entry.Block).OfType<Block.Payment>(),
-                ];
-                return request.Length < owner.Transfers || request[^1].Key.Token != first.Key.Token
-                    ? LedgerFault.UnfinishedRequest
-                    : Judge(payer.PublicKey, SignedRequest.Of(request).Digest(settled.LedgerId), owner.Signature);
-            case Block.KeyChange change when settled.Find(change.Account) is { } account:
-                Hash digest = Block.KeyChange.Digest(settled.LedgerId, change.Account, change.PublicKey);
-                return Judge(account.PublicKey, digest, change.Signature);
-            default:
-                return LedgerFault.None;
+            return LedgerFault.None;
         }
-    }
 
-    private LedgerFault Judge(PublicKey key, Hash digest, Signature signature) =>
-        signatures.Verify(key, digest, signature) ? LedgerFault.None : LedgerFault.BadSignature;
+        List<Block> group = [first];
+        while (place + group.Count < count && !BlockGroup.IsFull(first, group.Count)
+            && BlockGroup.Continues(first, _provisional[place + group.Count].Block))
+        {
+            group.Add(_provisional[place + group.Count].Block);
+        }
+
+        return BlockGroup.Check(group, settled, signatures);
+    }
 
     private void HashFrom(int place)
     {

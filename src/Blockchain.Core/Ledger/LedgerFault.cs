@@ -52,4 +52,7 @@ public enum LedgerFault
 
     /// <summary>The signature is not that of the account's owner.</summary>
     BadSignature,
+
+    /// <summary>The format is lower than that of the previous block, or rises at a client's block.</summary>
+    WrongFormat,
 }

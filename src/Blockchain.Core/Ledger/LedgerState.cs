@@ -65,7 +65,7 @@ public sealed class LedgerState
     /// <summary>All accounts, by number.</summary>
     public IReadOnlyList<Account> Accounts => _accounts;
 
-    /// <summary>Whether the last request is all there.</summary>
+    /// <summary>Whether the last request is all there. For format 1, see <see cref="BlockGroup"/>.</summary>
     public bool IsWhole => _missing == 0;
 
     /// <summary>Names the ledger: the hash of its first block.</summary>
@@ -174,6 +174,11 @@ public sealed class LedgerState
             return LedgerFault.UnfinishedRequest;
         }
 
+        if (block.Format < Format || (block.Format > Format && block.Key.Token.Client != Limits.Bank && Count > 0))
+        {
+            return LedgerFault.WrongFormat;
+        }
+
         return block switch
         {
             Block.View view => CheckView(view),
@@ -276,7 +281,8 @@ public sealed class LedgerState
             return LedgerFault.NotOwner;
         }
 
-        if (payment.Key.Seq != expectedSeq || (expectedSeq > 0 && _missing == 0))
+        bool isFull = payment.Format == 1 ? expectedSeq == Limits.RequestTransfers : expectedSeq > 0 && _missing == 0;
+        if (payment.Key.Seq != expectedSeq || isFull)
         {
             return LedgerFault.WrongSeq;
         }
@@ -301,16 +307,19 @@ public sealed class LedgerState
                 ViewToken = view.Key.Token;
                 break;
             case Block.Open open:
-                _accounts.Add(new Account(open.Account, open.Name, open.Deposit, open.PublicKey));
+                _accounts.Add(new Account(open.Account, open.Name, Money.Zero, open.PublicKey));
                 _names.Add(open.Name, open.Account);
                 _owners.Add(open.PublicKey, open.Account);
-                Total = new Money(checked(Total.Minor + open.Deposit.Minor));
                 break;
             case Block.Payment payment:
                 // Set and not added: a simulation without the rule against it may hold a transfer twice.
                 _transfers.Set(payment.Transfer.Id, _hashes.Count, payment.Outcome);
-                _missing = payment.Owner is { } owner ? owner.Transfers - 1 : _missing - 1;
-                Move(payment.Transfer, payment.Outcome);
+                _missing = payment.Format == 1 ? 0 : (payment.Owner?.Transfers ?? _missing) - 1;
+                if (payment is { Outcome: Outcome.Success, Transfer: { PaymentKey.Length: > 0 } keyed })
+                {
+                    _paid[(keyed.From, keyed.PaymentKey)] = keyed;
+                }
+
                 break;
             case Block.KeyChange change:
                 Find(change.Account)!.PublicKey = change.PublicKey;
@@ -318,28 +327,16 @@ public sealed class LedgerState
                 break;
         }
 
+        foreach (Posting posting in block.Postings)
+        {
+            _accounts[posting.Account - 1].Add(posting.Amount.Minor);
+            Total = new Money(checked(Total.Minor + posting.Amount.Minor));
+        }
+
         FirstFormat = Count == 0 ? block.Format : FirstFormat;
         Format = block.Format;
         LastKey = block.Key;
         Head = hash;
         _hashes.Add(hash);
-    }
-
-    private void Move(Transfer transfer, Outcome outcome)
-    {
-        if (transfer.PaymentKey.Length > 0)
-        {
-            Find(transfer.From)?.AddKeyed(transfer);
-        }
-
-        if (outcome == Outcome.Success)
-        {
-            _accounts[transfer.From - 1].Add(-transfer.Amount.Minor);
-            _accounts[transfer.To - 1].Add(transfer.Amount.Minor);
-            if (transfer.PaymentKey.Length > 0)
-            {
-                _paid[(transfer.From, transfer.PaymentKey)] = transfer;
-            }
-        }
     }
 }

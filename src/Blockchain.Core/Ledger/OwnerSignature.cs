@@ -4,10 +4,13 @@ namespace Blockchain.Core.Ledger;
 
 /// <summary>The word of who pays for a whole request. With the number of its transfers, a request whose end is missing
 /// cannot look like one that somebody else made.</summary>
-/// <param name="Transfers">How many transfers the request has, from 1 to 8,190.</param>
+/// <param name="Transfers">How many transfers the request has, from 1 to 8,190; 0 in format 1.</param>
 /// <param name="Signature">Over <see cref="SignedRequest.Digest(Hash)"/>.</param>
 public readonly record struct OwnerSignature(int Transfers, Signature Signature)
 {
+    /// <summary>The signature of a format 1 request, which does not state its length.</summary>
+    public static OwnerSignature OfFormat1(Signature signature) => new(0, signature);
+
     /// <summary>Appends the canonical form.</summary>
     public void Write(CanonicalWriter writer)
     {

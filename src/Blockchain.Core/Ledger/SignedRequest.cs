@@ -14,15 +14,21 @@ public sealed record SignedRequest(int Epoch, Token Token, IReadOnlyList<Transfe
 {
     private static readonly byte[] Domain = Encoding.ASCII.GetBytes("blockchain/request/2");
 
+    /// <summary>The format of its blocks. Only a request that was read from a ledger can have format 1.</summary>
+    public byte Format { get; init; } = Block.FormatVersion;
+
     /// <summary>SHA-256 of what the client signs (FORMAT.md, "Signed request").</summary>
     /// <param name="ledger">Hash of the ledger's first block: a request for one ledger is worthless on another.</param>
-    public Hash Digest(Hash ledger) => Digest(ledger, Epoch, Token, Transfers);
+    public Hash Digest(Hash ledger) => Format == 1 ? DigestFormat1(ledger) : Digest(ledger, Epoch, Token, Transfers);
 
     /// <summary>The request that blocks record.</summary>
     /// <param name="blocks">All blocks of one request, in order.</param>
     public static SignedRequest Of(IReadOnlyList<Block.Payment> blocks) => new(
         blocks[0].Epoch, blocks[0].Key.Token, [.. blocks.Select(static block => block.Transfer)],
-        blocks[0].Owner!.Value.Signature);
+        blocks[0].Owner!.Value.Signature)
+    {
+        Format = blocks[0].Format,
+    };
 
     /// <summary>SHA-256 of what a client signs for a request that has no signature yet. Digests of the transfers are
     /// signed and not the transfers, so that one of them can be shown without the others.</summary>
@@ -80,6 +86,23 @@ public sealed record SignedRequest(int Epoch, Token Token, IReadOnlyList<Transfe
         }
 
         return transfers;
+    }
+
+    private Hash DigestFormat1(Hash ledger)
+    {
+        CanonicalWriter writer = CanonicalWriter.Take();
+        writer.Raw("blockchain/request/1"u8);
+        writer.Hash(ledger);
+        writer.U32(Epoch);
+        writer.U64(Token.Clock);
+        writer.U32(Token.Client);
+        writer.U16((ushort)Transfers.Count);
+        foreach (Transfer transfer in Transfers)
+        {
+            transfer.WriteFormat1(writer);
+        }
+
+        return writer.FinishHash();
     }
 }
 

@@ -16,15 +16,14 @@ internal sealed class DurableBalances(IEnumerable<Account> accounts)
     /// <summary>Takes the next durable block.</summary>
     public void Add(Block block)
     {
-        switch (block)
+        if (block is Block.Open)
         {
-            case Block.Open open:
-                _minor.Add(open.Deposit.Minor);
-                break;
-            case Block.Payment { Outcome: Outcome.Success, Transfer: var transfer }:
-                _minor[transfer.From - 1] -= transfer.Amount.Minor;
-                _minor[transfer.To - 1] += transfer.Amount.Minor;
-                break;
+            _minor.Add(0);
+        }
+
+        foreach (Posting posting in block.Postings)
+        {
+            _minor[posting.Account - 1] += posting.Amount.Minor;
         }
     }
 }

@@ -8,6 +8,7 @@ namespace Blockchain.Host.Http;
 /// <summary>Blocks as JSON shows them, and back. What comes back has the same canonical bytes.</summary>
 public static class BlockJson
 {
+    private const byte ImpliedFormat = 2;
     private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ss.fff'Z'";
     private static readonly long MaxUnixMs = DateTimeOffset.MaxValue.ToUnixTimeMilliseconds();
 
@@ -17,6 +18,7 @@ public static class BlockJson
         BlockDto dto = new()
         {
             Index = index,
+            Format = block.Format == ImpliedFormat ? null : block.Format,
             Kind = block.Kind,
             Epoch = block.Epoch,
             Clock = block.Key.Token.Clock,
@@ -47,7 +49,7 @@ public static class BlockJson
                 Reason = payment.Outcome.Reason(),
                 Memo = payment.Transfer.Memo,
                 PaymentKey = payment.Transfer.PaymentKey.Length > 0 ? payment.Transfer.PaymentKey : null,
-                Transfers = payment.Owner?.Transfers,
+                Transfers = block.Format == 1 ? null : payment.Owner?.Transfers,
                 Signature = payment.Owner?.Signature.ToString(),
             },
             Block.KeyChange change => dto with
@@ -64,6 +66,8 @@ public static class BlockJson
     /// <exception cref="FormatFaultException">A field is missing or is not what its name says.</exception>
     public static Block ToBlock(BlockDto dto)
     {
+        Block.CheckFormat(dto.Format ?? ImpliedFormat);
+        byte format = (byte)(dto.Format ?? ImpliedFormat);
         BlockKey key = new(new Token(Parse.Range(dto.Clock, "clock"), Parse.Number(dto.Client, "client")), dto.Seq);
         if (dto.Seq is < 0 or > ushort.MaxValue)
         {
@@ -81,12 +85,15 @@ public static class BlockJson
                 Parse.Number(dto.Account, "account"),
                 Parse.Text(dto.Name, Limits.NameCharacters, "name"),
                 ParseAmount(dto.Amount),
-                Parse.Key(dto.PublicKey, "publicKey")),
-            "VIEW" => new Block.View(epoch, key, time, ParseMembers(dto.Members), Parse.Key(dto.BankKey, "bankKey")),
-            "TRANSFER" => ToPayment(dto, epoch, key, time),
-            "KEY" => new Block.KeyChange(
+                Parse.Key(dto.PublicKey, "publicKey"))
+            { Format = format },
+            "VIEW" => new Block.View(epoch, key, time, ParseMembers(dto.Members), Parse.Key(dto.BankKey, "bankKey"))
+            { Format = format },
+            "TRANSFER" => ToPayment(dto, format, epoch, key, time),
+            "KEY" when format > 1 => new Block.KeyChange(
                 epoch, key, time, Parse.Number(dto.Account, "account"), Parse.Key(dto.PublicKey, "publicKey"),
-                Parse.Signature(dto.Signature, "signature")),
+                Parse.Signature(dto.Signature, "signature"))
+            { Format = format },
             _ => throw Parse.Fault("kind"),
         };
         return block;
@@ -97,7 +104,7 @@ public static class BlockJson
         ? DateTimeOffset.FromUnixTimeMilliseconds(unixMs).ToString(TimeFormat, CultureInfo.InvariantCulture)
         : unixMs.ToString(CultureInfo.InvariantCulture);
 
-    private static Block.Payment ToPayment(BlockDto dto, int epoch, BlockKey key, long time)
+    private static Block.Payment ToPayment(BlockDto dto, byte format, int epoch, BlockKey key, long time)
     {
         if (!TransferId.TryParse(dto.Txid, out TransferId id))
         {
@@ -122,7 +129,15 @@ public static class BlockJson
             Parse.Text(dto.Memo, Limits.MemoCharacters, "memo"),
             time,
             Parse.Text(dto.PaymentKey ?? string.Empty, Limits.PaymentKeyCharacters, "paymentKey"));
-        return new Block.Payment(epoch, key, transfer, outcome, dto.Signature is null ? null : ParseOwner(dto));
+        if (format == 1 && (dto.PaymentKey is not null || outcome > Outcome.InvalidAmount))
+        {
+            throw new FormatFaultException("format 1 has no idempotency keys");
+        }
+
+        OwnerSignature? owner = dto.Signature is null ? null
+            : format == 1 ? OwnerSignature.OfFormat1(Parse.Signature(dto.Signature, "signature"))
+            : ParseOwner(dto);
+        return new Block.Payment(epoch, key, transfer, outcome, owner) { Format = format };
     }
 
     private static OwnerSignature ParseOwner(BlockDto dto) => dto.Transfers is > 0 and <= Limits.RequestTransfers

@@ -88,7 +88,12 @@ public sealed record LedgerEndDto(string Kind, long Blocks, string Head, Checkpo
 /// <param name="Checkpoint">The bank's signature over the place.</param>
 public sealed record ReceiptDto(
     string Kind, string Ledger, string BankKey, string PayerKey, BlockDto Block, string[] Request, string Signature,
-    string[] Following, CheckpointDto Checkpoint);
+    string[] Following, CheckpointDto Checkpoint)
+{
+    /// <summary>Format 1 only: the canonical bytes of every transfer of the request.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string[]? Transfers { get; init; }
+}
 
 /// <summary>Some blocks of a ledger or chain.</summary>
 /// <param name="Blocks">In order.</param>
@@ -104,6 +109,10 @@ public sealed record BlockDto
 {
     /// <summary>Place in the ledger, from 0.</summary>
     public required long Index { get; init; }
+
+    /// <summary>The block format. Omitted for format 2, whose exports must stay readable by 0.3.1.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Format { get; init; }
 
     /// <summary>OPEN, VIEW, TRANSFER or KEY.</summary>
     public required string Kind { get; init; }

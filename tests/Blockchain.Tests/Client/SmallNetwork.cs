@@ -1,4 +1,5 @@
 using Blockchain.Bank;
+using Blockchain.Bank.Postgres;
 using Blockchain.Client;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
@@ -23,6 +24,9 @@ internal sealed class SmallNetwork : IAsyncDisposable
 
     public bool Tls { get; private init; }
 
+    /// <summary>Connection string of the ledger; null for SQLite.</summary>
+    public string? Store { get; init; }
+
     public static async Task<SmallNetwork> StartAsync(bool tls = false)
     {
         SmallNetwork network = new() { Tls = tls };
@@ -36,7 +40,9 @@ internal sealed class SmallNetwork : IAsyncDisposable
         {
             Listen = _listen, DataDirectory = DataDirectory, Lease = TimeSpan.FromSeconds(2), Tls = Tls,
         };
-        _bank = BankHost.Build(options);
+        options.Store = Store is null ? null : PostgresAddress.Parse(Store);
+        TakenLedger? taken = Store is null ? null : await BankStandby.TakeAsync(options, static _ => { }, default);
+        _bank = BankHost.Build(options, taken: taken);
         await Bank.StartAsync(default);
         _address = Bank.Invitation ?? Bank.Address;
         _listen = _address.Authority;

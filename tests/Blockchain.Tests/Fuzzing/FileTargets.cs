@@ -78,6 +78,19 @@ internal sealed class FileTargets : IDisposable
     private bool TakesChain(byte[] bytes)
     {
         File.WriteAllBytes(ChainPath, bytes);
+        try
+        {
+            return OpensChain(bytes);
+        }
+        catch (StoreFaultException newer) when (newer.Message.Contains("newer version"))
+        {
+            File.ReadAllBytes(ChainPath).Should().Equal(bytes, "a refused file is left unchanged");
+            return false;
+        }
+    }
+
+    private bool OpensChain(byte[] bytes)
+    {
         ChainAudit.Run(_folder, long.MaxValue, out bool isTorn, default).Count.Should().BeGreaterThanOrEqualTo(0);
         using ChainFile chain = ChainFile.Open(ChainPath, null, out LedgerState ledger);
         chain.Count.Should().Be(ledger.Count);

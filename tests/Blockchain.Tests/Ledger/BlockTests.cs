@@ -1,7 +1,6 @@
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using FsCheck.Fluent;
 
 namespace Blockchain.Tests.Ledger;
 
@@ -49,6 +48,7 @@ public sealed class BlockTests
     {
         byte[] bytes = LedgerScript.Parse(line).Canonical.ToArray();
         Hash hash = Hash.Link(Hash.Empty, bytes);
+        int accepted = 0;
         for (int bit = 0; bit < 8 * bytes.Length; bit++)
         {
             byte[] changed = [.. bytes];
@@ -59,23 +59,26 @@ public sealed class BlockTests
                 read.Canonical.ToArray().Should().Equal(changed);
                 read.HashAfter(Hash.Empty).Should().NotBe(hash);
                 Reencoded(read).Should().Equal(changed, "bytes have one reading, and a value one encoding");
+                accepted++;
             }
             catch (FormatFaultException)
             {
                 // Refused: as good.
             }
         }
+
+        accepted.Should().BePositive();
     }
 
     [Fact]
     public void A_block_of_another_format_or_kind_or_with_bytes_behind_it_is_refused_with_the_cause()
     {
         byte[] bytes = LedgerScript.Parse("view 1 (1,0)").Canonical.ToArray();
-        byte[] otherFormat = [1, .. bytes[1..]];
+        byte[] otherFormat = [9, .. bytes[1..]];
         byte[] otherKind = [2, 9, .. bytes[2..]];
         byte[] longer = [.. bytes, 0];
 
-        Decoding(otherFormat).Should().Throw<FormatFaultException>().WithMessage("*format 1; this program reads 2*");
+        Decoding(otherFormat).Should().Throw<FormatFaultException>().WithMessage("*newer version (format 9)*");
         Decoding(otherKind).Should().Throw<FormatFaultException>().WithMessage("9 is no kind of block");
         Decoding(longer).Should().Throw<FormatFaultException>().WithMessage("1 bytes follow where nothing may");
 
@@ -118,32 +121,70 @@ public sealed class BlockTests
     }
 
     [Fact]
-    public void Random_bytes_are_never_anything_but_refused_or_read() =>
-        Prop.ForAll<byte[]>(static tail =>
+    public void Random_bytes_are_never_anything_but_refused_or_read()
+    {
+        Random random = new(28);
+        HashSet<(int Format, string Kind)> accepted = [];
+        int refused = 0;
+        for (int i = 0; i < 2_000; i++)
         {
-            byte[] bytes = [1, (byte)(1 + (tail.Length % 3)), .. new byte[20], .. tail];
+            // Uniform noise never decodes, so it is spread over a valid block of a random kind and format.
+            byte[] bytes = Reencoded(Examples[random.Next(Examples.Length)], (byte)random.Next(1, 3));
+            Array.Resize(ref bytes, bytes.Length + (random.Next(4) == 0 ? random.Next(-2, 3) : 0));
+            for (int changes = random.Next(1, 8); changes > 0; changes--)
+            {
+                bytes[random.Next(bytes.Length)] = (byte)random.Next(256);
+            }
+
             try
             {
-                return Block.Decode(bytes).Canonical.Span.SequenceEqual(bytes);
+                Block block = Block.Decode(bytes);
+                Reencoded(block).Should().Equal(bytes);
+                accepted.Add((block.Format, block.Kind));
             }
             catch (FormatFaultException)
             {
-                return true;
+                refused++;
             }
-        }).Holds();
+        }
 
-    private static byte[] Reencoded(Block block) => block switch
+        accepted.Should().HaveCount(7, "format 1 has three kinds and format 2 has four");
+        refused.Should().BePositive();
+    }
+
+    [Fact]
+    public void Blocks_state_their_postings_and_affected_accounts()
     {
-        Block.View view => new Block.View(view.Epoch, view.Key, view.UnixMs, view.Members, view.BankKey)
-            .Canonical.ToArray(),
-        Block.Open open => new Block.Open(
-            open.Epoch, open.Key, open.UnixMs, open.Account, open.Name, open.Deposit, open.PublicKey)
-            .Canonical.ToArray(),
-        Block.Payment pay => new Block.Payment(pay.Epoch, pay.Key, pay.Transfer, pay.Outcome, pay.Owner)
-            .Canonical.ToArray(),
-        Block.KeyChange change => new Block.KeyChange(
-            change.Epoch, change.Key, change.UnixMs, change.Account, change.PublicKey, change.Signature)
-            .Canonical.ToArray(),
-        _ => throw new InvariantException("the kinds of block are closed"),
-    };
+        Examples.Select(block => string.Join(
+                ", ", block.Postings.Select(posting => $"{posting.Account} {posting.Amount} {posting.Counterparty}")))
+            .Should().Equal("", "1 10.00 0", "2 -0.01 1, 1 0.01 2", "", "");
+        Examples.Select(block => string.Join(' ', block.AffectedAccounts)).Should().Equal("", "1", "2 1", "1", "1");
+    }
+
+    private static Block[] Examples { get; } =
+    [
+        LedgerScript.Parse("view 1 (1,0)"),
+        new Block.Open(1, default, 0, 1, "alice", new Money(1_000), default),
+        LedgerScript.Parse("pay 2 (5,2)#0 t1 2>1 0.01 SUCCESS"),
+        new Block.Payment(
+            1, new BlockKey(default, 1), new Transfer(default, 1, 1, new Money(1), "é", 0), Outcome.SelfTransfer, null),
+        new Block.KeyChange(1, default, 0, 1, default, default),
+    ];
+
+    private static byte[] Reencoded(Block block) => Reencoded(block, block.Format);
+
+    private static byte[] Reencoded(Block block, byte format)
+    {
+        Block copy = block switch
+        {
+            Block.View b => new Block.View(b.Epoch, b.Key, b.UnixMs, b.Members, b.BankKey) { Format = format },
+            Block.Open b =>
+                new Block.Open(b.Epoch, b.Key, b.UnixMs, b.Account, b.Name, b.Deposit, b.PublicKey) { Format = format },
+            Block.Payment b => new Block.Payment(b.Epoch, b.Key, b.Transfer, b.Outcome, b.Owner) { Format = format },
+            Block.KeyChange b =>
+                new Block.KeyChange(b.Epoch, b.Key, b.UnixMs, b.Account, b.PublicKey, b.Signature) { Format = format },
+            _ => throw new InvariantException("the kinds of block are closed"),
+        };
+        return copy.Canonical.ToArray();
+    }
 }

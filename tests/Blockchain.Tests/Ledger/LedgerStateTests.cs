@@ -223,15 +223,17 @@ public sealed class LedgerStateTests
         string source = File.ReadAllText(
             Repository.PathOf("tests", "Blockchain.Tests", "Ledger", "LedgerStateTests.cs"));
 
-        // The replay knows no keys' secrets: signatures are an auditor's affair.
+        // The replay knows no keys' secrets: signatures are an auditor's affair. Format1Tests covers formats.
         LedgerFault[] expected = Enum.GetValues<LedgerFault>()
-            .Except([LedgerFault.None, LedgerFault.BadSignature]).ToArray();
+            .Except([LedgerFault.None, LedgerFault.BadSignature, LedgerFault.WrongFormat]).ToArray();
         expected.Should().AllSatisfy(fault => source.Should().Contain(" " + fault));
     }
 
     [Fact]
-    public void Money_is_conserved_and_no_balance_is_below_0_whatever_is_paid() =>
-        Prop.ForAll<(byte From, byte To, ushort Amount)[]>(static payments =>
+    public void Money_is_conserved_and_no_balance_is_below_0_whatever_is_paid()
+    {
+        int succeeded = 0;
+        Prop.ForAll<(byte From, byte To, ushort Amount)[]>(payments =>
         {
             LedgerState state = LedgerScript.Run(LedgerScript.TwoMembers);
             long clock = 5;
@@ -243,6 +245,7 @@ public sealed class LedgerStateTests
                 Block.Payment block = new(
                     2, new BlockKey(new Token(clock++, sender), 0), transfer, state.Decide(transfer),
                     new OwnerSignature(1, default));
+                succeeded += block.Outcome == Outcome.Success ? 1 : 0;
                 if (state.TryAppend(block) != LedgerFault.None)
                 {
                     return false;
@@ -253,4 +256,6 @@ public sealed class LedgerStateTests
                 && state.Total.Minor == 2_000
                 && state.Accounts.All(account => account.Balance.Minor >= 0);
         }).Holds();
+        succeeded.Should().BePositive();
+    }
 }
