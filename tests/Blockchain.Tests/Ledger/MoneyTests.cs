@@ -88,10 +88,18 @@ public sealed class MoneyTests
         }).Holds();
 
     [Fact]
-    public void Any_text_is_either_an_amount_within_the_limit_or_refused() =>
-        Prop.ForAll<string>(static text =>
+    public void Any_text_is_either_an_amount_within_the_limit_or_refused()
+    {
+        Random random = new(28);
+        HashSet<AmountFault> seen = [];
+        for (int i = 0; i < 2_000; i++)
         {
+            string text = random.GetString("0001234567890123456789.., -e٣\0", random.Next(20));
             AmountFault fault = Money.Parse(text, out Money amount);
-            return fault == AmountFault.None == amount.IsTransferable;
-        }).Holds();
+            amount.IsTransferable.Should().Be(fault == AmountFault.None, text);
+            seen.Add(fault);
+        }
+
+        seen.Should().Contain([AmountFault.None, AmountFault.NotANumber, AmountFault.TooLarge]);
+    }
 }

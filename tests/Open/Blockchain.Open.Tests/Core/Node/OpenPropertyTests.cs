@@ -99,7 +99,9 @@ public sealed class OpenPropertyTests
         }).Holds(12);
 
     [Fact]
-    public void Every_template_is_a_valid_block_when_the_work_is_done() =>
+    public void Every_template_is_a_valid_block_when_the_work_is_done()
+    {
+        int included = 0;
         Prop.ForAll<int>(seed =>
         {
             // Blocks so small that by far not everything fits.
@@ -123,18 +125,24 @@ public sealed class OpenPropertyTests
                 tree.TryAdd(block.Header, long.MaxValue, out BlockNode? node).Should().Be(BlockFault.None);
                 BlockForm.Check(block, small).Should().Be(BlockRefusal.None);
                 chain.TryConnect(block, null, out _).Should().Be(BlockRefusal.None);
+                included += block.Transactions.Count - 1;
                 pool.Refresh([], 0);
                 tip = node!;
             }
         }).Holds(25);
+        included.Should().BePositive();
+    }
 
     [Fact]
-    public void Amounts_and_addresses_come_back_from_their_text() =>
+    public void Amounts_and_addresses_come_back_from_their_text()
+    {
+        int payable = 0;
         Prop.ForAll<long, int>((number, seed) =>
         {
             Coins coins = new(1 + (Math.Abs(number % OpenLimits.AmountUnits)));
             Coins.Parse(coins.ToString(), out Coins read).Should().Be(
                 coins.IsPayable ? AmountFault.None : AmountFault.TooLarge);
+            payable += coins.IsPayable ? 1 : 0;
             (read == coins || !coins.IsPayable).Should().BeTrue();
             decimal.Parse(coins.ToString(), CultureInfo.InvariantCulture)
                 .Should().Be((decimal)coins.Units / Coins.UnitsPerCoin);
@@ -151,9 +159,13 @@ public sealed class OpenPropertyTests
             text[at] = text[at] == '0' ? '1' : '0';
             Address.Parse(text, out _).Should().Be(AddressFault.WrongChecksum);
         }).Holds();
+        payable.Should().BePositive();
+    }
 
     [Fact]
-    public void What_is_signed_of_a_message_is_JSON_that_says_the_same() =>
+    public void What_is_signed_of_a_message_is_JSON_that_says_the_same()
+    {
+        int parsed = 0;
         Prop.ForAll<string, long>((text, number) =>
         {
             string said = text ?? string.Empty;
@@ -165,12 +177,15 @@ public sealed class OpenPropertyTests
                 return;
             }
 
+            parsed += said.Length > 0 ? 1 : 0;
             using JsonDocument document = JsonDocument.Parse(json);
             document.RootElement.GetProperty("message").GetString().Should().Be(said);
             document.RootElement.GetProperty("sender").GetString().Should().Be("AbC");
             document.RootElement.EnumerateObject().Select(each => each.Name).Should().Equal(
                 nonce is null ? ["message", "sender"] : ["message", "nonce", "sender"]);
         }).Holds();
+        parsed.Should().BePositive();
+    }
 
     [Fact]
     public void Letters_and_numbers_are_those_of_Unicode_as_far_as_the_platform_knows_them()
