@@ -88,6 +88,7 @@ public sealed class BankHost : LoopHost
         }
 
         await UntilAsync(_app.Services.GetRequiredService<BankLoop>().Begun, cancel);
+        _app.Services.GetRequiredService<AdminCredential>().Publish(Address, Service.BankKey);
     }
 
     /// <summary>What an operator can ask at the bank's terminal.</summary>

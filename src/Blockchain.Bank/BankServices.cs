@@ -28,6 +28,7 @@ public static class BankServices
         services.AddSingleton(static provider => BankKeys.LoadOrCreate(
             provider.GetRequiredService<LedgerFolder>(), provider.GetRequiredService<ILedgerStore>().Count == 0));
         services.AddSingleton<Invitation>();
+        services.AddSingleton<AdminCredential>();
         services.AddSingleton(Start);
         return services;
     }
@@ -41,6 +42,8 @@ public static class BankServices
         services.AddSingleton<LinkEndpoint>();
         services.AddSingleton<AccountLimit>();
         services.AddSingleton<BankMetrics>();
+        services.ConfigureHttpJsonOptions(
+            static json => json.SerializerOptions.TypeInfoResolverChain.Insert(1, AdminJson.Default));
         services.AddMetrics(BankMetrics.Meter);
         services.AddHealthChecks().AddCheck<BankHealth>("bank");
         return services;
@@ -63,7 +66,8 @@ public static class BankServices
         BankOptions options = OptionsOf(provider);
         BankStart start = BankStart.From(
             store, keys.PublicKey, keys.Sign, (member, from, cancel) => FetchAsync(member, keys, from, cancel),
-            options.Deposit, options.Lease, provider.GetRequiredService<BankReplay>());
+            options.ChosenDeposit ?? StoredPolicy.Parse(store.ReadPolicy()).Deposit, options.Lease,
+            provider.GetRequiredService<BankReplay>());
         BankKeys.EnsureFits(provider.GetRequiredService<LedgerFolder>(), keys, start.Ledger);
         return start;
     }

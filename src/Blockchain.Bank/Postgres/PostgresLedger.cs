@@ -73,6 +73,12 @@ public sealed class PostgresLedger : ILedgerReader
         Query($"SELECT checkpoint FROM {_address.Schema}.writer", static row => CheckpointOf(row, 0))[0];
 
     /// <inheritdoc/>
+    public string? ReadPolicy() =>
+        Query($"SELECT to_regclass('{_address.Schema}.policy') IS NOT NULL", static row => row.GetBoolean(0))[0]
+            ? Query($"SELECT document FROM {_address.Schema}.policy", static row => row.GetString(0)).SingleOrDefault()
+            : null;
+
+    /// <inheritdoc/>
     public string? FindFault(long count)
     {
         long written = Query($"SELECT blocks FROM {_address.Schema}.writer", static row => row.GetInt64(0))[0];

@@ -109,6 +109,34 @@ public sealed class PostgresLedgerStore : ILedgerStore
     }
 
     /// <inheritdoc/>
+    public string? ReadPolicy()
+    {
+        ThrowIfUnusable();
+        return _ledger.ReadPolicy();
+    }
+
+    /// <inheritdoc/>
+    public void WritePolicy(string policy)
+    {
+        lock (_gate)
+        {
+            string schema = _address.Schema;
+            using NpgsqlCommand write = new(
+                $"""
+                CREATE TABLE IF NOT EXISTS {schema}.policy (
+                    one boolean PRIMARY KEY CHECK (one), document text NOT NULL);
+                WITH held AS (UPDATE {schema}.writer SET beat = beat + 1 WHERE epoch = {_epoch} RETURNING one)
+                INSERT INTO {schema}.policy SELECT one, @policy FROM held
+                ON CONFLICT (one) DO UPDATE SET document = excluded.document RETURNING 1::bigint
+                """,
+                _writer)
+            { CommandTimeout = 0 };
+            write.Parameters.AddWithValue("policy", policy);
+            Commit(write);
+        }
+    }
+
+    /// <inheritdoc/>
     public void Confirm()
     {
         Change("backup = false, beat = beat + 1");

@@ -1,10 +1,13 @@
 using System.Globalization;
+using Blockchain.Bank.Admin;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Host;
 using Blockchain.Host.Files;
+using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Bank.Prompt;
@@ -15,19 +18,20 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
     private const string Help = """
         print_table, print, p   balances of all accounts
         clients                 who has an account, who is a member, who is connected
-        evict CLIENT            take a client out of the view; it may join again
         verify                  audit the stored ledger: hashes, order, replay, signatures, checkpoint
         help                    this list
         exit, quit, q           stop the bank; its clients wait until it is back
         """;
 
     /// <summary>What to do when a client contradicts the ledger.</summary>
-    public const string Remedy = "Run verify on this bank and on the client: it names the block where they part. To go "
-        + "on with what the client holds, stop the bank and all clients, put a copy of the bank's folder that ends "
-        + "before that block in its place, and start this client first (docs/operations.md, \"Restore\").";
+    public const string Remedy = "Run verify on this bank and on the client to find where they diverge, and diff to "
+        + "list the transfers affected. Then stop the bank and choose one history (docs/operations.md, \"ALARM\").";
 
     private static readonly string[] Words =
-        ["print_table", "print", "p", "clients", "evict", "verify", "help", "exit", "quit", "q"];
+    [
+        "print_table", "print", "p", "clients", "verify", "help", "exit", "quit", "q",
+        .. AdminCommands.All.Select(static command => command.Name),
+    ];
 
     /// <summary>What stands before the operator's words.</summary>
     public const string Text = "bank> ";
@@ -44,7 +48,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
 
     /// <summary>Whether an operator should see it as it happens; most happens all the time.</summary>
     public static bool Tells(BankEvent happened) =>
-        happened is BankEvent.ViewMade or BankEvent.Restored or BankEvent.Alarm;
+        happened is not (BankEvent.Ordered or BankEvent.Durable or BankEvent.Refused);
 
     /// <summary>What an operator should see as it happens; null for what happens all the time.</summary>
     public static string? Describe(BankEvent happened, Wording names) => happened switch
@@ -71,11 +75,13 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
     /// <returns>False when the operator wants the bank to stop.</returns>
     public async Task<bool> ExecuteAsync(string line, CancellationToken cancel)
     {
-        string text = line.Split('#', 2)[0];
-        foreach (
-            string command in text.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+        foreach (CommandWords command in CommandTokenizer.Split(line))
         {
-            if (!await ExecuteOneAsync(command, cancel))
+            if (command.Fault is { } fault)
+            {
+                await output.WriteLineAsync(fault.Message);
+            }
+            else if (!await ExecuteOneAsync([.. command.Words], cancel))
             {
                 return false;
             }
@@ -84,8 +90,11 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
         return true;
     }
 
-    private async Task<bool> ExecuteOneAsync(string command, CancellationToken cancel)
+    private async Task<bool> ExecuteOneAsync(string[] words, CancellationToken cancel)
     {
+        string command = string.Join(' ', words);
+        AdminCommand? admin =
+            AdminCommands.All.FirstOrDefault(known => known.Name.Equals(words[0], StringComparison.OrdinalIgnoreCase));
         try
         {
             switch (command.ToLowerInvariant())
@@ -99,25 +108,27 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
                 case "verify":
                     await VerifyAsync(cancel);
                     break;
-                case "evict" or ['e', 'v', 'i', 'c', 't', ' ', ..]:
-                    await EvictAsync(command["evict".Length..].Trim(), cancel);
+                case var _ when admin is not null:
+                    AdminReply reply = await admin.Parse(words[1..])(new BankAdmin(service), cancel);
+                    await output.WriteLineAsync(string.Join(output.NewLine, reply.Lines));
                     break;
                 case "help":
-                    await output.WriteLineAsync(Help);
+                    await output.WriteLineAsync(string.Join(
+                        output.NewLine, [Help, "", .. AdminCommands.All.Select(c => $"{c.Usage,-23} {c.Summary}")]));
                     break;
                 case "exit" or "quit" or "q":
                     return false;
                 default:
-                    string hint = Suggestion.Nearest(command, Words) is { } word
+                    string hint = Suggestion.Nearest(words[0], Words) is { } word
                         ? $" Did you mean {word}?"
                         : " Type help.";
                     await output.WriteLineAsync($"no such command: {Printable(command)}.{hint}");
                     break;
             }
         }
-        catch (BankBusyException busy)
+        catch (Exception fault) when (fault is BankBusyException or ApiException or CliException)
         {
-            await output.WriteLineAsync(busy.Message);
+            await output.WriteLineAsync(fault.Message);
         }
 
         return true;
@@ -152,31 +163,6 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
             await output.WriteLineAsync($"{row[0],9}\t{row[1],6}\t{row[2],6}\t{row[3]}\t{row[4]}");
         }
     }
-
-    /// <summary>For a client that breaks the protocol and holds up the others, though it keeps its lease.</summary>
-    private async Task EvictAsync(string argument, CancellationToken cancel)
-    {
-        if (await FindAsync(argument, cancel) is not { } id)
-        {
-            await output.WriteLineAsync(argument.Length == 0
-                ? "evict needs the name or the number of a client; 'clients' shows them. Usage: evict CLIENT"
-                : $"there is no client {Printable(argument)}. 'clients' shows who is there.");
-            return;
-        }
-
-        (bool isMember, string name) = await service.ReadAsync(
-            bank => (bank.Ledger.IsMember(id), Wording.With(bank.Ledger).Client(id)), cancel);
-        bool isTaken = isMember && service.TryReceive(new BankInput.Evict(id));
-        await output.WriteLineAsync(isTaken
-            ? $"{name} is taken out of the view"
-            : $"{name} is no member; 'clients' shows who is");
-    }
-
-    private Task<int?> FindAsync(string client, CancellationToken cancel) => service.ReadAsync(
-        bank => int.TryParse(client, NumberStyles.None, CultureInfo.InvariantCulture, out int id)
-            ? bank.Ledger.Find(id)?.Id
-            : bank.Ledger.FindNamed(client)?.Id,
-        cancel);
 
     private async Task VerifyAsync(CancellationToken cancel)
     {

@@ -15,6 +15,7 @@ internal sealed class ClientLink(
     // Those of all members together fit into the inbox: who sends too much waits alone, and nobody is cut off for it.
     private const int MessagesAhead = BankService.InboxCapacity / Limits.Members / 2;
     private readonly EcdsaP256 _signatures = new();
+    private ClientQueries.Channel? _queries;
     private int _received;
 
     /// <inheritdoc/>
@@ -40,10 +41,12 @@ internal sealed class ClientLink(
 
         try
         {
+            _queries = Version.Protocol >= FromBank.Query.SinceProtocol ? service.Queries.Open(key, connection) : null;
             await connection.RunAsync(ReceiveAsync, cancel);
         }
         finally
         {
+            _queries?.Dispose();
             service.Detach(client, this);
         }
     }
@@ -51,6 +54,12 @@ internal sealed class ClientLink(
     private async ValueTask ReceiveAsync(ReadOnlyMemory<byte> frame)
     {
         ToBank message = MessageCodec.DecodeToBank(frame.Span);
+        if (message is ToBank.Answer answer)
+        {
+            _queries?.Receive(answer);
+            return;
+        }
+
         if (message is ToBank.Hello hello)
         {
             message = hello with { Endpoint = LinkEndpoint.Reachable(hello.Endpoint, isEncrypted) };

@@ -36,7 +36,15 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
         int client = 0;
         try
         {
-            client = await ProveAsync(socket, context.Request.IsHttps, aborted, stop);
+            if (PublicKey.TryParse(context.Request.Query[BankRoutes.RecoveryKey].ToString(), out PublicKey offered))
+            {
+                bool isWanted = await RecoveryLink.IsWantedAsync(service, offered, aborted);
+                await ProveAsync(socket, _ => isWanted ? offered : null, context.Request.IsHttps, aborted, stop);
+                await RecoveryLink.RunAsync(service, offered, new LinkConnection(socket), aborted);
+                return;
+            }
+
+            client = await ProveAsync(socket, service.FindKey, context.Request.IsHttps, aborted, stop);
             ConnectionRoom.Keep(context);
             PublicKey key = service.FindKey(client)
                 ?? throw new LinkFaultException($"client {client} has no account here");
@@ -51,24 +59,26 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
             LogDown(client, "closed");
         }
         catch (Exception fault) when (fault is LinkFaultException or WebSocketException or IOException
-            or OperationCanceledException)
+            or OperationCanceledException or BankBusyException)
         {
             LogDown(client, fault.Message);
         }
     }
 
     private async Task<int> ProveAsync(
-        WebSocket socket, bool isEncrypted, CancellationToken aborted, CancellationToken stop)
+        WebSocket socket, Func<int, PublicKey?> findKey, bool isEncrypted, CancellationToken aborted,
+        CancellationToken stop)
     {
         using CancellationTokenSource ended = CancellationTokenSource.CreateLinkedTokenSource(aborted, stop);
         await service.Begun.WaitAsync(ended.Token);
         return await Handshake.AcceptAsync(
-            socket, service.LedgerId, Limits.Bank, keys, service.FindKey, ended.Token, isEncrypted);
+            socket, service.LedgerId, Limits.Bank, keys, findKey, ended.Token, isEncrypted);
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Client {Client} is connected")]
+    [LoggerMessage(1013, LogLevel.Information, "Client {Client} is connected", EventName = "ClientConnected")]
     private partial void LogUp(int client);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The link of client {Client} ended: {Reason}")]
+    [LoggerMessage(
+        1014, LogLevel.Information, "The link of client {Client} ended: {Reason}", EventName = "ClientDisconnected")]
     private partial void LogDown(int client, string reason);
 }

@@ -18,6 +18,9 @@ public interface ILedgerReader : IDisposable
     /// <exception cref="IntegrityException">It cannot be read.</exception>
     Checkpoint? ReadCheckpoint();
 
+    /// <summary>The operator's policy as it is stored; null for none.</summary>
+    string? ReadPolicy() => null;
+
     /// <summary>What is wrong with the store as a whole, whether or not a block shows it; null for nothing.</summary>
     /// <param name="count">How many blocks were read.</param>
     string? FindFault(long count);

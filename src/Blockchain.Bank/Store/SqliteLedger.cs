@@ -105,6 +105,9 @@ public sealed class SqliteLedger : ILedgerReader
         ReadMeta("checkpoint") is { } stored ? StoredCheckpoint.Read(stored as byte[]) : null;
 
     /// <inheritdoc/>
+    public string? ReadPolicy() => ReadMeta("policy")?.ToString();
+
+    /// <inheritdoc/>
     public string? FindFault(long count) =>
         count == 0 && File.Exists(_folder.Key) ? _folder.Loss
         : File.Exists(_folder.Seal) ? LedgerSeal.FindFault(_folder)

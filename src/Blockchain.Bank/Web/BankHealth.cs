@@ -1,7 +1,7 @@
 using Blockchain.Bank.Prompt;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
-using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Blockchain.Bank.Web;
@@ -10,14 +10,19 @@ namespace Blockchain.Bank.Web;
 internal sealed class BankHealth(BankService service, ILedgerStore store) : IHealthCheck
 {
     /// <inheritdoc/>
-    public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancel) =>
-        await service.ReadAsync(static bank => (bank.IsReady, bank.Phase), cancel) switch
+    public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancel)
+    {
+        string state = await service.ReadAsync(BankStates.Of, cancel);
+        Dictionary<string, object> data = new() { [BankStates.Header] = state };
+        string remedy = state switch
         {
-            (true, _) => HealthCheckResult.Healthy(
-                store.Standbys is > 0 and int others ? $"this bank is active; standing by: {others}" : null),
-            (_, BankPhase.Alarmed) => HealthCheckResult.Unhealthy(
-                $"a client holds a checkpoint that contradicts the ledger; writes have stopped. {BankPrompt.Remedy}"),
-            _ => HealthCheckResult.Unhealthy(
-                "the bank is hearing from its members whether it lost blocks. Ask again in a moment."),
+            BankStates.Alarm => BankPrompt.Remedy,
+            BankStates.Starting => "Ask again in a moment.",
+            _ => "'blockchain admin status' shows whom it is waiting for.",
         };
+        return BankStates.Explain(state) is { } cause
+            ? HealthCheckResult.Unhealthy($"{cause}. {remedy}", data: data)
+            : HealthCheckResult.Healthy(
+                store.Standbys is > 0 and int others ? $"this bank is active; standing by: {others}" : null, data);
+    }
 }

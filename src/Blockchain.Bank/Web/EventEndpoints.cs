@@ -78,6 +78,9 @@ internal static class EventEndpoints
             "view", ("epoch", made.View.Epoch), ("index", made.View.Index), ("cause", made.Cause)),
         BankEvent.Restored restored => Item(
             "restored", ("client", restored.Client), ("index", restored.From), ("count", restored.Count)),
+        BankEvent.Awaiting awaiting => Item("awaiting", ("accounts", awaiting.Accounts)),
+        BankEvent.Unheard unheard => Item("unheard", ("accounts", unheard.Accounts)),
+        BankEvent.Stalled stalled => Item("stalled", ("client", stalled.Client), ("epoch", stalled.Epoch)),
         BankEvent.Alarm alarm => Item("alarm", ("client", alarm.Client), ("explanation", alarm.Evidence.Explanation)),
         _ => throw new InvariantException("the events of the bank are closed"),
     };

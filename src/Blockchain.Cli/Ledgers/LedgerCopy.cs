@@ -38,6 +38,7 @@ public static class LedgerCopy
                 ExitCode.Failed, $"the target holds {target.Count} blocks already. Name an empty one.");
         }
 
+        StoredPolicy.Save(target, StoredPolicy.Parse(source.ReadPolicy()));
         List<Block> blocks = [];
         List<Hash> hashes = [];
         Hash head = Hash.Empty;

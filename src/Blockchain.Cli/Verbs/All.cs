@@ -12,6 +12,7 @@ public static class All
         DemoVerb.Create(),
         UiVerb.Create(),
         BankVerb.Create(),
+        AdminVerb.Create(),
         InviteVerb.Create(),
         ClientVerb.Create(),
         ExportVerb.Create(),

@@ -17,9 +17,11 @@ internal sealed partial class BankLink(
 {
     // Everybody waits for who is last to notice that the bank is back.
     private static readonly TimeSpan LongestWait = TimeSpan.FromMilliseconds(400);
+    private static readonly TimeSpan RecoveryIdleTimeout = TimeSpan.FromSeconds(15);
 
     private readonly TaskCompletionSource _joined = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _givenUp = new();
+    private readonly BankQueries _queries = new(folder, inbox, time);
     private volatile bool _isUp;
 
     // The connection that the loop has heard of last, and not one that is up already while what came on an earlier one
@@ -91,7 +93,7 @@ internal sealed partial class BankLink(
     {
         try
         {
-            using WebSocket socket = await DialAsync(cancellationToken).ConfigureAwait(false);
+            using WebSocket socket = await DialAsync(string.Empty, cancellationToken).ConfigureAwait(false);
             LinkConnection connection = new(socket);
             _isUp = true;
             Trouble = null;
@@ -100,7 +102,7 @@ internal sealed partial class BankLink(
             ClientInput.BankConnected connected = new() { Version = VersionText.OfServer(socket) };
             await inbox.PostAsync(_ => Hear(connection, connected), cancellationToken).ConfigureAwait(false);
             await connection.RunAsync(
-                frame => OnFrameAsync(frame, cancellationToken), cancellationToken).ConfigureAwait(false);
+                frame => OnFrameAsync(frame, connection, cancellationToken), cancellationToken).ConfigureAwait(false);
             return "the bank closed it";
         }
         catch (WebSocketException fault) when (fault.WebSocketErrorCode == WebSocketError.NotAWebSocket)
@@ -120,6 +122,7 @@ internal sealed partial class BankLink(
             if (fault is LinkFaultException { IsUnknown: true })
             {
                 await inbox.PostAsync(new ClientInput.BankForgot(), CancellationToken.None).ConfigureAwait(false);
+                await OfferBlocksAsync(cancellationToken).ConfigureAwait(false);
             }
 
             return fault.Message;
@@ -135,13 +138,42 @@ internal sealed partial class BankLink(
         }
     }
 
-    private async Task<WebSocket> DialAsync(CancellationToken cancellationToken)
+    /// <summary>A bank restored from a backup older than this account or key refuses the usual link, but accepts a
+    /// recovery link on which it asks for the missing blocks.</summary>
+    private async Task OfferBlocksAsync(CancellationToken cancellationToken)
+    {
+        // Nothing shows whether an idle link is still alive, so it is dropped and dialled again.
+        using CancellationTokenSource idle = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        try
+        {
+            using WebSocket socket = await DialAsync($"{BankRoutes.RecoveryKey}={folder.Keys.PublicKey}", idle.Token)
+                .ConfigureAwait(false);
+            LinkConnection connection = new(socket);
+            idle.CancelAfter(RecoveryIdleTimeout);
+            await connection.RunAsync(
+                frame =>
+                {
+                    idle.CancelAfter(RecoveryIdleTimeout);
+                    return MessageCodec.DecodeFromBank(frame.Span) is FromBank.Query query
+                        ? _queries.AnswerAsync(query, connection, idle.Token)
+                        : throw new LinkFaultException("the bank has no recovery links");
+                },
+                idle.Token).ConfigureAwait(false);
+        }
+        catch (Exception fault) when (Dialing.IsExpected(fault))
+        {
+            // The bank is not recovering, or has not received the join yet.
+        }
+    }
+
+    private async Task<WebSocket> DialAsync(string query, CancellationToken cancellationToken)
     {
         await banks.LookUpAsync(cancellationToken).ConfigureAwait(false);
         (Uri address, WebSocket socket) = await FirstAnswer.TakeAsync(
             banks.All,
             (bank, found) => Dialing.DialAsync(
-                Dialing.LinkAddress(bank), folder, Limits.Bank, folder.Identity.BankKey!.Value, time, found),
+                new UriBuilder(Dialing.LinkAddress(bank)) { Query = query }.Uri, folder, Limits.Bank,
+                folder.Identity.BankKey!.Value, time, found),
             cancellationToken).ConfigureAwait(false);
         banks.Find(address);
         return socket;
@@ -153,18 +185,24 @@ internal sealed partial class BankLink(
         return input;
     }
 
-    private ValueTask OnFrameAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
+    private ValueTask OnFrameAsync(
+        ReadOnlyMemory<byte> bytes, LinkConnection connection, CancellationToken cancellationToken)
     {
         FromBank message = MessageCodec.DecodeFromBank(bytes.Span);
+        if (message is FromBank.Query query)
+        {
+            return _queries.AnswerAsync(query, connection, cancellationToken);
+        }
+
         ClientInput input = new ClientInput.FromBank(message);
         return message is FromBank.Relayed
             ? delay.PostAsync(input, cancellationToken)
             : inbox.PostAsync(input, cancellationToken);
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "link to the bank is up")]
+    [LoggerMessage(2020, LogLevel.Information, "link to the bank is up", EventName = "BankConnected")]
     private partial void LogUp();
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "link to the bank is down: {Reason}")]
+    [LoggerMessage(2021, LogLevel.Information, "link to the bank is down: {Reason}", EventName = "BankDisconnected")]
     private partial void LogDown(string reason);
 }

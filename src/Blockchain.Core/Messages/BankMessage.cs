@@ -35,6 +35,18 @@ public abstract record ToBank
 
     /// <summary>"I am leaving."</summary>
     public sealed record Leave : ToBank;
+
+    /// <summary>The answer to the <see cref="FromBank.Query"/> with the same id.</summary>
+    public abstract record Answer(long Id) : ToBank;
+
+    /// <summary>Settled blocks from the requested index on; empty at the end of the chain.</summary>
+    public sealed record Blocks(long Id, IReadOnlyList<Block> Page) : Answer(Id);
+
+    /// <summary>The lock as this client sees it.</summary>
+    /// <param name="IsHeld">Whether this client is in the critical section.</param>
+    /// <param name="FirstInQueue">The member with the earliest request; 0 for none.</param>
+    /// <param name="WaitingFor">The members that this client's request is waiting for.</param>
+    public sealed record LockState(long Id, bool IsHeld, int FirstInQueue, IReadOnlyList<int> WaitingFor) : Answer(Id);
 }
 
 /// <summary>What the bank tells a client on its link. Closed.</summary>
@@ -69,6 +81,19 @@ public abstract record FromBank
 
     /// <summary>A frame that a peer sent through the bank.</summary>
     public sealed record Relayed(Frame Frame) : FromBank;
+
+    /// <summary>A question that the client's host answers without changing any protocol state.</summary>
+    public abstract record Query(long Id) : FromBank
+    {
+        /// <summary>The first <see cref="ProgramVersion.Protocol"/> that has queries.</summary>
+        public const int SinceProtocol = 3;
+    }
+
+    /// <summary>Asks for <see cref="ToBank.Blocks"/> that a restored bank lacks.</summary>
+    public sealed record GetBlocks(long Id, long From) : Query(Id);
+
+    /// <summary>Asks for <see cref="ToBank.LockState"/>.</summary>
+    public sealed record GetLockState(long Id) : Query(Id);
 }
 
 /// <summary>A view as the bank announces it: the VIEW block's content and where the members are.</summary>
@@ -145,4 +170,10 @@ public enum JoinRefusal
 
     /// <summary>The ledger has blocks in a format that the client cannot replay.</summary>
     UpgradeRequired,
+
+    /// <summary>The operator has suspended the account.</summary>
+    Suspended,
+
+    /// <summary>The client is new, and the operator has closed admission.</summary>
+    AdmissionClosed,
 }

@@ -12,6 +12,8 @@ internal static class FromBankCodec
     private const byte DurableKind = 35;
     private const byte SignedKind = 36;
     private const byte RelayedKind = 37;
+    private const byte GetBlocksKind = 38;
+    private const byte GetLockStateKind = 39;
 
     public static void Write(CanonicalWriter writer, FromBank message)
     {
@@ -48,6 +50,15 @@ internal static class FromBankCodec
                 writer.U8(RelayedKind);
                 PeerCodec.Write(writer, relayed.Frame);
                 break;
+            case FromBank.GetBlocks query:
+                writer.U8(GetBlocksKind);
+                writer.U64(query.Id);
+                writer.U64(query.From);
+                break;
+            case FromBank.GetLockState query:
+                writer.U8(GetLockStateKind);
+                writer.U64(query.Id);
+                break;
             default:
                 throw new InvariantException($"{message.GetType().Name} has no number");
         }
@@ -70,6 +81,8 @@ internal static class FromBankCodec
             DurableKind => new FromBank.Durable(reader.U64(), reader.Hash()),
             SignedKind => new FromBank.Signed(Checkpoint.Read(ref reader)),
             RelayedKind => new FromBank.Relayed(PeerCodec.Read(ref reader)),
+            GetBlocksKind => new FromBank.GetBlocks(reader.U64(), reader.U64()),
+            GetLockStateKind => new FromBank.GetLockState(reader.U64()),
             _ => throw new FormatFaultException($"{kind} is no kind of message from the bank"),
         };
     }

@@ -11,6 +11,10 @@ internal static class ToBankCodec
     private const byte ApplyKind = 18;
     private const byte RelayKind = 19;
     private const byte LeaveKind = 20;
+    private const byte BlocksKind = 21;
+    private const byte LockStateKind = 22;
+
+    private delegate T ReadItem<T>(ref CanonicalReader reader);
 
     public static void Write(CanonicalWriter writer, ToBank message)
     {
@@ -43,6 +47,18 @@ internal static class ToBankCodec
             case ToBank.Leave:
                 writer.U8(LeaveKind);
                 break;
+            case ToBank.Blocks blocks:
+                writer.U8(BlocksKind);
+                writer.U64(blocks.Id);
+                WriteList(writer, blocks.Page, static (to, block) => to.Prefixed(block.Canonical.Span));
+                break;
+            case ToBank.LockState state:
+                writer.U8(LockStateKind);
+                writer.U64(state.Id);
+                MessageFields.WriteFlag(writer, state.IsHeld);
+                writer.U32(state.FirstInQueue);
+                WriteList(writer, state.WaitingFor, static (to, member) => to.U32(member));
+                break;
             default:
                 throw new InvariantException($"{message.GetType().Name} has no number");
         }
@@ -63,10 +79,38 @@ internal static class ToBankCodec
                 reader.Signature())),
             RelayKind => new ToBank.Relay(PeerCodec.Read(ref reader)),
             LeaveKind => new ToBank.Leave(),
+            BlocksKind => new ToBank.Blocks(
+                reader.U64(), ReadList(ref reader, Limits.FetchBlocks, static (ref at) => Block.Decode(at.Prefixed()))),
+            LockStateKind => new ToBank.LockState(
+                reader.U64(), MessageFields.ReadFlag(ref reader), reader.U32(),
+                ReadList(ref reader, Limits.Members, static (ref at) => at.U32())),
             _ => throw new FormatFaultException($"{kind} is no kind of message to the bank"),
         };
     }
 
     private static Checkpoint? ReadCheckpoint(ref CanonicalReader reader) =>
         MessageFields.ReadFlag(ref reader) ? Checkpoint.Read(ref reader) : null;
+
+    private static void WriteList<T>(CanonicalWriter writer, IReadOnlyList<T> items, Action<CanonicalWriter, T> write)
+    {
+        writer.U16(checked((ushort)items.Count));
+        foreach (T item in items)
+        {
+            write(writer, item);
+        }
+    }
+
+    private static List<T> ReadList<T>(ref CanonicalReader reader, int limit, ReadItem<T> read)
+    {
+        int count = reader.U16();
+        List<T> items = count <= limit
+            ? []
+            : throw new FormatFaultException($"a list has {count} items; the limit is {limit}");
+        while (items.Count < count)
+        {
+            items.Add(read(ref reader));
+        }
+
+        return items;
+    }
 }

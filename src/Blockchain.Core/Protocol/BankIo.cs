@@ -57,6 +57,9 @@ public abstract record BankInput
 
     /// <summary>The operator takes a client out of the view.</summary>
     public sealed record Evict(int Client) : BankInput;
+
+    /// <summary>The operator has changed the policy, and the host has stored it.</summary>
+    public sealed record SetPolicy(BankPolicy Policy) : BankInput;
 }
 
 /// <summary>Everything a <see cref="BankProcess"/> can want of its host. Closed.</summary>
@@ -86,7 +89,7 @@ public abstract record BankOutput
     /// <summary>Sign this with the bank's key, then say <see cref="BankInput.CheckpointSigned"/>.</summary>
     public sealed record SignCheckpoint(long Index, Hash Hash, Hash Digest) : BankOutput;
 
-    /// <summary>Get settled blocks that the bank has lost from a client's chain, over HTTP (rule 14), and answer with
+    /// <summary>Get settled blocks that the bank has lost from a client's chain (rule 14), and answer with
     /// <see cref="BankInput.Fetched"/> or <see cref="BankInput.FetchFailed"/>.</summary>
     /// <param name="Key">Key of the client: nobody else is asked.</param>
     /// <param name="From">Index of the first block.</param>
@@ -126,4 +129,13 @@ public abstract record BankEvent
     /// <summary>A client holds a checkpoint of this bank that contradicts its ledger: writes stop for good.</summary>
     /// <param name="Client">The client; 0 for one without an account in this ledger.</param>
     public sealed record Alarm(int Client, Evidence Evidence) : BankEvent;
+
+    /// <summary>The bank was restored and appends nothing until these accounts have connected.</summary>
+    public sealed record Awaiting(IReadOnlyList<int> Accounts) : BankEvent;
+
+    /// <summary>The ledger may be an old copy, and the bank continues without what these accounts hold.</summary>
+    public sealed record Unheard(IReadOnlyList<int> Accounts) : BankEvent;
+
+    /// <summary>A member is making no progress installing a view, and is kept out until it has caught up.</summary>
+    public sealed record Stalled(int Client, int Epoch) : BankEvent;
 }

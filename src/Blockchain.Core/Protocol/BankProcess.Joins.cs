@@ -61,7 +61,9 @@ public sealed partial class BankProcess
         }
 
         ReplaceEarlier(join);
-        Compare(owner?.Id ?? 0, join.Request.PublicKey, join.Request.Endpoint, settled: 0, join.Request.Checkpoint);
+        Compare(
+            owner?.Id ?? LedgerRecovery.UnknownClient, join.Request.PublicKey, join.Request.Endpoint, settled: null,
+            join.Request.Checkpoint);
         LeaveGatheringWhenHeard();
         if (IsAdmissible(join))
         {
@@ -110,14 +112,23 @@ public sealed partial class BankProcess
 
         bool nameIsTaken = _waitingJoins.Exists(other => other.Request.PublicKey != request.PublicKey
             && string.Equals(other.Request.Name, request.Name, StringComparison.OrdinalIgnoreCase));
-        if (account is null && (Ledger.HasName(request.Name) || nameIsTaken))
+        if (account is null && nameIsTaken)
         {
             return JoinRefusal.NameTaken;
         }
 
+        // The client may hold missing blocks, and those may contain its account or its current key.
+        bool isDeferred = IsRecoveryOpen && (Policy.AwaitsAllAccounts || request.Checkpoint?.Index >= Ledger.Count);
+        if (!isDeferred && Forbid(request) is { } forbidden)
+        {
+            return forbidden;
+        }
+
         if (account is not null && request.Incarnation < Of(account.Id).Incarnation)
         {
-            return JoinRefusal.Superseded;
+            // If the later incarnation is gone, this one may try again after its hello.
+            bool isLaterRunning = Of(account.Id) is { IsConnected: true, IsSoleNewLink: false };
+            return isLaterRunning ? JoinRefusal.Superseded : JoinRefusal.Repeated;
         }
 
         if (IsRepeated(request, account))
@@ -128,6 +139,29 @@ public sealed partial class BankProcess
         bool isFull = Ledger.Members.Count + _waitingJoins.Count >= Limits.Members
             && !(account is not null && Ledger.IsMember(account.Id));
         return isFull || _waitingJoins.Count >= Limits.WaitingJoins ? JoinRefusal.Full : null;
+    }
+
+    private JoinRefusal? Forbid(JoinRequest request) => Ledger.FindOwner(request.PublicKey) switch
+    {
+        { } account => Policy.Suspended.Contains(account.Name) ? JoinRefusal.Suspended : null,
+        _ when Ledger.HasKey(request.PublicKey) => JoinRefusal.InvalidKey,
+        _ when Ledger.HasName(request.Name) => JoinRefusal.NameTaken,
+        _ => Policy.IsAdmissionOpen ? null : JoinRefusal.AdmissionClosed,
+    };
+
+    /// <summary>Incarnation numbers follow the wall clock, so a client restored from its key can have a lower one than
+    /// an earlier run with a wrong clock. A link, unlike a join, cannot be replayed: if it is the account's only one,
+    /// it proves which incarnation is running.</summary>
+    private void ForgetIncarnation(int client)
+    {
+        Presence presence = Of(client);
+        if (_waitingJoins.Find(join => Ledger.FindOwner(join.Request.PublicKey)?.Id == client) is { } stale)
+        {
+            _waitingJoins.Remove(stale);
+            Emit(new BankOutput.RefuseJoin(stale.Call, JoinRefusal.Repeated));
+        }
+
+        (presence.Incarnation, presence.JoinedIncarnation, presence.Asked) = (0, 0, default);
     }
 
     private bool IsRepeated(JoinRequest request, Account? account)

@@ -31,6 +31,11 @@ public sealed partial class BankProcess
             return;
         }
 
+        if (Awaited is { Count: > 0 } awaited)
+        {
+            Tell(new BankEvent.Awaiting(awaited));
+        }
+
         HearMembers();
     }
 
@@ -78,6 +83,12 @@ public sealed partial class BankProcess
         get
         {
             bool areLinksBack = _nowMs >= _linksBackMs;
+            if (Policy.AwaitsAllAccounts)
+            {
+                // Running clients whose accounts are newer than the backup need time to ask to join.
+                return areLinksBack && HasCompany && Ledger.Accounts.All(account => HasSpoken(account.Id));
+            }
+
             bool isEnough = _toHear.All(member => Of(member).HasSpoken)
                 ? areLinksBack || IsAnyHeard
                 : areLinksBack && !_state.MayBeBackup && _toHear.Any(member => Of(member).HasSpoken);
@@ -96,11 +107,36 @@ public sealed partial class BankProcess
     /// the next one is made.</summary>
     private void LeaveGatheringWhenHeard()
     {
-        if (Phase == BankPhase.Gathering && HasGathered && !TryRestore() && Ledger.ViewIndex < DurableCount)
+        if (Phase == BankPhase.Gathering && HasGathered && !TryRestore() && Ledger.ViewIndex < DurableCount
+            && Awaited.Count == 0)
         {
+            if (_state.MayBeBackup && Outstanding() is { Length: > 0 } unheard)
+            {
+                Tell(new BankEvent.Unheard(unheard));
+            }
+
             Phase = BankPhase.Serving;
-            _sources.Clear();
             WantView("the bank restarted");
+            RemoveSuspended();
+        }
+    }
+
+    private void OnPolicy(BankPolicy policy)
+    {
+        Policy = policy;
+        _recovery.IsExhaustive = policy.AwaitsAllAccounts;
+        LeaveGatheringWhenHeard();
+        if (Phase == BankPhase.Serving)
+        {
+            RemoveSuspended();
+        }
+    }
+
+    private void RemoveSuspended()
+    {
+        foreach (Account account in Policy.Suspended.Select(Ledger.FindNamed).OfType<Account>())
+        {
+            RemoveMember(account.Id, "suspended by the operator");
         }
     }
 
@@ -151,11 +187,13 @@ public sealed partial class BankProcess
     /// <summary>A client without an account gets one at once. A client with an account becomes a member only when it
     /// has a link, because all members wait to hear from each other.</summary>
     private bool IsAdmissible(BankInput.Join join) =>
-        Ledger.FindOwner(join.Request.PublicKey) is not { } account || IsConnected(account.Id);
+        Ledger.FindOwner(join.Request.PublicKey) is not { } account
+        || (IsConnected(account.Id) && !Of(account.Id).Progress.IsStalled);
 
     private void AdmitIfWaiting(int client)
     {
-        if (_waitingJoins.Find(join => Ledger.FindOwner(join.Request.PublicKey)?.Id == client) is { } join)
+        if (_waitingJoins.Find(join => Ledger.FindOwner(join.Request.PublicKey)?.Id == client) is { } join
+            && IsAdmissible(join))
         {
             WantView(join);
         }
@@ -173,6 +211,12 @@ public sealed partial class BankProcess
     {
         Presence presence = Of(client);
         presence.HasSpoken = true;
+        if (presence.IsSoleNewLink && hello.Incarnation < presence.Incarnation)
+        {
+            ForgetIncarnation(client);
+        }
+
+        presence.IsSoleNewLink = false;
         presence.Incarnation = Math.Max(presence.Incarnation, hello.Incarnation);
         if (presence.Endpoint != hello.Endpoint && hello.Incarnation == presence.Incarnation)
         {
@@ -249,7 +293,7 @@ public sealed partial class BankProcess
             }
             else if (!opened.Exists(other => other.PublicKey == request.PublicKey))
             {
-                opened.Add(new NewAccount(request.Name, request.PublicKey, _state.Deposit));
+                opened.Add(new NewAccount(request.Name, request.PublicKey, Policy.Deposit));
             }
         }
 
@@ -261,18 +305,17 @@ public sealed partial class BankProcess
         MakeView([.. members], keys, opened, _cause);
     }
 
-    /// <summary>Blocks that came back while a join waited may have given its name to another.</summary>
+    /// <summary>Recovered blocks or the operator may have ruled out a join while it waited.</summary>
     private void RefuseOutdatedJoins()
     {
-        foreach (BankInput.Join join in _waitingJoins.FindAll(HasLostItsName))
+        foreach (BankInput.Join join in _waitingJoins.ToArray())
         {
-            Emit(new BankOutput.RefuseJoin(join.Call, JoinRefusal.NameTaken));
+            if (Forbid(join.Request) is { } reason)
+            {
+                _waitingJoins.Remove(join);
+                Emit(new BankOutput.RefuseJoin(join.Call, reason));
+            }
         }
-
-        _waitingJoins.RemoveAll(HasLostItsName);
-
-        bool HasLostItsName(BankInput.Join join) =>
-            Ledger.FindOwner(join.Request.PublicKey) is null && Ledger.HasName(join.Request.Name);
     }
 
     private void Welcome(Presence presence, JoinRequest request)

@@ -16,7 +16,11 @@ public sealed record BankState(
     Money Deposit,
     int LeaseMs,
     Func<long, Block> ReadBlock,
-    bool MayBeBackup = false);
+    bool MayBeBackup = false)
+{
+    /// <summary>The operator's stored policy. Its deposit is replaced by <see cref="Deposit"/>.</summary>
+    public BankPolicy Policy { get; init; } = BankPolicy.Default;
+}
 
 /// <summary>Where the bank stands.</summary>
 public enum BankPhase
@@ -52,6 +56,7 @@ public sealed partial class BankProcess
     private readonly BankState _state;
     private readonly ISignatureScheme _signatures;
     private readonly BankLedger _rules;
+    private readonly LedgerRecovery _recovery;
     private readonly List<BankOutput> _outputs = [];
     private readonly Queue<Block> _undurable = new();
     private readonly Dictionary<int, Presence> _clients = [];
@@ -73,14 +78,23 @@ public sealed partial class BankProcess
         _rules = new BankLedger(state.Ledger, ReadAny, rules);
         DurableCount = state.Ledger.Count;
         _balances = new DurableBalances(state.Ledger.Accounts);
+        Policy = state.Policy with { Deposit = state.Deposit };
+        _recovery = new LedgerRecovery(state.Ledger, signatures, Emit, OnRecovered)
+        {
+            IsExhaustive = Policy.AwaitsAllAccounts,
+            AcceptsViews = Policy.AwaitsAllAccounts,
+        };
     }
+
+    /// <summary>What the operator has decided.</summary>
+    public BankPolicy Policy { get; private set; }
 
     /// <summary>Where the bank stands.</summary>
     public BankPhase Phase { get; private set; } = BankPhase.Gathering;
 
     /// <summary>Whether it takes requests, or only waits for a first client.</summary>
-    public bool IsReady =>
-        Phase == BankPhase.Serving || (_started && Phase == BankPhase.Gathering && !HasCompany);
+    public bool IsReady => Phase == BankPhase.Serving
+        || (_started && Phase == BankPhase.Gathering && !HasCompany && Awaited.Count == 0);
 
     /// <summary>Whether a view that this life has made is durable, and with it all that members held more.</summary>
     public bool IsComplete => Phase == BankPhase.Serving && Ledger.ViewIndex < DurableCount;
@@ -147,7 +161,10 @@ public sealed partial class BankProcess
                 OnFetched(fetched);
                 break;
             case BankInput.FetchFailed:
-                OnFetchFailed();
+                _recovery.Fail(_nowMs);
+                break;
+            case BankInput.SetPolicy change:
+                OnPolicy(change.Policy);
                 break;
             case BankInput.Evict evict:
                 RemoveMember(evict.Client, "evicted by the operator");
@@ -189,6 +206,8 @@ public sealed partial class BankProcess
     private void OnConnected(int client)
     {
         Presence presence = Of(client);
+        presence.IsSoleNewLink = !presence.IsConnected;
+        presence.Progress.Restart();
         presence.IsConnected = true;
         presence.LastHeardMs = _nowMs;
         if (View is { } view)
@@ -242,6 +261,9 @@ public sealed partial class BankProcess
             case ToBank.Relay relay:
                 OnRelay(client, relay.Frame);
                 break;
+            case ToBank.Answer:
+                // Queries are between the hosts.
+                break;
             case ToBank.Leave:
                 RemoveMember(client, "left");
                 break;
@@ -265,6 +287,31 @@ public sealed partial class BankProcess
         {
             // Nothing new, but an answer: a client leaves a bank that is silent.
             SendDurable(client);
+        }
+
+        CheckProgress(client, heartbeat);
+    }
+
+    private void CheckProgress(int client, ToBank.Heartbeat heartbeat)
+    {
+        InstallProgress progress = Of(client).Progress;
+        bool wasStalled = progress.IsStalled;
+        bool mustInstall = Phase == BankPhase.Serving && Ledger.IsMember(client) && !_leavers.ContainsKey(client);
+        progress.Observe(heartbeat, mustInstall ? View : null, _nowMs, _state.LeaseMs);
+        if (progress.IsUnchanged && heartbeat.Settled > 0 && heartbeat.Settled < DurableCount)
+        {
+            // A client on a fork cannot catch up. The hash at the end of its own chain lets it find that out.
+            Send(client, new FromBank.Durable(heartbeat.Settled - 1, Ledger.HashAt(heartbeat.Settled - 1)));
+        }
+
+        if (progress.HasTimedOut)
+        {
+            Tell(new BankEvent.Stalled(client, View!.Epoch));
+            RemoveMember(client, "is not catching up");
+        }
+        else if (wasStalled && !progress.IsStalled)
+        {
+            AdmitIfWaiting(client);
         }
     }
 

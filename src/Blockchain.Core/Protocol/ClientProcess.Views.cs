@@ -93,6 +93,9 @@ public sealed partial class ClientProcess
             case FromBank.Signed signed:
                 OnCheckpoint(signed.Checkpoint);
                 break;
+            case FromBank.Query:
+                // The host answers queries.
+                break;
             case FromBank.Relayed relayed:
                 OnFrame(relayed.Frame);
                 break;

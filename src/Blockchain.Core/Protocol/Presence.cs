@@ -29,4 +29,9 @@ internal sealed class Presence
     /// <summary>The incarnation that has joined since the bank started; 0 for none. A later one may have said hello
     /// already, but it is in no view until it joins (rule 11).</summary>
     public long JoinedIncarnation { get; set; }
+
+    /// <summary>Whether its link came up while the account had no other, and has not said hello yet.</summary>
+    public bool IsSoleNewLink { get; set; }
+
+    public InstallProgress Progress { get; } = new();
 }

@@ -70,6 +70,12 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         BankEvent.ViewMade made => Of(made.View, made.Cause),
         BankEvent.Restored restored =>
             $"{Giver(restored.Client)} gave back {Count(restored.Count, "lost block")}, from block {restored.From} on",
+        BankEvent.Awaiting awaiting =>
+            $"restored from a backup; waiting for {List(awaiting.Accounts)}. 'admin release' continues without them.",
+        BankEvent.Unheard unheard =>
+            $"continuing without {List(unheard.Accounts)}. If this ledger is an older copy, they may hold transfers "
+                + "that it lacks.",
+        BankEvent.Stalled stalled => $"{Client(stalled.Client)} is making no progress installing view {stalled.Epoch}",
         BankEvent.Alarm alarm =>
             $"ALARM: writes have stopped. {Giver(alarm.Client)} contradicts the ledger: {alarm.Evidence.Explanation}.",
         _ => throw new InvariantException("the events of a bank are closed"),
@@ -128,6 +134,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         JoinRefusal.UpgradeRequired =>
             "this ledger has blocks that the client cannot read. Upgrade the client to version "
                 + $"{ProgramVersion.Current.Release} or later; it keeps its account and pending transfers.",
+        JoinRefusal.Suspended => "the operator has suspended this account. Start the client again after it is resumed.",
+        JoinRefusal.AdmissionClosed => "the bank is not opening new accounts. Check --name, or ask its operator.",
         JoinRefusal.Uninvited =>
             "a new client needs an invitation that is good. Ask whoever runs the bank for the line of "
                 + "'blockchain invite', and give it with --bank.",
@@ -158,8 +166,11 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         ? $"{Client(heard.Peer)} replies @{heard.Clock}"
         : $"{Client(heard.Peer)} sends a {heard.Word.ToLowerInvariant()} @{heard.Clock}, which counts as its reply";
 
-    // One that joins has no number in a ledger that has lost its account.
-    private string Giver(int client) => client == 0 ? "a client that joins" : Client(client);
+    /// <summary>Several clients, separated by spaces.</summary>
+    public string List(IEnumerable<int> clients) => string.Join(' ', clients.Select(Account).DefaultIfEmpty("(none)"));
+
+    /// <summary>A client that has no number (0) if the ledger has lost its account.</summary>
+    public string Giver(int client) => client == 0 ? "a client that joins" : Client(client);
 
     private string Of(IReadOnlyList<Transfer> transfers) =>
         transfers.Count == 1 ? Of(transfers[0]) : Count(transfers.Count, "transfer");

@@ -64,6 +64,8 @@ public static class ProblemTypes
         JoinRefusal.Recovering => "recovering",
         JoinRefusal.Forked => "forked",
         JoinRefusal.OtherLedger => "other-ledger",
+        JoinRefusal.Suspended => "suspended",
+        JoinRefusal.AdmissionClosed => "admission-closed",
         JoinRefusal.Uninvited => "uninvited",
         JoinRefusal.UpgradeRequired => "upgrade-required",
         _ => throw new InvariantException($"{reason} has no name"),

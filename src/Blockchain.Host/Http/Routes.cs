@@ -36,6 +36,10 @@ public static class BankRoutes
 
     /// <summary>WebSocket: the link of a member.</summary>
     public const string Link = SharedRoutes.Link;
+
+    /// <summary>Query parameter of <see cref="Link"/>: the public key of a client that a restored ledger does not know
+    /// yet, and that offers its blocks.</summary>
+    public const string RecoveryKey = "recovery";
 }
 
 /// <summary>Where a client listens for what.</summary>

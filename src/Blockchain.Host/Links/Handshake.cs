@@ -23,6 +23,7 @@ public static class Handshake
     // Begins the refusal: the side that called knows it by this.
     private const string OtherLedger = "the caller is of another ledger: ";
     private const string Unknown = " is not known here";
+    private const string WrongKey = "the other side does not hold the key of ";
     private static readonly byte[] AcceptDomain = Encoding.ASCII.GetBytes("blockchain/link/accept/2");
     private static readonly byte[] ConnectDomain = Encoding.ASCII.GetBytes("blockchain/link/connect/2");
 
@@ -178,7 +179,7 @@ public static class Handshake
     {
         if (!new EcdsaP256().Verify(key, digest, signature))
         {
-            throw new LinkFaultException($"the other side does not hold the key of {peer}");
+            throw new LinkFaultException($"{WrongKey}{peer}");
         }
     }
 
@@ -231,7 +232,8 @@ public static class Handshake
                 throw new LinkFaultException($"the other side refused the link: {reason}")
                 {
                     IsOtherLedger = reason?.StartsWith(OtherLedger, StringComparison.Ordinal) == true,
-                    IsUnknown = reason?.EndsWith(Unknown, StringComparison.Ordinal) == true,
+                    IsUnknown = reason?.EndsWith(Unknown, StringComparison.Ordinal) == true
+                        || reason?.StartsWith(WrongKey, StringComparison.Ordinal) == true,
                 };
             }
 

@@ -8,7 +8,7 @@ public sealed class LinkFaultException(string message, Exception? inner = null) 
     /// <summary>Whether the other side keeps another ledger.</summary>
     public bool IsOtherLedger { get; init; }
 
-    /// <summary>Whether the other side does not know the number of the caller.</summary>
+    /// <summary>Whether the other side does not know the number or the key of the caller.</summary>
     public bool IsUnknown { get; init; }
 
     /// <summary>Why a connection ended: a breach of RFC 6455 is named, everything else is a loss.</summary>

@@ -1,0 +1,28 @@
+using Blockchain.Host;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>The result of an admin command.</summary>
+/// <param name="Json">One of the types of <see cref="AdminJson"/>, for <c>--json</c>.</param>
+/// <param name="Lines">The same for people.</param>
+internal sealed record AdminReply(object Json, params string[] Lines);
+
+/// <summary>An admin command whose arguments have been parsed.</summary>
+internal delegate Task<AdminReply> AdminAction(IBankAdmin bank, CancellationToken cancel);
+
+/// <summary>One command of <c>blockchain admin</c> and of the bank's prompt.</summary>
+/// <param name="Arguments">Its arguments as help shows them.</param>
+/// <param name="Example">Valid arguments, for help.</param>
+/// <param name="TryParse">Parses the words after the name; null if they do not match.</param>
+internal sealed record AdminCommand(
+    string Name, string Arguments, string Example, string Summary, Func<string[], AdminAction?> TryParse)
+{
+    /// <summary>The name and the arguments.</summary>
+    public string Usage => $"{Name} {Arguments}".TrimEnd();
+
+    /// <summary>Parses the words after the name.</summary>
+    /// <exception cref="CliException">They do not match.</exception>
+    public AdminAction Parse(string[] words) =>
+        TryParse(words) ?? throw new CliException(ExitCode.Usage, $"wrong arguments. Usage: {Usage}");
+}

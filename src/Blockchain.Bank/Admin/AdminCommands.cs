@@ -1,0 +1,86 @@
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>The grammar and output of every admin command. The subcommands, the prompt and their help are all built
+/// from <see cref="All"/>.</summary>
+internal static class AdminCommands
+{
+    /// <summary>The commands, in the order in which help lists them.</summary>
+    public static IReadOnlyList<AdminCommand> All { get; } =
+    [
+        new("status", "", "--json", "Shows the members, their versions, who holds the lock and who is awaited.",
+            static words => words is [] ? StatusAsync : null),
+        new("evict", "NAME", "bob", "Removes a member from the view; it may rejoin at once.",
+            static words => words is [var name] ? Evict(name) : null),
+        new("suspend", "NAME", "bob", "Removes a member and keeps it out until 'resume'.",
+            static words => words is [var name] ? Suspend(name, suspended: true) : null),
+        new("resume", "NAME", "bob", "Lets a suspended account join again.",
+            static words => words is [var name] ? Suspend(name, suspended: false) : null),
+        new("admission", "open|closed", "closed", "Allows or refuses new accounts.",
+            static words => words is [var word] ? Admission(word.ToLowerInvariant()) : null),
+        new("release", "", "", "After a restore, continues without the accounts that have not connected.",
+            static words => words is [] ? ReleaseAsync : null),
+    ];
+
+    private static AdminAction Evict(string name) => async (bank, cancel) =>
+    {
+        AccountChangeDto result = await bank.EvictAsync(name, cancel);
+        return new(result, $"{result.Name} {(result.Changed ? "is taken out of the view" : "is not a member")}");
+    };
+
+    private static AdminAction Suspend(string name, bool suspended) => async (bank, cancel) =>
+    {
+        AccountChangeDto result = await bank.SetSuspendedAsync(name, suspended, cancel);
+        return new(result, (suspended, result.Changed) switch
+        {
+            (true, true) => $"{result.Name} is suspended until 'resume {result.Name}'",
+            (true, false) => $"{result.Name} is already suspended",
+            (false, true) => $"{result.Name} may join again",
+            (false, false) => $"{result.Name} is not suspended",
+        });
+    };
+
+    private static AdminAction? Admission(string state) => state is "open" or "closed"
+        ? async (bank, cancel) => new(await bank.SetAdmissionAsync(state == "open", cancel), $"admission is {state}")
+        : null;
+
+    private static async Task<AdminReply> ReleaseAsync(IBankAdmin bank, CancellationToken cancel)
+    {
+        ReleaseDto result = await bank.ReleaseAsync(cancel);
+        return new(result, result.Skipped.Length > 0
+            ? $"no longer waiting for {string.Join(", ", result.Skipped)}; transfers that only they hold will be lost"
+            : "the bank is not waiting for any account");
+    }
+
+    private static async Task<AdminReply> StatusAsync(IBankAdmin bank, CancellationToken cancel)
+    {
+        BankStatusDto status = await bank.GetStatusAsync(cancel);
+        TextTable table = new(">id", "name", "member", "connected", "version", "notes");
+        foreach (AccountStatusDto account in status.Accounts)
+        {
+            string?[] notes =
+            [
+                account.Suspended ? "suspended" : null,
+                account.UnrecoveredBlocks > 0 ? $"holds {account.UnrecoveredBlocks} unrecovered blocks" : null,
+                account.WaitingFor.Length > 0 ? $"transfer waiting for {string.Join(", ", account.WaitingFor)}" : null,
+            ];
+            table.Add(
+                $"{account.Id}", account.Name, account.Member ? "yes" : "no", account.Connected ? "yes" : "no",
+                account.Version ?? "-", string.Join("; ", notes.OfType<string>()));
+        }
+
+        return new(status,
+        [
+            $"state      {status.State}{(BankStates.Explain(status.State) is { } why ? $": {why}" : "")}",
+            $"version    {status.Version}",
+            $"ledger     {status.Blocks} blocks, view {status.Epoch}",
+            $"admission  {(status.AdmissionOpen ? "open" : "closed")}, opening deposit {status.Deposit}",
+            $"lock       {(status.LockHolder is { } holder ? $"held by {holder}" : "free")}",
+            $"awaited    {string.Join(", ", status.Awaited.DefaultIfEmpty("none"))}",
+            "",
+            .. table.Lines(),
+        ]);
+    }
+}

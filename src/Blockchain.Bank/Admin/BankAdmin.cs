@@ -1,0 +1,87 @@
+using System.Globalization;
+using Blockchain.Bank.Service;
+using Blockchain.Bank.Store;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
+using Microsoft.AspNetCore.Http;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>Carries out the operator's commands, for the bank's prompt and for <c>blockchain admin</c>.</summary>
+internal sealed class BankAdmin(BankService service) : IBankAdmin
+{
+    /// <inheritdoc/>
+    public Task<BankStatusDto> GetStatusAsync(CancellationToken cancellationToken) =>
+        BankStatus.CollectAsync(service, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<AccountChangeDto> EvictAsync(string account, CancellationToken cancellationToken) =>
+        service.ChangeAsync(
+            bank =>
+            {
+                Account found = Find(bank, account);
+                service.Log.AdminCommand("evict", found.Name);
+                AccountChangeDto result = new(found.Id, found.Name, bank.Ledger.IsMember(found.Id));
+                return (new BankInput.Evict(found.Id), result);
+            },
+            cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<AccountChangeDto> SetSuspendedAsync(
+        string account, bool suspended, CancellationToken cancellationToken) => service.ChangeAsync(
+        bank =>
+        {
+            Account found = Find(bank, account);
+            service.Log.AdminCommand(suspended ? "suspend" : "resume", found.Name);
+            IReadOnlyList<string> before = bank.Policy.Suspended;
+            string[] after = [.. suspended ? before.Union([found.Name]) : before.Except([found.Name])];
+            AccountChangeDto result = new(found.Id, found.Name, after.Length != before.Count);
+            return (new BankInput.SetPolicy(bank.Policy with { Suspended = after }), result);
+        },
+        cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<AdmissionDto> SetAdmissionAsync(bool open, CancellationToken cancellationToken) => service.ChangeAsync(
+        bank =>
+        {
+            service.Log.AdminCommand("admission", open ? "open" : "closed");
+            return (new BankInput.SetPolicy(bank.Policy with { IsAdmissionOpen = open }), new AdmissionDto(open));
+        },
+        cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<ReleaseDto> ReleaseAsync(CancellationToken cancellationToken) => service.ChangeAsync(
+        bank =>
+        {
+            service.Log.AdminCommand("release", string.Empty);
+            ReleaseDto result = new(bank.Policy.AwaitsAllAccounts, BankStatus.Names(bank, bank.Awaited));
+            return (new BankInput.SetPolicy(bank.Policy with { AwaitsAllAccounts = false }), result);
+        },
+        cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<SnapshotDto> GetSnapshotAsync(CancellationToken cancellationToken) => service.ReadAsync(
+        bank => new SnapshotDto(
+            WireConvert.ToDto(service.Sign(bank.DurableCount - 1, bank.Ledger.HashAt(bank.DurableCount - 1)))!,
+            StoredPolicy.Serialize(bank.Policy)),
+        cancellationToken);
+
+    private static Account Find(BankProcess bank, string account)
+    {
+        Account? named = bank.Ledger.FindNamed(account);
+        Account? numbered = int.TryParse(account, NumberStyles.None, CultureInfo.InvariantCulture, out int id)
+            ? bank.Ledger.Find(id)
+            : null;
+        if (named is not null && numbered is not null && named != numbered)
+        {
+            throw new ApiException(
+                StatusCodes.Status400BadRequest, ProblemTypes.BadRequest, "The account is ambiguous",
+                $"{account} is the name of account {named.Id} and the number of {numbered.Name}. Use one of those.");
+        }
+
+        return named ?? numbered ?? throw new ApiException(
+            StatusCodes.Status404NotFound, ProblemTypes.NotFound, "There is no such account",
+            $"there is no client {Wording.Plain(account)}. 'status' lists the accounts.");
+    }
+}

@@ -1,0 +1,51 @@
+using Blockchain.Bank.Service;
+using Blockchain.Core;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>Collects the answer to <c>status</c>. The members hold the lock among themselves, so the bank asks them.
+/// </summary>
+internal static class BankStatus
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>Asks the members and describes the bank.</summary>
+    public static async Task<BankStatusDto> CollectAsync(BankService service, CancellationToken cancel)
+    {
+        int[] members = await service.ReadAsync(static bank => bank.Ledger.Members.ToArray(), cancel);
+        ToBank.LockState?[] answers = await Task.WhenAll(members.Select(AskAsync));
+        Dictionary<int, ToBank.LockState?> locks = members.Zip(answers).ToDictionary();
+        return await service.ReadAsync(bank => Describe(bank, locks), cancel);
+
+        async Task<ToBank.LockState?> AskAsync(int member) => service.FindKey(member) is { } key
+            ? await service.Queries.AskAsync(key, id => new FromBank.GetLockState(id), Timeout, cancel)
+                as ToBank.LockState
+            : null;
+    }
+
+    /// <summary>The names of accounts.</summary>
+    public static string[] Names(BankProcess bank, IEnumerable<int> accounts) =>
+        [.. accounts.Select(Wording.With(bank.Ledger).Account)];
+
+    private static BankStatusDto Describe(BankProcess bank, Dictionary<int, ToBank.LockState?> locks)
+    {
+        return new BankStatusDto(
+            BankStates.Of(bank), ProgramVersion.Current.Release, bank.DurableCount, bank.Ledger.Epoch,
+            bank.Policy.Deposit.ToString(), bank.Policy.IsAdmissionOpen,
+            Names(bank, locks.Keys.Where(HoldsLock)).FirstOrDefault(), Names(bank, bank.Awaited),
+            [.. bank.Ledger.Accounts.Take(bank.DurableAccounts).Select(DescribeAccount)]);
+
+        // A member that cannot answer is taken to hold the lock when it heads another member's queue.
+        bool HoldsLock(int member) =>
+            locks[member]?.IsHeld ?? locks.Values.Any(other => other?.FirstInQueue == member);
+
+        AccountStatusDto DescribeAccount(Account account) => new(
+            account.Id, account.Name, bank.Ledger.IsMember(account.Id), bank.IsConnected(account.Id),
+            bank.Policy.Suspended.Contains(account.Name), bank.VersionOf(account.Id)?.Release,
+            bank.UnrecoveredBlocks(account.Id), Names(bank, locks.GetValueOrDefault(account.Id)?.WaitingFor ?? []));
+    }
+}

@@ -1,0 +1,92 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Microsoft.Extensions.Logging;
+
+namespace Blockchain.Bank.Service;
+
+/// <summary>The bank's log events. Operators alert on their ids and names, so those never change.</summary>
+internal sealed partial class BankLog(ILogger logger)
+{
+    /// <summary>Logs an event of the protocol.</summary>
+    public void Write(BankEvent happened, Wording names)
+    {
+        switch (happened)
+        {
+            case BankEvent.Ordered ordered:
+                RequestOrdered(ordered.Token, ordered.FirstIndex, ordered.Outcomes.Count);
+                break;
+            case BankEvent.Durable durable:
+                BlocksDurable(durable.Index, durable.Hash);
+                break;
+            case BankEvent.Refused refused:
+                bool isFault = refused.Reason is Refusal.BadSignature or Refusal.Conflict or Refusal.ClockTooFar;
+                RequestRefused(
+                    isFault ? LogLevel.Warning : LogLevel.Information, refused.Token, names.Client(refused.Client),
+                    refused.Reason);
+                break;
+            case BankEvent.ViewMade { View: var view } made:
+                ViewChanged(view.Epoch, names.List(view.Members.Select(member => member.Id)), made.Cause);
+                break;
+            case BankEvent.Restored restored:
+                BlocksRecovered(restored.Count, restored.From, names.Giver(restored.Client));
+                break;
+            case BankEvent.Awaiting awaiting:
+                AwaitingAccounts(names.List(awaiting.Accounts));
+                break;
+            case BankEvent.Unheard unheard:
+                AccountsUnheard(names.List(unheard.Accounts));
+                break;
+            case BankEvent.Stalled stalled:
+                MemberStalled(names.Client(stalled.Client), stalled.Epoch);
+                break;
+            case BankEvent.Alarm { Evidence: var evidence } alarm:
+                ForkDetected(
+                    names.Giver(alarm.Client), evidence.Proof?.Index ?? evidence.Index, evidence.Other,
+                    evidence.Proof?.Signature, evidence.Index, evidence.Own);
+                break;
+            default:
+                throw new InvariantException("the events of a bank are closed");
+        }
+    }
+
+    [LoggerMessage(1001, LogLevel.Debug, "request {Token} is ordered from block {Index} on: {Count} transfers")]
+    private partial void RequestOrdered(Token token, long index, int count);
+
+    [LoggerMessage(1002, LogLevel.Debug, "blocks up to {Index} are on disk, hash {Hash}")]
+    private partial void BlocksDurable(long index, Hash hash);
+
+    [LoggerMessage(EventId = 1003, Message = "request {Token} of {Client} is refused: {Reason}")]
+    private partial void RequestRefused(LogLevel level, Token token, string client, Refusal reason);
+
+    [LoggerMessage(1004, LogLevel.Information, "view {Epoch}, members {Members}: {Cause}")]
+    private partial void ViewChanged(int epoch, string members, string cause);
+
+    [LoggerMessage(1005, LogLevel.Warning, "recovered {Count} blocks, starting at block {Index}, from {Client}")]
+    private partial void BlocksRecovered(long count, long index, string client);
+
+    [LoggerMessage(1006, LogLevel.Warning, "restored from a backup; waiting for {Accounts}")]
+    private partial void AwaitingAccounts(string accounts);
+
+    [LoggerMessage(1007, LogLevel.Warning,
+        "continuing without {Accounts}. If this ledger is an older copy, they may hold transfers that it lacks")]
+    private partial void AccountsUnheard(string accounts);
+
+    [LoggerMessage(1008, LogLevel.Warning, "{Client} is making no progress installing view {Epoch} and is removed")]
+    private partial void MemberStalled(string client, int epoch);
+
+    [LoggerMessage(1009, LogLevel.Critical,
+        "ALARM: writes have stopped. {Client} holds this bank's checkpoint for block {OtherIndex}, hash {OtherHash}, "
+            + "signature {Signature}, which contradicts the ledger (block {Index}, hash {Hash})")]
+    private partial void ForkDetected(
+        string client, long otherIndex, Hash otherHash, Signature? signature, long index, Hash hash);
+
+    [LoggerMessage(1010, LogLevel.Warning, "cannot fetch missing blocks from {Client}: {Reason}")]
+    public partial void RecoveryFetchFailed(string client, string reason);
+
+    [LoggerMessage(1011, LogLevel.Information, "the operator ran: {Command} {Argument}")]
+    public partial void AdminCommand(string command, string argument);
+
+    [LoggerMessage(1012, LogLevel.Warning, "refused an admin request from {Caller}: wrong or missing token")]
+    public partial void AdminDenied(string? caller);
+}

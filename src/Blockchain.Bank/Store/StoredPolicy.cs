@@ -1,0 +1,59 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Blockchain.Core;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Files;
+
+namespace Blockchain.Bank.Store;
+
+/// <summary>A <see cref="BankPolicy"/> as a store keeps it.</summary>
+internal sealed record StoredPolicy(
+    int Version, long DepositMinor, bool AdmissionOpen, string[] Suspended, bool AwaitsAllAccounts)
+{
+    private const int Format = 1;
+    private const string Origin = "the policy stored with the ledger";
+
+    /// <summary>Parses a stored policy; a ledger without one has the default.</summary>
+    public static BankPolicy Parse(string? text)
+    {
+        if (text is null)
+        {
+            return BankPolicy.Default;
+        }
+
+        StoredPolicy stored = VersionedJson.Parse(text, StoreJson.Default.StoredPolicy, Format, Origin);
+        return stored.DepositMinor is < 0 or > Limits.AmountMinor
+            ? throw new IntegrityException(-1, $"{Origin} has an invalid deposit")
+            : new BankPolicy(new Money(stored.DepositMinor))
+            {
+                IsAdmissionOpen = stored.AdmissionOpen,
+                Suspended = stored.Suspended,
+                AwaitsAllAccounts = stored.AwaitsAllAccounts,
+            };
+    }
+
+    /// <summary>The text to store.</summary>
+    public static string Serialize(BankPolicy policy) => JsonSerializer.Serialize(
+        new StoredPolicy(
+            Format, policy.Deposit.Minor, policy.IsAdmissionOpen, [.. policy.Suspended], policy.AwaitsAllAccounts),
+        StoreJson.Default.StoredPolicy);
+
+    /// <summary>Stores a policy unless the store already has it.</summary>
+    public static void Save(ILedgerStore store, BankPolicy policy)
+    {
+        string text = Serialize(policy);
+        if (text != (store.ReadPolicy() ?? Serialize(BankPolicy.Default)))
+        {
+            store.WritePolicy(text);
+        }
+    }
+}
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(StoredPolicy))]
+[JsonSerializable(typeof(AdminCredential.Document))]
+internal sealed partial class StoreJson : JsonSerializerContext;

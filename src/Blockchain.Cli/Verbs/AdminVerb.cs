@@ -1,0 +1,56 @@
+using System.CommandLine;
+using System.Text.Json;
+using Blockchain.Bank.Admin;
+using Blockchain.Bank.Store;
+using Blockchain.Cli.Operations;
+using Blockchain.Commands;
+using Blockchain.Commands.Settings;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Cli.Verbs;
+
+/// <summary><c>blockchain admin COMMAND</c>: controls the bank that runs on this machine.</summary>
+internal static class AdminVerb
+{
+    /// <summary>Creates the subcommand.</summary>
+    public static Command Create()
+    {
+        string line = Environment.NewLine;
+        Command admin = new(
+            "admin",
+            $"Controls the bank that runs on this machine.{line}{line}Example:{line}"
+                + $"  {Invocation.Here("blockchain admin status")}");
+        foreach (AdminCommand command in AdminCommands.All)
+        {
+            admin.Subcommands.Add(Create(command));
+        }
+
+        return admin;
+    }
+
+    private static Command Create(AdminCommand command)
+    {
+        Setting<string> data = CommonSettings.Data();
+        Option<bool> json = CommonSettings.Json();
+        Argument<string[]> words = new("ARGUMENTS") { Description = command.Arguments };
+        return Verb.Create(
+            $"admin {command.Name}",
+            command.Summary,
+            $"blockchain admin {command.Name} {command.Example}",
+            command.Arguments.Length == 0 ? [data.Option, json] : [words, data.Option, json],
+            async context =>
+            {
+                LedgerFolder folder = new(DataFolders.Find(context.Settings.Read(data)).Bank);
+                bool asJson = context.Settings.Read(json);
+                context.Settings.ThrowIfFaulty();
+                AdminAction action = command.Parse(context.Parsed.GetValue(words) ?? []);
+                AdminReply reply = await RunningBank.CallAsync(
+                    folder, (bank, _) => action(bank, context.Stopping), "Start it, or check --data.");
+                Console.Out.WriteLine(asJson
+                    ? JsonSerializer.Serialize(reply.Json, reply.Json.GetType(), AdminJson.Default)
+                    : string.Join(Environment.NewLine, reply.Lines));
+                return ExitCode.Done;
+            });
+    }
+}

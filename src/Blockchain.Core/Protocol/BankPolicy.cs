@@ -1,0 +1,21 @@
+using Blockchain.Core.Ledger;
+
+namespace Blockchain.Core.Protocol;
+
+/// <summary>What the operator has decided. It is stored with the ledger but is not part of the chain.</summary>
+/// <param name="Deposit">The opening balance of a new account.</param>
+public sealed record BankPolicy(Money Deposit)
+{
+    /// <summary>The policy of a bank whose operator has changed nothing.</summary>
+    public static BankPolicy Default { get; } = new(new Money(10_00));
+
+    /// <summary>Whether new accounts can be opened.</summary>
+    public bool IsAdmissionOpen { get; init; } = true;
+
+    /// <summary>Names of the accounts that may not be members.</summary>
+    public IReadOnlyList<string> Suspended { get; init; } = [];
+
+    /// <summary>Set by a restore: the bank appends nothing of its own until every account has reported and handed
+    /// over the blocks that the backup lacks.</summary>
+    public bool AwaitsAllAccounts { get; init; }
+}

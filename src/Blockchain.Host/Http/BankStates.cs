@@ -1,0 +1,45 @@
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Host.Http;
+
+/// <summary>Stable codes for whether a bank accepts transfers.</summary>
+public static class BankStates
+{
+    /// <summary>The response header of <c>/health/ready</c> that carries the code.</summary>
+    public const string Header = "Blockchain-State";
+
+    /// <summary>It accepts transfers.</summary>
+    public const string Serving = "serving";
+
+    /// <summary>It has just started and is waiting for its members to reconnect.</summary>
+    public const string Starting = "starting";
+
+    /// <summary>It was restored and is waiting for every account.</summary>
+    public const string Awaiting = "awaiting";
+
+    /// <summary>It is fetching missing blocks from a client.</summary>
+    public const string Recovering = "recovering";
+
+    /// <summary>It has evidence of a fork and has stopped writing.</summary>
+    public const string Alarm = "alarm";
+
+    /// <summary>The state of a bank.</summary>
+    public static string Of(BankProcess bank) => bank switch
+    {
+        { IsReady: true } => Serving,
+        { Phase: BankPhase.Alarmed } => Alarm,
+        { Phase: BankPhase.Restoring } => Recovering,
+        { Policy.AwaitsAllAccounts: true } => Awaiting,
+        _ => Starting,
+    };
+
+    /// <summary>Why a bank in this state accepts no transfers; null if it does, or for an unknown code.</summary>
+    public static string? Explain(string? state) => state switch
+    {
+        Starting => "the bank is hearing from its members whether it lost blocks",
+        Awaiting => "the bank was restored from a backup and is waiting for every account to connect",
+        Recovering => "the bank is recovering missing blocks from its clients",
+        Alarm => "a client holds a checkpoint that contradicts the ledger; writes have stopped",
+        _ => null,
+    };
+}

@@ -1,0 +1,98 @@
+using System.Text.Json.Serialization;
+using Refit;
+
+namespace Blockchain.Host.Http;
+
+/// <summary>The operator's commands. The bank implements them; Refit implements them over HTTP. Both throw
+/// <see cref="ApiException"/> for a refusal.</summary>
+public interface IBankAdmin
+{
+    /// <summary>The state of the bank, its accounts and the lock.</summary>
+    [Get(AdminRoutes.Status)]
+    Task<BankStatusDto> GetStatusAsync(CancellationToken cancellationToken);
+
+    /// <summary>Removes a member from the view. It may rejoin.</summary>
+    [Post(AdminRoutes.Evict)]
+    Task<AccountChangeDto> EvictAsync(string account, CancellationToken cancellationToken);
+
+    /// <summary>Keeps an account out of the view, or lets it join again.</summary>
+    [Post(AdminRoutes.Suspension)]
+    Task<AccountChangeDto> SetSuspendedAsync(string account, bool suspended, CancellationToken cancellationToken);
+
+    /// <summary>Allows or refuses new accounts.</summary>
+    [Post(AdminRoutes.Admission)]
+    Task<AdmissionDto> SetAdmissionAsync(bool open, CancellationToken cancellationToken);
+
+    /// <summary>Stops waiting for accounts after a restore.</summary>
+    [Post(AdminRoutes.Release)]
+    Task<ReleaseDto> ReleaseAsync(CancellationToken cancellationToken);
+
+    /// <summary>Where a backup taken now ends.</summary>
+    [Get(AdminRoutes.Snapshot)]
+    Task<SnapshotDto> GetSnapshotAsync(CancellationToken cancellationToken);
+}
+
+/// <summary>The routes of <see cref="IBankAdmin"/>.</summary>
+public static class AdminRoutes
+{
+    /// <summary>GET.</summary>
+    public const string Status = "/admin/status";
+
+    /// <summary>POST, with <c>?account=</c>.</summary>
+    public const string Evict = "/admin/evict";
+
+    /// <summary>POST, with <c>?account=&amp;suspended=</c>.</summary>
+    public const string Suspension = "/admin/suspension";
+
+    /// <summary>POST, with <c>?open=</c>.</summary>
+    public const string Admission = "/admin/admission";
+
+    /// <summary>POST.</summary>
+    public const string Release = "/admin/release";
+
+    /// <summary>GET.</summary>
+    public const string Snapshot = "/admin/snapshot";
+}
+
+/// <summary>The state of a bank.</summary>
+/// <param name="State">One of <see cref="BankStates"/>.</param>
+/// <param name="LockHolder">The member in the critical section; null for none.</param>
+/// <param name="Awaited">Accounts that a restored bank is waiting for.</param>
+public sealed record BankStatusDto(
+    string State, string Version, long Blocks, int Epoch, string Deposit, bool AdmissionOpen, string? LockHolder,
+    string[] Awaited, AccountStatusDto[] Accounts);
+
+/// <summary>One account in <see cref="BankStatusDto"/>.</summary>
+/// <param name="Version">Its client's release; null if it has not connected since the bank started.</param>
+/// <param name="UnrecoveredBlocks">Blocks that it holds and a restored bank still lacks.</param>
+/// <param name="WaitingFor">The members that its transfer is waiting for.</param>
+public sealed record AccountStatusDto(
+    int Id, string Name, bool Member, bool Connected, bool Suspended, string? Version, long UnrecoveredBlocks,
+    string[] WaitingFor);
+
+/// <summary>The result of a command on one account.</summary>
+/// <param name="Changed">False if the account was already in the requested state.</param>
+public sealed record AccountChangeDto(int Id, string Name, bool Changed);
+
+/// <summary>Whether new accounts can be opened.</summary>
+public sealed record AdmissionDto(bool AdmissionOpen);
+
+/// <summary>The result of a release.</summary>
+/// <param name="Changed">False if the bank was not waiting.</param>
+/// <param name="Skipped">The accounts that it was still waiting for.</param>
+public sealed record ReleaseDto(bool Changed, string[] Skipped);
+
+/// <summary>The end of the durable ledger, with the stored policy at that moment.</summary>
+public sealed record SnapshotDto(CheckpointDto Checkpoint, string Policy);
+
+/// <summary>The JSON types of <see cref="IBankAdmin"/>.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(BankStatusDto))]
+[JsonSerializable(typeof(AccountChangeDto))]
+[JsonSerializable(typeof(AdmissionDto))]
+[JsonSerializable(typeof(ReleaseDto))]
+[JsonSerializable(typeof(SnapshotDto))]
+public sealed partial class AdminJson : JsonSerializerContext;
