@@ -58,7 +58,7 @@ public static class JsonValues
     {
         if (actual.ValueKind != JsonValueKind.Object || expected.ValueKind != JsonValueKind.Object)
         {
-            return JsonElement.DeepEquals(actual, expected) ? null : $"{path} was changed";
+            return JsonElement.DeepEquals(actual, expected) ? null : $"{path} does not match the other values";
         }
 
         foreach (JsonProperty member in expected.EnumerateObject())

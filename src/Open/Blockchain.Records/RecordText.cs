@@ -22,20 +22,32 @@ public static class RecordText
         try
         {
             return text.AsSpan().TrimStart() is ['{' or '[', ..] && JsonNode.Parse(text, null, Strict) is { } data
+                && Write(data) is not null
                 ? data
                 : JsonValue.Create(text);
         }
-        catch (JsonException)
+        catch (Exception fault) when (fault is JsonException or InvalidOperationException)
         {
             return JsonValue.Create(text);
         }
     }
 
     /// <summary>The text for data; null when it is neither a text nor an object nor a list.</summary>
-    public static string? Write(JsonNode data) => data.GetValueKind() switch
+    public static string? Write(JsonNode data)
     {
-        JsonValueKind.String => data.GetValue<string>(),
-        JsonValueKind.Object or JsonValueKind.Array => data.ToJsonString(Short),
-        _ => null,
-    };
+        try
+        {
+            return data.GetValueKind() switch
+            {
+                JsonValueKind.String => data.GetValue<string>(),
+                JsonValueKind.Object or JsonValueKind.Array => data.ToJsonString(Short),
+                _ => null,
+            };
+        }
+        catch (InvalidOperationException)
+        {
+            // An escaped lone surrogate parses as JSON, but is not Unicode text.
+            return null;
+        }
+    }
 }

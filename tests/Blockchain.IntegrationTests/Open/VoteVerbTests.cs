@@ -68,6 +68,16 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
         (await node.AskAsync("record", "list")).Lines.Should().ContainMatch(@"*first\n   99  forged");
     }
 
+    [Theory]
+    [InlineData("""{"a":"\ud800"}""")]
+    [InlineData("""{"\ud800":1}""")]
+    public async Task A_record_with_an_escaped_lone_surrogate_is_listed_as_text(string text)
+    {
+        await node.AskAsync("record", "add", text);
+
+        (await node.AskAsync("record", "list")).Output.Should().Contain(text);
+    }
+
     [Fact]
     public async Task From_a_pipe_the_questions_are_asked_too_and_with_c_they_are_not()
     {

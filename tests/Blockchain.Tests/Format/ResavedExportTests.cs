@@ -76,7 +76,7 @@ public sealed class ResavedExportTests : IDisposable
         int start = Resaving.Indented(lines[0]).Count(character => character == '\n') + 1;
 
         (await VerifyAsync(Encoding.UTF8.GetBytes(Resaving.Indented(string.Join('\n', lines)))))
-            .Should().Contain($"BAD at line {start}: ").And.Contain(".memo was changed");
+            .Should().Contain($"BAD at line {start}: ").And.Contain(".memo does not match");
     }
 
     [UnixFact]

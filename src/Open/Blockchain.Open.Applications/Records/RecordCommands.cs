@@ -40,7 +40,8 @@ internal sealed class RecordCommands(INodeApi node, TextWriter output, bool asJs
             string text = ReadFile(path);
             return !path.EndsWith(".json", StringComparison.OrdinalIgnoreCase) ? text
                 : JsonNode.Parse(text) is { } data && RecordText.Write(data) is { } written ? written
-                : throw new CliException(ExitCode.Usage, $"{path} has neither a text nor an object nor a list.");
+                : throw new CliException(
+                    ExitCode.Usage, $"{path} has no JSON string, object or array in valid Unicode.");
         }
         catch (JsonException fault)
         {
