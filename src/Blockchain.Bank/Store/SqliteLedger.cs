@@ -58,7 +58,7 @@ public sealed class SqliteLedger : ILedgerReader
         folder.EnsureUnused();
 
         // SQLite makes a log beside a ledger that has none, unless it is told that nobody changes the file.
-        string unchanged = $"{new Uri(Path.GetFullPath(folder.Database)).AbsoluteUri}?immutable=1";
+        string unchanged = SqliteUri.Immutable(folder.Database);
         return LedgerFolder.IsWritten(folder.Log)
             ? new SqliteLedger(folder, folder.Database, SqliteOpenMode.ReadWrite)
             : new SqliteLedger(folder, unchanged, SqliteOpenMode.ReadOnly);
