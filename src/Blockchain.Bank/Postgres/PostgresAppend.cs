@@ -18,7 +18,8 @@ internal static class PostgresAppend
             $"""
             WITH held AS (
                 UPDATE {schema}.writer
-                SET beat = beat + 1, blocks = $2 + cardinality($3), checkpoint = coalesce($5, checkpoint)
+                SET beat = beat + 1, blocks = $2 + cardinality($3), checkpoint = coalesce($5, checkpoint),
+                    format = greatest(format, $13)
                 WHERE epoch = $1 AND blocks = $2 RETURNING epoch),
             written AS (
                 INSERT INTO {schema}.ledger SELECT $2 + t.place - 1, t.block, t.hash
@@ -46,6 +47,7 @@ internal static class PostgresAppend
         Add<int[]>(NpgsqlDbType.Array | NpgsqlDbType.Integer);
         Add<long[]>(NpgsqlDbType.Array | NpgsqlDbType.Bigint);
         Add<byte[]?[]>(NpgsqlDbType.Array | NpgsqlDbType.Bytea);
+        Add<int>(NpgsqlDbType.Integer);
         append.Prepare();
         return append;
 
@@ -82,6 +84,7 @@ internal static class PostgresAppend
         Set(9, changed);
         Set(10, changed.Select(account => minor.GetValueOrDefault(account)).ToArray());
         Set(11, changed.Select(account => keys.GetValueOrDefault(account)).ToArray());
+        Set(12, batch.NeedsMixedStore ? PostgresLedger.MixedFormat : 0);
 
         void Set<T>(int place, T value) => ((NpgsqlParameter<T>)append.Parameters[place]).TypedValue = value;
     }

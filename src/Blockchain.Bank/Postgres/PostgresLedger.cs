@@ -13,17 +13,21 @@ public sealed class PostgresLedger : ILedgerReader
     /// <summary>The longest that a server is waited for, in seconds.</summary>
     internal const int Patience = 15;
 
+    /// <summary>The store format of a ledger that 0.3.1 cannot read: not all its blocks have format 2.</summary>
+    internal const int MixedFormat = 2;
+
     private const int Format = 1;
     private const string UndefinedTable = "42P01";
     private const string UndefinedSchema = "3F000";
     private readonly PostgresAddress _address;
     private readonly Func<string, NpgsqlCommand> _command;
-    private readonly IDisposable? _owned;
+    private readonly IDisposable[] _owned;
 
     /// <summary>Reads what commands give.</summary>
     /// <param name="command">Makes a command of a text.</param>
     /// <param name="owned">What is disposed of with it.</param>
-    internal PostgresLedger(PostgresAddress address, Func<string, NpgsqlCommand> command, IDisposable? owned = null) =>
+    internal PostgresLedger(
+        PostgresAddress address, Func<string, NpgsqlCommand> command, params IDisposable[] owned) =>
         (_address, _command, _owned) = (address, command, owned);
 
     /// <summary>Opens a ledger as it is at this moment, and changes nothing.</summary>
@@ -35,13 +39,14 @@ public sealed class PostgresLedger : ILedgerReader
         try
         {
             NpgsqlConnection connection = source.OpenConnection(TargetSessionAttributes.Primary);
-            ledger = new PostgresLedger(address, text => new NpgsqlCommand(text, connection), source);
+            ledger = new PostgresLedger(address, text => new NpgsqlCommand(text, connection), connection, source);
             ledger.Execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
             ledger.CheckFormat();
             return ledger;
         }
         catch (Exception fault)
         {
+            ledger?.Dispose();
             source.Dispose();
             throw fault is NpgsqlException ? address.Explain(fault) : fault;
         }
@@ -86,7 +91,7 @@ public sealed class PostgresLedger : ILedgerReader
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _owned?.Dispose();
+    public void Dispose() => Array.ForEach(_owned, static owned => owned.Dispose());
 
     /// <summary>The checkpoint in a column; null for none.</summary>
     internal static Checkpoint? CheckpointOf(NpgsqlDataReader row, int column) =>
@@ -158,7 +163,12 @@ public sealed class PostgresLedger : ILedgerReader
     private void CheckFormat()
     {
         int format = Query($"SELECT format FROM {_address.Schema}.writer", static row => row.GetInt32(0))[0];
-        if (format != Format)
+        if (format > MixedFormat)
+        {
+            throw StoreFaults.Newer(_address.ToString(), $"format {format}");
+        }
+
+        if (format < Format)
         {
             throw new StoreFaultException(
                 $"{_address} has format {format}, and this version of the program reads format {Format}. Use the "

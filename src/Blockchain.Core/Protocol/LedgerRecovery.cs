@@ -189,27 +189,16 @@ internal sealed class LedgerRecovery(
         return RecoveryProgress.SourceExhausted;
     }
 
-    private bool IsSignedRequest(List<Block> blocks)
-    {
-        Block.Payment[] request = [.. blocks.OfType<Block.Payment>()];
-        if (request.Length < blocks.Count || request[0].Owner?.Transfers != request.Length
-            || ledger.Find(request[0].Key.Token.Client) is not { } owner || request[0].Epoch != ledger.Epoch)
-        {
-            return false;
-        }
-
-        SignedRequest signed = SignedRequest.Of(request);
-        return signatures.Verify(owner.PublicKey, signed.Digest(ledger.LedgerId), signed.Signature);
-    }
+    private bool IsSignedRequest(List<Block> blocks) => blocks[0] is Block.Payment && blocks[0].Epoch == ledger.Epoch
+        && BlockGroup.Check(blocks, ledger, signatures) == LedgerFault.None;
 
     private bool IsPlainViewChange(List<Block> blocks) => AcceptsViews && blocks[^1] is Block.View
         && blocks.TrueForAll(block => block.Key.Token == new Token(ledger.LastKey.Token.Clock + 1, Limits.Bank)
-            && block.Format == ledger.NextFormat)
+            && block.Format == blocks[0].Format && block.Format <= ledger.NextFormat)
         && blocks.SkipLast(1).All(IsSignedKeyChange);
 
     private bool IsSignedKeyChange(Block block) =>
-        block is Block.KeyChange change && ledger.Find(change.Account) is { } owner && signatures.Verify(
-            owner.PublicKey, Block.KeyChange.Digest(ledger.LedgerId, owner.Id, change.PublicKey), change.Signature);
+        block is Block.KeyChange && BlockGroup.Check([block], ledger, signatures) == LedgerFault.None;
 
     private bool TryAppend(List<Block> blocks) =>
         blocks.TrueForAll(block => ledger.TryAppend(block) == LedgerFault.None);

@@ -36,6 +36,23 @@ public sealed class Format1Tests : IDisposable
     }
 
     [Fact]
+    public async Task A_restored_bank_recovers_format_1_blocks_before_it_raises_the_format()
+    {
+        await using SmallNetwork network = new();
+        Format1Ledger old = new(network.DataDirectory, 3);
+        old.WriteBank(RequestStart);
+        old.WriteClient(old.Blocks.Count);
+        new ClientIdentity(Names[0], ClientIdentity.UsualBank, 1, old.State.LedgerId, old.State.BankKey)
+            .Write(Path.Combine(old.Client, "identity.json"));
+        await network.StartBankAsync();
+
+        await SmallNetwork.PayAsync(await network.MemberAsync(Names[0]), 2, 1);
+
+        (await network.Bank.Service.ReadAsync(bank => bank.Ledger.HashAt(old.Blocks.Count - 1), default))
+            .Should().Be(old.State.Head);
+    }
+
+    [Fact]
     public async Task A_bank_with_a_truncated_request_neither_starts_nor_exports()
     {
         Format1Ledger old = new(_data.Path, 3);

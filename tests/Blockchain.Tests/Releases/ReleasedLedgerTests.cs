@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using Blockchain.Bank.Postgres;
+using Blockchain.Cli;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Client;
 using Blockchain.Commands.Settings;
@@ -28,6 +30,35 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
 
         await ContinueAsync(network, release.Expected(archive));
     }));
+
+    [PostgresFact]
+    public async Task A_data_folder_continues_after_a_copy_to_PostgreSQL()
+    {
+        foreach ((Release release, string archive) in Release.All.SelectMany(_ => Archives, ValueTuple.Create))
+        {
+            string store = postgres.NewLedger();
+            await using SmallNetwork network = new() { Store = store };
+            release.Unpack(archive, network.DataDirectory);
+            (await CommandLine.RunAsync(["copy", Path.Combine(network.DataDirectory, "bank"), store])).Should().Be(0);
+
+            await ContinueAsync(network, release.Expected(archive));
+
+            postgres.Query($"SELECT format FROM {PostgresAddress.Parse(store).Schema}.writer")
+                .Should().Be(release == Release.First ? 2 : 1, "0.3.1 must refuse exactly what it cannot read");
+        }
+    }
+
+    [PostgresFact]
+    public async Task A_newer_PostgreSQL_ledger_is_refused()
+    {
+        await using SmallNetwork network = new() { Store = postgres.NewLedger() };
+        await network.StartBankAsync();
+        await network.StopBankAsync();
+        postgres.Query($"UPDATE {PostgresAddress.Parse(network.Store).Schema}.writer SET format = 99");
+
+        await network.Awaiting(it => it.StartBankAsync().WaitAsync(SmallNetwork.Patience)).Should()
+            .ThrowAsync<Host.Files.StoreFaultException>().WithMessage("*written by a newer version*");
+    }
 
     [PostgresFact]
     public async Task A_PostgreSQL_dump_continues()
