@@ -61,7 +61,7 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
         long count = 0;
         await foreach (StoredBlock block in EachAsync())
         {
-            if (Concerns(block.Block, id))
+            if (block.Block.AffectedAccounts.Contains(id))
             {
                 count++;
                 shown.Enqueue(block);
@@ -87,14 +87,6 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
         return new Reply(
             ExitCode.Done, lines, new ChainAnswer("history", [.. shown.Select(ToDto)], count - shown.Count));
     }
-
-    private static bool Concerns(Block block, int account) => block switch
-    {
-        Block.Open open => open.Account == account,
-        Block.KeyChange change => change.Account == account,
-        Block.Payment payment => payment.Transfer.From == account || payment.Transfer.To == account,
-        _ => false,
-    };
 
     private async Task<StoredBlock?> FindAsync(string which)
     {

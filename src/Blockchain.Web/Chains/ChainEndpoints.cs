@@ -10,7 +10,14 @@ namespace Blockchain.Web.Chains;
 /// <summary>The whole ledger, and who it was read from.</summary>
 /// <param name="Holder">The party, 0 for the bank.</param>
 /// <param name="Blocks">Its blocks, from the first on.</param>
-public sealed record LedgerDto(int Holder, BlockDto[] Blocks);
+public sealed record LedgerDto(int Holder, BlockDto[] Blocks)
+{
+    /// <summary>The postings of each block, by block index.</summary>
+    public PostingDto[][] Postings { get; init; } = [];
+}
+
+/// <summary>A <see cref="Posting"/>, with a signed amount of two decimals.</summary>
+public sealed record PostingDto(int Account, string Amount, int Counterparty);
 
 /// <summary>What the pages Accounts and Chain are drawn from.</summary>
 internal sealed class ChainEndpoints(HeldChainReader reader)
@@ -27,8 +34,14 @@ internal sealed class ChainEndpoints(HeldChainReader reader)
 
     private async Task<IResult> ReadAsync(CancellationToken cancel) =>
         await reader.ReadAsync(cancel) is { } chain
-            ? TypedResults.Ok(new LedgerDto(chain.Holder, [.. Describe(chain.Blocks)]))
+            ? TypedResults.Ok(new LedgerDto(chain.Holder, [.. Describe(chain.Blocks)])
+            {
+                Postings = [.. chain.Blocks.Select(PostingsOf)],
+            })
             : Problems.Unavailable("neither the bank nor a client can be reached.");
+
+    private static PostingDto[] PostingsOf(Block block) =>
+        [.. block.Postings.Select(each => new PostingDto(each.Account, each.Amount.ToString(), each.Counterparty))];
 
     private static IEnumerable<BlockDto> Describe(IReadOnlyList<Block> blocks)
     {

@@ -43,7 +43,7 @@ async function refresh() {
         const next = await get("api/ledger");
         const isNew = next.blocks.length !== ledger.blocks.length;
         ledger = next;
-        accounts = accountsOf(ledger.blocks);
+        accounts = accountsOf(ledger.blocks, ledger.postings);
         const isFromBank = ledger.holder === 0;
         tellStatus(isFromBank ? "from the bank" : `from ${accounts.get(ledger.holder)?.name}: the bank is gone`, isFromBank ? "good" : "bad");
         if (isNew) {

@@ -9,10 +9,11 @@ export const signed = value => `${value < 0 ? "−" : "+"}${money(Math.abs(value
 /**
  * The accounts by number, with every change.
  * @param blocks The whole ledger.
+ * @param {{ account: number, amount: string, counterparty: number }[][]} postings Those of each block.
  * @returns {Map<number, { id: number, name: string, balance: number, deposit: number,
  *     changes: { block: any, by: number, other?: number, balance: number }[] }>}
  */
-export function accountsOf(blocks) {
+export function accountsOf(blocks, postings) {
     const accounts = new Map();
     const change = (id, block, by, other) => {
         const account = accounts.get(id);
@@ -25,13 +26,11 @@ export function accountsOf(blocks) {
         if (block.kind === "OPEN") {
             const deposit = cents(block.amount);
             accounts.set(block.account, { id: block.account, name: block.name, balance: 0, deposit, changes: [] });
-            change(block.account, block, deposit);
-        } else if (block.kind === "TRANSFER") {
-            const amount = block.status === "SUCCESS" ? cents(block.amount) : 0;
-            change(block.from, block, -amount, block.to);
-            if (amount) {
-                change(block.to, block, amount, block.from);
-            }
+        } else if (block.status === "ABORT") {
+            change(block.from, block, 0, block.to);
+        }
+        for (const { account, amount, counterparty } of postings[block.index]) {
+            change(account, block, cents(amount), counterparty || undefined);
         }
     }
     return accounts;
