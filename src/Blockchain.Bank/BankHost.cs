@@ -55,7 +55,7 @@ public sealed class BankHost : LoopHost
         try
         {
             app.ListenAt(options.Listen, options.Tls);
-            app.MapBank(options.Advertise);
+            app.MapBank([options.Advertise, .. options.AllowedHosts]);
             return new BankHost(app);
         }
         catch

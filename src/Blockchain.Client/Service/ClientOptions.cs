@@ -28,6 +28,9 @@ public sealed record ClientOptions : ICheckedOptions
     /// <summary>Host that peers are told, when it is not that of <see cref="Listen"/>; null for that one.</summary>
     public string? Advertise { get; init; }
 
+    /// <summary>Additional names that are accepted in the Host header.</summary>
+    public IReadOnlyList<string> AllowedHosts { get; init; } = [];
+
     /// <summary>How long each message of a peer is held before it is looked at.</summary>
     public TimeSpan Delay { get; init; }
 

@@ -25,6 +25,11 @@ public static class CommonSettings
         Description = "Let other machines connect; without it only loopback addresses are taken.",
     };
 
+    /// <summary>Additional names that are accepted in the Host header.</summary>
+    public static Setting<string[]> AllowHost() => new(
+        "--allow-host", "Other host names to answer to, such as DNS aliases, separated by commas.", "HOSTS", null,
+        static text => [.. text.Split(',', StringSplitOptions.TrimEntries).Select(Texts.Host)]);
+
     /// <summary>TLS where nobody needs it: to try it, and to measure it.</summary>
     public static Option<bool> Tls() => new("--tls")
     {

@@ -15,9 +15,12 @@ public static class OriginGuard
 
     /// <summary>Checks every request before an endpoint sees it.</summary>
     /// <param name="advertised">The host that others are told; null when that is the address.</param>
-    public static void UseOriginGuard(this WebApplication app, string? advertised) => app.Use(async (context, next) =>
+    public static void UseOriginGuard(this WebApplication app, string? advertised) => app.UseOriginGuard([advertised]);
+
+    /// <summary>Checks every request, and accepts these host names besides the machine's own.</summary>
+    public static void UseOriginGuard(this WebApplication app, string?[] hosts) => app.Use(async (context, next) =>
     {
-        if (FaultOf(context, advertised) is { } fault)
+        if (FaultOf(context, hosts) is { } fault)
         {
             await fault.ExecuteAsync(context);
             return;
@@ -26,15 +29,15 @@ public static class OriginGuard
         await next(context);
     });
 
-    private static IResult? FaultOf(HttpContext context, string? advertised)
+    private static IResult? FaultOf(HttpContext context, string?[] hosts)
     {
         HttpRequest request = context.Request;
-        if (request.Host.HasValue && !IsOwn(request.Host.Host, context.Connection.LocalIpAddress, advertised))
+        if (request.Host.HasValue && !IsOwn(request.Host.Host, context.Connection.LocalIpAddress, hosts))
         {
             return Problems.Of(
                 StatusCodes.Status421MisdirectedRequest, ProblemTypes.Prefix + "wrong-host", "This is another host",
                 $"nothing is served here as '{request.Host.Host}'. Use the IP address, or start the process with "
-                    + "--advertise and this name.");
+                    + "--allow-host or --advertise and this name.");
         }
 
         string? origin = request.Headers.Origin;
@@ -47,14 +50,14 @@ public static class OriginGuard
 
     // The port does not matter: a page cannot choose it freely, and a tunnel has a port of its own. Nor can the name of
     // a page be an IP address without its origin saying so.
-    private static bool IsOwn(string host, IPAddress? reached, string? advertised)
+    private static bool IsOwn(string host, IPAddress? reached, string?[] hosts)
     {
         if (IPAddress.TryParse(host, out IPAddress? address))
         {
             return IPAddress.IsLoopback(address) || (reached is not null && !IPAddress.IsLoopback(reached));
         }
 
-        string?[] names = [LocalName, Environment.MachineName, advertised];
+        string?[] names = [LocalName, Environment.MachineName, .. hosts];
         return names.Contains(host, StringComparer.OrdinalIgnoreCase);
     }
 }

@@ -24,6 +24,9 @@ public sealed record NodeOptions : ICheckedOptions
     /// <summary>Host that other nodes are told, when it is not that of <see cref="Listen"/>.</summary>
     public string? Advertise { get; init; }
 
+    /// <summary>Additional names that are accepted in the Host header.</summary>
+    public IReadOnlyList<string> AllowedHosts { get; init; } = [];
+
     /// <summary>Port for foreign clients, at the address of <see cref="Listen"/>; 0 takes a free one, null opens
     /// none.</summary>
     public int? TcpPort { get; init; }

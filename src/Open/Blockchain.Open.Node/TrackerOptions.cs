@@ -12,6 +12,9 @@ public sealed class TrackerOptions : ICheckedOptions
     /// <summary>Host by which nodes reach the tracker; null when that is the address.</summary>
     public string? Advertise { get; init; }
 
+    /// <summary>Additional names that are accepted in the Host header.</summary>
+    public IReadOnlyList<string> AllowedHosts { get; init; } = [];
+
     /// <summary>Silence after which a member is removed.</summary>
     public TimeSpan Silence { get; init; } = NodeLimits.TrackerSilence;
 

@@ -11,7 +11,7 @@ internal sealed class StoppedChain(string folder) : ChainSource
     /// <inheritdoc/>
     public override string? Note => File.Exists(Path.Combine(folder, NodeStore.SealName))
         ? null
-        : "the node was not stopped cleanly, so it may lack blocks that it had. It fetches them when it starts";
+        : "the node was not stopped cleanly, or last ran 0.1.0, so it may lack blocks. It fetches them when it starts";
 
     private protected override async IAsyncEnumerable<Block> ReadBlocksAsync(
         [EnumeratorCancellation] CancellationToken cancellation)

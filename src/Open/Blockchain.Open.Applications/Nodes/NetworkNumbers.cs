@@ -1,8 +1,10 @@
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Node;
 using Blockchain.Open.Node.Http;
+using Blockchain.Open.Node.Store;
 
 namespace Blockchain.Open.Applications.Nodes;
 
@@ -14,6 +16,7 @@ internal static class NetworkNumbers
     /// <summary>The name of a node that was given none.</summary>
     public const string UsualNode = "node";
 
+    private const string FormerDefault = "main";
     private const string FileName = "network";
     private const int Asked = 4;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
@@ -25,7 +28,8 @@ internal static class NetworkNumbers
         NodeOptions options, bool isTold, Action<string> tell, CancellationToken cancellation)
     {
         NetworkParameters own = options.Parameters;
-        if (!isTold && Remembered(options.Folder) is { } remembered && remembered.Name == own.Name)
+        if (Remembered(options.Folder) is { } remembered && remembered.Name == own.Name
+            && (!isTold || remembered == WithFormerDifficulty(own)))
         {
             (own, isTold) = (remembered, true);
         }
@@ -54,6 +58,17 @@ internal static class NetworkNumbers
     /// <summary>Name of the network that a folder was made for; null when it has none yet.</summary>
     public static string? NameIn(string folder) => Remembered(folder)?.Name;
 
+    /// <summary>The network that a node resumes when neither a name nor a network is given; null for the default
+    /// one.</summary>
+    public static string? NameToResume(string nodes)
+    {
+        string usual = Path.Combine(nodes, UsualNode);
+        string? name = StoppedNode.IsOne(Path.Combine(nodes, NetworkParameters.Local)) ? null : NameIn(usual);
+
+        // Beside a running node of an explicitly named network, a plain node starts the default network.
+        return name is null or FormerDefault || !FolderLock.IsHeld(usual) ? name : null;
+    }
+
     /// <summary>The folder of a node that was given no name: the usual one, or one that is called like the network when
     /// the usual one has the blocks of another.</summary>
     /// <param name="nodes">The folder that holds one folder per node.</param>
@@ -65,11 +80,17 @@ internal static class NetworkNumbers
         return isTaken && isFolder ? Path.Combine(nodes, network) : usual;
     }
 
+    // In 0.1.0, a network named 'local' started with the same difficulty as any other.
+    private static NetworkParameters WithFormerDifficulty(NetworkParameters network) =>
+        network.StartBits == NetworkParameters.Open(network.Name).StartBits
+            ? network with { StartBits = NetworkParameters.Open(FormerDefault).StartBits }
+            : network;
+
     private static NetworkParameters? Remembered(string folder) =>
         Path.Combine(folder, FileName) is var file && File.Exists(file)
             && Genesis.TryParse(File.ReadAllText(file), out NetworkParameters? network)
             ? network
-            : null;
+            : StoppedNode.FindNetwork(folder);
 
     /// <summary>The numbers that differ, by the names of their options.</summary>
     private static string DifferenceOf(NetworkParameters there, NetworkParameters here)

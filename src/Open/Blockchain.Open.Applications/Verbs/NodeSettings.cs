@@ -14,8 +14,8 @@ namespace Blockchain.Open.Applications.Verbs;
 internal sealed class NodeSettings
 {
     private readonly Setting<string> _network = new(
-        "--network", "Name of the network; every name is a network of its own. A node that --name names keeps the one "
-            + "that it has.", "NAME", NetworkParameters.Local,
+        "--network", "Name of the network; every name is a network of its own. Without this option, a node resumes "
+            + "the network in its folder.", "NAME", NetworkParameters.Local,
         Texts.Text);
 
     private readonly Setting<string> _name = new(
@@ -29,6 +29,8 @@ internal sealed class NodeSettings
         "Address and port for HTTP and other nodes; port 0 takes a free one. Without this option another port is taken "
             + "when the usual one is in use.",
         "ADDRESS", RunningNodes.Usual.Authority, Texts.Endpoint);
+
+    private readonly Setting<string[]> _allowHost = CommonSettings.AllowHost();
 
     private readonly Setting<string> _advertise = new(
         "--advertise", "Host that other nodes are told, when it is not that of --listen.", "HOST", null, Texts.Host);
@@ -102,9 +104,9 @@ internal sealed class NodeSettings
     /// <summary>What is added to the command.</summary>
     public IReadOnlyList<Symbol> Symbols =>
     [
-        _network.Option, _name.Option, _data.Option, _listen.Option, _advertise.Option, _tcp.Option, _trackers, _peers,
-        _alone, _mine, _threads.Option, _reward.Option, _slow.Option, _spacing.Option, _window.Option,
-        _startBits.Option, _maturity.Option, _allowRemote, Commands, Quiet, Json, WithParent,
+        _network.Option, _name.Option, _data.Option, _listen.Option, _advertise.Option, _allowHost.Option, _tcp.Option,
+        _trackers, _peers, _alone, _mine, _threads.Option, _reward.Option, _slow.Option, _spacing.Option,
+        _window.Option, _startBits.Option, _maturity.Option, _allowRemote, Commands, Quiet, Json, WithParent,
     ];
 
     /// <summary>What the node decides for itself.</summary>
@@ -122,9 +124,10 @@ internal sealed class NodeSettings
     {
         Parameters = ReadParameters(reader),
         Folder = ReadNamedFolder(reader)
-            ?? NetworkNumbers.FolderFor(ReadFolders(reader).Nodes, reader.Read(_network) ?? string.Empty),
+            ?? NetworkNumbers.FolderFor(ReadFolders(reader).Nodes, ReadNetwork(reader)),
         Listen = reader.Read(_listen)?.ToString() ?? string.Empty,
         Advertise = reader.Read(_advertise),
+        AllowedHosts = reader.Read(_allowHost) ?? [],
         TcpPort = reader.Read(_tcp),
         Trackers = ReadUrls(reader, _trackers),
         Peers = ReadUrls(reader, _peers),
@@ -139,12 +142,17 @@ internal sealed class NodeSettings
         ? Path.Combine(ReadFolders(reader).Nodes, name)
         : null;
 
+    private string ReadNetwork(SettingsReader reader)
+    {
+        string? known = reader.IsGiven(_network) ? null
+            : ReadNamedFolder(reader) is { } folder ? NetworkNumbers.NameIn(folder)
+            : NetworkNumbers.NameToResume(ReadFolders(reader).Nodes);
+        return known ?? reader.Read(_network) ?? string.Empty;
+    }
+
     private NetworkParameters ReadParameters(SettingsReader reader)
     {
-        string? known = !reader.IsGiven(_network) && ReadNamedFolder(reader) is { } folder
-            ? NetworkNumbers.NameIn(folder)
-            : null;
-        NetworkParameters standard = NetworkParameters.Open(known ?? reader.Read(_network) ?? string.Empty);
+        NetworkParameters standard = NetworkParameters.Open(ReadNetwork(reader));
         int window = reader.Read(_window) ?? standard.RetargetWindow;
         CompactTarget start = reader.Read(_startBits) ?? standard.StartBits;
 

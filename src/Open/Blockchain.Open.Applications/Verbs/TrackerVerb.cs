@@ -19,6 +19,8 @@ public static class TrackerVerb
         "--listen", "Address and port to listen on; port 0 takes a free one.", "ADDRESS", "127.0.0.1:7000",
         Texts.Endpoint);
 
+    private static readonly Setting<string[]> AllowHost = CommonSettings.AllowHost();
+
     private static readonly Setting<string> Advertise = new(
         "--advertise", "Host by which nodes reach the tracker, when that is a name.", "HOST", null, Texts.Host);
 
@@ -37,7 +39,10 @@ public static class TrackerVerb
             "tracker",
             "Tells the nodes of an open network of one another.",
             "blockchain tracker\nblockchain tracker --listen 127.0.0.1:7001 --silence 5s",
-            [Listen.Option, Advertise.Option, Silence.Option, data.Option, allowRemote, quiet, json, withParent],
+            [
+                Listen.Option, Advertise.Option, AllowHost.Option, Silence.Option, data.Option, allowRemote, quiet,
+                json, withParent,
+            ],
             context => RunAsync(context, data, allowRemote, quiet, json, withParent));
     }
 
@@ -53,6 +58,7 @@ public static class TrackerVerb
         {
             Listen = context.Settings.Read(Listen)?.ToString() ?? string.Empty,
             Advertise = context.Settings.Read(Advertise),
+            AllowedHosts = context.Settings.Read(AllowHost) ?? [],
             Silence = context.Settings.Read(Silence),
             AllowRemote = context.Settings.Read(allowRemote),
         };

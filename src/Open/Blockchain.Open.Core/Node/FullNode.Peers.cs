@@ -106,7 +106,7 @@ public sealed partial class FullNode
             Drop(
                 peer,
                 DropCause.OtherVersion,
-                $"speaks version {hello.Version}; this node speaks {ProtocolVersion}",
+                $"speaks version {hello.Version}; this node speaks {ProtocolVersion}: upgrade the older one",
                 banMs: 0);
             return;
         }

@@ -64,7 +64,8 @@ public abstract partial class Transaction : IEquatable<Transaction>
             Election.KindCode => Election.Read(ref reader),
             Ballot.KindCode => Ballot.Read(ref reader),
             Record.KindCode => Record.Read(ref reader),
-            _ => throw new FormatFaultException($"{code} is no kind of transaction"),
+            _ => throw new FormatFaultException(
+                $"{code} is no kind of transaction. If a newer version wrote it, upgrade this program"),
         };
         reader.End();
         transaction._canonical = bytes.ToArray();

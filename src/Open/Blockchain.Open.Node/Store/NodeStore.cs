@@ -18,6 +18,7 @@ public sealed class NodeStore : INodeStore
     /// <summary>Name of its seal, there only while the node is stopped after a clean stop.</summary>
     public const string SealName = "node.seal";
 
+    private const int Format = 1;
     private const int NoCheckpointOnClose = 1006;
     private readonly Lock _gate = new();
     private readonly string _path;
@@ -47,7 +48,6 @@ public sealed class NodeStore : INodeStore
         try
         {
             string path = Path.Combine(folder, FileName);
-            File.Delete(SealOf(path));
             connection = new SqliteConnection(new SqliteConnectionStringBuilder
             {
                 DataSource = path,
@@ -129,10 +129,28 @@ public sealed class NodeStore : INodeStore
         }
     }
 
+    /// <summary>Returns the format of a database. Before 0.4.0 it is 0, with the same tables as format 1.</summary>
+    /// <exception cref="StoreFaultException">A later release wrote it.</exception>
+    internal static long CheckFormat(SqliteConnection connection, string path)
+    {
+        using SqliteCommand command = connection.CreateCommand();
+        command.CommandText = "PRAGMA user_version";
+        long format = (long)command.ExecuteScalar()!;
+        if (format > Format)
+        {
+            raw.sqlite3_db_config(connection.Handle, NoCheckpointOnClose, 1, out _);
+            throw StoreFaults.Newer(path, $"format {format}");
+        }
+
+        return format;
+    }
+
     private static void Prepare(SqliteConnection connection, string path) => Explain(path, () =>
     {
         connection.Open();
         Execute(connection, "PRAGMA locking_mode=EXCLUSIVE");
+        CheckFormat(connection, path);
+        File.Delete(SealOf(path));
         Execute(connection, "PRAGMA journal_mode=WAL");
         Execute(connection, "PRAGMA synchronous=FULL");
         Execute(connection, "PRAGMA fullfsync=1");
@@ -141,7 +159,7 @@ public sealed class NodeStore : INodeStore
         count.CommandText = "SELECT count(*) FROM sqlite_master";
         if (count.ExecuteScalar() is 0L)
         {
-            Execute(connection, $"BEGIN IMMEDIATE; {NodeTables.Create} COMMIT;");
+            Execute(connection, $"BEGIN IMMEDIATE; {NodeTables.Create} PRAGMA user_version={Format}; COMMIT;");
         }
 
         // A killed node may leave commits that no flush has covered. What is read from here on is told to others, so it

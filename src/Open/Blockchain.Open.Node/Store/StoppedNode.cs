@@ -51,7 +51,8 @@ public sealed class StoppedNode : IDisposable
                 node._connection.Open();
                 raw.sqlite3_db_config(node._connection.Handle, NoCheckpointOnClose, 1, out _);
                 node.Scalar("PRAGMA trusted_schema=0");
-                return node.Scalar("PRAGMA locking_mode=EXCLUSIVE");
+                node.Scalar("PRAGMA locking_mode=EXCLUSIVE");
+                return NodeStore.CheckFormat(node._connection, path);
             });
             return node;
         }
@@ -59,6 +60,21 @@ public sealed class StoppedNode : IDisposable
         {
             node.Dispose();
             throw;
+        }
+    }
+
+    /// <summary>The network that a stopped node's database holds; null if it cannot be identified.</summary>
+    public static NetworkParameters? FindNetwork(string folder)
+    {
+        try
+        {
+            using StoppedNode? node = IsOne(folder) ? Open(folder) : null;
+            return node is null ? null : Genesis.Read(node.Guard(node.ReadFirst));
+        }
+        catch (Exception fault) when (fault is StoreFaultException or IntegrityException)
+        {
+            // Opening the store reports the cause, and refuses any other network.
+            return null;
         }
     }
 
@@ -103,17 +119,27 @@ public sealed class StoppedNode : IDisposable
 
     private Block ReadFirst()
     {
-        byte[] stored = _tables.ReadMeta(NodeTables.FirstBlock) ?? throw new StoreFaultException(
-            $"{_path} was written by an earlier version, which did not keep the numbers of the network. Start the node "
-                + "once, and stop it.");
+        byte[]? stored = _tables.ReadMeta(NodeTables.FirstBlock);
         try
         {
-            return Block.Decode(stored);
+            return stored is null ? RecoverFirst() : Block.Decode(stored);
         }
         catch (FormatFaultException fault)
         {
             throw new IntegrityException(0, $"the first block is stored as what is no block: {fault.Message}");
         }
+    }
+
+    private Block RecoverFirst()
+    {
+        byte[] hash = _tables.ReadMeta(NodeTables.Network) ?? [];
+        CompactTarget? startBits = _tables.ReadChain().Blocks
+            .Where(block => NodeTables.Bytes(block.Header.Previous.Value).AsSpan().SequenceEqual(hash))
+            .Select(block => (CompactTarget?)block.Header.Bits).FirstOrDefault();
+        return LegacyGenesis.Find(hash, new FileInfo(_path).Directory!.Name, startBits)
+            ?? throw new StoreFaultException(
+                $"{_path} was written by an earlier version, which did not store the network's name and parameters. "
+                    + "Start the node once with its original options, then stop it.");
     }
 
     /// <summary>Of all blocks whose predecessors are here the one with the most work behind it.</summary>

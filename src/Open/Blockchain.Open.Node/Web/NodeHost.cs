@@ -64,7 +64,7 @@ public sealed class NodeHost : LoopHost
         {
             return new NodeHost(options, store, NodeWeb.Build(
                 WebListening.Parse(options.Listen),
-                options.Advertise,
+                [options.Advertise, .. options.AllowedHosts],
                 configureLogging,
                 services => AddServices(services, valid, store, time ?? TimeProvider.System)));
         }

@@ -22,11 +22,11 @@ internal static class NodeWeb
     public static readonly TimeSpan StopPatience = TimeSpan.FromSeconds(5);
 
     /// <summary>Makes a web application; nothing listens yet.</summary>
-    /// <param name="advertised">The host that others are told; null when that is the address.</param>
+    /// <param name="hosts">Host names that it answers to, besides those of the machine.</param>
     /// <param name="configureLogging">Says where logs go; null for nowhere.</param>
     /// <param name="addServices">Adds what the endpoints need; null for nothing.</param>
     public static WebApplication Build(
-        IPEndPoint endPoint, string? advertised, Action<ILoggingBuilder>? configureLogging,
+        IPEndPoint endPoint, string?[] hosts, Action<ILoggingBuilder>? configureLogging,
         Action<IServiceCollection>? addServices = null)
     {
         WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(endPoint, NodeJson.Default, StopPatience);
@@ -52,7 +52,7 @@ internal static class NodeWeb
             app.Services.GetRequiredService<ILoggerFactory>().CreateLogger("Blockchain.Open.Node.Web"),
             NodeProblems.Of,
             NodeProblems.Expected);
-        app.UseOriginGuard(advertised);
+        app.UseOriginGuard(hosts);
         LimitCallers(app);
         app.UseWebSockets(new WebSocketOptions { KeepAliveInterval = TimeSpan.Zero });
         app.MapDefaults();

@@ -45,7 +45,9 @@ public sealed class TrackerHost : IAsyncDisposable
     {
         OptionsValidator.Check(options);
         return new TrackerHost(
-            options, NodeWeb.Build(WebListening.Parse(options.Listen), options.Advertise, configureLogging),
+            options,
+            NodeWeb.Build(
+                WebListening.Parse(options.Listen), [options.Advertise, .. options.AllowedHosts], configureLogging),
             time ?? TimeProvider.System);
     }
 

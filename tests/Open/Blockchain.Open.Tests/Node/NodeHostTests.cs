@@ -440,7 +440,8 @@ public sealed class NodeHostTests : IDisposable
         using JsonDocument document = JsonDocument.Parse(await http.GetStringAsync("/openapi/v1.json"));
 
         JsonElement paths = document.RootElement.GetProperty("paths");
-        paths.EnumerateObject().Select(static path => path.Name).Should().BeEquivalentTo(routes);
+        paths.EnumerateObject().Select(static path => path.Name).Should()
+            .BeEquivalentTo([.. routes, "/health/live", "/health/ready", "/metrics"]);
         foreach (string route in routes)
         {
             JsonElement get = paths.GetProperty(route).GetProperty("get");

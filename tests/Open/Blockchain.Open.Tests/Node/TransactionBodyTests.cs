@@ -85,7 +85,9 @@ public sealed class TransactionBodyTests
     [InlineData("[]", "the body is no object.")]
     [InlineData("{}", "'kind' is missing.")]
     [InlineData("{\"hex\":\"0g\"}", "'hex' is not pairs of hexadecimal digits.")]
-    [InlineData("{\"hex\":\"09\"}", "'hex' is no transaction: 9 is no kind of transaction.")]
+    [InlineData(
+        "{\"hex\":\"09\"}",
+        "'hex' is no transaction: 9 is no kind of transaction. If a newer version wrote it, upgrade this program.")]
     [InlineData("{\"kind\":\"coinbase\"}", "'kind' is payment, ballot or record; hand others in as 'hex'.")]
     [InlineData("{\"kind\":\"payment\"}", "'inputs' is missing.")]
     [InlineData("{\"kind\":\"payment\",\"inputs\":7}", "'inputs' is no list of at most 512.")]
