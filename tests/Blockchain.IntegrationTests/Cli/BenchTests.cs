@@ -21,6 +21,15 @@ public sealed class BenchTests : IDisposable
 
     public void Dispose() => _data.Dispose();
 
+    [Fact]
+    public async Task The_options_of_the_former_bench_subcommand_still_exist()
+    {
+        RunResult result = await RunAsync("--help");
+
+        result.Output.Should().ContainAll(
+            "--clients --seconds --rounds --peers --data --growth --blocks --pow --json --log-level".Split(' '));
+    }
+
     [LongFact]
     public async Task One_object_on_one_line_has_ratios_counts_and_equal_chains()
     {

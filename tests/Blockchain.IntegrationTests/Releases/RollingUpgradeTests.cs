@@ -1,0 +1,108 @@
+using Blockchain.Core;
+using Blockchain.IntegrationTests.Faults;
+using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
+using Blockchain.Tests.Releases;
+
+namespace Blockchain.IntegrationTests.Releases;
+
+/// <summary>Runs release 0.3.1, built from the git history, together with this version.</summary>
+[Collection(ProcessFaults.Name)]
+public sealed class RollingUpgradeTests
+{
+    private const string Commit = "b175cbc";
+    private const int TransfersPerStep = 20;
+    private static readonly Dictionary<string, string> NoVariables = [];
+    private static readonly Lazy<Task<string>> OldProgram = new(BuildAsync);
+
+    [LongFact]
+    public async Task A_rolling_upgrade_under_load_loses_nothing()
+    {
+        await using FaultNetwork network = new(ProcessFaults.Seed, TimeSpan.FromSeconds(3));
+        network.Executable = await OldProgram.Value;
+        await network.StartAsync(clients: 3);
+        using CancellationTokenSource enough = new();
+        List<Task> loads = [.. network.Members.Select(member => member.LoadAsync(4, enough.Token))];
+        await AllProgressAsync();
+        network.Executable = ProcessRunner.Executable;
+
+        // First a new client with the old bank, then old clients with the new bank.
+        await UpgradeAsync(0);
+        await network.KillBankAsync();
+        await network.StartBankAsync();
+        await AllProgressAsync();
+        await UpgradeAsync(1);
+        await UpgradeAsync(2);
+
+        await enough.CancelAsync();
+        await Task.WhenAll(loads);
+        await network.LeaveAndCheckAsync(await network.CheckAsync());
+        network.Members.SelectMany(member => member.Problems).Should().BeEmpty();
+        RunResult audit = await RunOldAsync(network.Data, "verify", "bank");
+        audit.ExitCode.Should().Be(0, $"the ledger still has format 2: {audit}");
+
+        Task AllProgressAsync() => Task.WhenAll(
+            network.Members.Select(each => each.WaitForAcknowledgedAsync(each.AcknowledgedCount + TransfersPerStep)));
+
+        async Task UpgradeAsync(int index)
+        {
+            Member member = network.Members[index];
+            await member.KillAsync();
+            await loads[index];
+            member.Start();
+            loads[index] = member.LoadAsync(4, enough.Token);
+            await AllProgressAsync();
+        }
+    }
+
+    [LongFact]
+    public async Task An_old_client_joins_a_new_bank_unless_it_cannot_replay_the_ledger()
+    {
+        (await JoinAsync(new Release("0.3.1"))).ExitCode.Should().Be(0);
+
+        RunResult refused = await JoinAsync(Release.First);
+
+        refused.ExitCode.Should().Be(3);
+        refused.Errors.Should().Contain($"Upgrade the client to version {ProgramVersion.Current.Release}");
+
+        static async Task<RunResult> JoinAsync(Release release)
+        {
+            await using FaultNetwork network = new(ProcessFaults.Seed, TimeSpan.FromSeconds(3));
+            release.Unpack("clean.tar.gz", network.Data.Path);
+            await network.StartBankAsync();
+            return await RunOldAsync(
+                network.Data, "client", "--name", "dave", "--bank", network.BankText, "-c", "transfer 1 1");
+        }
+    }
+
+    private static async Task<RunResult> RunOldAsync(TempFolder data, params string[] arguments)
+    {
+        await using ProcessRunner old =
+            ProcessRunner.StartFile("dotnet", data, NoVariables, [await OldProgram.Value, .. arguments]);
+        return await old.WaitForExitAsync(FaultNetwork.Patience);
+    }
+
+    private static async Task<string> BuildAsync()
+    {
+        string output = Repository.PathOf("artifacts", "releases", Commit);
+        if (!Directory.Exists(output))
+        {
+            using TempFolder source = new();
+            await RunAsync("git", "-C", Repository.Root, "archive", "-o", source.Sub("source.tar"), Commit);
+            await RunAsync("tar", "xf", "source.tar");
+            await RunAsync(
+                "dotnet", "build", "src/Blockchain.Cli", "-c", "Release", "-o", $"{output}.partial", "-nodeReuse:false",
+                "-p:RunAnalyzers=false", "-p:NuGetAudit=false");
+            Directory.Move($"{output}.partial", output);
+
+            async Task RunAsync(string program, params string[] arguments)
+            {
+                await using ProcessRunner step = ProcessRunner.StartFile(program, source, NoVariables, arguments);
+                RunResult result = await step.WaitForExitAsync(TimeSpan.FromMinutes(10));
+                result.ExitCode.Should().Be(0, result.ToString());
+            }
+        }
+
+        return Path.Combine(output, "blockchain.dll");
+    }
+}
