@@ -42,6 +42,15 @@ public abstract class Block
     /// <summary>Wall clock of its maker, in milliseconds since 1970. Information only.</summary>
     public abstract long UnixMs { get; }
 
+    /// <summary>The bank's clock when it recorded the block; null if the block does not say.</summary>
+    public virtual long? BookedMs => UnixMs;
+
+    /// <summary>What a statement calls it, in upper case.</summary>
+    public virtual string Operation => Kind;
+
+    /// <summary>The note that a statement shows with it; empty for none.</summary>
+    public virtual string Memo => string.Empty;
+
     /// <summary>OPEN, VIEW, TRANSFER or KEY.</summary>
     public abstract string Kind { get; }
 
@@ -252,6 +261,12 @@ public abstract class Block
 
         /// <inheritdoc/>
         public override long UnixMs => Transfer.UnixMs;
+
+        /// <inheritdoc/>
+        public override long? BookedMs => null;
+
+        /// <inheritdoc/>
+        public override string Memo => Transfer.Memo;
 
         /// <summary>What was asked for.</summary>
         public Transfer Transfer { get; }

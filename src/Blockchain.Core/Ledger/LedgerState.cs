@@ -62,6 +62,9 @@ public sealed class LedgerState
     /// <summary>Sum of the opening deposits, which is the sum of all balances.</summary>
     public Money Total { get; private set; }
 
+    /// <summary>Finds blocks by booking time.</summary>
+    public BookingIndex Bookings { get; } = new();
+
     /// <summary>All accounts, by number.</summary>
     public IReadOnlyList<Account> Accounts => _accounts;
 
@@ -297,6 +300,7 @@ public sealed class LedgerState
 
     private void Append(Block block, Hash hash)
     {
+        Bookings.Add(block, Count, _accounts);
         switch (block)
         {
             case Block.View view:

@@ -1,0 +1,89 @@
+namespace Blockchain.Core.Ledger;
+
+/// <summary>
+/// A sparse index from booking times to blocks, so that a statement reads only the part of the chain that it shows. For
+/// every 1,024 blocks it keeps the range of their booking times and the balances before them.
+/// </summary>
+public sealed class BookingIndex
+{
+    private const int SegmentBlocks = 1_024;
+    private readonly List<Segment> _segments = [];
+    private readonly List<BookingTimes.Gap> _gaps = [];
+
+    /// <summary>The bank's latest time in the chain. No later block is booked before it.</summary>
+    public long LatestMs { get; private set; }
+
+    /// <summary>A snapshot that gives the booking time of each block so far.</summary>
+    public BookingTimes Times() => new([.. _gaps]);
+
+    /// <summary>Finds the blocks that may be booked in a period.</summary>
+    /// <param name="count">How many blocks of the chain to consider.</param>
+    /// <param name="untilMs">The end of the period, exclusive.</param>
+    /// <returns>Ranges of blocks to read, and the sum of the account's earlier postings outside these ranges.</returns>
+    public (IReadOnlyList<(long From, int Count)> Ranges, Money Earlier) Find(
+        int account, long count, long fromMs, long untilMs)
+    {
+        List<(long, int)> ranges = [];
+        long earlier = 0;
+        for (int i = 0; (long)i * SegmentBlocks < count; i++)
+        {
+            long first = (long)i * SegmentBlocks;
+            if (_segments[i].MaxMs < fromMs && first + SegmentBlocks < count)
+            {
+                earlier += _segments[i + 1].BalanceOf(account) - _segments[i].BalanceOf(account);
+            }
+            else if (_segments[i].MinMs < untilMs)
+            {
+                ranges.Add((first, (int)Math.Min(SegmentBlocks, count - first)));
+            }
+        }
+
+        return (ranges, new Money(earlier));
+    }
+
+    /// <param name="accounts">The accounts before the block.</param>
+    internal void Add(Block block, long index, IReadOnlyList<Account> accounts)
+    {
+        if (index % SegmentBlocks == 0)
+        {
+            _segments.Add(new Segment([.. accounts.Select(account => account.Balance.Minor)]));
+        }
+
+        bool inGap = _gaps is [.., { End: long.MaxValue }];
+        if (block.BookedMs is { } booked && booked >= LatestMs)
+        {
+            LatestMs = booked;
+            if (inGap)
+            {
+                CloseGap(index);
+            }
+        }
+        else if (!inGap)
+        {
+            _gaps.Add(new BookingTimes.Gap(index, long.MaxValue, LatestMs, long.MaxValue));
+        }
+
+        long time = Math.Max(block.BookedMs ?? block.UnixMs, LatestMs);
+        Segment last = _segments[^1];
+        (last.MinMs, last.MaxMs) = (Math.Min(last.MinMs, time), Math.Max(last.MaxMs, time));
+    }
+
+    private void CloseGap(long end)
+    {
+        _gaps[^1] = _gaps[^1] with { End = end, CeilingMs = LatestMs };
+        for (int i = (int)(_gaps[^1].First / SegmentBlocks); i < _segments.Count; i++)
+        {
+            Segment segment = _segments[i];
+            (segment.MinMs, segment.MaxMs) = (Math.Min(segment.MinMs, LatestMs), Math.Min(segment.MaxMs, LatestMs));
+        }
+    }
+
+    private sealed class Segment(long[] balances)
+    {
+        public long MinMs { get; set; } = long.MaxValue;
+
+        public long MaxMs { get; set; }
+
+        public long BalanceOf(int account) => account <= balances.Length ? balances[account - 1] : 0;
+    }
+}
