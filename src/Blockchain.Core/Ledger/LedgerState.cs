@@ -319,11 +319,7 @@ public sealed class LedgerState
                 // Set and not added: a simulation without the rule against it may hold a transfer twice.
                 _transfers.Set(payment.Transfer.Id, _hashes.Count, payment.Outcome);
                 _missing = payment.Format == 1 ? 0 : (payment.Owner?.Transfers ?? _missing) - 1;
-                if (payment is { Outcome: Outcome.Success, Transfer: { PaymentKey.Length: > 0 } keyed })
-                {
-                    _paid[(keyed.From, keyed.PaymentKey)] = keyed;
-                }
-
+                IndexKey(payment.Transfer, payment.Outcome);
                 break;
             case Block.KeyChange change:
                 Find(change.Account)!.PublicKey = change.PublicKey;
@@ -342,5 +338,19 @@ public sealed class LedgerState
         LastKey = block.Key;
         Head = hash;
         _hashes.Add(hash);
+    }
+
+    private void IndexKey(Transfer transfer, Outcome outcome)
+    {
+        if (transfer.PaymentKey.Length == 0)
+        {
+            return;
+        }
+
+        Find(transfer.From)?.AddKeyed(transfer);
+        if (outcome == Outcome.Success)
+        {
+            _paid[(transfer.From, transfer.PaymentKey)] = transfer;
+        }
     }
 }
