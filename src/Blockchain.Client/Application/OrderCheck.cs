@@ -15,6 +15,9 @@ internal sealed record OrderCheck(int To)
     /// <summary>The block of <see cref="Original"/>; null while it is pending.</summary>
     public long? PaidAt { get; private init; }
 
+    /// <summary>Whether the payee is this account or an unknown account number.</summary>
+    public bool HasInvalidPayee { get; private init; }
+
     public string? Warning { get; private init; }
 
     /// <param name="fromSpreadsheet">Whether a spreadsheet may have reformatted the key.</param>
@@ -32,7 +35,7 @@ internal sealed record OrderCheck(int To)
             : null;
         if (fault is not null)
         {
-            return new(to) { Rejection = Rejection.Of(fault.Value) };
+            return new(to) { Rejection = Rejection.Of(fault.Value), HasInvalidPayee = fault != SubmitFault.NoAccount };
         }
 
         Transfer[] matches = order.Key.Length == 0 ? [] : [.. keys.Matching(order.Key)];

@@ -29,7 +29,8 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             return await AwaitPendingAsync(pending.Id, wait, cancellation) with { IsReplay = true };
         }
 
-        if (await KnownResultAsync(check) is { } known)
+        // The event loop rejects an invalid payee itself, which reports it in the event stream and the history file.
+        if (!check.HasInvalidPayee && await KnownResultAsync(check) is { } known)
         {
             return known;
         }
