@@ -28,6 +28,10 @@ public sealed partial class BankProcess
 
     private bool HasSpoken(int account) => _clients.GetValueOrDefault(account) is { HasSpoken: true };
 
+    // An account whose new key is among the missing blocks can only ask to join until those are recovered.
+    private bool HasAppeared(Account account) => HasSpoken(account.Id)
+        || _waitingJoins.Exists(join => join.Request.Name == account.Name && !Ledger.HasKey(join.Request.PublicKey));
+
     private void Compare(int client, PublicKey key, string endpoint, long? settled, Checkpoint? checkpoint)
     {
         if (Phase == BankPhase.Alarmed || Ledger.Count == 0)

@@ -86,7 +86,7 @@ public sealed partial class BankProcess
             if (Policy.AwaitsAllAccounts)
             {
                 // Running clients whose accounts are newer than the backup need time to ask to join.
-                return areLinksBack && HasCompany && Ledger.Accounts.All(account => HasSpoken(account.Id));
+                return areLinksBack && HasCompany && Ledger.Accounts.All(HasAppeared);
             }
 
             bool isEnough = _toHear.All(member => Of(member).HasSpoken)

@@ -42,6 +42,9 @@ public sealed class CatchUp(int patienceMs)
         _marks.Add((index, hash));
     }
 
+    /// <summary>Drops what an earlier link reported: the bank may have been restored from a backup since.</summary>
+    public void Forget() => _marks.Clear();
+
     /// <summary>The highest durable block among the first <paramref name="count"/> of the ledger; index -1 for
     /// none.</summary>
     public (long Index, Hash Hash) DurableWithin(long count)

@@ -44,6 +44,11 @@ public sealed partial class ClientProcess
             case SettleResult.Settled:
                 _catchUp.Progressed(Chain.SettledCount);
                 AdoptCheckpoint();
+                if (_checkpointEarly is { } early)
+                {
+                    OnCheckpoint(early);
+                }
+
                 break;
         }
     }
@@ -143,6 +148,8 @@ public sealed partial class ClientProcess
 
     private void OnCheckpoint(Checkpoint checkpoint)
     {
+        // A new client cannot verify it yet, but needs it to prove its account to a restored bank.
+        _checkpointEarly = Ledger.Count == 0 ? checkpoint : null;
         if (Ledger.Count > 0 && checkpoint.IsSignedBy(Ledger.BankKey, Ledger.LedgerId, _signatures))
         {
             _checkpointAhead = checkpoint;
@@ -155,7 +162,7 @@ public sealed partial class ClientProcess
     private void AdoptCheckpoint()
     {
         if (_checkpointAhead is { } ahead && ahead.Index < Chain.SettledCount && Phase != ClientPhase.Stopped
-            && ahead.Index > (_checkpoint?.Index ?? -1))
+            && ahead.Index > (_checkpoint?.Index ?? -1) && ahead.Hash == Ledger.HashAt(ahead.Index))
         {
             _checkpoint = ahead;
             StoreCheckpoint();

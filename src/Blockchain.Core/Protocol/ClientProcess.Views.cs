@@ -88,6 +88,7 @@ public sealed partial class ClientProcess
                 OnRefused(refused);
                 break;
             case FromBank.Durable durable:
+                ForgetLostView(durable.Index);
                 OnDurable(durable.Index, durable.Hash);
                 break;
             case FromBank.Signed signed:
@@ -172,6 +173,20 @@ public sealed partial class ClientProcess
         {
             JoinAgain();
         }
+    }
+
+    /// <summary>A view that was announced but never settled here may have been lost in a restore. The bank then uses
+    /// its number again, so remembering it would make this client ignore the new views.</summary>
+    private void ForgetLostView(long durableIndex)
+    {
+        if (_viewBeforeLink is { } view && view == (_target ?? View) && view.Index > durableIndex && !HasRow(view))
+        {
+            JoinAgain();
+            View = View is { } earlier && HasRow(earlier) ? earlier : null;
+            _joinedEpoch = int.MaxValue;
+        }
+
+        _viewBeforeLink = null;
     }
 
     private void JoinAgain()

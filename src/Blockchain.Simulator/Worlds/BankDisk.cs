@@ -25,6 +25,9 @@ internal sealed class BankDisk
     /// <summary>Whether it is an old copy whose bank has not yet heard the members.</summary>
     public bool MayBeBackup { get; set; }
 
+    /// <summary>Whether it was put in place by <c>restore</c> and recovery has not finished.</summary>
+    public bool AwaitsAllAccounts { get; set; }
+
     /// <summary>One block.</summary>
     public Block this[long index] => _blocks[(int)index];
 

@@ -147,7 +147,7 @@ internal sealed class ClientLinks(World world, SimulatedClient host)
     {
         int life = host.Life;
         SimulatedClient? peer = source == Limits.Bank ? null : world.FindClient(source);
-        if (source != Limits.Bank && peer is null)
+        if (source != Limits.Bank && peer is not { IsDialable: true })
         {
             host.AfterInThisLife(1, () => host.Step(new ClientInput.FetchFailed()));
             return;
@@ -264,6 +264,11 @@ internal sealed class ClientLinks(World world, SimulatedClient host)
         bool reachable = world.Network.Reaches(host.Place, 0) && world.Network.Reaches(0, host.Place);
         if (!reachable || host.Paused || !world.Bank.Accepts(host))
         {
+            if (reachable && !host.Paused && world.Bank is { Process: not null, Paused: false })
+            {
+                host.Step(new ClientInput.BankForgot());
+            }
+
             DialBank();
             return;
         }

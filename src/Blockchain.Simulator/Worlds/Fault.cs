@@ -1,4 +1,3 @@
-
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>What can go wrong in a simulated world. Which of the allowed ones do, and how often, the seed
@@ -65,8 +64,17 @@ public enum Fault
     /// <summary>A flush says that it is done and is not: a loss of power takes what it was to keep.</summary>
     LyingFlush = 1 << 17,
 
+    /// <summary>Most clients accept no connections, so neither the bank nor their peers can dial them.</summary>
+    Firewall = 1 << 18,
+
+    /// <summary>The operator runs <c>restore</c>, and the clients return in any order.</summary>
+    Restore = 1 << 19,
+
+    /// <summary>Clients rotate their keys.</summary>
+    Rotate = 1 << 20,
+
     /// <summary>Everything above.</summary>
-    All = (1 << 18) - 1,
+    All = (1 << 21) - 1,
 }
 
 /// <summary>Names of faults, as the command line takes them.</summary>

@@ -27,6 +27,9 @@ internal sealed class FaultInjector
         _events.Allow(Fault.Backup, RestoreBackup);
         _events.Allow(Fault.Liar, Lie);
         _events.Allow(Fault.LyingFlush, LosePower);
+        Maintenance maintenance = new(world);
+        _events.Allow(Fault.Restore, maintenance.Restore);
+        _events.Allow(Fault.Rotate, maintenance.RotateKey);
     }
 
     private Prng Random => _world.Random;
@@ -242,7 +245,8 @@ internal sealed class FaultInjector
     private bool CanFallBackTo(int count)
     {
         BankDisk disk = _world.Bank.Disk;
-        if (_world.Bank.Process is null || count >= disk.Count)
+        bool losesKey = disk.Read(count, disk.Count).Any(block => block is Block.KeyChange);
+        if (_world.Bank.Process is null || count >= disk.Count || losesKey || _world.Clients.Any(one => one.Away))
         {
             return false;
         }

@@ -1,4 +1,3 @@
-
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>
@@ -13,7 +12,7 @@ internal sealed class FaultPlan
     /// <summary>Draws the plan.</summary>
     public FaultPlan(Prng random, Fault allowed)
     {
-        foreach (Fault fault in Faults.Each)
+        foreach (Fault fault in Faults.Each.Where(fault => fault < Fault.Firewall))
         {
             int chance = fault is Fault.Backup or Fault.Liar or Fault.LyingFlush ? 150 : 500;
             if (random.PerMille(chance) && allowed.HasFlag(fault))
@@ -31,6 +30,13 @@ internal sealed class FaultPlan
         FlushMs = random.Between(1, 25);
         FaultGapMs = random.Between(250, 2_500);
         LyingPerMille = random.Between(50, 900);
+
+        // Only the bank network has these. A generator of their own leaves the open network's draws untouched.
+        Prng own = new((ulong)((FaultGapMs * 1_000) + LyingPerMille));
+        foreach (Fault fault in Faults.Each.Where(fault => fault >= Fault.Firewall))
+        {
+            _faults |= own.PerMille(300) ? fault & allowed : Fault.None;
+        }
     }
 
     /// <summary>The faults of this world.</summary>

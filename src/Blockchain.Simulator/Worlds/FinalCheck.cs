@@ -120,6 +120,14 @@ internal static class FinalCheck
             {
                 keys.Add(open.Account, open.PublicKey);
             }
+            else if (disk[i] is Block.KeyChange change)
+            {
+                Hash digest = Block.KeyChange.Digest(ledger, change.Account, change.PublicKey);
+                keys[change.Account] =
+                    SimulatedSignatures.Instance.Verify(keys[change.Account], digest, change.Signature)
+                        ? change.PublicKey
+                        : throw new ViolationException("authority", $"the old key did not sign block {i}");
+            }
             else if (disk[i] is Block.Payment { Key.Seq: 0 } first)
             {
                 CheckSignature(disk, i, first, keys, ledger);

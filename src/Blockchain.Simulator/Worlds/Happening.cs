@@ -136,6 +136,15 @@ public enum Happening
 
     /// <summary>Messages of a liar that could not be read.</summary>
     UnreadableMessage,
+
+    /// <summary>Restores after which the bank waited for every account.</summary>
+    Restore,
+
+    /// <summary>Pages of blocks fetched from a client that the bank cannot dial.</summary>
+    RecoveryOverLink,
+
+    /// <summary>Keys rotated.</summary>
+    KeyRotation,
 }
 
 /// <summary>Counts of what happened.</summary>

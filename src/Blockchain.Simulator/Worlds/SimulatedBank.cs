@@ -81,7 +81,8 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         _term = Disk.Take();
         LedgerState ledger = Disk.Open();
         BankState state = new(
-            ledger, _key, world.Deposit, world.LeaseMs, index => Disk[index], Disk.MayBeBackup);
+            ledger, _key, world.Deposit, world.LeaseMs, index => Disk[index], Disk.MayBeBackup)
+        { Policy = BankPolicy.Default with { AwaitsAllAccounts = Disk.AwaitsAllAccounts } };
         Process = new BankProcess(state, SimulatedSignatures.Instance, world.Options.Rules);
         world.Note(null, $"starts with {ledger.Count} blocks");
         if (front is null)
@@ -247,6 +248,9 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     /// <summary>The operator takes a client out of the view.</summary>
     public void Evict(int client) => Step(new BankInput.Evict(client));
 
+    /// <summary>An owner asks for a key rotation.</summary>
+    public void ChangeKey(NewKey key) => Step(new BankInput.ChangeKey(key));
+
     private bool SignatureHolds(int client, SignedRequest request)
     {
         Account? account = Process!.Ledger.Find(client);
@@ -342,6 +346,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         }
 
         Disk.MayBeBackup &= !Process.IsComplete;
+        Disk.AwaitsAllAccounts &= IsReplaced || !Process.IsComplete;
         world.Coverage.Count(Happening.Step);
         Record(input, outputs);
         Dispatch(outputs);
@@ -398,7 +403,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
                 Sign(sign);
                 break;
             case BankOutput.Fetch fetch:
-                Fetch(fetch.Endpoint, fetch.From);
+                Fetch(fetch.Endpoint, fetch.Key, fetch.From);
                 break;
             case BankOutput.Disconnect disconnect:
                 Disconnect(disconnect.Client);
@@ -472,10 +477,12 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         AfterInThisLife(world.Random.Between(0, 5), () => Step(new BankInput.CheckpointSigned(checkpoint)));
     }
 
-    private void Fetch(string endpoint, long from)
+    private void Fetch(string endpoint, PublicKey key, long from)
     {
         int life = Life;
-        SimulatedClient? client = world.FindEndpoint(endpoint);
+        SimulatedClient? client = world.Clients.FirstOrDefault(
+            one => one.Key == key && (_links.ContainsKey(one.Id) || Process!.MayRecoverFrom(key)))
+            ?? world.FindEndpoint(endpoint);
         if (client is null)
         {
             AfterInThisLife(1, () => Step(new BankInput.FetchFailed()));
@@ -490,6 +497,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
                 IReadOnlyList<Block>? blocks = client.Links.Read(from);
                 if (blocks is not null)
                 {
+                    world.Coverage.Count(Happening.RecoveryOverLink, client.IsDialable ? 0 : 1);
                     answer(() => StepIn(life, new BankInput.Fetched(from, blocks)));
                 }
 

@@ -41,7 +41,10 @@ internal sealed class SimulatedClient
     public string Name { get; }
 
     /// <summary>Its key.</summary>
-    public PublicKey Key { get; }
+    public PublicKey Key { get; set; }
+
+    /// <summary>Whether it accepts connections.</summary>
+    public bool IsDialable => !_world.Plan.Chosen.HasFlag(Fault.Firewall) || Place % 3 == 0;
 
     /// <summary>Changes with every start and every end of a life: what was meant for an earlier one is
     /// dropped.</summary>
@@ -78,7 +81,7 @@ internal sealed class SimulatedClient
     public ClientLinks Links => _links;
 
     /// <summary>Where peers reach this life.</summary>
-    public string Endpoint => FormattableString.Invariant($"{Place}.{Life}");
+    public string Endpoint => IsDialable ? FormattableString.Invariant($"{Place}.{Life}") : string.Empty;
 
     /// <summary>Its own clock, which may run wrong but never back.</summary>
     private long LocalMs => _clockOffsetMs + (_world.Schedule.Now * _clockPerMille / 1_000);

@@ -110,7 +110,8 @@ internal sealed class World
     public SimulatedClient? FindClient(int id) => _clients.Find(client => client.Id == id);
 
     /// <summary>The client that listens at an address in its present life.</summary>
-    public SimulatedClient? FindEndpoint(string endpoint) => _clients.Find(client => client.Endpoint == endpoint);
+    public SimulatedClient? FindEndpoint(string endpoint) =>
+        _clients.Find(client => client.IsDialable && client.Endpoint == endpoint);
 
     /// <summary>Runs to the end.</summary>
     /// <exception cref="ViolationException">An invariant does not hold.</exception>

@@ -13,7 +13,7 @@ public sealed class MessageCodecTests
     [
         "request", "reply", "release", "release without rows", "head", "ack", "hello", "hello with checkpoint",
         "heartbeat", "apply", "relay", "leave", "view", "receipt", "refused", "durable", "signed",
-        "relayed",
+        "relayed", "blocks", "lock state", "get blocks", "get lock state",
     ];
 
     public static TheoryData<string> Kinds => new(AllKinds);
@@ -120,7 +120,8 @@ public sealed class MessageCodecTests
     {
         "request" or "reply" or "release" or "release without rows" or "head" or "ack" =>
             MessageCodec.Encode(MessageCodec.DecodeFrame(bytes)),
-        "hello" or "hello with checkpoint" or "heartbeat" or "apply" or "relay" or "leave" =>
+        "hello" or "hello with checkpoint" or "heartbeat" or "apply" or "relay" or "leave"
+            or "blocks" or "lock state" =>
             MessageCodec.Encode(MessageCodec.DecodeToBank(bytes)),
         _ => MessageCodec.Encode(MessageCodec.DecodeFromBank(bytes)),
     };
@@ -134,6 +135,11 @@ public sealed class MessageCodecTests
         "apply" => MessageCodec.Encode(
             new ToBank.Apply(new SignedRequest(random.Next(), Token(random), Transfers(random), Signature(random)))),
         "relay" => MessageCodec.Encode(new ToBank.Relay(Frame("request", random))),
+        "blocks" => MessageCodec.Encode(new ToBank.Blocks(
+            random.NextInt64(), [new Block.View(1, new BlockKey(new Token(1, 0), 0), 0, [1, 2], default)])),
+        "lock state" => MessageCodec.Encode(new ToBank.LockState(random.NextInt64(), true, random.Next(), [1, 7])),
+        "get blocks" => MessageCodec.Encode(new FromBank.GetBlocks(random.NextInt64(), random.NextInt64())),
+        "get lock state" => MessageCodec.Encode(new FromBank.GetLockState(random.NextInt64())),
         "leave" => MessageCodec.Encode(new ToBank.Leave()),
         "view" => MessageCodec.Encode(new FromBank.NewView(new ViewInfo(
             random.Next(),

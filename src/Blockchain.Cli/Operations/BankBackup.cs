@@ -1,0 +1,211 @@
+using Blockchain.Bank.Postgres;
+using Blockchain.Bank.Store;
+using Blockchain.Cli.Ledgers;
+using Blockchain.Core;
+using Blockchain.Core.Audit;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host;
+using Blockchain.Host.Audit;
+using Blockchain.Host.Files;
+using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
+using Npgsql;
+
+namespace Blockchain.Cli.Operations;
+
+/// <summary>Backs up and restores a bank. Whatever the store, a backup has the layout of a stopped SQLite bank, so
+/// <c>verify</c> and <c>export</c> read it, and it can be restored to either store.</summary>
+internal static class BankBackup
+{
+    /// <summary>Backs up a running or stopped bank.</summary>
+    /// <param name="store">A PostgreSQL ledger to read directly; null for the bank in the folder.</param>
+    public static Task<BackupResult> CreateAsync(
+        LedgerFolder bank, PostgresAddress? store, string path, CancellationToken cancel) =>
+        BackupFolder.CreateAsync(path, async () =>
+        {
+            if (!File.Exists(bank.Key))
+            {
+                throw new CliException(ExitCode.Failed, $"there is no bank.key in {bank.Path}. Check --data.");
+            }
+
+            LedgerFolder backup = new(path);
+            using (SqliteLedgerStore target = SqliteLedgerStore.Open(backup))
+            {
+                await ReadIntoAsync(target, bank, store, cancel);
+                target.Close();
+            }
+
+            Array.ForEach(Directory.GetFiles(path, "lock*"), File.Delete);
+            CopySecrets(bank, backup);
+            return await VerifyAsync(backup, cancel);
+        });
+
+    /// <summary>Restores a backup to a place that has no ledger. The bank will wait for every account.</summary>
+    /// <param name="store">PostgreSQL for the ledger; null for the folder.</param>
+    public static async Task<BackupResult> RestoreAsync(
+        string path, LedgerFolder bank, PostgresAddress? store, CancellationToken cancel)
+    {
+        LedgerFolder backup = new(path);
+        BackupFolder.Check(path, client: null);
+        BackupFolder.EnsureSameOrAbsent(backup.Key, bank.Key);
+        if (Array.Find([bank.Database, bank.Log], LedgerFolder.IsWritten) is { } existing)
+        {
+            throw BackupFolder.WouldOverwrite(existing);
+        }
+
+        BackupResult result = await VerifyAsync(backup, cancel);
+        Directory.CreateDirectory(bank.Path);
+        using ILedgerReader source = SqliteLedger.OpenStopped(backup);
+        using ILedgerStore target = store is null ? SqliteLedgerStore.Open(bank) : await TakeEmptyAsync(store, cancel);
+        if (target.Count > 0)
+        {
+            throw new CliException(ExitCode.Failed, "a bank has started on the target. Stop it and try again.");
+        }
+
+        // The wait is stored before the blocks and the key after them, so an interrupted restore cannot fork.
+        Copy(source, target, StoredPolicy.Parse(source.ReadPolicy()) with { AwaitsAllAccounts = true }, cancel);
+        target.Close();
+        CopySecrets(backup, bank);
+        return result with { Path = store?.ToString() ?? bank.Path };
+    }
+
+    private static async Task ReadIntoAsync(
+        ILedgerStore target, LedgerFolder bank, PostgresAddress? store, CancellationToken cancel)
+    {
+        if (store is null && await TryDownloadAsync(target, bank, cancel))
+        {
+            return;
+        }
+
+        using ILedgerReader source = store is null ? SqliteLedger.OpenStopped(bank) : PostgresLedger.Open(store);
+        Copy(source, target, StoredPolicy.Parse(source.ReadPolicy()), cancel);
+    }
+
+    private static async Task<bool> TryDownloadAsync(ILedgerStore target, LedgerFolder bank, CancellationToken cancel)
+    {
+        if (LedgerFolder.IsWritten(bank.Database) && !FolderLock.IsHeld(bank.Path))
+        {
+            return false;
+        }
+
+        return await RunningBank.CallAsync(
+            bank, DownloadAsync, "If its ledger is in PostgreSQL, name the database with --store.");
+
+        // Blocks never change, so reading up to a checkpoint page by page gives a consistent snapshot.
+        async Task<bool> DownloadAsync(IBankAdmin admin, Uri address)
+        {
+            SnapshotDto snapshot = await admin.GetSnapshotAsync(cancel);
+            Checkpoint end = WireConvert.ToCheckpoint(snapshot.Checkpoint);
+            StoredPolicy.Save(target, StoredPolicy.Parse(snapshot.Policy));
+            using IBankApi api = Rest.Bank(address);
+            LedgerState ledger = new();
+            while (target.Count <= end.Index)
+            {
+                int count = (int)Math.Min(Limits.FetchBlocks, end.Index + 1 - target.Count);
+                Append(target, ledger, await api.GetBlocksAsync(target.Count, count, cancel));
+            }
+
+            target.Append(new LedgerBatch(target.Count, [], [], end));
+            return true;
+        }
+    }
+
+    private static void Copy(ILedgerReader source, ILedgerStore target, BankPolicy policy, CancellationToken cancel)
+    {
+        StoredPolicy.Save(target, policy);
+        LedgerState ledger = new();
+        while (source.Read(target.Count, Limits.FetchBlocks) is { Count: > 0 } page)
+        {
+            cancel.ThrowIfCancellationRequested();
+            Append(target, ledger, [.. page.Select(Decode)]);
+            if (ledger.Head != page[^1].Hash)
+            {
+                throw new IntegrityException(-1, "the ledger's blocks do not match their hashes. Run verify on it.");
+            }
+        }
+
+        if (source.FindFault(target.Count) is { } fault)
+        {
+            throw new IntegrityException(-1, fault);
+        }
+
+        target.Append(new LedgerBatch(target.Count, [], [], source.ReadCheckpoint()));
+    }
+
+    private static Block Decode(StoredRow row)
+    {
+        try
+        {
+            return Block.Decode(row.Bytes.Span);
+        }
+        catch (FormatFaultException fault)
+        {
+            throw new IntegrityException(row.Index, fault.Message);
+        }
+    }
+
+    private static void Append(ILedgerStore target, LedgerState ledger, IReadOnlyList<Block> blocks)
+    {
+        Hash[] hashes =
+            [.. blocks.TakeWhile(block => ledger.TryAppend(block) == LedgerFault.None).Select(_ => ledger.Head)];
+        if (blocks.Count == 0 || hashes.Length < blocks.Count)
+        {
+            throw new IntegrityException(ledger.Count, "it is missing or invalid. Run verify on the ledger.");
+        }
+
+        target.Append(new LedgerBatch(target.Count, blocks, hashes, null));
+    }
+
+    private static async Task<ILedgerStore> TakeEmptyAsync(PostgresAddress store, CancellationToken cancel)
+    {
+        // Checked before taking the ledger, which would wait for an active bank and then change its term.
+        if (HasBlocks(store))
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                $"{store} holds a ledger, and restore never overwrites data. Name another database or Search Path.");
+        }
+
+        PostgresStandby standby = new(
+            store, "blockchain restore", static _ => { },
+            static what => Console.Error.WriteLine($"{CliException.Prefix}restore {what}"));
+        return await standby.TakeAsync(isBackup: true, cancel);
+    }
+
+    private static bool HasBlocks(PostgresAddress store)
+    {
+        try
+        {
+            using PostgresLedger ledger = PostgresLedger.Open(store);
+            return ledger.Read(0, 1).Count > 0;
+        }
+        catch (StoreFaultException fault) when (fault.InnerException is PostgresException
+        { SqlState: PostgresErrorCodes.UndefinedTable or PostgresErrorCodes.InvalidSchemaName })
+        {
+            return false;
+        }
+    }
+
+    private static void CopySecrets(LedgerFolder from, LedgerFolder to)
+    {
+        BackupFolder.CopySecret(from.Invitation, to.Invitation);
+        BackupFolder.CopySecret(from.Key, to.Key);
+    }
+
+    private static async Task<BackupResult> VerifyAsync(LedgerFolder backup, CancellationToken cancel)
+    {
+        ParallelAudit audit = new();
+        AuditReport report = await StoredLedgerSource.Of(backup.Path, backup).AuditAsync(audit, cancel);
+        if (report.Fault is { } fault)
+        {
+            throw new IntegrityException(fault.Index, fault.Explanation);
+        }
+
+        using KeyPair keys = BankKeys.LoadOrCreate(backup, isNew: false);
+        return keys.PublicKey == audit.Ledger.Ledger.BankKey
+            ? new BackupResult(backup.Path, null, report.Count, report.Head.ToString())
+            : throw new IntegrityException(-1, "bank.key is not the key of this ledger. Check --data and --store.");
+    }
+}

@@ -1,0 +1,95 @@
+using Blockchain.Cli.Ledgers;
+using Blockchain.Core.Audit;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host;
+using Blockchain.Host.Files;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Cli.Operations;
+
+/// <summary>How two copies of a ledger differ.</summary>
+/// <param name="Common">The number of leading blocks that they share.</param>
+/// <param name="Diverged">False if they are equal, or one is a prefix of the other.</param>
+internal sealed record LedgerDifference(long Common, bool Diverged, LedgerSide[] Sources);
+
+/// <summary>What only one of two ledgers has.</summary>
+internal sealed record LedgerSide(string Source, LedgerEntry[] Only);
+
+/// <summary>A block, and its description with account names.</summary>
+internal sealed record LedgerEntry(string Text, BlockDto Block);
+
+/// <summary>Lists what is at stake when an operator must choose between two histories.</summary>
+internal static class LedgerDiff
+{
+    /// <summary>Verifies and compares two ledgers. Views are left out, and so are transfers that both have with the
+    /// same parties and outcome, even at different positions.</summary>
+    public static async Task<LedgerDifference> RunAsync(LedgerSource a, LedgerSource b, CancellationToken cancel)
+    {
+        (a, b) = (await a.ResolveAsync(cancel), await b.ResolveAsync(cancel));
+        SourceResult first = await AuditAsync(a, cancel);
+        SourceResult second = await AuditAsync(b, cancel);
+        LedgerComparison comparison = LedgerComparison.Compare(first.Hashes, second.Hashes);
+        if (comparison is { Common: 0, Relation: LedgerRelation.Parted })
+        {
+            throw new CliException(ExitCode.Usage, $"{a.Title} and {b.Title} are not copies of the same ledger.");
+        }
+
+        List<LedgerEntry> ofA = await ReadAsync(a, first, comparison.Common, cancel);
+        List<LedgerEntry> ofB = await ReadAsync(b, second, comparison.Common, cancel);
+        return new LedgerDifference(
+            comparison.Common, comparison.Relation == LedgerRelation.Parted,
+            [new(a.Title, Except(ofA, ofB)), new(b.Title, Except(ofB, ofA))]);
+    }
+
+    private static LedgerEntry[] Except(List<LedgerEntry> own, List<LedgerEntry> other)
+    {
+        HashSet<string> shared = [.. other.Where(entry => entry.Block.Txid is not null).Select(entry => entry.Text)];
+        return [.. own.Where(entry => !shared.Contains(entry.Text))];
+    }
+
+    private static async Task<SourceResult> AuditAsync(LedgerSource source, CancellationToken cancel)
+    {
+        SourceResult result = await Verification.AuditAsync(source, cancel);
+        return result switch
+        {
+            { Report: null } => throw new CliException(result.FailureCode, $"{source.Title}: {result.Failure}"),
+            { Kind: not ("bank" or "client" or "file") } =>
+                throw new CliException(ExitCode.Usage, $"{source.Title} is not a bank ledger."),
+            { Report.Fault: { } fault } =>
+                throw new IntegrityException(fault.Index, $"{source.Title}: {fault.Explanation}"),
+            _ => result,
+        };
+    }
+
+    private static async Task<List<LedgerEntry>> ReadAsync(
+        LedgerSource source, SourceResult audited, long from, CancellationToken cancel)
+    {
+        LedgerState ledger = new();
+        Wording names = Wording.With(ledger);
+        List<LedgerEntry> entries = [];
+        int count = (int)audited.Report!.Count;
+        await foreach (RawBlock raw in source.ReadAsync(Fail, cancel).Take(count))
+        {
+            Block block = Block.Decode(raw.Canonical.Span);
+            Hash previous = ledger.Head;
+            ledger.TryAppend(block);
+            if (raw.Index >= from && block is not Block.View)
+            {
+                entries.Add(new LedgerEntry(
+                    Describe(block, names), BlockJson.From(block, raw.Index, previous, ledger.Head, settled: true)));
+            }
+        }
+
+        return count == 0 || ledger.Head == audited.Report.Head
+            ? entries
+            : throw new IntegrityException(-1, $"{source.Title} changed while it was being read.");
+
+        static void Fail(AuditFault fault) => throw new IntegrityException(fault.Index, fault.Explanation);
+    }
+
+    private static string Describe(Block block, Wording names) => block is Block.Payment { Transfer: var t } payment
+        ? $"{t.Id}  {names.Of(t)}: {Wording.Of(payment.Outcome)}  {Wording.Plain(t.Memo)}".TrimEnd()
+        : names.Of(block);
+}

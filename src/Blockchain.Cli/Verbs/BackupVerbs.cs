@@ -1,0 +1,82 @@
+using System.CommandLine;
+using System.Text.Json;
+using Blockchain.Bank.Postgres;
+using Blockchain.Bank.Store;
+using Blockchain.Cli.Ledgers;
+using Blockchain.Cli.Operations;
+using Blockchain.Commands;
+using Blockchain.Commands.Settings;
+using Blockchain.Host;
+
+namespace Blockchain.Cli.Verbs;
+
+/// <summary><c>blockchain backup DEST</c> and <c>blockchain restore DEST</c>.</summary>
+internal static class BackupVerbs
+{
+    /// <summary>Creates <c>backup</c>.</summary>
+    public static Command Backup() => Create(
+        "backup",
+        "Takes a verified backup of a running or stopped bank, or of a client's key and identity.",
+        static (job, cancel) => job.Client is { } name
+            ? ClientBackup.CreateAsync(job.Data.Root, name, job.Path)
+            : BankBackup.CreateAsync(new LedgerFolder(job.Data.Bank), job.Store, job.Path, cancel),
+        static result => $"backed up and verified {Contents(result)} in {result.Path}");
+
+    /// <summary>Creates <c>restore</c>.</summary>
+    public static Command Restore() => Create(
+        "restore",
+        "Restores a backup of a bank or a client. It never overwrites data.",
+        static (job, cancel) => job.Client is { } name
+            ? Task.FromResult(ClientBackup.Restore(job.Path, job.Data.Root, name))
+            : BankBackup.RestoreAsync(job.Path, new LedgerFolder(job.Data.Bank), job.Store, cancel),
+        static result => $"restored {Contents(result)} to {result.Path}" + (result.Client is null
+            ? Environment.NewLine + Invocation.Here(
+                "Start the bank and every client. 'blockchain admin status' shows whom the bank is waiting for.")
+            : string.Empty));
+
+    private static string Contents(BackupResult result) =>
+        result.Client is { } name ? $"the key and identity of {name}" : $"the bank's key and {result.Blocks} blocks";
+
+    private static Command Create(
+        string verb, string description, Func<Job, CancellationToken, Task<BackupResult>> run,
+        Func<BackupResult, string> describe)
+    {
+        Argument<string> path = new("DEST") { Description = "The folder of the backup." };
+        Setting<string> data = CommonSettings.Data();
+        Setting<string> name = new("--name", "A client, instead of the bank.", "NAME", null, Texts.Name);
+        Setting<string> store = new(
+            "--store", "The bank's PostgreSQL database, as for bank --store.", "SERVER", null, Texts.Text);
+        Option<bool> json = CommonSettings.Json();
+        return Verb.Create(
+            verb,
+            description,
+            $"blockchain {verb} /backups/monday\nblockchain {verb} /backups/alice --name alice",
+            [path, data.Option, name.Option, store.Option, json],
+            async context =>
+            {
+                SettingsReader settings = context.Settings;
+                string folder = context.Parsed.GetRequiredValue(path);
+                if (string.IsNullOrWhiteSpace(folder) || folder.StartsWith('-'))
+                {
+                    throw new CliException(ExitCode.Usage, $"'{folder}' is not a valid DEST. Name a folder.");
+                }
+
+                Job job = new(
+                    Path.GetFullPath(folder), DataFolders.Find(settings.Read(data)), settings.Read(name),
+                    settings.Read(store) is { } server ? LedgerSources.Server(server) : null);
+                bool asJson = settings.Read(json);
+                if (job is { Client: not null, Store: not null })
+                {
+                    settings.Fault("--store is for a bank and --name for a client. Give only one of them.");
+                }
+
+                settings.ThrowIfFaulty();
+                BackupResult result = await run(job, context.Stopping);
+                Console.Out.WriteLine(
+                    asJson ? JsonSerializer.Serialize(result, OperationsJson.Default.BackupResult) : describe(result));
+                return ExitCode.Done;
+            });
+    }
+
+    private sealed record Job(string Path, DataFolders Data, string? Client, PostgresAddress? Store);
+}

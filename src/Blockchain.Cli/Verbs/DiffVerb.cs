@@ -1,0 +1,51 @@
+using System.CommandLine;
+using System.Text.Json;
+using Blockchain.Cli.Ledgers;
+using Blockchain.Cli.Operations;
+using Blockchain.Commands;
+using Blockchain.Commands.Settings;
+using Blockchain.Host;
+
+namespace Blockchain.Cli.Verbs;
+
+/// <summary><c>blockchain diff FIRST SECOND</c>: the transfers that only one of two ledgers has.</summary>
+internal static class DiffVerb
+{
+    /// <summary>Creates the subcommand.</summary>
+    public static Command Create()
+    {
+        Argument<string> first = new("FIRST") { Description = "A folder, name, address, database or exported file." };
+        Argument<string> second = new("SECOND") { Description = "Another copy of the same ledger." };
+        Setting<string> data = CommonSettings.Data();
+        Option<bool> json = CommonSettings.Json();
+        return Verb.Create(
+            "diff",
+            "Lists the transfers that only one of two copies of a ledger has. Exits with 4 if they have diverged.",
+            "blockchain diff bank alice",
+            [first, second, data.Option, json],
+            async context =>
+            {
+                DataFolders folders = DataFolders.Find(context.Settings.Read(data));
+                bool asJson = context.Settings.Read(json);
+                context.Settings.ThrowIfFaulty();
+                LedgerDifference difference = await LedgerDiff.RunAsync(Find(first), Find(second), context.Stopping);
+                Console.Out.WriteLine(asJson
+                    ? JsonSerializer.Serialize(difference, OperationsJson.Default.LedgerDifference)
+                    : string.Join(Environment.NewLine, Describe(difference)));
+                return difference.Diverged ? ExitCode.Integrity : ExitCode.Done;
+
+                LedgerSource Find(Argument<string> source) => context.Parsed.GetRequiredValue(source) switch
+                {
+                    "-" => throw new CliException(ExitCode.Usage, "diff cannot read standard input. Name a file."),
+                    string text => LedgerSources.FindOne(text, folders),
+                };
+            });
+    }
+
+    private static IEnumerable<string> Describe(LedgerDifference difference) => difference.Sources
+        .SelectMany(side => side.Only.Select(entry => $"  block {entry.Block.Index}  {entry.Text}")
+            .DefaultIfEmpty("  nothing").Prepend($"only in {side.Source}:"))
+        .Prepend(difference.Diverged
+            ? $"the ledgers diverge at block {difference.Common}"
+            : $"the ledgers agree on the {difference.Common} blocks that both have");
+}

@@ -1,0 +1,44 @@
+using Blockchain.Bank.Postgres;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+using Blockchain.Host;
+using Blockchain.Tests.Bank;
+
+namespace Blockchain.Tests.Operations;
+
+[Collection(PostgresFixture.Name)]
+public sealed class PostgresOperationsTests(PostgresFixture server)
+{
+    [PostgresFact]
+    public async Task A_live_backup_is_restored_only_to_an_empty_database()
+    {
+        await using Site site = await RestoreTests.LoseATransferAsync(server.NewLedger());
+
+        await Assert.ThrowsAsync<CliException>(site.RestoreAsync);
+        site.Store = PostgresAddress.Parse(server.NewLedger());
+        string? head = (await site.RestoreAsync()).Head;
+        (await site.BackupAsync("cold")).Head.Should().Be(head);
+        await site.StartBankAsync();
+        await site.ClientAsync("bob");
+        await site.StatusAsync(status => status.Awaited is ["alice"]);
+        await site.MemberAsync("alice");
+
+        (await site.BalancesAsync()).Should().Be("bob 13.00, alice 7.00");
+    }
+
+    [PostgresFact]
+    public async Task A_bank_on_another_machine_takes_over_the_policy()
+    {
+        await using Site site = await Site.StartAsync(options => options.Deposit = new Money(5), server.NewLedger());
+        await Site.QuitAsync(await site.MemberAsync("bob"));
+        await site.AdminAsync("suspend", "bob");
+        await site.StopBankAsync();
+        Directory.CreateDirectory(site.PathOf("standby/bank"));
+        File.Copy(site.Folder.Key, site.PathOf("standby/bank/bank.key"));
+
+        await site.StartBankAsync(options => options.DataDirectory = site.PathOf("standby"));
+
+        (await site.RefusalOfAsync("bob")).Should().Be(JoinRefusal.Suspended);
+        site.Bank.Service.Policy.Deposit.Should().Be(new Money(5));
+    }
+}
