@@ -91,6 +91,7 @@ internal sealed class ClientDisk
     public void LoseUnflushed(Prng random, bool torn, bool clockMoved, Coverage coverage)
     {
         bool cut = Cut(_chain, ref _flushedBlocks, random, torn);
+        DropUnfinishedRequest();
         cut |= Cut(_intents, ref _flushedIntents, random, torn);
         coverage.Count(Happening.TornWrite, cut ? 1 : 0);
         Forget(coverage);
@@ -164,6 +165,17 @@ internal sealed class ClientDisk
             _flushedBlocks = 0;
             Checkpoint = null;
             _flushedCheckpoint = null;
+        }
+    }
+
+    // As the real chain file does when it is opened: the signature of a partial request cannot be checked.
+    private void DropUnfinishedRequest()
+    {
+        int first = _chain.FindLastIndex(block => block is not Block.Payment { Owner: null });
+        if (first >= 0 && !BlockGroup.IsFull(_chain[first], _chain.Count - first))
+        {
+            _chain.RemoveRange(first, _chain.Count - first);
+            _flushedBlocks = first;
         }
     }
 

@@ -78,7 +78,8 @@ internal sealed class Maintenance(World world)
         int accounts = Disk.Read(0, backup).Count(block => block is Block.Open);
         int last = Enumerable.Range(0, Disk.Count).LastOrDefault(i => Disk[i] is Block.Open or Block.KeyChange);
         return world.Clients.Any(client => client.Disk.Blocks == Disk.Count)
-            && world.Clients.Any(one => one.Id <= accounts && (last < backup || one.Disk.Checkpoint?.Index >= last));
+            && world.Clients.Any(one => one.Id <= accounts
+                && (last < backup || (one.Disk.Checkpoint is { Index: var at } && at >= last && at < one.Disk.Blocks)));
     }
 
     private void ResumeFaultsWhenRecovered() => world.Schedule.After(PollMs, () =>

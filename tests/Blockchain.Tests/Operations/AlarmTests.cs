@@ -69,8 +69,9 @@ public sealed class AlarmTests
         ClientHost bob = await site.MemberAsync("bob");
         await SmallNetwork.PayAsync(bob, 2, 1_00, "after");
         await Site.QuitAsync(bob);
-        await Site.EndOfAsync(await site.ClientAsync("alice"));
+        ClientHost alice = await site.ClientAsync("alice");
         await site.StatusAsync(status => status.State == BankStates.Alarm);
+        await Site.EndOfAsync(alice);
         await site.StopBankAsync();
 
         LedgerDifference fork = await site.DiffAsync("bank", "alice");

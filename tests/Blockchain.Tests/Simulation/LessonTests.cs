@@ -120,7 +120,7 @@ public sealed class LessonTests
         Recording recording = Recorder.Play(Find("two-histories"));
 
         Told<BankEvent.Ordered>(recording).Select(ordered => ordered.FirstIndex).Should().Equal(10, 10);
-        recording.Violation.Should().Be("alarm: client 1 (client-1): the bank has signed another ledger for client 3");
+        recording.Violation.Should().Be("alarm: client 3 (client-3): the bank has signed another ledger for client 1");
     }
 
     [Fact]
