@@ -1,4 +1,8 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
+using Blockchain.Core;
+using Blockchain.Simulator.Soak;
+using Blockchain.Simulator.Worlds;
 using Blockchain.Tests;
 using Blockchain.Web;
 using Blockchain.WebTests.Support;
@@ -12,7 +16,8 @@ public sealed class VerdictTests(Chromium browser)
     private const string Faults = "loss,duplicate,delay,reorder,partition,crash,bank-crash,pause,join,leave";
 
     /// <summary>A seed with two inside when messages may overtake each other.</summary>
-    private const int BrokenWithoutOrder = 11;
+    private static readonly Lazy<int> BrokenWithoutOrder = new(() => (int)Failures(ProtocolRules.Fifo, Faults)
+        .First(failure => failure.Violation!.Contains(" enters view ", StringComparison.Ordinal)).Seed);
 
     /// <summary>Reads worlds into the picture's model, as the page does.</summary>
     private const string Judge = """
@@ -29,42 +34,49 @@ public sealed class VerdictTests(Chromium browser)
         }
         """;
 
-    /// <summary>The shortest counterexample of each rule that can be taken out alone.</summary>
+    /// <summary>A counterexample of each rule that can be taken out alone.</summary>
     [BrowserFact]
     public async Task A_broken_world_says_in_words_what_is_broken_and_marks_it()
     {
         await using Site site = await Site.StartAsync(new UiOptions());
         await using Tab tab = await browser.OpenAsync(site.PageOf("/api/lessons"));
 
-        string[] told = await tab.Page.EvaluateAsync<string[]>(
-            """
-            async worlds => {
+        const string Explain = """
+            async world => {
                 const [{ Run }, { explain }] = await Promise.all([import("/run.js"), import("/breach.js")]);
-                const told = [];
-                for (const world of worlds) {
-                    const run = new Run(true);
-                    const answer = await fetch(`/api/worlds/seed?${world}`);
-                    (await answer.text()).trim().split("\n").forEach(line => run.add(JSON.parse(line)));
-                    const { head, causes } = explain(run);
-                    const words = head.map(part => part.lastChild?.textContent ?? part).join("");
-                    told.push([words, ...causes.map(one => one.kind ?? "block")].join(" "));
-                }
-                return told;
+                const run = new Run(true);
+                const answer = await fetch(`/api/worlds/seed?${world}`);
+                (await answer.text()).trim().split("\n").forEach(line => run.add(JSON.parse(line)));
+                const { head, causes } = explain(run);
+                const words = head.map(part => part.lastChild?.textContent ?? part).join("");
+                return [words, ...causes.map(one => one.kind ?? "block")].join(" ");
             }
-            """,
-            new[]
-            {
-                "without=fifo&seed=11", "without=epoch&seed=186", "without=dedup&seed=553", "without=catchup&seed=74",
-                "without=rejoin&seed=865", "without=one-bank&seed=7",
-            });
+            """;
+        (ProtocolRules Rule, string Word, string Expected)[] cases =
+        [
+            (ProtocolRules.Fifo, "fifo", "client N and client N are both inside. REQUEST REPLY"),
+            (ProtocolRules.Epoch, "epoch", "The bank takes a payment of an old view. block"),
+            (ProtocolRules.Dedup, "dedup", "The bank refuses client N, which is inside. block REFUSED"),
+            (ProtocolRules.Catchup, "catchup", "client N pays without knowing the ledger. REFUSED"),
+            (ProtocolRules.Rejoin, "rejoin", "client N can never pay again."),
+            (ProtocolRules.OneBank, "one-bank", "Two banks have written into one ledger."),
+        ];
 
-        told.Should().Equal(
-            "client 3 and client 2 are both inside. REQUEST REPLY",
-            "The bank takes a payment of an old view. block",
-            "The bank refuses client 2, which is inside. block REFUSED",
-            "client 2 pays without knowing the ledger. REFUSED",
-            "client 2 can never pay again.",
-            "Two banks have written into one ledger.");
+        foreach ((ProtocolRules rule, string word, string expected) in cases)
+        {
+            // A missing rule can fail in several ways.
+            List<string> told = [];
+            using IEnumerator<SeedResult> failures = Failures(rule, "all")
+                .Where(failure => rule != ProtocolRules.Rejoin || failure.Violation!.Contains("is not a member"))
+                .Take(30).GetEnumerator();
+            while (!told.Contains(expected) && failures.MoveNext())
+            {
+                string world = $"without={word}&seed={failures.Current.Seed}";
+                told.Add(Regex.Replace(await tab.Page.EvaluateAsync<string>(Explain, world), @"\d+", "N"));
+            }
+
+            told.Should().Contain(expected);
+        }
     }
 
     [BrowserFact]
@@ -110,7 +122,7 @@ public sealed class VerdictTests(Chromium browser)
                 return wrong.slice(0, 3);
             }
             """,
-            Enumerable.Range(BrokenWithoutOrder - 1, LongRun.Amount(usual: 3, full: 200))
+            Enumerable.Range(BrokenWithoutOrder.Value, LongRun.Amount(usual: 3, full: 200))
                 .Select(seed => $"seed={seed}&faults={Faults}"));
 
         wrong.Should().BeEmpty();
@@ -125,7 +137,7 @@ public sealed class VerdictTests(Chromium browser)
         string[] worlds =
         [
             .. from without in (string[])["", "fifo", "fence", "epoch", "dedup"]
-               from seed in Enumerable.Range(BrokenWithoutOrder - 1, seeds)
+               from seed in Enumerable.Range(BrokenWithoutOrder.Value, seeds)
                select $"seed={seed}&faults={Faults}&without={without}",
         ];
 
@@ -143,5 +155,20 @@ public sealed class VerdictTests(Chromium browser)
         }
 
         broken.Should().BePositive("some of the worlds break exclusion");
+    }
+
+    /// <summary>The seeds that fail without a rule. Any change to the protocol changes them.</summary>
+    private static IEnumerable<SeedResult> Failures(ProtocolRules without, string faults)
+    {
+        Simulator.Worlds.Faults.TryParse(faults, out Fault allowed, out _);
+        return Enumerable.Range(1, 1_000)
+            .Select(seed => SoakRunner.Run(new SoakOptions
+            {
+                First = (ulong)seed,
+                Last = (ulong)seed,
+                Faults = allowed,
+                Rules = ProtocolRules.All & ~without,
+            }).Failure)
+            .OfType<SeedResult>();
     }
 }
