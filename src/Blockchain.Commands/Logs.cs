@@ -6,6 +6,7 @@ using Serilog.Core;
 using Serilog.Events;
 using Serilog.Extensions.Logging;
 using Serilog.Filters;
+using Serilog.Formatting.Json;
 using Serilog.Sinks.SystemConsole.Themes;
 
 namespace Blockchain.Commands;
@@ -21,12 +22,14 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
     private const long MaxFileBytes = 256L << 20;
     private const int MaxFiles = 4;
     private const string Platform = "Microsoft";
-    private const string FileLine = "{Timestamp:yyyy-MM-dd HH:mm:ss.fff} {Level:u3} {Message:lj}{NewLine}{Exception}";
     private const string ErrorLine = "{Timestamp:HH:mm:ss} {Message:lj}{NewLine}";
     private Logger? _logger;
 
     /// <summary>The least level that is also written to standard error.</summary>
     public LogLevel Spoken { get; init; } = LogLevel.Warning;
+
+    /// <summary>Whether the file has one JSON object per event, with all of its properties.</summary>
+    public bool AsJson { get; init; }
 
     /// <summary>Begins the log of a host; a log begun before is closed.</summary>
     /// <param name="logging">The host's: <c>builder.Logging</c>.</param>
@@ -60,9 +63,8 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
             .MinimumLevel.Override(Platform, Convert(level > LogLevel.Warning ? level : LogLevel.Warning))
             .Filter.ByExcluding(IsPortInUse)
             .WriteTo.File(
+                AsJson ? new JsonFormatter(renderMessage: true) : new LogLine(),
                 file,
-                outputTemplate: FileLine,
-                formatProvider: CultureInfo.InvariantCulture,
                 fileSizeLimitBytes: MaxFileBytes,
                 rollOnFileSizeLimit: true,
                 retainedFileCountLimit: MaxFiles);
@@ -88,6 +90,10 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
     private static bool IsPortInUse(LogEvent entry) => Matching.FromSource(Platform)(entry)
         && entry.Exception?.GetBaseException() is SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse };
 
+    // A client's prompt or script reports its protocol events itself.
+    private static bool IsClientEvent(LogEvent entry) => LogLine.EventOf(entry)?.Id is >= 2000 and < 2020;
+
     private bool IsForPeople(LogEvent entry) =>
-        entry.Level >= Convert(Spoken) && entry.Exception is null && !Matching.FromSource(Platform)(entry);
+        entry.Level >= Convert(Spoken) && entry.Exception is null && !Matching.FromSource(Platform)(entry)
+        && !IsClientEvent(entry);
 }

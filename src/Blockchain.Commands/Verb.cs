@@ -16,6 +16,9 @@ public sealed record VerbContext(ParseResult Parsed, SettingsReader Settings, In
     /// <summary>Whether that level was asked for, and is not the default.</summary>
     public bool IsLogLevelGiven { get; init; }
 
+    /// <summary>Whether the log file is JSON.</summary>
+    public bool IsLogJson { get; init; }
+
     /// <summary>Cancelled when the process shall stop.</summary>
     public CancellationToken Stopping => Interruption.Token;
 }

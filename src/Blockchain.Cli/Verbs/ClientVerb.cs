@@ -3,6 +3,7 @@ using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
 using Blockchain.Commands;
 using Blockchain.Commands.Processes;
+using Blockchain.Commands.Settings;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Loop;
@@ -24,12 +25,13 @@ public static class ClientVerb
     public static Command Create()
     {
         ClientSettings settings = new();
+        Setting<bool> jsonLog = CommonSettings.JsonLog();
         Command client = Verb.Create(
             "client",
             "Runs a client: at a terminal with a prompt, else with the commands of -c or of standard input.",
             Examples,
-            settings.Symbols,
-            context => RunAsync(context, settings));
+            [.. settings.Symbols, jsonLog.Option],
+            context => RunAsync(context with { IsLogJson = context.Settings.Read(jsonLog) }, settings));
         client.Subcommands.Add(NewKeyVerb.Create());
         return client;
     }
@@ -66,7 +68,7 @@ public static class ClientVerb
     private static async Task<(int ExitCode, string Name)> RunOnceAsync(
         ClientOptions options, ClientManner manner, VerbContext context, ClientScript? script = null)
     {
-        using Logs logs = new(context.LogLevel, manner.IsInteractive);
+        using Logs logs = new(context.LogLevel, manner.IsInteractive) { AsJson = context.IsLogJson };
         await using ClientHost host = await ClientHost.StartAsync(
             options, (logging, folder) => logs.Configure(logging, ClientHost.LogPathOf(folder)), context.Stopping);
 

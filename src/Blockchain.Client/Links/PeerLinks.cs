@@ -302,15 +302,19 @@ internal sealed partial class PeerLinks
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "link to client {Peer} is up")]
+    [LoggerMessage(Level = LogLevel.Information, EventId = 2022, EventName = "PeerConnected",
+        Message = "link to client {Peer} is up")]
     private partial void LogUp(int peer);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "link to client {Peer} is down: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Information, EventId = 2023, EventName = "PeerDisconnected",
+        Message = "link to client {Peer} is down: {Reason}")]
     private partial void LogDown(int peer, string reason);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "there is no link to client {Peer}: {Trouble}")]
+    [LoggerMessage(Level = LogLevel.Warning, EventId = 2024, EventName = "PeerLinkFailed",
+        Message = "there is no link to client {Peer}: {Trouble}")]
     private partial void LogWrong(int peer, string trouble);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "a connection was refused: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, EventId = 2025, EventName = "PeerRefused",
+        Message = "a connection was refused: {Reason}")]
     private partial void LogRefused(string reason);
 }

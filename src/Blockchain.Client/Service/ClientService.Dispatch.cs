@@ -3,7 +3,6 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
-using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Client.Service;
 
@@ -126,12 +125,7 @@ internal sealed partial class ClientService
 
     private void Tell(ClientEvent happened)
     {
-        // Every reply heard would be most of the log, and its message is there at the debug level.
-        if (happened is not ClientEvent.ReplyHeard && logger.IsEnabled(LogLevel.Information))
-        {
-            LogEvent(_process.Clock, _wording.Of(happened));
-        }
-
+        ClientLog.Write(logger, happened, _process.Clock, _wording);
         if (happened is ClientEvent.JoinRefused)
         {
             bank.GiveUp();

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Net;
 using Blockchain.Client.Links;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
@@ -6,7 +7,6 @@ using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Host.Loop;
-using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Blockchain.Client.Service;
 
@@ -127,15 +127,18 @@ internal sealed partial class ClientService
     /// <inheritdoc/>
     public async Task<string?> AskRefusalAsync(CancellationToken cancellationToken)
     {
-        const string No = $"{nameof(HealthStatus.Unhealthy)}: ";
         try
         {
             using HttpResponseMessage answer =
                 await calls.Bank.GetReadyAsync(cancellationToken).ConfigureAwait(false);
-            string text = await answer.Content.ReadAsStringAsync(cancellationToken).ConfigureAwait(false);
 
-            // What follows the first sentence is for whoever runs the bank.
-            return text.StartsWith(No, StringComparison.Ordinal) ? text[No.Length..].Split(". ")[0] : null;
+            // Banks before 0.4.0 send no code, so their own message is passed on.
+            return answer.Headers.TryGetValues(BankStates.Header, out IEnumerable<string>? state)
+                ? BankStates.Explain(state.First())
+                : answer.StatusCode == HttpStatusCode.ServiceUnavailable
+                    && answer.Content.Headers.ContentType?.MediaType is null or "text/plain"
+                    ? Wording.Plain(await answer.Content.ReadAsStringAsync(cancellationToken).ConfigureAwait(false))
+                    : null;
         }
         catch (Exception fault) when (BankCalls.IsExpected(fault))
         {

@@ -190,7 +190,7 @@ internal sealed partial class ClientService(
         return input;
     }
 
-    [LoggerMessage(Level = LogLevel.Information,
+    [LoggerMessage(EventId = 2026, EventName = "ClientStarted", Level = LogLevel.Information,
         Message = "client {Name} starts, life {Incarnation}, {Blocks} blocks stored, {Intents} transfers unfinished, "
             + "listens at {Endpoint}, bank {Bank}")]
     private partial void LogStarts(
@@ -201,9 +201,6 @@ internal sealed partial class ClientService(
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "@{Clock} out {Output}")]
     private partial void LogOutput(long clock, string output);
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "@{Clock} {Event}")]
-    private partial void LogEvent(long clock, string @event);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "the bank or a member did not answer: {Reason}")]
     private partial void LogUnanswered(string reason);

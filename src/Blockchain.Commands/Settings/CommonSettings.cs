@@ -13,6 +13,16 @@ public static class CommonSettings
         null,
         Texts.Path);
 
+    /// <summary>The format of the log file; true for JSON.</summary>
+    public static Setting<bool> JsonLog() => new(
+        "--log-format", "Format of the log file: text or json.", "FORMAT", "text",
+        static text => text.ToLowerInvariant() switch
+        {
+            "text" => false,
+            "json" => true,
+            _ => throw new FormatException("a log format is text or json"),
+        });
+
     /// <summary>Output for programs.</summary>
     public static Option<bool> Json() => new("--json")
     {

@@ -1,0 +1,72 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Microsoft.Extensions.Logging;
+
+namespace Blockchain.Client.Service;
+
+/// <summary>Logs a client's protocol events with an id, a level and properties. Operators alert on the ids and names,
+/// so those never change. The message is the sentence that the prompt shows.</summary>
+internal static class ClientLog
+{
+    /// <summary>Logs one event.</summary>
+    public static void Write(ILogger logger, ClientEvent happened, long clock, Wording wording)
+    {
+        (int id, string name, LogLevel level) = Classify(happened);
+        if (!logger.IsEnabled(level))
+        {
+            return;
+        }
+
+        string text = wording.Of(happened);
+        KeyValuePair<string, object?>[] state =
+        [
+            new("Clock", clock), new("Event", text), .. Properties(happened),
+            new("{OriginalFormat}", "@{Clock} {Event:l}"),
+        ];
+        logger.Log(level, new EventId(id, name), state, null, static (all, _) => $"@{all[0].Value} {all[1].Value}");
+    }
+
+    private static (int Id, string Name, LogLevel Level) Classify(ClientEvent happened) => happened switch
+    {
+        ClientEvent.Accepted => (2001, "TransferAccepted", LogLevel.Information),
+        ClientEvent.Rejected => (2002, "TransferRejected", LogLevel.Information),
+        ClientEvent.Requested => (2003, "LockRequested", LogLevel.Information),
+        ClientEvent.Entered => (2004, "LockAcquired", LogLevel.Information),
+        ClientEvent.Left => (2005, "LockReleased", LogLevel.Information),
+        ClientEvent.Settled => (2006, "TransferSettled", LogLevel.Information),
+        ClientEvent.Received => (2007, "TransfersReceived", LogLevel.Information),
+        ClientEvent.Refused => (2008, "RequestRefused", LogLevel.Warning),
+        ClientEvent.Installed => (2009, "ViewInstalled", LogLevel.Information),
+        ClientEvent.Evicted => (2010, "ViewLeft", LogLevel.Information),
+        ClientEvent.JoinRefused => (2011, "JoinRefused", LogLevel.Error),
+        ClientEvent.BankUnreachable => (2012, "BankUnreachable", LogLevel.Warning),
+        ClientEvent.PeerFault => (2013, "PeerFault", LogLevel.Error),
+        ClientEvent.Alarm => (2014, "ForkDetected", LogLevel.Critical),
+        ClientEvent.ReplyHeard => (2015, "ReplyReceived", LogLevel.Trace),
+        _ => throw new InvariantException("the events of a client are closed"),
+    };
+
+    private static KeyValuePair<string, object?>[] Properties(ClientEvent happened) => happened switch
+    {
+        ClientEvent.Accepted e => Properties(e.Transfer),
+        ClientEvent.Rejected e => [new("Txid", e.Id), new("Reason", e.Reason)],
+        ClientEvent.Requested e => [new("Token", e.Token), new("Count", e.Transfers.Count)],
+        ClientEvent.Entered e => [new("Token", e.Token)],
+        ClientEvent.Left e => [new("Token", e.Token)],
+        ClientEvent.Settled e =>
+            [.. Properties(e.Block.Transfer), new("Index", e.Index), new("Outcome", e.Block.Outcome)],
+        ClientEvent.Received e => [new("Index", e.Index), new("Count", e.Transfers.Count)],
+        ClientEvent.Refused e => [new("Token", e.Token), new("Reason", e.Reason)],
+        ClientEvent.Installed e => [new("Epoch", e.View.Epoch), new("Cause", e.Cause)],
+        ClientEvent.Evicted e => [new("Epoch", e.Epoch)],
+        ClientEvent.JoinRefused e => [new("Reason", e.Reason)],
+        ClientEvent.PeerFault e => [new("Peer", e.Peer)],
+        ClientEvent.ReplyHeard e => [new("Peer", e.Peer)],
+        ClientEvent.Alarm { Evidence: var e } => [new("Index", e.Index), new("Hash", e.Own), new("OtherHash", e.Other)],
+        _ => [],
+    };
+
+    private static KeyValuePair<string, object?>[] Properties(Transfer transfer) =>
+        [new("Txid", transfer.Id), new("To", transfer.To), new("Amount", transfer.Amount)];
+}
