@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.Globalization;
+using Blockchain.Benchmarks.Backups;
 using Blockchain.Benchmarks.Growth;
 using Blockchain.Benchmarks.Mining;
 using Blockchain.Benchmarks.Network;
@@ -79,6 +80,10 @@ internal static class BenchCommand
         Description = "Measures instead how long users wait after a client or the bank has died.",
     };
 
+    private static readonly Setting<int> Backup = new(
+        "--backup", "Measures instead how much a live backup of this many blocks delays transfers.", "BLOCKS", null,
+        Texts.Number(GrowthRun.FewestBlocks, GrowthRun.MostBlocks));
+
     private static readonly Option<bool> Json = CommonSettings.Json();
 
     /// <summary>Makes the command.</summary>
@@ -98,11 +103,12 @@ internal static class BenchCommand
             scripts/bench --growth --blocks 1000,100000
             scripts/bench --pow
             scripts/bench --recovery
+            scripts/bench --backup 1000000
             scripts/bench --micro --filter '*HashLink*' --job short   (single pieces, by BenchmarkDotNet)
             """,
             [
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
-                Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery,
+                Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option,
                 Json,
             ],
             RunAsync);
@@ -134,11 +140,13 @@ internal static class BenchCommand
         bool asJson = settings.Read(Json);
         bool isPow = settings.Read(Pow);
         bool isRecovery = settings.Read(Recovery);
-        bool[] kinds = [isPow, isGrowth, isTls, isStranger, isRecovery, settings.IsGiven(Against)];
+        int backup = settings.Read(Backup);
+        bool[] kinds = [isPow, isGrowth, isTls, isStranger, isRecovery, backup > 0, settings.IsGiven(Against)];
         if (kinds.Count(static isWanted => isWanted) > 1)
         {
             settings.Fault(
-                "--pow, --growth, --tls, --stranger, --recovery and --against: one thing is measured at a time");
+                "--pow, --growth, --tls, --stranger, --recovery, --backup and --against: "
+                    + "one thing is measured at a time");
         }
 
         settings.ThrowIfFaulty();
@@ -155,6 +163,7 @@ internal static class BenchCommand
             options = options with { Data = scratch.FullName };
             return isGrowth ? await GrowAsync(options, blocks, asJson, context.Stopping)
                 : isStranger ? await BotherAsync(options, connections, asJson, context.Stopping)
+                : backup > 0 ? await BackUpAsync(options, backup, asJson, context.Stopping)
                 : isRecovery ? await RecoverAsync(options, asJson, context.Stopping)
                 : other is null ? await RunAsync(options, clients, asJson, context.Stopping)
                 : await CompareAsync(options, clients, other, asJson, context.Stopping);
@@ -225,6 +234,13 @@ internal static class BenchCommand
         }
 
         return ExitCode.Done;
+    }
+
+    private static async Task<int> BackUpAsync(BenchOptions options, int blocks, bool asJson, CancellationToken cancel)
+    {
+        BackupTimes times = await BackupRun.RunAsync(options.Data, blocks, cancel);
+        Console.Out.WriteLine(asJson ? times.ToJson() : times.ToString());
+        return times.IsWithinTarget ? ExitCode.Done : ExitCode.Failed;
     }
 
     private static async Task<int> RecoverAsync(BenchOptions options, bool asJson, CancellationToken cancellation)

@@ -21,6 +21,7 @@ internal sealed class PostgresServer : IAsyncDisposable
     private readonly string _folder;
     private readonly int _port;
     private readonly string? _user = Environment.UserName == RootUser ? FindUser() : null;
+    private string[] _launcher = [];
 
     private PostgresServer(string folder, int port)
     {
@@ -54,10 +55,12 @@ internal sealed class PostgresServer : IAsyncDisposable
     /// <param name="cancellation">Ends the start.</param>
     /// <param name="port">Where it listens; 0 for a free one.</param>
     /// <exception cref="CliException">There is none on this machine, or it does not start.</exception>
-    public static Task<PostgresServer> StartAsync(string folder, CancellationToken cancellation, int port = 0) =>
+    /// <param name="launcher">A command prefix, such as one that enters a network namespace.</param>
+    public static Task<PostgresServer> StartAsync(
+        string folder, CancellationToken cancellation, int port = 0, string[]? launcher = null) =>
         StartAsync(folder, port, server => server.RunAsync(
             server.Tool("initdb"), ["-D", server.Data, "-A", "trust", "-U", Owner, "--no-sync"], cancellation),
-            cancellation);
+            cancellation, launcher);
 
     /// <summary>Starts a copy of this one, and has each commit wait for it.</summary>
     /// <param name="folder">A folder for it, which must not exist.</param>
@@ -110,9 +113,10 @@ internal sealed class PostgresServer : IAsyncDisposable
     }
 
     private static async Task<PostgresServer> StartAsync(
-        string folder, int port, Func<PostgresServer, Task> fill, CancellationToken cancellation)
+        string folder, int port, Func<PostgresServer, Task> fill, CancellationToken cancellation,
+        string[]? launcher = null)
     {
-        PostgresServer server = new(folder, port > 0 ? port : Ports.Free());
+        PostgresServer server = new(folder, port > 0 ? port : Ports.Free()) { _launcher = launcher ?? [] };
         try
         {
             await server.StartAsync(fill, cancellation);
@@ -171,9 +175,9 @@ internal sealed class PostgresServer : IAsyncDisposable
     private async Task RunAsync(string path, IReadOnlyList<string> arguments, CancellationToken cancellation)
     {
         bool changesUser = _user is not null && path.StartsWith(_binaries, StringComparison.Ordinal);
-        ProcessStartInfo start = changesUser
-            ? new ProcessStartInfo("runuser", ["-u", _user!, "--", path, .. arguments])
-            : new ProcessStartInfo(path, arguments);
+        string[] user = changesUser ? ["runuser", "-u", _user!, "--"] : [];
+        string[] command = [.. _launcher, .. user, path, .. arguments];
+        ProcessStartInfo start = new(command[0], command[1..]);
         start.RedirectStandardInput = true;
         start.RedirectStandardOutput = true;
         start.WorkingDirectory = _folder;

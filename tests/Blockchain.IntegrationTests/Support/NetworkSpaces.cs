@@ -56,6 +56,9 @@ internal sealed class NetworkSpaces : IDisposable
         "ip", data, new Dictionary<string, string>(),
         ["netns", "exec", _prefix + name, "dotnet", ProcessRunner.Executable, .. arguments]);
 
+    /// <summary>The command prefix that runs a program on one of them.</summary>
+    public string[] Launcher(string name) => ["ip", "netns", "exec", _prefix + name];
+
     public void Dispose()
     {
         foreach (string name in _names)
