@@ -149,6 +149,7 @@ internal sealed partial class BankLink(
             using WebSocket socket = await DialAsync($"{BankRoutes.RecoveryKey}={folder.Keys.PublicKey}", idle.Token)
                 .ConfigureAwait(false);
             LinkConnection connection = new(socket);
+            Trouble = null;
             idle.CancelAfter(RecoveryIdleTimeout);
             await connection.RunAsync(
                 frame =>

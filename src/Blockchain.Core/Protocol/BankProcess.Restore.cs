@@ -10,7 +10,9 @@ public sealed partial class BankProcess
 {
     /// <summary>The accounts that a restored bank is waiting for: those that have not reported, and those that hold
     /// blocks that it has not recovered.</summary>
-    public IReadOnlyList<int> Awaited => IsRecoveryOpen && Policy.AwaitsAllAccounts ? Outstanding() : [];
+    public IReadOnlyList<int> Awaited => !IsRecoveryOpen ? []
+        : Policy.AwaitsAllAccounts ? Outstanding()
+        : [.. _toHear.Where(IsAboutToReport).Order()];
 
     /// <summary>Whether the bank has appended nothing of its own yet, so missing blocks can still be recovered.
     /// </summary>
@@ -25,6 +27,10 @@ public sealed partial class BankProcess
 
     private int[] Outstanding() =>
         [.. Enumerable.Range(1, Ledger.Accounts.Count).Where(id => !HasSpoken(id) || _recovery.Surplus(id) > 0)];
+
+    // Continuing between a member's handshake and its hello could fork the ledger, so it gets up to one more lease.
+    private bool IsAboutToReport(int member) =>
+        _state.MayBeBackup && IsConnected(member) && !HasSpoken(member) && _nowMs - _state.LeaseMs < _gatherUntilMs;
 
     private bool HasSpoken(int account) => _clients.GetValueOrDefault(account) is { HasSpoken: true };
 

@@ -45,4 +45,17 @@ public sealed class StalledMemberTests
         ViewRuleTests.AllSettled(network);
         network.Clients[1].Happened<ClientEvent.Alarm>().Should().BeEmpty();
     }
+
+    [Theory]
+    [InlineData(3_000, BankPhase.Gathering)]
+    [InlineData(4_500, BankPhase.Serving)]
+    public void A_copied_ledger_waits_one_more_lease_for_the_hello_of_a_connected_member(int ms, BankPhase phase)
+    {
+        TestNetwork network = ViewRuleTests.Members(2);
+
+        network.RestartBank(keep: network.BankStored.Count);
+        network.RunFor(ms, hold: envelope => envelope.Message is ToBank.Hello && envelope.From == 2);
+
+        network.Bank.Phase.Should().Be(phase);
+    }
 }
