@@ -15,6 +15,7 @@ public static class All
         AdminVerb.Create(),
         InviteVerb.Create(),
         ClientVerb.Create(),
+        StatementVerb.Create(),
         ExportVerb.Create(),
         ReceiptVerb.Create(),
         VerifyVerb.Create(),

@@ -19,6 +19,7 @@ internal sealed class ClientApplication
         Queries = new ClientQueries(session);
         Transfers = new TransferOperations(session, Queries, keys);
         Batches = new BatchOperations(session, keys);
+        Statements = new StatementQueries(session);
         History = new TransferHistory(session, Queries);
     }
 
@@ -29,6 +30,8 @@ internal sealed class ClientApplication
     public TransferOperations Transfers { get; }
 
     public BatchOperations Batches { get; }
+
+    public StatementQueries Statements { get; }
 
     public TransferHistory History { get; }
 

@@ -50,6 +50,8 @@ internal sealed class ClientQueries(IClientSession session)
 
     public Task<IReadOnlyCollection<Transfer>> PendingAsync() => session.ReadAsync(process => process.Pending);
 
+    public Task<BookingTimes> BookingTimesAsync() => session.ReadAsync(process => process.Ledger.Bookings.Times());
+
     public Task<WhyReport> WhyAsync() => session.ReadAsync(process => process.Why());
 
     public Task<PeerLine[]> PeersAsync() => session.ReadAsync(process => process.View?.Members

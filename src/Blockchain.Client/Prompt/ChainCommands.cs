@@ -7,6 +7,7 @@ using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Http;
+using Blockchain.Host.Statements;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
@@ -73,9 +74,10 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
         }
 
         Wording wording = await session.NamesAsync();
+        BookingTimes times = await queries.BookingTimesAsync();
         List<string> lines = count == 0
             ? [$"nothing about {wording.Client(id)}"]
-            : [.. Table(shown, wording, hasMemo: true)];
+            : [.. Table(shown, wording, DateOf)];
         if (shown.Count < count)
         {
             lines.Insert(
@@ -84,8 +86,10 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
                     + $"{MaxBlocks}");
         }
 
-        return new Reply(
-            ExitCode.Done, lines, new ChainAnswer("history", [.. shown.Select(ToDto)], count - shown.Count));
+        ChainAnswer answer = new("history", [.. shown.Select(ToDto)], count - shown.Count);
+        return new Reply(ExitCode.Done, lines, answer with { Dates = [.. shown.Select(DateOf)] });
+
+        DateTime DateOf(StoredBlock block) => Period.TimeOf(times.Of(block.Block, block.Index));
     }
 
     private async Task<StoredBlock?> FindAsync(string which)
@@ -149,11 +153,11 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
     private static BlockDto ToDto(StoredBlock block) =>
         BlockJson.From(block.Block, block.Index, block.Previous, block.Hash, block.Settled);
 
-    /// <param name="hasMemo">The memo stands last and in the place of the hash: 80 columns have no room for
-    /// both.</param>
-    private static IEnumerable<string> Table(IEnumerable<StoredBlock> blocks, Wording wording, bool hasMemo = false)
+    /// <param name="dateOf">If given, the date and memo are shown instead of the hash.</param>
+    private static IEnumerable<string> Table(
+        IEnumerable<StoredBlock> blocks, Wording wording, Func<StoredBlock, DateTime>? dateOf = null)
     {
-        string[] last = hasMemo ? ["settled", "memo"] : ["hash", "settled"];
+        string[] last = dateOf is not null ? ["settled", "date", "memo"] : ["hash", "settled"];
         TextTable table = new([">block", "key", "kind", "from", "to", ">amount", "status", .. last]);
         Block.View? before = null;
         foreach (StoredBlock block in blocks)
@@ -169,8 +173,8 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
                 _ => throw new InvariantException("the kinds of block are closed"),
             };
             string settled = block.Settled ? "yes" : "no";
-            string memo = block.Block is Block.Payment paid ? Wording.Plain(paid.Transfer.Memo) : string.Empty;
-            last = hasMemo ? [settled, memo] : [block.Hash.Short, settled];
+            string memo = Wording.Plain(block.Block.Memo);
+            last = dateOf is not null ? [settled, $"{dateOf(block):yyyy-MM-dd}", memo] : [block.Hash.Short, settled];
             table.Add(
             [
                 block.Index.ToString(), Wording.Of(block.Block.Key), block.Block.Kind, from, to, amount, status,

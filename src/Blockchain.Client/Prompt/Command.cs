@@ -1,6 +1,7 @@
 using System.Globalization;
 using Blockchain.Client.Application;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Statements;
 
 namespace Blockchain.Client.Prompt;
 
@@ -32,7 +33,7 @@ public abstract record Command
     internal Needs Needs => this switch
     {
         Transfer { DryRun: true } or Pay { DryRun: true } or Balance or Balances => Needs.Bank,
-        Chain or OneBlock or History or Verify => Needs.Chain,
+        Chain or OneBlock or History or Statement or BalanceAt or Verify => Needs.Chain,
         Queue or Why or Clock or Peers => Needs.View,
         Cancel or Help or Log or Clear or Exit => Needs.Nothing,
         _ => Needs.Membership,
@@ -72,6 +73,14 @@ public abstract record Command
 
     /// <summary>All balances, from the bank.</summary>
     public sealed record Balances : Command;
+
+    /// <summary>Balances at the end of a day, from the client's chain.</summary>
+    /// <param name="Account">Null for the client's own.</param>
+    public sealed record BalanceAt(AccountWord? Account, bool AllAccounts, DateOnly Day) : Command;
+
+    /// <summary>An account's statement.</summary>
+    /// <param name="Account">Null for the client's own.</param>
+    public sealed record Statement(AccountWord? Account, Period Period, StatementFormat Format) : Command;
 
     /// <summary>The chain as a table.</summary>
     /// <param name="Last">How many blocks from the end; null for the default.</param>

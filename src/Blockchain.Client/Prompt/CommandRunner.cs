@@ -15,6 +15,7 @@ public sealed class CommandRunner
     private readonly Action<string>? _notice;
     private readonly ChainCommands _chain;
     private readonly StateCommands _state;
+    private readonly StatementCommand _statement;
     private readonly TransferCommand _transfer;
     private readonly ListCommand _list;
 
@@ -33,6 +34,7 @@ public sealed class CommandRunner
         (_app, _notice) = (app, notice);
         _chain = new ChainCommands(app.Session, app.Queries);
         _state = new StateCommands(app.Session, app.Queries);
+        _statement = new StatementCommand(app, notice);
         _transfer = new TransferCommand(app, notice);
         _list = new ListCommand(app, notice, listed);
     }
@@ -102,6 +104,8 @@ public sealed class CommandRunner
             : await NotFoundAsync(account),
         Command.Balance => await _state.BalanceAsync(null, cancellationToken),
         Command.Balances => await _state.BalancesAsync(cancellationToken),
+        Command.BalanceAt past => await _statement.RunAsync(past, cancellationToken),
+        Command.Statement statement => await _statement.RunAsync(statement, cancellationToken),
         Command.Chain chain => await _chain.ChainAsync(chain.Last, chain.Full),
         Command.OneBlock block => await _chain.BlockAsync(block.Which),
         Command.History { Account: { } account } history => await FindAsync(account) is { } id

@@ -31,6 +31,8 @@ internal static class CompletionSource
         ("transfer", > 2) => ["--key", "--wait"],
         ("pay", 2) => ["--dry-run", "--yes"],
         ("balance", 1) => [.. names, "all"],
+        ("balance", 2) => ["--at"],
+        ("statement", _) => [.. place == 1 ? names : [], "--from", "--to", "--format"],
         ("history", 1) => [.. names, "last"],
         ("history", 2) => ["last"],
         ("print chain", 1) => ["all", "chain", "full", "last"],

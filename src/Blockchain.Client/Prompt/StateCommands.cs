@@ -26,28 +26,29 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
                 "this client has no account yet. It gets one when the bank is reached.");
         }
 
-        AccountDto answer = await session.BalanceAsync(id, cancellationToken);
-        return new Reply(
-            ExitCode.Done, [$"{answer.Id}  {answer.Name}  {answer.Balance}"],
-            new BalanceAnswer("balance", answer.Id, answer.Balance));
+        return Render(LineOf(await session.BalanceAsync(id, cancellationToken)));
     }
 
-    public async Task<Reply> BalancesAsync(CancellationToken cancellationToken)
+    public async Task<Reply> BalancesAsync(CancellationToken cancellationToken) =>
+        Render([.. (await session.BalancesAsync(cancellationToken)).Select(LineOf)]);
+
+    public static Reply Render(BalanceLine account) => new(
+        ExitCode.Done, [$"{account.Id}  {account.Name}  {account.Balance}"],
+        new BalanceAnswer("balance", account.Id, account.Balance));
+
+    public static Reply Render(BalanceLine[] accounts)
     {
-        AccountDto[] accounts = await session.BalancesAsync(cancellationToken);
         decimal total = 0;
         TextTable table = new(">client", "name", ">balance");
-        foreach (AccountDto account in accounts)
+        foreach (BalanceLine account in accounts)
         {
             table.Add(account.Id.ToString(), account.Name, account.Balance);
-            total += decimal.Parse(account.Balance, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture);
+            total += decimal.Parse(account.Balance, CultureInfo.InvariantCulture);
         }
 
         string sum = total.ToString("0.00", CultureInfo.InvariantCulture);
         table.Add(string.Empty, "total", sum);
-        BalanceLine[] lines =
-            [.. accounts.Select(account => new BalanceLine(account.Id, account.Name, account.Balance))];
-        return new Reply(ExitCode.Done, [.. table.Lines()], new BalancesAnswer("balances", lines, sum));
+        return new Reply(ExitCode.Done, [.. table.Lines()], new BalancesAnswer("balances", accounts, sum));
     }
 
     public async Task<Reply> QueueAsync()
@@ -118,6 +119,8 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
         string[] lines = peers.Length == 0 ? ["no other members"] : [.. table.Lines()];
         return new Reply(ExitCode.Done, lines, new PeersAnswer("peers", peers));
     }
+
+    private static BalanceLine LineOf(AccountDto account) => new(account.Id, account.Name, account.Balance);
 
     private static string[] QueueTable(
         int id, IReadOnlyList<QueueEntry> entries, Transfer[] waiting, Wording wording)

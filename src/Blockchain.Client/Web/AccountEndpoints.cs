@@ -4,6 +4,7 @@ using System.Runtime.CompilerServices;
 using Blockchain.Client.Application;
 using Blockchain.Host;
 using Blockchain.Host.Http;
+using Blockchain.Host.Statements;
 using Blockchain.Payments;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -26,6 +27,9 @@ internal static class AccountEndpoints
         group.MapGet("/history", HistoryAsync).WithName("getHistory")
             .WithSummary("A page of the account's settled transfers, oldest first, starting at block 'from'.")
             .Produces<PaymentPage>().ProducesProblem(400);
+        group.MapGet("/statement", StatementAsync).WithName("getStatement")
+            .WithSummary("An account's statement for a period, as json, text, csv or hledger.")
+            .Produces<Statement>().ProducesProblem(400).ProducesProblem(404);
         group.MapGet($"{ClientRoutes.Transfers}/stream", Stream).WithName("streamTransfers")
             .WithSummary("The account's settled transfers as server-sent events. The event id is the block index.")
             .Produces<Payment>(200, "text/event-stream").ProducesProblem(400);
@@ -63,6 +67,14 @@ internal static class AccountEndpoints
         return TypedResults.Ok(new PaymentPage(
             [.. found.Take(limit).Select(each => each.ToPayment())], found.ElementAtOrDefault(limit)?.Index));
     }
+
+    private static Task<IResult> StatementAsync(
+        [AsParameters] StatementRequest request, HttpContext http, ClientApplication app) =>
+        request.AnswerAsync(http, async period =>
+        {
+            await app.Wait().ReadyAsync(Needs.Chain, http.RequestAborted);
+            return await app.Statements.ReadAsync(request.Account, period, http.RequestAborted);
+        });
 
     // Last-Event-ID wins over 'from', because a reconnecting EventSource repeats its original URL.
     private static IResult Stream(

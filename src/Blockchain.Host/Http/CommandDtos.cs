@@ -91,7 +91,12 @@ public sealed record BalanceLine(int Id, string Name, string Balance);
 /// <param name="Earlier">How many more there are before them; null for "block".</param>
 public sealed record ChainAnswer(
     string Command, BlockDto[] Blocks,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] long? Earlier = null);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] long? Earlier = null)
+{
+    /// <summary>For "history": the booking time of each block, in UTC.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTime[]? Dates { get; init; }
+}
 
 /// <summary>The request queue.</summary>
 /// <param name="Command">"queue".</param>

@@ -30,6 +30,7 @@ namespace Blockchain.Host.Http;
 [JsonSerializable(typeof(PaymentsAnswer))]
 [JsonSerializable(typeof(BalanceAnswer))]
 [JsonSerializable(typeof(BalancesAnswer))]
+[JsonSerializable(typeof(Statement))]
 [JsonSerializable(typeof(ChainAnswer))]
 [JsonSerializable(typeof(QueueAnswer))]
 [JsonSerializable(typeof(WhyAnswer))]

@@ -1,6 +1,7 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
+using Blockchain.Host.Statements;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -26,6 +27,7 @@ internal sealed class ChainEndpoints(HeldChainReader reader)
     public void Map(IEndpointRouteBuilder app)
     {
         app.MapGet("/api/ledger", ReadAsync);
+        app.MapGet("/api/statement", StatementAsync);
         app.MapGet("/api/chains", async (CancellationToken cancel) =>
             TypedResults.Ok(Tampering.Judge(await reader.ReadAllAsync(cancel), change: null)));
         app.MapPost("/api/tamper", async (TamperDto change, CancellationToken cancel) =>
@@ -39,6 +41,29 @@ internal sealed class ChainEndpoints(HeldChainReader reader)
                 Postings = [.. chain.Blocks.Select(PostingsOf)],
             })
             : Problems.Unavailable("neither the bank nor a client can be reached.");
+
+    private async Task<IResult> StatementAsync([AsParameters] StatementRequest request, HttpContext http)
+    {
+        LedgerState ledger = new();
+        if (await reader.ReadAsync(http.RequestAborted) is not { Blocks: var blocks }
+            || blocks.Any(block => ledger.TryAppend(block) != LedgerFault.None))
+        {
+            return Problems.Unavailable("no valid ledger can be read from the bank or a client.");
+        }
+
+        return !int.TryParse(request.Account, out int account) || ledger.Find(account) is null
+            ? Problems.NotFound("no account has this number.")
+            : await request.AnswerAsync(http, period =>
+            {
+                StatementBuilder statement = new(ledger, ledger.Count, account, period);
+                foreach (int i in statement.Ranges.SelectMany(range => Enumerable.Range((int)range.From, range.Count)))
+                {
+                    statement.Add(blocks[i], i);
+                }
+
+                return Task.FromResult<StatementBuilder?>(statement);
+            });
+    }
 
     private static PostingDto[] PostingsOf(Block block) =>
         [.. block.Postings.Select(each => new PostingDto(each.Account, each.Amount.ToString(), each.Counterparty))];

@@ -4,6 +4,7 @@ import { balanceChart, topOfScale } from "./chart.js";
 import { accountsOf, cents, money, signed } from "./ledger.js";
 import { Processes, joiningForm, paymentForm } from "./processes.js";
 import { get } from "./server.js";
+import { statementPanel } from "./statement.js";
 
 export const keys = [["↑ ↓", "another account"]];
 
@@ -15,6 +16,7 @@ let accounts = new Map();
 let ledger = { blocks: [] };
 let chosen = 1;
 let isWhole = false;
+const statement = statementPanel(() => accounts.get(chosen));
 
 export async function open(main) {
     chosen = Number(new URLSearchParams(location.search).get("account") ?? 1);
@@ -25,7 +27,8 @@ export async function open(main) {
                 h("div", { id: "accounts", class: "rows", onkeydown: move }),
                 h("div", { id: "joining" }), h("div", { id: "flows", class: "table", tabindex: 0 })),
             h("section", { id: "account", class: "card", "aria-label": "Account" },
-                h("div", { id: "summary" }), h("div", { id: "paying" }), h("p", { id: "notice", role: "status" }), h("div", { id: "history" }))));
+                h("div", { id: "summary" }), h("div", { id: "paying" }), h("p", { id: "notice", role: "status" }), h("div", { id: "history" }),
+                statement.element)));
     processes.addEventListener("change", drawActions);
     processes.addEventListener("say", ({ detail }) => {
         $("#notice").className = detail.isBad ? "bad" : "";
@@ -83,6 +86,7 @@ function draw() {
     show($("#flows"), all.length > 1 && drawFlows(all));
     if (accounts.has(chosen)) {
         drawAccount(accounts.get(chosen));
+        statement.refresh();
     }
 }
 

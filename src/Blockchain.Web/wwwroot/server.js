@@ -53,6 +53,9 @@ const keyHeader = () => ({ "X-Blockchain-Key": sessionStorage.getItem(KEY) ?? ""
 /** Asks for JSON. */
 export const get = async path => (await reach(path, { headers: keyHeader() })).json();
 
+/** Downloads a file. */
+export const getFile = async path => (await reach(path, { headers: keyHeader() })).blob();
+
 /** Asks for lines of JSON. */
 export async function getLines(path) {
     const text = await (await reach(path)).text();

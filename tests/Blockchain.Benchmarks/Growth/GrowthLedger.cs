@@ -4,6 +4,7 @@ using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Keys;
+using Blockchain.Host.Statements;
 
 namespace Blockchain.Benchmarks.Growth;
 
@@ -18,6 +19,7 @@ internal sealed class GrowthLedger : IDisposable
     private const int RandomBits = 80;
     private const string ClientName = "growth";
     private static readonly int[] RequestLengths = [1, 10, 100];
+    private static readonly Period Year = Period.Parse("2026-01", "2026-12");
     private static readonly Money Deposit = new(1_000_00);
 
     private readonly string _data;
@@ -28,6 +30,7 @@ internal sealed class GrowthLedger : IDisposable
     private readonly List<Block> _blocks = [];
     private readonly List<Hash> _hashes = [];
     private long _requests;
+    private long _length;
 
     private GrowthLedger(string data)
     {
@@ -89,6 +92,7 @@ internal sealed class GrowthLedger : IDisposable
 
     private void Store(long count, CancellationToken cancellation)
     {
+        _length = count;
         Directory.CreateDirectory(BankFolder.Path);
         using SqliteLedgerStore store = SqliteLedgerStore.Open(BankFolder);
         using ClientFolder client = OpenClient();
@@ -158,5 +162,6 @@ internal sealed class GrowthLedger : IDisposable
     private TransferId NewId() => new(
         ((UInt128)Now() << RandomBits) | ((UInt128)_random.NextInt64(1 << 16) << 64) | (ulong)_random.NextInt64());
 
-    private static long Now() => TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
+    // The blocks are spread evenly over the year 2026.
+    private long Now() => Year.FromMs + ((Year.UntilMs - Year.FromMs) / _length * _state.Count);
 }

@@ -5,6 +5,7 @@ using Blockchain.Cli.Ledgers;
 using Blockchain.Client.Files;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Statements;
 
 namespace Blockchain.Benchmarks.Growth;
 
@@ -61,6 +62,7 @@ internal sealed class GrowthRun(string data, int rounds, Action<string> tell)
                 new("verify a bank's folder", "verify_bank_us", "us", await TimeAsync(() => VerifyAsync(bank))),
                 new("export", "export_us", "us", await TimeAsync(
                     () => LedgerExport.WriteAsync(client, Stream.Null, cancellation))),
+                new("one month's statement", "statement_us", "us", MonthStatement(ledger) / count),
             ]);
         }
         finally
@@ -126,6 +128,24 @@ internal sealed class GrowthRun(string data, int rounds, Action<string> tell)
         }
 
         return Stats.Median(taken);
+    }
+
+    // The first request to a running client. The account takes part in every transfer: a twelfth of the ledger.
+    private static double MonthStatement(GrowthLedger ledger)
+    {
+        using ClientFolder folder = ledger.OpenClient();
+        long start = Stopwatch.GetTimestamp();
+        StatementBuilder statement = new(folder.Ledger, folder.Ledger.Count, 1, Period.Parse("2026-06", "2026-06"));
+        foreach ((long from, int count) in statement.Ranges)
+        {
+            foreach ((int offset, Block block) in folder.Chain.Read(from, count).Index())
+            {
+                statement.Add(block, from + offset);
+            }
+        }
+
+        StatementFormat.Parse("csv").Render(statement.Build());
+        return Stats.Microseconds(Stopwatch.GetTimestamp() - start);
     }
 
     private static long Memory(GrowthLedger ledger)

@@ -146,7 +146,7 @@ public sealed class BenchTests : IDisposable
         {
             Names(row).Should().Equal(
                 "blocks", "insert_us", "client_bytes", "client_start_us", "bank_start_us", "verify_client_us",
-                "verify_bank_us", "export_us");
+                "verify_bank_us", "export_us", "statement_us");
             row.EnumerateObject().Should().OnlyContain(cost => cost.Value.GetDouble() > 0);
         }
 

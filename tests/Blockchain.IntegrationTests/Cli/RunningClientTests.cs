@@ -36,7 +36,7 @@ public sealed class RunningClientTests : IAsyncLifetime
             ("cancel k", "too late"), ("balance", "alice  8.00"), ("print chain", "TRANSFER"), ("block 0", "VIEW"),
             ("queue", "empty"), ("why", "no request"), ("all", "20.00"), ("clock", "Member"), ("peers", "no other"),
             ("history", "Bob's #12"), ("verify", "verified"), ("log", "client.log"), ("help", "cancel"),
-            ("clear; b", "8.00"), ("b; exit", "8.00"),
+            ("statement", "closing balance"), ("clear; b", "8.00"), ("b; exit", "8.00"),
         ];
         CommandTable.All.Should().OnlyContain(spec => cases.Any(each => each.Command.Contains(spec.Name)));
 

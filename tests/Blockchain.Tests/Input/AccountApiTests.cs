@@ -90,6 +90,10 @@ public sealed class AccountApiTests : IAsyncLifetime
         PaymentPage rest = await api.GetHistoryAsync(page.Next!.Value);
         page.Transfers.Concat(rest.Transfers).Select(each => each.Memo).Should().Equal("first", "while down", "live");
         rest.Next.Should().BeNull();
+
+        using HttpClient http = Authorized();
+        (await http.GetStringAsync("/statement?format=csv")).Should().Contain(",bob,0.01,10.01,live\n");
+        (await http.GetAsync("/statement?since=2026-01")).StatusCode.Should().Be(HttpStatusCode.BadRequest);
     }
 
     [Fact]
@@ -120,7 +124,7 @@ public sealed class AccountApiTests : IAsyncLifetime
         using HttpClient http = new() { BaseAddress = _alice.Address };
         JsonNode document = JsonNode.Parse(await http.GetStringAsync("/openapi/v1.json"))!;
 
-        foreach (string route in new[] { "/balance", "/history", "/transfers", "/transfers/stream" })
+        foreach (string route in new[] { "/balance", "/history", "/statement", "/transfers", "/transfers/stream" })
         {
             (await http.GetAsync(route)).StatusCode.Should().Be(HttpStatusCode.Unauthorized);
             document["paths"]![route]!["get"]!["security"]![0]!["clientToken"].Should().NotBeNull();
@@ -137,12 +141,17 @@ public sealed class AccountApiTests : IAsyncLifetime
 
     private static string Body(string members) => $$"""{"to":"bob","amount":"0.10"{{members}}}""";
 
+    private HttpClient Authorized() => new()
+    {
+        BaseAddress = _alice.Address,
+        DefaultRequestHeaders = { Authorization = new("Bearer", File.ReadAllLines(Path.Combine(Folder, "token"))[0]) },
+    };
+
     private IAccountApi Connect() => PaymentApi.ConnectAccount(_alice.Address.ToString(), Folder);
 
     private async Task<(int Status, JsonNode Body)> PostAsync(string body, string header = "Accept:*/*")
     {
-        using HttpClient http = new() { BaseAddress = _alice.Address };
-        http.DefaultRequestHeaders.Authorization = new("Bearer", File.ReadAllLines(Path.Combine(Folder, "token"))[0]);
+        using HttpClient http = Authorized();
         http.DefaultRequestHeaders.Add(header.Split(':')[0], header.Split(':')[1]);
         using HttpResponseMessage response =
             await http.PostAsync("/transfers", new StringContent(body, Encoding.UTF8, "application/json"));

@@ -1,5 +1,6 @@
 using Blockchain.Client.Prompt;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Statements;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Tests.Terminal;
@@ -31,6 +32,7 @@ public sealed class CommandGrammarTests
         { "pay --dry-run 'for May.csv'", new Command.Pay("for May.csv", true) },
         { "b Bob", new Command.Balance(Bob with { Name = "Bob" }) },
         { "balance", new Command.Balance(null) },
+        { "statement", new Command.Statement(null, default, StatementFormat.Parse("text")) },
         { "bal 3", new Command.Balance(3) },
         { "b", new Command.Balance(null) },
         { "B ALL", new Command.Balances() },
@@ -134,7 +136,7 @@ public sealed class CommandGrammarTests
     [InlineData("pay --dry-run",
         "pay: name one file, in quotes if it has spaces. Usage: pay FILE.csv [--dry-run] [--yes], "
         + "or pay TO AMOUNT [MEMO]")]
-    [InlineData("balance 1 2", "balance: too many words. Usage: balance [CLIENT|all]")]
+    [InlineData("balance 1 2", "balance: too many words. Usage: balance [CLIENT|all] [--at DATE]")]
     [InlineData("queue 1", "queue: too many words. Usage: queue")]
     [InlineData("history 2 5",
         "history: 'last' and a number from 1 up are expected. Usage: history [CLIENT] [last N]")]

@@ -1,0 +1,109 @@
+using Blockchain.Client.Application;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Host.Statements;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary><c>statement</c> and <c>balance --at</c>: their grammar, handlers and output.</summary>
+internal sealed class StatementCommand(ClientApplication app, Action<string>? notice)
+{
+    public static readonly CommandSpec Spec = CommandSpec.WithOptions(
+        "statement", [], "[CLIENT] [--from DATE] [--to DATE]",
+        "a dated statement; --format text, csv, json or hledger", Read);
+
+    /// <summary>Reads the words of <c>balance</c> with its option.</summary>
+    /// <param name="readCurrent">Reads the words that remain without the option.</param>
+    public static ReadResult ReadBalance(
+        IReadOnlyList<string> words, Func<IReadOnlyList<string>, ReadResult> readCurrent)
+    {
+        Arguments arguments = new("balance", new CommandWords(words, null), ["--at"], []);
+        if (arguments.Fault is not null || arguments.Values.Count > 1)
+        {
+            return arguments.Fault
+                ?? new ParseFault($"balance: too many words. Usage: {CommandTable.Find("balance")!.Usage}");
+        }
+
+        ReadResult current = readCurrent([.. arguments.Values.Select(word => word.Text)]);
+        return current.Command is { } command && arguments["--at"] is { } at
+            ? Catch(() => new Command.BalanceAt(
+                (command as Command.Balance)?.Account, command is Command.Balances, Period.Parse(null, at).To!.Value))
+            : current;
+    }
+
+    public async Task<Reply> RunAsync(Command.Statement command, CancellationToken cancellation)
+    {
+        if (await ReadAsync(command.Account, command.Period, notice, cancellation) is not { } statement)
+        {
+            return NotFound(command.Account);
+        }
+
+        return new Reply(ExitCode.Done, command.Format.Render(statement).TrimEnd('\n').Split('\n'), statement);
+    }
+
+    public async Task<Reply> RunAsync(Command.BalanceAt command, CancellationToken cancellation)
+    {
+        Period day = new(command.Day, command.Day);
+        if (!command.AllAccounts)
+        {
+            return await ReadAsync(command.Account, day, notice, cancellation) is { } one
+                ? StateCommands.Render(LineOf(one))
+                : NotFound(command.Account);
+        }
+
+        List<BalanceLine> lines = [];
+        foreach (int account in (await app.Queries.AccountNamesAsync()).Keys.Order())
+        {
+            lines.Add(LineOf((await ReadAsync(account, day, lines.Count == 0 ? notice : null, cancellation))!));
+        }
+
+        return StateCommands.Render([.. lines]);
+    }
+
+    private static BalanceLine LineOf(Statement statement) =>
+        new(statement.Account, statement.Name, statement.ClosingBalance);
+
+    private static Reply NotFound(AccountWord? account) =>
+        Replies.Of(Rejection.NoSuchAccount($"{account}", hasJoined: account is not null));
+
+    private static ReadResult Read(CommandWords words)
+    {
+        Arguments arguments = new("statement", words, ["--from", "--to", "--format"], []);
+        if (arguments.Fault is not null || arguments.Values.Count > 1)
+        {
+            return arguments.Fault ?? new ParseFault($"statement: too many words. Usage: {Spec.Usage}");
+        }
+
+        string? account = arguments.Values is [var word] ? word.Text : null;
+        return account is not null && TransferOrder.CheckAccount(account) is { } invalid
+            ? new ParseFault(invalid.Message)
+            : Catch(() => new Command.Statement(
+                account is null ? null : AccountWord.Of(account), Period.Parse(arguments["--from"], arguments["--to"]),
+                StatementFormat.Parse(arguments["--format"] ?? "text")));
+    }
+
+    private static ReadResult Catch(Func<Command> read)
+    {
+        try
+        {
+            return read();
+        }
+        catch (FormatException error)
+        {
+            return new ParseFault(error.Message);
+        }
+    }
+
+    private async Task<Statement?> ReadAsync(
+        AccountWord? account, Period period, Action<string>? warn, CancellationToken cancellation)
+    {
+        StatementBuilder? statement = await app.Statements.ReadAsync(account?.ToString(), period, cancellation);
+        if (statement?.Caveat is { } caveat)
+        {
+            warn?.Invoke(caveat);
+        }
+
+        return statement?.Build();
+    }
+}

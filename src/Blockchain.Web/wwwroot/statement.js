@@ -1,0 +1,77 @@
+// The statement of one account, shown and downloaded on the Accounts page.
+import { h } from "./dom.js";
+import { download } from "./export.js";
+import { get, getFile } from "./server.js";
+
+/**
+ * @typedef {{ time: string, operation: string, counterparty: string | null, memo: string, amount: string,
+ *     balance: string }} Entry
+ * @typedef {{ name: string, from: string | null, to: string | null, openingBalance: string, closingBalance: string,
+ *     entries: Entry[] }} Statement
+ */
+
+const FORMATS = [["csv", "CSV", "csv"], ["hledger", "hledger", "journal"], ["json", "JSON", "json"], ["text", "Text", "txt"]];
+
+/** @param {string[]} cells @param {string} tag */
+const row = (cells, tag = "td") => h("tr", {}, cells.map((cell, i) => h(tag, { class: i > 2 && "right" }, cell)));
+
+/** @param {Statement} statement */
+function table(statement) {
+    return h("table", {}, h("caption", {}, `Statement of ${statement.name}`),
+        h("thead", {}, row(["Date (UTC)", "With", "Memo", "Amount", "Balance"], "th")),
+        h("tbody", {},
+            row([statement.from ?? "", "Opening balance", "", "", statement.openingBalance]),
+            statement.entries.map(entry => row([
+                entry.time.slice(0, 10),
+                [entry.counterparty, entry.operation !== "TRANSFER" && entry.operation.toLowerCase()].filter(Boolean).join(", "),
+                entry.memo, entry.amount, entry.balance])),
+            row([statement.to ?? "", "Closing balance", "", "", statement.closingBalance])));
+}
+
+/**
+ * A collapsed panel with a period, the statement and its downloads.
+ * @param {() => { id: number, name: string } | undefined} selected The selected account.
+ * @returns {{ element: HTMLElement, refresh: () => Promise<void> }}
+ */
+export function statementPanel(selected) {
+    const from = h("input", { type: "date", onchange: refresh });
+    const to = h("input", { type: "date", onchange: refresh });
+    const result = h("div", { class: "table", tabindex: 0 });
+    const element = h("details", { id: "statement", ontoggle: refresh }, h("summary", {}, "Statement"),
+        h("div", { class: "period" },
+            h("label", {}, h("span", {}, "From"), from), h("label", {}, h("span", {}, "To"), to),
+            h("div", {}, FORMATS.map(([format, label, extension]) =>
+                h("button", { "aria-label": `Download ${label}`, onclick: () => save(format, extension) }, label)))),
+        result);
+
+    /** @param {string} format */
+    function address(format) {
+        const query = Object.entries({ account: `${selected()?.id}`, from: from.value, to: to.value, format });
+        return `api/statement?${new URLSearchParams(query.filter(([, value]) => value))}`;
+    }
+
+    /** @param {Error} error */
+    const failure = error => h("p", { class: "bad", role: "alert" }, error.message);
+
+    async function refresh() {
+        if (!element.open || !selected()) {
+            return;
+        }
+        const asked = address("json");
+        const content = await get(asked).then(table, failure);
+        if (asked === address("json")) {
+            result.replaceChildren(content);
+        }
+    }
+
+    /** @param {string} format @param {string} extension */
+    function save(format, extension) {
+        const name = [selected()?.name, from.value, to.value].filter(Boolean).join("_");
+        // Excel needs a byte order mark to recognize UTF-8.
+        getFile(address(format)).then(
+            file => download(`${name}.${extension}`, new Blob([format === "csv" ? "\ufeff" : "", file])),
+            error => result.replaceChildren(failure(error)));
+    }
+
+    return { element, refresh };
+}
