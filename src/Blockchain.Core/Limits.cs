@@ -16,6 +16,13 @@ public static class Limits
     /// <summary>Transfers in one request: what a 16-bit place can count with room to spare.</summary>
     public const int RequestTransfers = 8_190;
 
+    /// <summary>Transfers in an atomic batch. They fit one request even with the longest memos and keys.</summary>
+    public const int AtomicTransfers = 1_000;
+
+    /// <summary>The operator cannot raise the sum of all deposits and credit limit increases above this. The sum bounds
+    /// every balance, and the rest of the 64-bit range is left for opening deposits.</summary>
+    public const long IssuedMinor = 1L << 62;
+
     /// <summary>Transfers accepted from the user and not yet settled, at one client.</summary>
     public const int PendingTransfers = 100_000;
 

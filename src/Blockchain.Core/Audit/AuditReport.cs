@@ -7,7 +7,7 @@ namespace Blockchain.Core.Audit;
 /// <param name="Count">Blocks read, also those behind a fault, without those of an unfinished request.</param>
 /// <param name="Head">Hash of the last of them, computed from the bytes read.</param>
 /// <param name="Accounts">Accounts opened by the good blocks.</param>
-/// <param name="Total">Sum of the opening deposits, which is the sum of all balances.</param>
+/// <param name="Total">Sum of all balances.</param>
 /// <param name="Unfinished">Blocks at the end that are only the beginning of a request. They do not count; 0 in a
 /// ledger that is whole.</param>
 /// <param name="Checkpoint">The bank's signed checkpoint that fits, null when none was given.</param>
@@ -22,6 +22,19 @@ public sealed record AuditReport(
     Checkpoint? Checkpoint,
     AuditFault? Fault)
 {
+    /// <summary>Sum of all deposits, opening deposits included.</summary>
+    public Money Deposits { get; init; }
+
+    /// <summary>Sum of all successful withdrawals.</summary>
+    public Money Withdrawals { get; init; }
+
+    /// <summary>How <see cref="Total"/> came about, as a line of output; null before format 3, where it is simply the
+    /// sum of the opening deposits.</summary>
+    public string? Reconciliation =>
+        Format < Block.BookkeepingFormat ? null : $"deposits {Deposits} - withdrawals {Withdrawals} = balances {Total}";
+
+    internal byte Format { get; init; }
+
     /// <summary>Whether nothing contradicts anything.</summary>
     public bool Holds => Fault is null;
 }

@@ -100,6 +100,11 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
             CheckCheckpoint(checkpoint);
         }
 
+        if (Ledger.Accounts.Sum(account => account.Balance.Minor) != Ledger.Deposits.Minor - Ledger.Withdrawals.Minor)
+        {
+            Fail(Ledger.Count - 1, AuditFaultKind.WrongCopy, "the balances do not sum to deposits minus withdrawals");
+        }
+
         AuditCounts counts = _rejected?.Before ?? (unfinished > 0 ? _whole : Counts);
         return new AuditReport(
             Hashes.Count - unfinished,
@@ -109,10 +114,15 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
             counts.Total,
             unfinished,
             Fault is null ? checkpoint : null,
-            Fault);
+            Fault)
+        { Deposits = counts.Deposits, Withdrawals = counts.Withdrawals, Format = Ledger.Format };
     }
 
-    private AuditCounts Counts => new(_transfers, Ledger.Accounts.Count, Ledger.Total);
+    private AuditCounts Counts => new(_transfers, Ledger.Accounts.Count, Ledger.Total)
+    {
+        Deposits = Ledger.Deposits,
+        Withdrawals = Ledger.Withdrawals,
+    };
 
     private Block? Judge(RawBlock record, long expected)
     {

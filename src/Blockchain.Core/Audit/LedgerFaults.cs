@@ -28,6 +28,12 @@ public static class LedgerFaults
         LedgerFault.UnfinishedRequest => "the request before it has more transfers than stand here",
         LedgerFault.BadSignature => "its signature is not that of the account's owner",
         LedgerFault.WrongFormat => "the format never decreases, and rises only at a block of the bank",
+        LedgerFault.WrongTime => "its booking time goes backwards, or changes within a request",
+        LedgerFault.WrongBatch => $"an atomic batch is one whole request of at most {Limits.AtomicTransfers} transfers",
+        LedgerFault.AccountNotOpen => "the account is closed or does not exist",
+        LedgerFault.WrongAmount => "the amount is out of range, or more than the ledger can hold",
+        LedgerFault.DuplicateKey => "an earlier deposit has the same idempotency key",
+        LedgerFault.BalanceNotZero => "only an account with a balance of zero can be closed",
         _ => throw new InvariantException($"{(int)fault} is no fault of a ledger"),
     };
 }

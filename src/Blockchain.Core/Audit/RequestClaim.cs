@@ -46,4 +46,9 @@ public sealed record RequestClaim(
 }
 
 /// <summary>What an audit counts among the good blocks.</summary>
-public readonly record struct AuditCounts(long Transfers, int Accounts, Money Total);
+public readonly record struct AuditCounts(long Transfers, int Accounts, Money Total)
+{
+    internal Money Deposits { get; init; }
+
+    internal Money Withdrawals { get; init; }
+}

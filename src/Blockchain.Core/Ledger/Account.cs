@@ -16,8 +16,17 @@ public sealed class Account(int id, string name, Money deposit, PublicKey public
     /// <summary>Only the holder of this key can pay from it.</summary>
     public PublicKey PublicKey { get; internal set; } = publicKey;
 
-    /// <summary>What it holds now; never below 0.</summary>
+    /// <summary>What it holds now; negative while it uses credit.</summary>
     public Money Balance { get; private set; } = deposit;
+
+    /// <summary>How far below zero a debit may take the balance.</summary>
+    public Money CreditLimit { get; internal set; }
+
+    /// <summary>What it can spend now.</summary>
+    public Money Available => IsClosed ? Money.Zero : new(Math.Max(0, Balance.Minor + CreditLimit.Minor));
+
+    /// <summary>Whether the operator has closed it, so that its balance stays zero.</summary>
+    public bool IsClosed { get; internal set; }
 
     /// <summary>Its outgoing transfers that have an idempotency key, aborted ones included, in chain order.</summary>
     public IReadOnlyList<Transfer> KeyedTransfers => _keyed;
@@ -27,6 +36,6 @@ public sealed class Account(int id, string name, Money deposit, PublicKey public
     internal void Add(long minor)
     {
         Balance = new Money(checked(Balance.Minor + minor));
-        Invariant.Holds(Balance.Minor >= 0, $"the balance of account {Id} is not below 0");
+        Invariant.Holds(minor >= 0 || Balance.Minor >= -CreditLimit.Minor, $"account {Id} stays within its limit");
     }
 }

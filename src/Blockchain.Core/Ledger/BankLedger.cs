@@ -29,6 +29,17 @@ public abstract record ApplyResult
 /// <param name="rules">The rules in force; all of them but in a simulation.</param>
 public sealed class BankLedger(LedgerState state, Func<long, Block> read, ProtocolRules rules = ProtocolRules.All)
 {
+    private bool _isUpgrading;
+
+    /// <summary>The bank's wall clock, from which requests get their booking time.</summary>
+    public long UnixMs { get; set; }
+
+    /// <summary>The format of the bank's next block.</summary>
+    public byte NextFormat => _isUpgrading ? Block.BookkeepingFormat : state.NextFormat;
+
+    /// <summary>Moves the ledger to format 3 with the next view.</summary>
+    public void Upgrade() => _isUpgrading = true;
+
     /// <summary>Rule 7, in its order: known transfers, epoch, membership and signature, fence, then the rows.</summary>
     /// <param name="signatureHolds">Whether the signature over the request is that client's.</param>
     public ApplyResult Apply(int client, SignedRequest request, bool signatureHolds)
@@ -51,25 +62,47 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
     /// <returns>The blocks, the view last, and their hashes.</returns>
     public (IReadOnlyList<Block> Blocks, IReadOnlyList<Hash> Hashes) ChangeView(
         IReadOnlyList<int> members, IReadOnlyList<NewKey> keys, IReadOnlyList<NewAccount> joiners, PublicKey bankKey,
-        long unixMs)
+        long unixMs) => ChangeView(members, keys, joiners, bankKey, unixMs, order: null);
+
+    /// <summary>Signs an order for the first place of the next view change. It cannot go between two requests, because
+    /// its token might overtake one that the members have already agreed on.</summary>
+    public OperatorBlock Sign(OperatorOrder order, Func<Hash, Signature> sign) =>
+        new OperatorBlock(state.Epoch, new BlockKey(NextToken, 0), BookingTime(UnixMs), order, default)
+            .Signed(state.LedgerId, sign);
+
+    /// <summary>A view change that starts with an order from <see cref="Sign"/>, if there is one.</summary>
+    public (IReadOnlyList<Block> Blocks, IReadOnlyList<Hash> Hashes) ChangeView(
+        IReadOnlyList<int> members, IReadOnlyList<NewKey> keys, IReadOnlyList<NewAccount> joiners, PublicKey bankKey,
+        long unixMs, OperatorBlock? order)
     {
-        Token token = new(state.LastKey.Token.Clock + 1, Limits.Bank);
+        Token token = NextToken;
         List<Block> blocks = [];
         List<Hash> hashes = [];
+        if (order is not null)
+        {
+            Add(order);
+        }
+
+        unixMs = NextFormat >= Block.BookkeepingFormat ? BookingTime(unixMs) : unixMs;
         foreach (NewKey key in keys)
         {
             Add(new Block.KeyChange(
-                state.Epoch, new BlockKey(token, blocks.Count), unixMs, key.Account, key.PublicKey, key.Signature));
+                state.Epoch, new BlockKey(token, blocks.Count), unixMs, key.Account, key.PublicKey, key.Signature)
+            { Format = NextFormat });
         }
 
         foreach (NewAccount joiner in joiners)
         {
             Add(new Block.Open(
                 state.Epoch, new BlockKey(token, blocks.Count), unixMs, state.Accounts.Count + 1, joiner.Name,
-                joiner.Deposit, joiner.PublicKey));
+                joiner.Deposit, joiner.PublicKey)
+            { Format = NextFormat });
         }
 
-        Add(new Block.View(state.Epoch + 1, new BlockKey(token, blocks.Count), unixMs, members, bankKey));
+        Add(new Block.View(state.Epoch + 1, new BlockKey(token, blocks.Count), unixMs, members, bankKey)
+        {
+            Format = NextFormat,
+        });
         return (blocks, hashes);
 
         void Add(Block block)
@@ -80,6 +113,10 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
             hashes.Add(state.Head);
         }
     }
+
+    private Token NextToken => new(state.LastKey.Token.Clock + 1, Limits.Bank);
+
+    private long BookingTime(long unixMs) => Math.Max(unixMs, state.Bookings.LatestMs);
 
     private ApplyResult? FindKnown(SignedRequest request)
     {
@@ -151,6 +188,13 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
             return Refusal.BadSignature;
         }
 
+        if (state.Format < Block.BookkeepingFormat
+            ? request.Transfers.Any(static transfer => transfer.Terms is not null)
+            : !AtomicBatch.IsWellFormed(request.Transfers))
+        {
+            return Refusal.Malformed;
+        }
+
         if (rules.HasFlag(ProtocolRules.Fence) && request.Token <= state.LastKey.Token)
         {
             return Refusal.Stale;
@@ -165,15 +209,17 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
         int count = request.Transfers.Count;
         Block[] blocks = new Block[count];
         Hash[] hashes = new Hash[count];
-        Outcome[] outcomes = new Outcome[count];
+        bool isAtomic = request.Transfers[0].Terms is TransferTerms.Atomic;
+        Outcome[] outcomes = isAtomic ? AtomicBatch.Decide(request.Transfers, state) : new Outcome[count];
+        long? bookedMs = state.Format >= Block.BookkeepingFormat ? BookingTime(UnixMs) : null;
         OwnerSignature owner = new(count, request.Signature);
         for (int seq = 0; seq < count; seq++)
         {
             Transfer transfer = request.Transfers[seq];
-            outcomes[seq] = state.Decide(transfer);
+            outcomes[seq] = isAtomic ? outcomes[seq] : state.Decide(transfer);
             blocks[seq] = new Block.Payment(
                 request.Epoch, new BlockKey(request.Token, seq), transfer, outcomes[seq],
-                seq == 0 ? owner : null);
+                seq == 0 ? owner : null, bookedMs);
             AppendOne(blocks[seq]);
             hashes[seq] = state.Head;
         }

@@ -7,17 +7,21 @@ namespace Blockchain.Core.Ledger;
 
 /// <summary>
 /// One row of the ledger. Its canonical bytes hold every field and nothing derived: neither index nor hash.
-/// Closed: <see cref="Open"/>, <see cref="View"/>, <see cref="Payment"/>, <see cref="KeyChange"/>.
+/// Closed: <see cref="Open"/>, <see cref="View"/>, <see cref="Payment"/>, <see cref="KeyChange"/>,
+/// <see cref="OperatorBlock"/>.
 /// </summary>
 public abstract class Block
 {
     /// <summary>The format of a new ledger.</summary>
     public const byte FormatVersion = 2;
 
+    /// <summary>The format with booking times, <see cref="TransferTerms"/> and <see cref="OperatorBlock"/>.</summary>
+    public const byte BookkeepingFormat = 3;
+
     private ReadOnlyMemory<byte> _canonical;
     private byte _format = FormatVersion;
 
-    private Block(int epoch, BlockKey key)
+    private protected Block(int epoch, BlockKey key)
     {
         Epoch = epoch;
         Key = key;
@@ -51,7 +55,10 @@ public abstract class Block
     /// <summary>The note that a statement shows with it; empty for none.</summary>
     public virtual string Memo => string.Empty;
 
-    /// <summary>OPEN, VIEW, TRANSFER or KEY.</summary>
+    /// <summary>The transfer that it records, if any. A deposit is a transfer from <see cref="Limits.Bank"/>.</summary>
+    public virtual (Transfer Transfer, Outcome Outcome)? Movement => null;
+
+    /// <summary>OPEN, VIEW, TRANSFER, KEY, DEPOSIT, LIMIT or CLOSE.</summary>
     public abstract string Kind { get; }
 
     /// <summary>The canonical bytes; encoded once and used for hash, wire and file.</summary>
@@ -94,8 +101,10 @@ public abstract class Block
             Open.Code => Open.Read(ref reader, epoch, key),
             View.Code => View.Read(ref reader, epoch, key),
             Payment.Code when version == 1 => Payment.ReadFormat1(ref reader, epoch, key),
-            Payment.Code => Payment.Read(ref reader, epoch, key),
+            Payment.Code => Payment.Read(ref reader, epoch, key, version),
             KeyChange.Code when version > 1 => KeyChange.Read(ref reader, epoch, key),
+            _ when version >= BookkeepingFormat && OperatorOrder.IsKind(kind) =>
+                new OperatorBlock(epoch, key, reader.U64(), OperatorOrder.Read(ref reader, kind), reader.Signature()),
             _ => throw new FormatFaultException($"{kind} is no kind of block"),
         };
         reader.End();
@@ -121,7 +130,7 @@ public abstract class Block
         return writer.Finish();
     }
 
-    /// <summary>A new account and its opening deposit: the only way money comes into the ledger.</summary>
+    /// <summary>A new account and its opening deposit.</summary>
     public sealed class Open(
         int epoch, BlockKey key, long unixMs, int account, string name, Money deposit, PublicKey publicKey)
         : Block(epoch, key)
@@ -243,6 +252,7 @@ public abstract class Block
 
         // One block of a request has it: the others need no room for 64 bytes.
         private readonly StrongBox<OwnerSignature>? _owner;
+        private readonly long _bookedMs;
 
         /// <summary>Makes the block of one transfer of a request.</summary>
         /// <param name="epoch">The view of the request.</param>
@@ -256,14 +266,29 @@ public abstract class Block
             _owner = owner is { } one ? new StrongBox<OwnerSignature>(one) : null;
         }
 
+        /// <summary>The same in format 3, unless the booking time is null.</summary>
+        public Payment(
+            int epoch, BlockKey key, Transfer transfer, Outcome outcome, OwnerSignature? owner, long? bookedMs)
+            : this(epoch, key, transfer, outcome, owner)
+        {
+            _bookedMs = bookedMs ?? 0;
+            Format = bookedMs is null ? FormatVersion : BookkeepingFormat;
+        }
+
         /// <inheritdoc/>
         public override string Kind => "TRANSFER";
+
+        /// <inheritdoc/>
+        public override string Operation => Transfer.Operation;
+
+        /// <inheritdoc/>
+        public override (Transfer Transfer, Outcome Outcome)? Movement => (Transfer, Outcome);
 
         /// <inheritdoc/>
         public override long UnixMs => Transfer.UnixMs;
 
         /// <inheritdoc/>
-        public override long? BookedMs => null;
+        public override long? BookedMs => Format >= BookkeepingFormat ? _bookedMs : null;
 
         /// <inheritdoc/>
         public override string Memo => Transfer.Memo;
@@ -278,14 +303,15 @@ public abstract class Block
         public OwnerSignature? Owner => _owner?.Value;
 
         /// <inheritdoc/>
-        public override ImmutableArray<Posting> Postings => Outcome == Outcome.Success
-            ? [new(Transfer.From, new Money(-Transfer.Amount.Minor), Transfer.To),
-                new(Transfer.To, Transfer.Amount, Transfer.From)]
-            : [];
+        public override ImmutableArray<Posting> Postings => Outcome != Outcome.Success ? []
+            : Transfer.To == Limits.Bank ? [Debit]
+            : [Debit, new(Transfer.To, Transfer.Amount, Transfer.From)];
 
         /// <inheritdoc/>
         public override ImmutableArray<int> AffectedAccounts =>
-            Transfer.From == Transfer.To ? [Transfer.From] : [Transfer.From, Transfer.To];
+            Transfer.From == Transfer.To || Transfer.To == Limits.Bank ? [Transfer.From] : [Transfer.From, Transfer.To];
+
+        private Posting Debit => new(Transfer.From, new Money(-Transfer.Amount.Minor), Transfer.To);
 
         private protected override byte KindCode => Code;
 
@@ -303,24 +329,33 @@ public abstract class Block
         /// <param name="signature">The client's, over the request.</param>
         public static Block[] OfRequest(
             int epoch, Token token, IReadOnlyList<Transfer> transfers, IReadOnlyList<Outcome> outcomes,
-            Signature signature)
+            Signature signature) => OfRequest(epoch, token, transfers, outcomes, signature, bookedMs: null);
+
+        /// <summary>The same in format 3, unless the booking time is null.</summary>
+        public static Block[] OfRequest(
+            int epoch, Token token, IReadOnlyList<Transfer> transfers, IReadOnlyList<Outcome> outcomes,
+            Signature signature, long? bookedMs)
         {
             Block[] blocks = new Block[transfers.Count];
             OwnerSignature owner = new(blocks.Length, signature);
             for (int seq = 0; seq < blocks.Length; seq++)
             {
                 blocks[seq] = new Payment(
-                    epoch, new BlockKey(token, seq), transfers[seq], outcomes[seq], seq == 0 ? owner : null);
+                    epoch, new BlockKey(token, seq), transfers[seq], outcomes[seq], seq == 0 ? owner : null, bookedMs);
             }
 
             return blocks;
         }
 
-        internal static Payment Read(ref CanonicalReader reader, int epoch, BlockKey key)
+        internal static Payment Read(ref CanonicalReader reader, int epoch, BlockKey key, byte format)
         {
+            long? bookedMs = format >= BookkeepingFormat ? reader.U64() : null;
             Outcome outcome = Outcomes.Read(ref reader);
             Transfer transfer = Transfer.Read(ref reader);
-            return new Payment(epoch, key, transfer, outcome, key.Seq == 0 ? OwnerSignature.Read(ref reader) : null);
+            OwnerSignature? owner = key.Seq == 0 ? OwnerSignature.Read(ref reader) : null;
+            return bookedMs is not null || (transfer.Terms is null && outcome <= Outcome.PaymentKeyUsed)
+                ? new Payment(epoch, key, transfer, outcome, owner, bookedMs)
+                : throw new FormatFaultException("format 2 has no transfer terms and no outcome above 6");
         }
 
         internal static Payment ReadFormat1(ref CanonicalReader reader, int epoch, BlockKey key)
@@ -335,6 +370,11 @@ public abstract class Block
 
         private protected override void WriteBody(CanonicalWriter writer)
         {
+            if (Format >= BookkeepingFormat)
+            {
+                writer.U64(_bookedMs);
+            }
+
             writer.U8((byte)Outcome);
             if (Format == 1)
             {

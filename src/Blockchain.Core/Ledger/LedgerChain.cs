@@ -234,7 +234,9 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
             group.Add(_provisional[place + group.Count].Block);
         }
 
-        return BlockGroup.Check(group, settled, signatures);
+        LedgerFault fault = BlockGroup.Check(group, settled, signatures);
+        bool isMisreported = fault == LedgerFault.None && AtomicBatch.IsMisreported(group, settled);
+        return isMisreported ? LedgerFault.WrongOutcome : fault;
     }
 
     private void HashFrom(int place)

@@ -55,4 +55,22 @@ public enum LedgerFault
 
     /// <summary>The format is lower than that of the previous block, or rises at a client's block.</summary>
     WrongFormat,
+
+    /// <summary>The booking time goes backwards, or changes within a request.</summary>
+    WrongTime,
+
+    /// <summary>An atomic batch is not exactly one request, or is too large.</summary>
+    WrongBatch,
+
+    /// <summary>An operator's order names an account that is closed or does not exist.</summary>
+    AccountNotOpen,
+
+    /// <summary>A deposit or credit limit is out of range.</summary>
+    WrongAmount,
+
+    /// <summary>An earlier deposit has the same idempotency key.</summary>
+    DuplicateKey,
+
+    /// <summary>An account is closed although its balance is not zero.</summary>
+    BalanceNotZero,
 }

@@ -7,9 +7,9 @@ namespace Blockchain.Core.Ledger;
 /// auditor judges by it; all three run this code, so they cannot disagree about what a block means.
 /// </summary>
 /// <remarks>
-/// Invariants: keys rise; the sum of the balances is the sum of the deposits; no balance is below 0; a transfer id
-/// stands in one block; every outcome is what the balances gave at its place; an account pays once at most under one
-/// payment key.
+/// Invariants: keys rise; the balances sum to deposits minus withdrawals; no debit exceeds a credit limit; a transfer
+/// id occurs in one block; every outcome follows from the blocks before it; an account pays at most once per
+/// idempotency key.
 /// </remarks>
 public sealed class LedgerState
 {
@@ -19,6 +19,13 @@ public sealed class LedgerState
     private readonly TransferIndex _transfers = new();
     private readonly Dictionary<(int Account, string PaymentKey), Transfer> _paid = [];
     private readonly List<Hash> _hashes = [];
+    private readonly RefundIndex _refundable = new();
+
+    // The rows so far of an atomic batch whose last row has not come yet.
+    private readonly List<Block.Payment> _batch = [];
+
+    // Deposits plus all increases of credit limits: a bound on every balance.
+    private long _issued;
 
     // Transfers of the last request that are to follow.
     private int _missing;
@@ -59,8 +66,14 @@ public sealed class LedgerState
     /// <summary>Token of the current view's VIEW block.</summary>
     public Token ViewToken { get; private set; }
 
-    /// <summary>Sum of the opening deposits, which is the sum of all balances.</summary>
+    /// <summary>Sum of all balances, which is deposits minus withdrawals.</summary>
     public Money Total { get; private set; }
+
+    /// <summary>Sum of all deposits, opening deposits included.</summary>
+    public Money Deposits { get; private set; }
+
+    /// <summary>Sum of all successful withdrawals.</summary>
+    public Money Withdrawals { get; private set; }
 
     /// <summary>Finds blocks by booking time.</summary>
     public BookingIndex Bookings { get; } = new();
@@ -111,13 +124,37 @@ public sealed class LedgerState
     /// <summary>The payment that an account has made under a payment key, or null.</summary>
     public Transfer? FindPaid(int account, string paymentKey) => _paid.GetValueOrDefault((account, paymentKey));
 
-    /// <summary>What becomes of a transfer if it comes next: the one rule about money.</summary>
-    public Outcome Decide(Transfer transfer)
+    /// <summary>What can still be refunded of a transfer; null unless it moved money between two accounts and is not
+    /// itself a refund.</summary>
+    public Refundable? FindRefundable(TransferId id) =>
+        _transfers.TryFind(id, out var place) && _refundable[place.Index] is { Payer: > 0 } found ? found : null;
+
+    /// <summary>Why an operator's order cannot come next; <see cref="LedgerFault.None"/> if it can.</summary>
+    public LedgerFault Check(OperatorOrder order) => Find(order.Account) is not { IsClosed: false } account
+        ? LedgerFault.AccountNotOpen
+        : order switch
+        {
+            OperatorOrder.Deposit deposit when FindPaid(Limits.Bank, deposit.Key) is not null =>
+                LedgerFault.DuplicateKey,
+            OperatorOrder.Deposit deposit when _transfers.TryFind(deposit.Id, out _) => LedgerFault.DuplicateTransfer,
+            OperatorOrder.Deposit { Amount.IsTransferable: false }
+                or OperatorOrder.Limit { Amount.Minor: < 0 or > Limits.AmountMinor } => LedgerFault.WrongAmount,
+            OperatorOrder.Close when account.Balance != Money.Zero => LedgerFault.BalanceNotZero,
+            _ => IssuedBy(order) > Math.Max(0, Limits.IssuedMinor - _issued)
+                ? LedgerFault.WrongAmount
+                : LedgerFault.None,
+        };
+
+    /// <summary>The outcome of a single transfer if it comes next.</summary>
+    public Outcome Decide(Transfer transfer) => Decide(transfer, reserved: 0);
+
+    /// <param name="reserved">What earlier rows of its batch take from the payer, in minor units.</param>
+    internal Outcome Decide(Transfer transfer, long reserved)
     {
         if (transfer.PaymentKey.Length > 0 && FindPaid(transfer.From, transfer.PaymentKey) is { } paid)
         {
             bool isSame = (paid.To, paid.Amount, paid.Memo) == (transfer.To, transfer.Amount, transfer.Memo);
-            return isSame ? Outcome.AlreadyPaid : Outcome.PaymentKeyUsed;
+            return isSame && paid.RefundOf == transfer.RefundOf ? Outcome.AlreadyPaid : Outcome.PaymentKeyUsed;
         }
 
         if (!transfer.Amount.IsTransferable)
@@ -130,12 +167,32 @@ public sealed class LedgerState
             return Outcome.SelfTransfer;
         }
 
-        if (Find(transfer.To) is null || Find(transfer.From) is not { } from)
+        Account? to = Find(transfer.To);
+        bool hasPayee = transfer.Terms is TransferTerms.Withdrawal ? transfer.To == Limits.Bank : to is not null;
+        if (!hasPayee || Find(transfer.From) is not { } from)
         {
             return Outcome.UnknownAccount;
         }
 
-        return from.Balance.Minor >= transfer.Amount.Minor ? Outcome.Success : Outcome.InsufficientFunds;
+        if (from.IsClosed || to is { IsClosed: true })
+        {
+            return Outcome.AccountClosed;
+        }
+
+        if (transfer.RefundOf is { } id)
+        {
+            if (FindRefundable(id) is not { } original || (original.Payee, original.Payer) != (from.Id, transfer.To))
+            {
+                return Outcome.NotRefundable;
+            }
+
+            if (transfer.Amount.Minor > original.Remaining.Minor)
+            {
+                return Outcome.RefundExceeded;
+            }
+        }
+
+        return from.Available.Minor - reserved >= transfer.Amount.Minor ? Outcome.Success : Outcome.InsufficientFunds;
     }
 
     /// <summary>Checks that the block may stand next, and if so appends it.</summary>
@@ -182,12 +239,20 @@ public sealed class LedgerState
             return LedgerFault.WrongFormat;
         }
 
+        if (block.Format >= Block.BookkeepingFormat
+            && (_missing > 0 ? block.BookedMs != Bookings.LatestMs : block.BookedMs < Bookings.LatestMs))
+        {
+            return LedgerFault.WrongTime;
+        }
+
         return block switch
         {
             Block.View view => CheckView(view),
             Block.Open open => CheckOpen(open),
             Block.Payment payment => CheckPayment(payment),
             Block.KeyChange change => CheckKeyChange(change),
+            OperatorBlock { Key.Token.Client: not Limits.Bank } => LedgerFault.WrongMaker,
+            OperatorBlock signed => signed.Epoch == Epoch ? Check(signed.Order) : LedgerFault.WrongEpoch,
             _ => throw new InvariantException("the kinds of block are closed"),
         };
     }
@@ -238,7 +303,7 @@ public sealed class LedgerState
             return LedgerFault.WrongAccount;
         }
 
-        return open.Deposit.Minor is >= 0 and <= Limits.AmountMinor && Total.Minor <= long.MaxValue - open.Deposit.Minor
+        return open.Deposit.Minor is >= 0 and <= Limits.AmountMinor && _issued <= long.MaxValue - open.Deposit.Minor
             ? LedgerFault.None
             : LedgerFault.WrongDeposit;
     }
@@ -295,7 +360,83 @@ public sealed class LedgerState
             return LedgerFault.DuplicateTransfer;
         }
 
-        return Decide(payment.Transfer) == payment.Outcome ? LedgerFault.None : LedgerFault.WrongOutcome;
+        if (payment.Transfer.Terms is not null && payment.Format < Block.BookkeepingFormat)
+        {
+            return LedgerFault.WrongFormat;
+        }
+
+        return _batch.Count > 0 || payment.Transfer.Terms is TransferTerms.Atomic ? CheckBatchRow(payment)
+            : Decide(payment.Transfer) == payment.Outcome ? LedgerFault.None
+            : LedgerFault.WrongOutcome;
+    }
+
+    private LedgerFault CheckBatchRow(Block.Payment row)
+    {
+        Block.Payment first = _batch.Count > 0 ? _batch[0] : row;
+        if (first.Owner is not { Transfers: var size } || !AtomicBatch.Starts(first.Transfer, size)
+            || row.Transfer.Terms != first.Transfer.Terms)
+        {
+            return LedgerFault.WrongBatch;
+        }
+
+        // An aborted batch changes nothing, so its reasons can still be checked at its last row.
+        bool isRight = first.Outcome == Outcome.Success
+            ? row.Outcome == Outcome.Success && Decide(row.Transfer) == Outcome.Success
+            : row.Outcome != Outcome.Success
+                && (_batch.Count + 1 < size || !AtomicBatch.IsMisreported([.. _batch, row], this));
+        return isRight ? LedgerFault.None : LedgerFault.WrongOutcome;
+    }
+
+    private long IssuedBy(OperatorOrder order) => order switch
+    {
+        OperatorOrder.Deposit deposit => deposit.Amount.Minor,
+        OperatorOrder.Limit limit => Math.Max(0, limit.Amount.Minor - Find(order.Account)!.CreditLimit.Minor),
+        _ => 0,
+    };
+
+    private void ApplyOrder(OperatorBlock block)
+    {
+        Account account = Find(block.Order.Account)!;
+        _issued += IssuedBy(block.Order);
+        account.CreditLimit = (block.Order as OperatorOrder.Limit)?.Amount ?? account.CreditLimit;
+        account.IsClosed = block.Order is OperatorOrder.Close;
+        if (block.Movement is var (deposit, outcome))
+        {
+            Deposits = new Money(Deposits.Minor + deposit.Amount.Minor);
+            _transfers.Set(deposit.Id, _hashes.Count, outcome);
+            if (deposit.PaymentKey.Length > 0)
+            {
+                _paid.Add((Limits.Bank, deposit.PaymentKey), deposit);
+            }
+        }
+    }
+
+    private void ApplyTerms(Block.Payment payment)
+    {
+        Transfer transfer = payment.Transfer;
+        if (_missing == 0)
+        {
+            _batch.Clear();
+        }
+        else if (transfer.Terms is TransferTerms.Atomic)
+        {
+            _batch.Add(payment);
+        }
+
+        switch (payment.Outcome, transfer.Terms)
+        {
+            case (Outcome.Success, TransferTerms.Withdrawal):
+                Withdrawals = new Money(Withdrawals.Minor + transfer.Amount.Minor);
+                break;
+            case (Outcome.Success, TransferTerms.Refund refund):
+                _transfers.TryFind(refund.Original, out var place);
+                Money remaining = new(_refundable[place.Index].Remaining.Minor - transfer.Amount.Minor);
+                _refundable[place.Index] = new Refundable(transfer.To, transfer.From, remaining);
+                break;
+            case (Outcome.Success, _):
+                _refundable[_hashes.Count] = new Refundable(transfer.From, transfer.To, transfer.Amount);
+                break;
+        }
     }
 
     private void Append(Block block, Hash hash)
@@ -314,11 +455,17 @@ public sealed class LedgerState
                 _accounts.Add(new Account(open.Account, open.Name, Money.Zero, open.PublicKey));
                 _names.Add(open.Name, open.Account);
                 _owners.Add(open.PublicKey, open.Account);
+                _issued += open.Deposit.Minor;
+                Deposits = new Money(Deposits.Minor + open.Deposit.Minor);
+                break;
+            case OperatorBlock order:
+                ApplyOrder(order);
                 break;
             case Block.Payment payment:
                 // Set and not added: a simulation without the rule against it may hold a transfer twice.
                 _transfers.Set(payment.Transfer.Id, _hashes.Count, payment.Outcome);
                 _missing = payment.Format == 1 ? 0 : (payment.Owner?.Transfers ?? _missing) - 1;
+                ApplyTerms(payment);
                 IndexKey(payment.Transfer, payment.Outcome);
                 break;
             case Block.KeyChange change:

@@ -11,7 +11,7 @@ public enum Outcome : byte
     /// <summary>The amount moved.</summary>
     Success = 0,
 
-    /// <summary>ABORT: the balance was below the amount at this place of the order.</summary>
+    /// <summary>ABORT: the amount was more than the balance plus the credit limit.</summary>
     InsufficientFunds = 1,
 
     /// <summary>ABORT: no account has the receiver's number.</summary>
@@ -28,6 +28,18 @@ public enum Outcome : byte
 
     /// <summary>ABORT: the account has made another payment under this payment key.</summary>
     PaymentKeyUsed = 6,
+
+    /// <summary>ABORT: the payer's or the payee's account is closed.</summary>
+    AccountClosed = 7,
+
+    /// <summary>ABORT: another transfer of the same atomic batch failed.</summary>
+    BatchAborted = 8,
+
+    /// <summary>ABORT: the original is not a successful transfer in the opposite direction, or is a refund.</summary>
+    NotRefundable = 9,
+
+    /// <summary>ABORT: the refunds would add up to more than the original.</summary>
+    RefundExceeded = 10,
 }
 
 /// <summary>Words for outcomes, the same on screens, in JSON and in logs.</summary>
@@ -46,6 +58,10 @@ public static class Outcomes
         Outcome.InvalidAmount => "INVALID_AMOUNT",
         Outcome.AlreadyPaid => "ALREADY_PAID",
         Outcome.PaymentKeyUsed => "PAYMENT_KEY_USED",
+        Outcome.AccountClosed => "ACCOUNT_CLOSED",
+        Outcome.BatchAborted => "BATCH_ABORTED",
+        Outcome.NotRefundable => "NOT_REFUNDABLE",
+        Outcome.RefundExceeded => "REFUND_EXCEEDED",
         _ => throw new InvariantException($"{(byte)outcome} is no outcome"),
     };
 
@@ -72,7 +88,7 @@ public static class Outcomes
     public static Outcome Read(ref CanonicalReader reader)
     {
         byte code = reader.U8();
-        return code <= (byte)Outcome.PaymentKeyUsed
+        return code <= (byte)Outcome.RefundExceeded
             ? (Outcome)code
             : throw new FormatFaultException($"{code} is no outcome of a transfer");
     }

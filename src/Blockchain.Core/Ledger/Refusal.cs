@@ -29,4 +29,7 @@ public enum Refusal : byte
 
     /// <summary>The token's clock is impossibly far ahead of the ledger's.</summary>
     ClockTooFar = 8,
+
+    /// <summary>It holds only part of an atomic batch, or has terms that the ledger's format lacks.</summary>
+    Malformed = 9,
 }

@@ -16,8 +16,23 @@ public sealed record Transfer(
     /// <summary>Bytes that a transfer takes without its memo and payment key.</summary>
     public const int FixedBytes = 16 + 4 + 4 + 8 + 8 + 2 + 2;
 
+    /// <summary>Null for a plain transfer.</summary>
+    public TransferTerms? Terms { get; init; }
+
+    /// <summary>The transfer that this one refunds, if it is a refund.</summary>
+    public TransferId? RefundOf => (Terms as TransferTerms.Refund)?.Original;
+
+    /// <summary>TRANSFER, DEPOSIT, WITHDRAWAL or REFUND.</summary>
+    public string Operation => Terms switch
+    {
+        TransferTerms.Withdrawal => "WITHDRAWAL",
+        TransferTerms.Refund => "REFUND",
+        _ => From == Limits.Bank ? "DEPOSIT" : "TRANSFER",
+    };
+
     /// <summary>Bytes that this transfer takes.</summary>
-    public int EncodedBytes => FixedBytes + Encoding.UTF8.GetByteCount(Memo) + Encoding.UTF8.GetByteCount(PaymentKey);
+    public int EncodedBytes => FixedBytes + Encoding.UTF8.GetByteCount(Memo) + Encoding.UTF8.GetByteCount(PaymentKey)
+        + (Terms?.EncodedBytes ?? 0);
 
     /// <summary>SHA-256 of the canonical form: what the payer signs of it.</summary>
     public Hash Digest()
@@ -31,6 +46,7 @@ public sealed record Transfer(
     public void Write(CanonicalWriter writer)
     {
         WriteFormat1(writer);
+        Terms?.Write(writer);
         writer.Text(PaymentKey);
     }
 
@@ -62,7 +78,8 @@ public sealed record Transfer(
         Money amount = new(reader.U64());
         long unixMs = reader.U64();
         string memo = reader.Text(Limits.MemoCharacters);
+        TransferTerms? terms = hasKey ? TransferTerms.Read(ref reader) : null;
         string key = hasKey ? reader.Text(Limits.PaymentKeyCharacters) : string.Empty;
-        return new Transfer(id, from, to, amount, memo, unixMs, key);
+        return new Transfer(id, from, to, amount, memo, unixMs, key) { Terms = terms };
     }
 }

@@ -68,7 +68,11 @@ public abstract record FromBank
     /// <param name="Outcomes">One per transfer, in the order of the request.</param>
     /// <param name="Head">Hash of the request's last block.</param>
     public sealed record Receipt(
-        Token Token, Token RecordedToken, long FirstIndex, IReadOnlyList<Outcome> Outcomes, Hash Head) : FromBank;
+        Token Token, Token RecordedToken, long FirstIndex, IReadOnlyList<Outcome> Outcomes, Hash Head) : FromBank
+    {
+        /// <summary>The booking time of its blocks; null before format 3.</summary>
+        public long? BookedMs { get; init; }
+    }
 
     /// <summary>The request has no row and, under this epoch and token, never will.</summary>
     public sealed record Refused(Token Token, Refusal Reason) : FromBank;

@@ -14,6 +14,7 @@ internal static class FromBankCodec
     private const byte RelayedKind = 37;
     private const byte GetBlocksKind = 38;
     private const byte GetLockStateKind = 39;
+    private const byte BookedReceiptKind = 40;
 
     public static void Write(CanonicalWriter writer, FromBank message)
     {
@@ -25,12 +26,13 @@ internal static class FromBankCodec
                 writer.Text(view.Cause);
                 break;
             case FromBank.Receipt receipt:
-                writer.U8(ReceiptKind);
+                writer.U8(receipt.BookedMs is null ? ReceiptKind : BookedReceiptKind);
                 MessageFields.WriteToken(writer, receipt.Token);
                 MessageFields.WriteToken(writer, receipt.RecordedToken);
                 writer.U64(receipt.FirstIndex);
                 MessageFields.WriteOutcomes(writer, receipt.Outcomes);
                 writer.Hash(receipt.Head);
+                MessageFields.WriteBookingTime(writer, receipt.BookedMs);
                 break;
             case FromBank.Refused refused:
                 writer.U8(RefusedKind);
@@ -71,12 +73,13 @@ internal static class FromBankCodec
         {
             NewViewKind => new FromBank.NewView(
                 MessageFields.ReadView(ref reader), reader.Text(Limits.CauseCharacters)),
-            ReceiptKind => new FromBank.Receipt(
+            ReceiptKind or BookedReceiptKind => new FromBank.Receipt(
                 MessageFields.ReadToken(ref reader),
                 MessageFields.ReadToken(ref reader),
                 reader.U64(),
                 MessageFields.ReadOutcomes(ref reader),
-                reader.Hash()),
+                reader.Hash())
+            { BookedMs = kind == BookedReceiptKind ? reader.U64() : null },
             RefusedKind => new FromBank.Refused(MessageFields.ReadToken(ref reader), ReadRefusal(ref reader)),
             DurableKind => new FromBank.Durable(reader.U64(), reader.Hash()),
             SignedKind => new FromBank.Signed(Checkpoint.Read(ref reader)),
@@ -90,7 +93,7 @@ internal static class FromBankCodec
     private static Refusal ReadRefusal(ref CanonicalReader reader)
     {
         byte code = reader.U8();
-        return code is >= (byte)Refusal.Epoch and <= (byte)Refusal.ClockTooFar
+        return code is >= (byte)Refusal.Epoch and <= (byte)Refusal.Malformed
             ? (Refusal)code
             : throw new FormatFaultException($"{code} is no reason to refuse a request");
     }

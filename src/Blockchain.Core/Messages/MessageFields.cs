@@ -45,6 +45,14 @@ internal static class MessageFields
         return outcomes;
     }
 
+    public static void WriteBookingTime(CanonicalWriter writer, long? bookedMs)
+    {
+        if (bookedMs is { } time)
+        {
+            writer.U64(time);
+        }
+    }
+
     public static void WriteFlag(CanonicalWriter writer, bool flag) => writer.U8(flag ? (byte)1 : (byte)0);
 
     public static bool ReadFlag(ref CanonicalReader reader) => reader.U8() switch

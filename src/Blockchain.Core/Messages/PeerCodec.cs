@@ -11,6 +11,7 @@ internal static class PeerCodec
     private const byte ReleaseKind = 3;
     private const byte HeadKind = 4;
     private const byte AckKind = 5;
+    private const byte BookedReleaseKind = 6;
 
     public static void Write(CanonicalWriter writer, Frame frame)
     {
@@ -66,6 +67,7 @@ internal static class PeerCodec
     {
         PeerMessage.Request => RequestKind,
         PeerMessage.Reply => ReplyKind,
+        PeerMessage.Release { Applied.BookedMs: not null } => BookedReleaseKind,
         PeerMessage.Release => ReleaseKind,
         PeerMessage.Head => HeadKind,
         PeerMessage.Ack => AckKind,
@@ -78,6 +80,7 @@ internal static class PeerCodec
             MessageFields.ReadToken(ref reader), SignedRequest.ReadTransfers(ref reader)),
         ReplyKind => new PeerMessage.Reply(MessageFields.ReadToken(ref reader)),
         ReleaseKind => new PeerMessage.Release(MessageFields.ReadToken(ref reader), ReadApplied(ref reader)),
+        BookedReleaseKind => new PeerMessage.Release(MessageFields.ReadToken(ref reader), ReadBooked(ref reader)),
         HeadKind => new PeerMessage.Head(Checkpoint.Read(ref reader)),
         AckKind => PeerMessage.Ack.Instance,
         _ => throw new FormatFaultException($"{kind} is no kind of message between members"),
@@ -92,8 +95,13 @@ internal static class PeerCodec
             MessageFields.WriteOutcomes(writer, applied.Outcomes);
             writer.Signature(applied.Signature);
             writer.Hash(applied.Head);
+            MessageFields.WriteBookingTime(writer, applied.BookedMs);
         }
     }
+
+    private static Applied ReadBooked(ref CanonicalReader reader) => ReadApplied(ref reader) is { } applied
+        ? applied with { BookedMs = reader.U64() }
+        : throw new FormatFaultException("a release with a booking time has no outcomes");
 
     private static Applied? ReadApplied(ref CanonicalReader reader) => MessageFields.ReadFlag(ref reader)
         ? new Applied(reader.U64(), MessageFields.ReadOutcomes(ref reader), reader.Signature(), reader.Hash())

@@ -60,6 +60,15 @@ public abstract record BankInput
 
     /// <summary>The operator has changed the policy, and the host has stored it.</summary>
     public sealed record SetPolicy(BankPolicy Policy) : BankInput;
+
+    /// <summary>Moves the ledger to format 3 and records an order, in a view change within this step. Nothing is
+    /// recorded unless <see cref="BankProcess.IsComplete"/> and the ledger allows the order; the host retries.
+    /// </summary>
+    /// <param name="Order">Null to change only the format.</param>
+    public sealed record Book(OperatorOrder? Order) : BankInput;
+
+    /// <summary>The operator has an order, so a bank without members stops waiting for a first client.</summary>
+    public sealed record OperatorWaiting : BankInput;
 }
 
 /// <summary>Everything a <see cref="BankProcess"/> can want of its host. Closed.</summary>

@@ -15,6 +15,10 @@ public sealed record BankPolicy(Money Deposit)
     /// <summary>Names of the accounts that may not be members.</summary>
     public IReadOnlyList<string> Suspended { get; init; } = [];
 
+    /// <summary>The accounts whose client could read format 3 when it last connected. Maintained only until the ledger
+    /// has that format.</summary>
+    public IReadOnlyList<int> UpgradedAccounts { get; init; } = [];
+
     /// <summary>Set by a restore: the bank appends nothing of its own until every account has reported and handed
     /// over the blocks that the backup lacks.</summary>
     public bool AwaitsAllAccounts { get; init; }

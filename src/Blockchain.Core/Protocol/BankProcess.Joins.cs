@@ -10,7 +10,7 @@ public sealed partial class BankProcess
     public ProgramVersion? VersionOf(int client) => _clients.GetValueOrDefault(client)?.Version;
 
     private bool CanReplay(ProgramVersion version) =>
-        version.Reads(Ledger.FirstFormat) && version.Reads(Ledger.NextFormat);
+        version.Reads(Ledger.FirstFormat) && version.Reads(_rules.NextFormat);
 
     // A member that cannot replay the ledger would never install a view, and all others would wait for its replies.
     private void OnVersion(int client, ProgramVersion version)

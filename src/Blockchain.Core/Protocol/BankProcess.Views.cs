@@ -18,6 +18,8 @@ public sealed partial class BankProcess
     private long _gatherUntilMs;
     private long _linksBackMs;
     private bool _viewWanted;
+    private bool _hasOperatorAsked;
+    private OperatorBlock? _order;
     private string _cause = string.Empty;
     private string _causeOfLast = string.Empty;
 
@@ -99,9 +101,9 @@ public sealed partial class BankProcess
     private bool IsAnyHeard => _clients.Values.Any(presence => presence.HasSpoken);
 
     // A hello counts as well: a client that was evicted and does not know it joins only when it sees the next view. So
-    // does a new key, whose owner joins only when the ledger has it.
+    // does a new key, whose owner joins only when the ledger has it, and an operator's order.
     private bool HasCompany =>
-        Ledger.Members.Count + _waitingJoins.Count + _newKeys.Count > 0 || IsAnyHeard;
+        Ledger.Members.Count + _waitingJoins.Count + _newKeys.Count > 0 || IsAnyHeard || _hasOperatorAsked;
 
     /// <summary>Requests are taken only in a view made after the start. A view that came back must be durable before
     /// the next one is made.</summary>
@@ -255,6 +257,21 @@ public sealed partial class BankProcess
         }
     }
 
+    private void OnBook(OperatorOrder? order)
+    {
+        bool isDue = order is null ? Ledger.Format < Block.BookkeepingFormat : Ledger.Check(order) == LedgerFault.None;
+        if (!IsComplete || !isDue)
+        {
+            return;
+        }
+
+        _rules.Upgrade();
+        _order = order is null
+            ? null
+            : _rules.Sign(order, _state.SignOrder ?? throw new InvariantException("the host can sign orders"));
+        WantView(order is null ? "the ledger moves to format 3" : Wording.With(Ledger).Of(order));
+    }
+
     private void WantView(BankInput.Join join)
     {
         string what = Ledger.FindOwner(join.Request.PublicKey) is not { } account ? "opened an account"
@@ -336,7 +353,8 @@ public sealed partial class BankProcess
     {
         long from = Ledger.Count;
         (IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes) =
-            _rules.ChangeView(members, keys, opened, _state.BankKey, _unixMs);
+            _rules.ChangeView(members, keys, opened, _state.BankKey, _rules.UnixMs, _order);
+        _order = null;
         Persist(from, blocks, hashes);
         _causeOfLast = cause;
         Tell(new BankEvent.ViewMade(DescribeLast(), cause));

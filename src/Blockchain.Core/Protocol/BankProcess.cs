@@ -20,6 +20,9 @@ public sealed record BankState(
 {
     /// <summary>The operator's stored policy. Its deposit is replaced by <see cref="Deposit"/>.</summary>
     public BankPolicy Policy { get; init; } = BankPolicy.Default;
+
+    /// <summary>Signs an operator's order with the bank's key. Without it, the bank records no orders.</summary>
+    public Func<Hash, Signature>? SignOrder { get; init; }
 }
 
 /// <summary>Where the bank stands.</summary>
@@ -63,7 +66,6 @@ public sealed partial class BankProcess
     private readonly DurableBalances _balances;
     private readonly HashSet<int> _payers = [];
     private long _nowMs;
-    private long _unixMs;
     private long _nextSignMs;
     private bool _signing;
     private bool _started;
@@ -166,6 +168,12 @@ public sealed partial class BankProcess
             case BankInput.SetPolicy change:
                 OnPolicy(change.Policy);
                 break;
+            case BankInput.OperatorWaiting:
+                _hasOperatorAsked = true;
+                break;
+            case BankInput.Book book:
+                OnBook(book.Order);
+                break;
             case BankInput.Evict evict:
                 RemoveMember(evict.Client, "evicted by the operator");
                 break;
@@ -180,7 +188,7 @@ public sealed partial class BankProcess
     private void OnTick(BankInput.Tick tick)
     {
         _nowMs = Math.Max(_nowMs, tick.NowMs);
-        _unixMs = Math.Max(0, tick.UnixMs);
+        _rules.UnixMs = _recovery.UnixMs = Math.Max(0, tick.UnixMs);
         if (!_started)
         {
             Start();
@@ -336,12 +344,14 @@ public sealed partial class BankProcess
             case ApplyResult.Applied applied:
                 Persist(applied.FirstIndex, applied.Blocks, applied.Hashes);
                 Send(client, new FromBank.Receipt(
-                    request.Token, request.Token, applied.FirstIndex, applied.Outcomes, applied.Hashes[^1]));
+                    request.Token, request.Token, applied.FirstIndex, applied.Outcomes, applied.Hashes[^1])
+                { BookedMs = applied.Blocks[0].BookedMs });
                 Tell(new BankEvent.Ordered(applied.FirstIndex, request.Token, applied.Outcomes));
                 break;
             case ApplyResult.Recorded recorded:
                 Send(client, new FromBank.Receipt(
-                    request.Token, recorded.Token, recorded.FirstIndex, recorded.Outcomes, recorded.Head));
+                    request.Token, recorded.Token, recorded.FirstIndex, recorded.Outcomes, recorded.Head)
+                { BookedMs = ReadAny(recorded.FirstIndex).BookedMs });
                 break;
             case ApplyResult.Refused refused:
                 Refuse(client, request.Token, refused.Reason);

@@ -80,7 +80,7 @@ public sealed partial class ClientProcess
         // The client that asks is the one that pays, so all other requests carry other clients' transfers.
         if (block is not Block.Payment payment || payment.Key.Token.Client != Id)
         {
-            if (block is Block.Payment { Outcome: Outcome.Success, Transfer: var received } && received.To == Id)
+            if (block.Movement is (var received, Outcome.Success) && received.To == Id)
             {
                 _received.Add(received);
                 if (_received.Count == Limits.FetchBlocks)

@@ -123,7 +123,7 @@ public sealed partial class ClientProcess
             return;
         }
 
-        Insert(View!.Epoch, release.Token, transfers, applied.FirstIndex, applied.Outcomes, applied.Signature);
+        Insert(View!.Epoch, release.Token, transfers, applied);
     }
 
     private void Hear(int from, long messageClock, PeerMessage word)

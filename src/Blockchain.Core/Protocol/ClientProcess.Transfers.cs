@@ -45,15 +45,43 @@ public sealed partial class ClientProcess
 
     private void OnSubmit(ClientInput.Submit submit)
     {
-        if (Refuse(submit) is { } fault)
+        if ((submit.Terms is TransferTerms.Atomic ? SubmitFault.InvalidBatch : Refuse(submit)) is { } fault)
         {
             Tell(new ClientEvent.Rejected(submit.Id, fault));
             return;
         }
 
-        Transfer transfer = new(submit.Id, Id, submit.To, submit.Amount, submit.Memo, submit.UnixMs, submit.PaymentKey);
-        Emit(new ClientOutput.PersistIntent(_intents.Accept(transfer), transfer));
+        Accept(TransferOf(submit));
     }
+
+    private void OnSubmitAll(IReadOnlyList<ClientInput.Submit> submits)
+    {
+        if (submits is [{ Terms: TransferTerms.Atomic }, ..])
+        {
+            OnSubmitAtomic(submits);
+            return;
+        }
+
+        foreach (ClientInput.Submit submit in submits)
+        {
+            OnSubmit(submit);
+        }
+    }
+
+    private void OnSubmitAtomic(IReadOnlyList<ClientInput.Submit> submits)
+    {
+        List<Transfer> rows = [.. submits.Select(TransferOf)];
+        SubmitFault? fault = !AtomicBatch.IsWellFormed(rows) ? SubmitFault.InvalidBatch
+            : rows.DistinctBy(row => row.Id).Count() < rows.Count ? SubmitFault.DuplicateId
+            : _intents.Count + rows.Count > Limits.PendingTransfers ? SubmitFault.TooManyPending
+            : submits.Select(Refuse).FirstOrDefault(each => each is not null);
+        rows.ForEach(fault is { } reason ? row => Tell(new ClientEvent.Rejected(row.Id, reason)) : Accept);
+    }
+
+    private void Accept(Transfer transfer) => Emit(new ClientOutput.PersistIntent(_intents.Accept(transfer), transfer));
+
+    private Transfer TransferOf(ClientInput.Submit order) =>
+        new(order.Id, Id, order.To, order.Amount, order.Memo, order.UnixMs, order.PaymentKey) { Terms = order.Terms };
 
     private SubmitFault? Refuse(ClientInput.Submit submit)
     {
@@ -77,7 +105,12 @@ public sealed partial class ClientProcess
             return SubmitFault.SelfTransfer;
         }
 
-        if (Ledger.Find(submit.To) is null)
+        if (submit.Terms is not null && Ledger.Format < Block.BookkeepingFormat)
+        {
+            return SubmitFault.OldFormat;
+        }
+
+        if (submit.Terms is TransferTerms.Withdrawal ? submit.To != Limits.Bank : Ledger.Find(submit.To) is null)
         {
             return SubmitFault.UnknownAccount;
         }
@@ -177,9 +210,12 @@ public sealed partial class ClientProcess
             return;
         }
 
-        Signature signature = own.Signature!.Value;
-        Insert(own.Epoch, own.Token, own.Transfers, receipt.FirstIndex, receipt.Outcomes, signature);
-        Leave(own, new Applied(receipt.FirstIndex, receipt.Outcomes, signature, receipt.Head));
+        Applied applied = new(receipt.FirstIndex, receipt.Outcomes, own.Signature!.Value, receipt.Head)
+        {
+            BookedMs = receipt.BookedMs,
+        };
+        Insert(own.Epoch, own.Token, own.Transfers, applied);
+        Leave(own, applied);
     }
 
     /// <summary>Rule 8: tells every member that the turn is over and what came of it.</summary>
@@ -223,10 +259,7 @@ public sealed partial class ClientProcess
         }
     }
 
-    private void Insert(
-        int epoch, Token token, IReadOnlyList<Transfer> transfers, long firstIndex, IReadOnlyList<Outcome> outcomes,
-        Signature signature)
-    {
-        Chain.Insert(Block.Payment.OfRequest(epoch, token, transfers, outcomes, signature), firstIndex);
-    }
+    private void Insert(int epoch, Token token, IReadOnlyList<Transfer> transfers, Applied applied) => Chain.Insert(
+        Block.Payment.OfRequest(epoch, token, transfers, applied.Outcomes, applied.Signature, applied.BookedMs),
+        applied.FirstIndex);
 }

@@ -23,7 +23,7 @@ internal enum RecoveryProgress
 /// Blocks up to the highest checkpoint may come from anyone, because the bank signed their last hash. Later blocks are
 /// accepted only after the clients have reported, so that a faulty client cannot get ahead of a checkpoint, and only as
 /// whole requests signed by their owners. After an explicit restore, view changes that open no account are accepted
-/// too: they move no money, and the transfers that follow depend on them.
+/// too: they move money only with the bank's signature, and the transfers that follow depend on them.
 /// </remarks>
 /// <param name="persist">Stores the blocks that were appended to the ledger.</param>
 internal sealed class LedgerRecovery(
@@ -35,6 +35,7 @@ internal sealed class LedgerRecovery(
 
     private const long RetryMs = 500;
     private const int MaxFailures = 4;
+    private const long MaxClockSkewMs = 24 * 60 * 60 * 1000;
 
     private readonly Dictionary<int, Source> _sources = [];
 
@@ -49,6 +50,9 @@ internal sealed class LedgerRecovery(
 
     /// <summary>Whether the ledger was put in place by an explicit restore.</summary>
     public bool AcceptsViews { get; init; }
+
+    /// <summary>The bank's wall clock.</summary>
+    public long UnixMs { get; set; }
 
     /// <summary>When to try again after a failed fetch.</summary>
     public long RetryAtMs { get; private set; } = long.MaxValue;
@@ -175,7 +179,7 @@ internal sealed class LedgerRecovery(
         {
             int next = _fetched.FindIndex(start + 1, block => block.Key.Seq == 0);
             List<Block> group = _fetched.GetRange(start, (next < 0 ? whole : next) - start);
-            isValid = (IsSignedRequest(group) || IsPlainViewChange(group)) && TryAppend(group);
+            isValid = (IsSignedRequest(group) || IsPlainViewChange(group)) && IsTimely(group) && TryAppend(group);
         }
 
         Commit(from);
@@ -190,15 +194,20 @@ internal sealed class LedgerRecovery(
     }
 
     private bool IsSignedRequest(List<Block> blocks) => blocks[0] is Block.Payment && blocks[0].Epoch == ledger.Epoch
-        && BlockGroup.Check(blocks, ledger, signatures) == LedgerFault.None;
+        && BlockGroup.Check(blocks, ledger, signatures) == LedgerFault.None
+        && !AtomicBatch.IsMisreported(blocks, ledger);
+
+    // No signature covers these booking times, and one far in the future would date every later block.
+    private bool IsTimely(List<Block> blocks) => blocks.TrueForAll(block => block.BookedMs == blocks[0].BookedMs)
+        && !(blocks[0].BookedMs > Math.Max(UnixMs + MaxClockSkewMs, ledger.Bookings.LatestMs));
 
     private bool IsPlainViewChange(List<Block> blocks) => AcceptsViews && blocks[^1] is Block.View
         && blocks.TrueForAll(block => block.Key.Token == new Token(ledger.LastKey.Token.Clock + 1, Limits.Bank)
-            && block.Format == blocks[0].Format && block.Format <= ledger.NextFormat)
-        && blocks.SkipLast(1).All(IsSignedKeyChange);
+            && block.Format == blocks[0].Format)
+        && blocks.SkipLast(1).All(IsSignedChange);
 
-    private bool IsSignedKeyChange(Block block) =>
-        block is Block.KeyChange && BlockGroup.Check([block], ledger, signatures) == LedgerFault.None;
+    private bool IsSignedChange(Block block) =>
+        block is Block.KeyChange or OperatorBlock && BlockGroup.Check([block], ledger, signatures) == LedgerFault.None;
 
     private bool TryAppend(List<Block> blocks) =>
         blocks.TrueForAll(block => ledger.TryAppend(block) == LedgerFault.None);

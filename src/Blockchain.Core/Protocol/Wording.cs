@@ -23,9 +23,24 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     public string Account(int id) => nameOf(id) is { } name ? Plain(name) : id.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>A transfer: "alice pays bob 5.00".</summary>
-    public string Of(Transfer transfer) => Pays(transfer.From, transfer.To, transfer.Amount.ToString());
+    public string Of(Transfer transfer) => transfer switch
+    {
+        { From: Limits.Bank } => Deposit(transfer.To, transfer.Amount),
+        { Terms: TransferTerms.Withdrawal } => $"{Client(transfer.From)} withdraws {transfer.Amount}",
+        { Terms: TransferTerms.Refund } => $"{Client(transfer.From)} refunds {Client(transfer.To)} {transfer.Amount}",
+        _ => Pays(transfer.From, transfer.To, transfer.Amount.ToString()),
+    };
 
-    /// <summary>The same for a transfer that is known from JSON.</summary>
+    /// <summary>An operator's order.</summary>
+    public string Of(OperatorOrder order) => order switch
+    {
+        OperatorOrder.Deposit deposit => Deposit(order.Account, deposit.Amount),
+        OperatorOrder.Limit limit => $"{Client(order.Account)} has a credit limit of {limit.Amount}",
+        OperatorOrder.Close => $"the account of {Client(order.Account)} is closed",
+        _ => throw new InvariantException("every kind of order has a description"),
+    };
+
+    /// <summary>A plain transfer that is known from JSON.</summary>
     public string Pays(int from, int to, string amount) => $"{Client(from)} pays {Client(to)} {amount}";
 
     /// <summary>What happened at a client.</summary>
@@ -111,6 +126,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         SubmitFault.TooManyPending =>
             $"{Limits.PendingTransfers} transfers are waiting already. Wait until some have settled.",
         SubmitFault.DuplicateId => "the id of the transfer was used before. Try again.",
+        SubmitFault.OldFormat => "the ledger has not moved to format 3, which this operation needs.",
+        SubmitFault.InvalidBatch => $"an atomic batch has 1 to {Limits.AtomicTransfers} transfers.",
         SubmitFault.Cancelled => "the transfer was cancelled.",
         SubmitFault.Stopped => "the client is leaving or has stopped. Start it again under its name.",
         _ => throw new InvariantException($"{fault} has no words"),
@@ -152,6 +169,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         Refusal.Conflict => "the ledger has one of its transfers with another content",
         Refusal.PartlyKnown => "the ledger has a part of its transfers",
         Refusal.Recovering => "the bank takes back lost blocks first",
+        Refusal.Malformed => "it has an incomplete atomic batch, or needs a newer ledger format",
         Refusal.ClockTooFar => "its clock is impossibly far ahead",
         _ => throw new InvariantException($"{reason} has no words"),
     };
@@ -171,6 +189,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
 
     /// <summary>A client that has no number (0) if the ledger has lost its account.</summary>
     public string Giver(int client) => client == 0 ? "a client that joins" : Client(client);
+
+    private string Deposit(int account, Money amount) => $"{Client(account)} receives a deposit of {amount}";
 
     private string Of(IReadOnlyList<Transfer> transfers) =>
         transfers.Count == 1 ? Of(transfers[0]) : Count(transfers.Count, "transfer");
