@@ -5,6 +5,24 @@ namespace Blockchain.Payments;
 /// <summary>Everything that a running client offers its owner. Errors are those of <see cref="IPaymentApi"/>.</summary>
 public interface IAccountApi : IPaymentApi
 {
+    /// <summary>Takes money out of the ledger, and waits for the outcome.</summary>
+    /// <param name="key">The idempotency key. With null, each call withdraws.</param>
+    [Post("/withdrawals")]
+    Task<Payment> WithdrawAsync(
+        [Body] WithdrawalRequest withdrawal, [Header("Idempotency-Key")] string? key,
+        CancellationToken cancellationToken = default);
+
+    /// <summary>Returns a transfer that the account has received, or part of it, and waits for the outcome.</summary>
+    /// <param name="key">The idempotency key. With null, each call refunds.</param>
+    [Post("/refunds")]
+    Task<Payment> RefundAsync(
+        [Body] RefundRequest refund, [Header("Idempotency-Key")] string? key,
+        CancellationToken cancellationToken = default);
+
+    /// <summary>Pays all transfers of a batch or none, and waits for the outcome. It is safe to retry.</summary>
+    [Post("/batches")]
+    Task<PaymentBatch> PayAtomicAsync([Body] BatchRequest batch, CancellationToken cancellationToken = default);
+
     /// <summary>The account's balance, from the bank.</summary>
     [Get("/balance")]
     Task<AccountBalance> GetBalanceAsync(CancellationToken cancellationToken = default);

@@ -51,6 +51,22 @@ public sealed record PaymentRequest(string To, string Amount, string? Memo = nul
 public sealed record Payment(
     string Id, string Status, string? Reason, int From, int To, string Amount, string Memo, string? Key, long? Block)
 {
+    /// <summary>DEPOSIT (from account 0), WITHDRAWAL (to account 0) or REFUND; null for a plain transfer.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? Kind { get; init; }
+
+    /// <summary>The id of the transfer that a refund returns.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? RefundOf { get; init; }
+
+    /// <summary>In an atomic batch: the id of its first transfer.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? Batch { get; init; }
+
+    /// <summary>The bank's booking time, ISO 8601 in UTC; null while pending, and before ledger format 3.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? Booked { get; init; }
+
     /// <summary>Whether an earlier request with the same idempotency key created the transfer.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Replayed { get; init; }

@@ -10,7 +10,7 @@ namespace Blockchain.Payments;
 /// <summary>Finds a client to pay from.</summary>
 public static class PaymentApi
 {
-    private const int MostBytes = 1 << 20;
+    private const int MostBytes = 4 << 20;
 
     /// <summary>The client that listens at an address.</summary>
     /// <param name="address">For example http://127.0.0.1:8101, or https as the client says.</param>

@@ -7,5 +7,9 @@ namespace Blockchain.Payments;
 [JsonSerializable(typeof(PaymentRequest))]
 [JsonSerializable(typeof(Payment))]
 [JsonSerializable(typeof(PaymentPage))]
+[JsonSerializable(typeof(WithdrawalRequest))]
+[JsonSerializable(typeof(RefundRequest))]
+[JsonSerializable(typeof(BatchRequest))]
+[JsonSerializable(typeof(PaymentBatch))]
 [JsonSerializable(typeof(AccountBalance))]
 internal sealed partial class PaymentJson : JsonSerializerContext;

@@ -1,5 +1,6 @@
 using Blockchain.Host;
 using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Bank.Admin;
 
@@ -16,13 +17,17 @@ internal delegate Task<AdminReply> AdminAction(IBankAdmin bank, CancellationToke
 /// <param name="Example">Valid arguments, for help.</param>
 /// <param name="TryParse">Parses the words after the name; null if they do not match.</param>
 internal sealed record AdminCommand(
-    string Name, string Arguments, string Example, string Summary, Func<string[], AdminAction?> TryParse)
+    string Name, string Arguments, string Example, string Summary, Func<CommandWords, AdminAction?> TryParse)
 {
     /// <summary>The name and the arguments.</summary>
     public string Usage => $"{Name} {Arguments}".TrimEnd();
 
+    /// <summary>Parses arguments from a shell. It has removed their quotes, but one with a space had them.</summary>
+    public AdminAction Parse(string[] words) => Parse(
+        new CommandWords(words, null) { Raw = [.. words.Select(word => word.Contains(' ') ? $"\"{word}\"" : word)] });
+
     /// <summary>Parses the words after the name.</summary>
     /// <exception cref="CliException">They do not match.</exception>
-    public AdminAction Parse(string[] words) =>
+    public AdminAction Parse(CommandWords words) =>
         TryParse(words) ?? throw new CliException(ExitCode.Usage, $"wrong arguments. Usage: {Usage}");
 }

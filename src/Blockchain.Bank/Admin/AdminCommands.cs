@@ -11,17 +11,18 @@ internal static class AdminCommands
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
         new("status", "", "--json", "Shows the members, their versions, who holds the lock and who is awaited.",
-            static words => words is [] ? StatusAsync : null),
+            static line => line.Words is [] ? StatusAsync : null),
         new("evict", "NAME", "bob", "Removes a member from the view; it may rejoin at once.",
-            static words => words is [var name] ? Evict(name) : null),
+            static line => line.Words is [var name] ? Evict(name) : null),
         new("suspend", "NAME", "bob", "Removes a member and keeps it out until 'resume'.",
-            static words => words is [var name] ? Suspend(name, suspended: true) : null),
+            static line => line.Words is [var name] ? Suspend(name, suspended: true) : null),
         new("resume", "NAME", "bob", "Lets a suspended account join again.",
-            static words => words is [var name] ? Suspend(name, suspended: false) : null),
+            static line => line.Words is [var name] ? Suspend(name, suspended: false) : null),
         new("admission", "open|closed", "closed", "Allows or refuses new accounts.",
-            static words => words is [var word] ? Admission(word.ToLowerInvariant()) : null),
+            static line => line.Words is [var word] ? Admission(word.ToLowerInvariant()) : null),
         new("release", "", "", "After a restore, continues without the accounts that have not connected.",
-            static words => words is [] ? ReleaseAsync : null),
+            static line => line.Words is [] ? ReleaseAsync : null),
+        .. BookingCommands.All,
     ];
 
     private static AdminAction Evict(string name) => async (bank, cancel) =>
@@ -63,6 +64,7 @@ internal static class AdminCommands
             string?[] notes =
             [
                 account.Suspended ? "suspended" : null,
+                account.Closed ? "closed" : account.CreditLimit != "0.00" ? $"limit {account.CreditLimit}" : null,
                 account.UnrecoveredBlocks > 0 ? $"holds {account.UnrecoveredBlocks} unrecovered blocks" : null,
                 account.WaitingFor.Length > 0 ? $"transfer waiting for {string.Join(", ", account.WaitingFor)}" : null,
             ];
@@ -75,7 +77,7 @@ internal static class AdminCommands
         [
             $"state      {status.State}{(BankStates.Explain(status.State) is { } why ? $": {why}" : "")}",
             $"version    {status.Version}",
-            $"ledger     {status.Blocks} blocks, view {status.Epoch}",
+            $"ledger     {status.Blocks} blocks, view {status.Epoch}, format {status.Format}",
             $"admission  {(status.AdmissionOpen ? "open" : "closed")}, opening deposit {status.Deposit}",
             $"lock       {(status.LockHolder is { } holder ? $"held by {holder}" : "free")}",
             $"awaited    {string.Join(", ", status.Awaited.DefaultIfEmpty("none"))}",

@@ -11,6 +11,8 @@ namespace Blockchain.Bank.Admin;
 /// <summary>Carries out the operator's commands, for the bank's prompt and for <c>blockchain admin</c>.</summary>
 internal sealed class BankAdmin(BankService service) : IBankAdmin
 {
+    private readonly Bookkeeper _books = new(service, Find);
+
     /// <inheritdoc/>
     public Task<BankStatusDto> GetStatusAsync(CancellationToken cancellationToken) =>
         BankStatus.CollectAsync(service, cancellationToken);
@@ -66,6 +68,22 @@ internal sealed class BankAdmin(BankService service) : IBankAdmin
             WireConvert.ToDto(service.Sign(bank.DurableCount - 1, bank.Ledger.HashAt(bank.DurableCount - 1)))!,
             StoredPolicy.Serialize(bank.Policy)),
         cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<BookingDto> DepositAsync(DepositBody deposit, CancellationToken cancellationToken) =>
+        _books.DepositAsync(deposit, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<BookingDto> SetLimitAsync(LimitBody limit, CancellationToken cancellationToken) =>
+        _books.SetLimitAsync(limit, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<BookingDto> CloseAsync(CloseBody close, CancellationToken cancellationToken) =>
+        _books.CloseAsync(close, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancellationToken) =>
+        _books.UpgradeAsync(confirm, cancellationToken);
 
     private static Account Find(BankProcess bank, string account)
     {

@@ -37,7 +37,7 @@ internal static class BankStatus
             BankStates.Of(bank), ProgramVersion.Current.Release, bank.DurableCount, bank.Ledger.Epoch,
             bank.Policy.Deposit.ToString(), bank.Policy.IsAdmissionOpen,
             Names(bank, locks.Keys.Where(HoldsLock)).FirstOrDefault(), Names(bank, bank.Awaited),
-            [.. bank.Ledger.Accounts.Take(bank.DurableAccounts).Select(DescribeAccount)]);
+            [.. bank.Ledger.Accounts.Take(bank.DurableAccounts).Select(DescribeAccount)], bank.Ledger.Format);
 
         // A member that cannot answer is taken to hold the lock when it heads another member's queue.
         bool HoldsLock(int member) =>
@@ -46,6 +46,7 @@ internal static class BankStatus
         AccountStatusDto DescribeAccount(Account account) => new(
             account.Id, account.Name, bank.Ledger.IsMember(account.Id), bank.IsConnected(account.Id),
             bank.Policy.Suspended.Contains(account.Name), bank.VersionOf(account.Id)?.Release,
-            bank.UnrecoveredBlocks(account.Id), Names(bank, locks.GetValueOrDefault(account.Id)?.WaitingFor ?? []));
+            bank.UnrecoveredBlocks(account.Id), Names(bank, locks.GetValueOrDefault(account.Id)?.WaitingFor ?? []),
+            account.CreditLimit.ToString(), account.IsClosed);
     }
 }

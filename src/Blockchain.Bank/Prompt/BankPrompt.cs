@@ -75,13 +75,18 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
     /// <returns>False when the operator wants the bank to stop.</returns>
     public async Task<bool> ExecuteAsync(string line, CancellationToken cancel)
     {
-        foreach (CommandWords command in CommandTokenizer.Split(line))
+        Queue<CommandWords> commands = new(CommandTokenizer.Split(line, IsDepositText));
+        while (commands.TryDequeue(out CommandWords? command))
         {
+            // In "deposit bob 5 rent; May --key k" the semicolon cuts off the key, which the deposit must notice.
+            string cutOff = string.Concat(commands
+                .TakeWhile(next => !Words.Contains(next.Raw[0], StringComparer.OrdinalIgnoreCase))
+                .Select(next => $"; {string.Join(' ', next.Raw)} {next.Comment}"));
             if (command.Fault is { } fault)
             {
                 await output.WriteLineAsync(fault.Message);
             }
-            else if (!await ExecuteOneAsync([.. command.Words], cancel))
+            else if (!await ExecuteOneAsync(command with { Comment = command.Comment + cutOff }, cancel))
             {
                 return false;
             }
@@ -90,8 +95,14 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
         return true;
     }
 
-    private async Task<bool> ExecuteOneAsync(string[] words, CancellationToken cancel)
+    // As at a client's prompt, "#12" in a memo or as a key does not start a comment.
+    private static bool IsDepositText(IReadOnlyList<string> before, string word) =>
+        before is [var name, ..] && name.Equals("deposit", StringComparison.OrdinalIgnoreCase)
+            && word.Any(char.IsAsciiDigit);
+
+    private async Task<bool> ExecuteOneAsync(CommandWords written, CancellationToken cancel)
     {
+        string[] words = [.. written.Words];
         string command = string.Join(' ', words);
         AdminCommand? admin =
             AdminCommands.All.FirstOrDefault(known => known.Name.Equals(words[0], StringComparison.OrdinalIgnoreCase));
@@ -109,7 +120,8 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
                     await VerifyAsync(cancel);
                     break;
                 case var _ when admin is not null:
-                    AdminReply reply = await admin.Parse(words[1..])(new BankAdmin(service), cancel);
+                    CommandWords rest = written with { Words = words[1..], Raw = [.. written.Raw.Skip(1)] };
+                    AdminReply reply = await admin.Parse(rest)(new BankAdmin(service), cancel);
                     await output.WriteLineAsync(string.Join(output.NewLine, reply.Lines));
                     break;
                 case "help":
@@ -172,7 +184,8 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
             await output.WriteLineAsync(report.Fault is { } fault
                 ? $"block {fault.Index}: {fault.Explanation}"
                 : $"{report.Count} blocks with {report.Transfers} transfers on {report.Accounts} accounts hold; "
-                    + $"balances sum to {report.Total}; head {report.Head.Short}");
+                    + $"balances sum to {report.Total}; head {report.Head.Short}"
+                    + (report.Reconciliation is { } sums ? output.NewLine + sums : string.Empty));
         }
         catch (IntegrityException fault)
         {

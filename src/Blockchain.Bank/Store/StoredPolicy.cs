@@ -9,7 +9,8 @@ namespace Blockchain.Bank.Store;
 
 /// <summary>A <see cref="BankPolicy"/> as a store keeps it.</summary>
 internal sealed record StoredPolicy(
-    int Version, long DepositMinor, bool AdmissionOpen, string[] Suspended, bool AwaitsAllAccounts)
+    int Version, long DepositMinor, bool AdmissionOpen, string[] Suspended, bool AwaitsAllAccounts,
+    int[]? UpgradedAccounts = null)
 {
     private const int Format = 1;
     private const string Origin = "the policy stored with the ledger";
@@ -30,13 +31,15 @@ internal sealed record StoredPolicy(
                 IsAdmissionOpen = stored.AdmissionOpen,
                 Suspended = stored.Suspended,
                 AwaitsAllAccounts = stored.AwaitsAllAccounts,
+                UpgradedAccounts = stored.UpgradedAccounts ?? [],
             };
     }
 
     /// <summary>The text to store.</summary>
     public static string Serialize(BankPolicy policy) => JsonSerializer.Serialize(
         new StoredPolicy(
-            Format, policy.Deposit.Minor, policy.IsAdmissionOpen, [.. policy.Suspended], policy.AwaitsAllAccounts),
+            Format, policy.Deposit.Minor, policy.IsAdmissionOpen, [.. policy.Suspended], policy.AwaitsAllAccounts,
+            [.. policy.UpgradedAccounts]),
         StoreJson.Default.StoredPolicy);
 
     /// <summary>Stores a policy unless the store already has it.</summary>

@@ -1,6 +1,7 @@
 using Blockchain.Bank.Admin;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
+using Blockchain.Core.Bytes;
 using Blockchain.Host.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -8,7 +9,8 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Blockchain.Bank.Web;
 
-/// <summary>The operator's routes. Each requires the admin token, with or without TLS.</summary>
+/// <summary>The operator's routes, which require the admin token with or without TLS, and a client's request for a
+/// format upgrade, which requires its signature.</summary>
 internal static class AdminEndpoints
 {
     /// <summary>Adds the routes.</summary>
@@ -27,6 +29,35 @@ internal static class AdminEndpoints
         routes.MapPost(AdminRoutes.Admission, admin.SetAdmissionAsync).WithSummary("Allows or refuses new accounts.");
         routes.MapPost(AdminRoutes.Release, admin.ReleaseAsync).WithSummary("Ends the wait after a restore.");
         routes.MapGet(AdminRoutes.Snapshot, admin.GetSnapshotAsync).WithSummary("Where a backup taken now ends.");
+        routes.MapPost(AdminRoutes.Deposit, (DepositBody body, HttpRequest request, CancellationToken cancel) =>
+            admin.DepositAsync(WithKeyInBody(body, request), cancel)).WithSummary("Credits an account.");
+        routes.MapPost(AdminRoutes.Limit, admin.SetLimitAsync).WithSummary("Sets an account's credit limit.");
+        routes.MapPost(AdminRoutes.Close, admin.CloseAsync).WithSummary("Closes an account whose balance is zero.");
+        routes.MapPost(AdminRoutes.Upgrade, admin.UpgradeAsync).WithSummary("Moves the ledger to format 3.");
+        app.MapPost(BankRoutes.Upgrade, UpgradeForClientAsync).AddEndpointFilter(RunAsync)
+            .WithSummary("Moves the ledger to format 3, unless that would lock out older clients.")
+            .Produces(204).ProducesProblem(403).ProducesProblem(409).ProducesProblem(503);
+    }
+
+    // A key that was ignored would let a retry count twice.
+    private static DepositBody WithKeyInBody(DepositBody body, HttpRequest request) => request.Query.Count == 0
+        && !request.Headers.Keys.Any(name => name.Contains("idempoten", StringComparison.OrdinalIgnoreCase))
+        ? body
+        : throw new ApiException(
+            StatusCodes.Status400BadRequest, ProblemTypes.BadRequest, "Invalid input",
+            "a deposit takes all of its fields in the body, including the idempotency key as 'key'.");
+
+    private static async Task<IResult> UpgradeForClientAsync(
+        UpgradeBody body, BankService service, CancellationToken cancel)
+    {
+        if (service.FindKey(body.Account) is not { } key || !Signature.TryParse(body.Signature, out Signature signature)
+            || !new EcdsaP256().Verify(key, UpgradeBody.Digest(service.LedgerId, body.Account), signature))
+        {
+            return BankProblems.BadSignature("the request is not signed with the account's key.");
+        }
+
+        await new BankAdmin(service).UpgradeAsync(confirm: false, cancel);
+        return TypedResults.NoContent();
     }
 
     private static async ValueTask<object?> RunAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)

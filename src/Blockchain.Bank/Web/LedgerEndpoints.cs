@@ -151,15 +151,15 @@ internal static class LedgerEndpoints
 
     private static AccountDto? Describe(BankProcess bank, int id) =>
         bank.DurableBalance(id) is { } balance && bank.Ledger.Find(id) is { } account
-            ? new AccountDto(id, account.Name, balance.ToString(), account.PublicKey.ToString())
+            ? WireConvert.ToDto(account) with { Balance = balance.ToString() }
             : null;
 
     private static HistoryEntryDto DescribeEntry(StoredRow row)
     {
         BlockDto block = BlockJson.From(Block.Decode(row.Bytes.Span), row.Index, Hash.Empty, row.Hash, settled: true);
         return new HistoryEntryDto(
-            row.Index, block.Kind, block.Txid, block.From, block.To, block.Amount!, block.Status, block.Reason,
-            block.Memo, block.Timestamp);
+            row.Index, block.Kind, block.Txid, block.From, block.To, block.Amount ?? Money.Zero.ToString(),
+            block.Status, block.Reason, block.Memo, block.Timestamp);
     }
 
     private static ProblemHttpResult? CheckPage(long from, int limit)

@@ -12,11 +12,12 @@ namespace Blockchain.Cli.Ledgers;
 /// <summary>What shows a third party that a payment stands in a ledger: the payer's signature, and the bank's over the
 /// place. The other payments that the payer signed with it are not shown.</summary>
 /// <param name="Previous">Hash of the block before.</param>
+/// <param name="Payment">A transfer, or a deposit, for which the bank is the payer.</param>
 /// <param name="Request">Digests of all transfers that the payer signed together.</param>
 /// <param name="Signature">The payer's signature over them.</param>
 /// <param name="Following">The blocks from there to the checkpoint.</param>
 internal sealed record Receipt(
-    Hash Ledger, PublicKey BankKey, PublicKey PayerKey, long Index, Hash Previous, Block.Payment Payment,
+    Hash Ledger, PublicKey BankKey, PublicKey PayerKey, long Index, Hash Previous, Block Payment,
     IReadOnlyList<Hash> Request, Signature Signature, IReadOnlyList<ReadOnlyMemory<byte>> Following,
     Checkpoint Checkpoint)
 {
@@ -25,6 +26,10 @@ internal sealed record Receipt(
     /// <summary>All transfers of a format 1 request, whose signature covers them and not their digests. Empty for
     /// later formats.</summary>
     public IReadOnlyList<Transfer> Transfers { get; private init; } = [];
+
+    public Transfer Transfer => Payment.Movement!.Value.Transfer;
+
+    public Outcome Outcome => Payment.Movement!.Value.Outcome;
 
     /// <summary>Finds a payment and everything that shows it.</summary>
     /// <exception cref="CliException">The ledger does not hold it, or the bank has not signed for it yet.</exception>
@@ -62,6 +67,14 @@ internal sealed record Receipt(
                 }
             }
 
+            if (block is OperatorBlock signed && signed.Movement?.Transfer.Id == id)
+            {
+                request.Clear();
+                found = new Receipt(
+                    ledger.LedgerId, ledger.BankKey, ledger.BankKey, index, previous, signed, [], signed.Signature,
+                    following, await FindCheckpointAsync(source, earlier, index, cancellation));
+            }
+
             if (index > found?.Index && index <= found.Checkpoint.Index)
             {
                 following.Add(block.Canonical);
@@ -90,7 +103,7 @@ internal sealed record Receipt(
         try
         {
             ReceiptDto dto = JsonSerializer.Deserialize(bytes, WireJson.Default.ReceiptDto)!;
-            return BlockJson.ToBlock(dto.Block) is Block.Payment payment
+            return BlockJson.ToBlock(dto.Block) is { Movement: not null } payment
                 ? new Receipt(
                     ReadHash(dto.Ledger), ReadKey(dto.BankKey), ReadKey(dto.PayerKey), dto.Block.Index,
                     ReadHash(dto.Block.PreviousHash), payment, [.. dto.Request.Select(ReadHash)],
@@ -134,14 +147,21 @@ internal sealed record Receipt(
             return "the place of the payment was not signed with the bank's key";
         }
 
+        if (Payment is OperatorBlock deposit)
+        {
+            bool isSigned = (PayerKey, Signature, Request.Count) == (BankKey, deposit.Signature, 0)
+                && signatures.Verify(BankKey, deposit.Digest(Ledger), Signature);
+            return isSigned ? null : "the deposit was not signed with the bank's key";
+        }
+
         (Token token, int place) = (Payment.Key.Token, Payment.Key.Seq);
         Hash signed = Payment.Format == 1
             ? new SignedRequest(Payment.Epoch, token, Transfers, Signature) { Format = 1 }.Digest(Ledger)
             : SignedRequest.Digest(Ledger, Payment.Epoch, token, Request);
         bool isPart = Payment.Format == 1
-            ? Request.Count == 0 && Transfers.ElementAtOrDefault(place) == Payment.Transfer
-            : place < Request.Count && Request[place] == Payment.Transfer.Digest();
-        return isPart && Payment.Transfer.From == token.Client && signatures.Verify(PayerKey, signed, Signature)
+            ? Request.Count == 0 && Transfers.ElementAtOrDefault(place) == Transfer
+            : place < Request.Count && Request[place] == Transfer.Digest();
+        return isPart && Transfer.From == token.Client && signatures.Verify(PayerKey, signed, Signature)
             ? null
             : "the payment was not signed with the payer's key";
     }

@@ -35,10 +35,11 @@ internal sealed class ReceiptSource(string title, ExportFile file) : LedgerSourc
                 ? $"its text is not what 'receipt' writes: {difference}"
                 : file.ReadEnd() ? receipt.FindFault(new EcdsaP256()) : "unexpected text after the receipt";
             BankKey = receipt.BankKey;
-            Transfer transfer = receipt.Payment.Transfer;
+            Transfer transfer = receipt.Transfer;
+            string signers = receipt.Payment is OperatorBlock ? "the bank" : "the payer and by the bank";
             string memo = transfer.Memo.Length == 0 ? string.Empty : $" ({Wording.Plain(transfer.Memo)})";
-            Finding = $"{Wording.Numbers.Of(transfer)}{memo}: {Wording.Of(receipt.Payment.Outcome)}, block "
-                + $"{receipt.Index} of ledger {receipt.Ledger.Short}, signed by the payer and by the bank";
+            Finding = $"{Wording.Numbers.Of(transfer)}{memo}: {Wording.Of(receipt.Outcome)}, block "
+                + $"{receipt.Index} of ledger {receipt.Ledger.Short}, signed by {signers}";
         }
         catch (FormatFaultException broken) when (broken is not NewerFormatException)
         {

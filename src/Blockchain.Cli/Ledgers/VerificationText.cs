@@ -86,13 +86,14 @@ public static class VerificationText
         string checkpoint = report.Checkpoint is { } signed
             ? $"signed by the bank up to block {signed.Index}"
             : "no signed checkpoint";
+        string sums = report.Reconciliation is { } line ? $"{Environment.NewLine}  {line}" : string.Empty;
         string tail = report.Unfinished == 0
             ? string.Empty
             : $"; not counted: the last {Plural(report.Unfinished, "block")}, since the rest of the request is missing";
         return $"{result.Title}: good: {Plural(report.Count, "block")}, head {report.Head.Short}, "
             + $"{Plural(report.Transfers, "transfer")}, "
             + $"{Plural(report.Accounts, "account")} with {report.Total} in all, "
-            + $"{checkpoint}{tail}{note}";
+            + $"{checkpoint}{tail}{sums}{note}";
     }
 
     private static string Agreement(IReadOnlyList<SourceResult> results)
@@ -155,6 +156,8 @@ public static class VerificationText
             {
                 json.WriteNumber("accounts", report.Accounts);
                 json.WriteString("total", report.Total.ToString());
+                json.WriteString("deposits", report.Deposits.ToString());
+                json.WriteString("withdrawals", report.Withdrawals.ToString());
                 json.WriteNumber("unfinished", report.Unfinished);
                 json.WriteNumber("unsigned", report.Unfinished);
                 Write(json, report.Checkpoint);

@@ -31,6 +31,9 @@ internal sealed record BatchItem(
 /// <param name="Available">What the account can spend.</param>
 internal sealed record BatchPlan(IReadOnlyList<BatchItem> Items, Findings Errors, Findings Warnings, Money Available)
 {
+    /// <summary>Whether the ledger must pay all unpaid rows or none.</summary>
+    public bool IsAtomic { get; init; }
+
     public IEnumerable<BatchItem> Unpaid => Items.Where(item => item.Status == BatchStatus.Ready);
 
     public bool IsCovered => Sum(Unpaid) <= Available.Minor / 100m;

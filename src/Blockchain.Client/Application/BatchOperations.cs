@@ -1,4 +1,5 @@
 using Blockchain.Client.Service;
+using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 
@@ -11,9 +12,17 @@ internal sealed class BatchOperations(IClientSession session, KeyIndex keys)
     private const int RowsPerTurn = 8_192;
 
     /// <summary>Checks every row against the ledger and against the other rows.</summary>
-    public async Task<BatchPlan> PlanAsync(IReadOnlyList<BatchRow> rows)
+    public async Task<BatchPlan> PlanAsync(IReadOnlyList<BatchRow> rows, bool atomic = false)
     {
+        await session.SyncAsync();
         Planner planner = new(keys);
+        if (atomic && rows.Count > Limits.AtomicTransfers)
+        {
+            planner.Errors.Add(
+                rows[Limits.AtomicTransfers].Line,
+                $"an atomic batch has at most {Limits.AtomicTransfers} transfers; this one has {rows.Count}.");
+        }
+
         Money available = Money.Zero;
         foreach (BatchRow[] chunk in rows.Chunk(RowsPerTurn))
         {
@@ -21,12 +30,17 @@ internal sealed class BatchOperations(IClientSession session, KeyIndex keys)
             {
                 keys.Refresh(process);
                 Array.ForEach(chunk, row => planner.Add(row, process));
-                return process.Ledger.Find(process.Id)?.Balance ?? Money.Zero;
+                return process.Ledger.Find(process.Id)?.Available ?? Money.Zero;
             });
         }
 
-        return new BatchPlan(planner.Items, planner.Errors, planner.Warnings, available);
+        return new BatchPlan(planner.Items, planner.Errors, planner.Warnings, available) { IsAtomic = atomic };
     }
+
+    /// <summary>Makes the ledger ready for a plan. Call it before <see cref="PayAsync"/>.</summary>
+    /// <returns>Null to go ahead; otherwise why not.</returns>
+    public async Task<Rejection?> PrepareAsync(BatchPlan plan, CancellationToken cancellation) =>
+        plan.IsAtomic && plan.Unpaid.Any() ? await LedgerUpgrade.EnsureAsync(session, cancellation) : null;
 
     /// <summary>Pays the unpaid rows of a plan and waits for their outcomes.</summary>
     /// <returns>Every row; null if the bank stayed unreachable, in which case the transfers remain pending.</returns>
@@ -43,7 +57,7 @@ internal sealed class BatchOperations(IClientSession session, KeyIndex keys)
         }
 
         int before = await CountKeyedAsync();
-        Task<ClientEvent[]> paying = session.SubmitAllAsync(orders);
+        Task<ClientEvent[]> paying = plan.IsAtomic ? session.SubmitAtomicAsync(orders) : session.SubmitAllAsync(orders);
         if (!await wait.UntilAsync(paying, cancellation, ProgressAsync))
         {
             return null;
@@ -107,6 +121,7 @@ internal sealed class BatchOperations(IClientSession session, KeyIndex keys)
                 : twin is not null
                     ? $"the key '{order.Key}' repeats that of line {twin.Line}, apart from invisible or lookalike "
                         + "characters."
+                : process.Ledger.Find(check.To) is { IsClosed: true } payee ? $"the account of {payee.Name} is closed."
                 : row.Error ?? check.Rejection?.Message;
             Errors.Add(row.Line, error);
             if (error is null && !isPaid)

@@ -31,7 +31,7 @@ internal sealed record OrderCheck(int To)
 
         SubmitFault? fault = ledger.Find(process.Id) is null ? SubmitFault.NoAccount
             : to == process.Id ? SubmitFault.SelfTransfer
-            : ledger.Find(to) is null ? SubmitFault.UnknownAccount
+            : ledger.Find(to) is null && order.Terms is not TransferTerms.Withdrawal ? SubmitFault.UnknownAccount
             : null;
         if (fault is not null)
         {
@@ -47,7 +47,8 @@ internal sealed record OrderCheck(int To)
 
     private static OrderCheck Retry(TransferOrder order, int to, Transfer original, LedgerState ledger)
     {
-        bool sameMoney = (original.To, original.Amount) == (to, order.Amount);
+        bool sameMoney = (original.To, original.Amount) == (to, order.Amount)
+            && original.RefundOf == (order.Terms as TransferTerms.Refund)?.Original;
         long? paidAt = BlockOf(original, ledger);
         if (sameMoney && original.Memo == order.Memo)
         {

@@ -1,4 +1,5 @@
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
 
@@ -28,6 +29,9 @@ internal enum RejectionCode
 
     /// <summary>The bank cannot be reached. Nothing was stored, so a retry is safe.</summary>
     Unreachable,
+
+    /// <summary>The operation needs ledger format 3, and only the operator can move the ledger to it.</summary>
+    UpgradeRequired,
 }
 
 /// <summary>An operation that changed nothing: a code for programs and a message for people.</summary>
@@ -43,6 +47,7 @@ internal sealed record Rejection(RejectionCode Code, string Message)
         RejectionCode.Cancelled => "cancelled",
         RejectionCode.TooLate => "too-late",
         RejectionCode.Unreachable => "unreachable",
+        RejectionCode.UpgradeRequired => "upgrade-required",
         _ => "refused",
     };
 
@@ -58,9 +63,5 @@ internal sealed record Rejection(RejectionCode Code, string Message)
         : new(RejectionCode.Refused, Wording.Of(SubmitFault.NoAccount));
 
     /// <summary>User input as a message shows it: shortened, and on one line.</summary>
-    public static string Excerpt(string text)
-    {
-        const int Shown = 40;
-        return text.Length == 0 ? "\"\"" : Wording.Plain(text.Length <= Shown ? text : $"{text[..Shown]}...");
-    }
+    public static string Excerpt(string text) => FieldText.Excerpt(text);
 }

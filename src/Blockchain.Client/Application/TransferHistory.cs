@@ -54,10 +54,10 @@ internal sealed class TransferHistory(IClientSession session, ClientQueries quer
             int count = (int)Math.Min(Limits.FetchBlocks, status.Settled - from);
             foreach (StoredBlock stored in await session.ReadBlocksAsync(from, count))
             {
-                if (stored.Block is Block.Payment { Transfer: var transfer } block
-                    && (transfer.From == status.Id || (transfer.To == status.Id && block.Outcome == Outcome.Success)))
+                if (stored.Block.Movement is var (transfer, outcome)
+                    && (transfer.From == status.Id || (transfer.To == status.Id && outcome == Outcome.Success)))
                 {
-                    yield return new TransferResult.Recorded(block, stored.Index, stored.Hash);
+                    yield return new TransferResult.Recorded(stored.Block, stored.Index, stored.Hash);
                 }
             }
         }

@@ -5,7 +5,7 @@ using Blockchain.Host.Loop;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>Pays, previews, looks up and cancels single transfers.</summary>
+/// <summary>Pays, previews, looks up and cancels single transfers, withdrawals and refunds.</summary>
 internal sealed class TransferOperations(IClientSession session, ClientQueries queries, KeyIndex keys)
 {
     /// <summary>Validates an order against the ledger without paying it.</summary>
@@ -14,10 +14,27 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         OrderCheck check = await CheckAsync(order);
         return await KnownResultAsync(check) ?? await session.ReadAsync(process =>
         {
-            Transfer transfer = new(default, process.Id, check.To, order.Amount, order.Memo, 0, order.Key);
+            Transfer transfer = new(default, process.Id, check.To, order.Amount, order.Memo, 0, order.Key)
+            {
+                Terms = order.Terms,
+            };
             return new TransferResult.Preview(transfer, process.Ledger.Decide(transfer)) { Warnings = Warnings(check) };
         });
     }
+
+    /// <summary>Previews an order, or pays it and waits.</summary>
+    public Task<TransferResult> RunAsync(
+        TransferOrder order, bool dryRun, BankWait wait, CancellationToken cancellation) =>
+        dryRun ? PreviewAsync(order) : PayAsync(order, wait, cancellation);
+
+    /// <summary>Previews a refund, or pays it and waits.</summary>
+    public async Task<TransferResult> RunAsync(
+        RefundOrder refund, bool dryRun, BankWait wait, CancellationToken cancellation) =>
+        await refund.ResolveAsync(session) switch
+        {
+            ({ } order, _) => await RunAsync(order, dryRun, wait, cancellation),
+            (_, var rejection) => new TransferResult.Rejected(rejection!),
+        };
 
     /// <summary>Pays an order. A retry under the same key gets the result of the first attempt.</summary>
     /// <param name="wait">Null to return as soon as the transfer is stored.</param>
@@ -35,7 +52,13 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             return known;
         }
 
-        SubmitResult submitted = await session.SubmitAsync(check.To, order.Amount, order.Memo, order.Key);
+        if (order.Terms is not null && await LedgerUpgrade.EnsureAsync(session, cancellation) is { } outdated)
+        {
+            return new TransferResult.Rejected(outdated);
+        }
+
+        SubmitResult submitted = await session.SubmitAsync(
+            new PaymentOrder(check.To, order.Amount, order.Memo, order.Key) { Terms = order.Terms });
         if (submitted.Fault is { } fault)
         {
             return new TransferResult.Rejected(Rejection.Of(fault));
@@ -82,7 +105,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             ?? process.Pending.FirstOrDefault(transfer => transfer.PaymentKey == key)
             ?? process.Ledger.Find(process.Id)?.KeyedTransfers.LastOrDefault(each => each.PaymentKey == key))?.Id);
 
-    /// <summary>Withdraws a pending transfer if it can never be paid, even after a crash.</summary>
+    /// <summary>Cancels a pending transfer if it can never be paid, even after a crash.</summary>
     public async Task<TransferResult> CancelAsync(TransferId id)
     {
         if (await FindAsync(id) is TransferResult.Pending pending && await session.CancelAsync(id))

@@ -1,8 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using System.Text.RegularExpressions;
-using Blockchain.Core;
-using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Terminal;
 
@@ -11,18 +8,21 @@ namespace Blockchain.Client.Application;
 /// <summary>A well-formed request to pay. The prompt, CSV files and HTTP all validate their input here.</summary>
 /// <param name="To">Name or number of the payee's account.</param>
 /// <param name="Key">The idempotency key; empty for none.</param>
-internal sealed partial record TransferOrder(string To, Money Amount, string Memo, string Key)
+internal sealed record TransferOrder(string To, Money Amount, string Memo, string Key)
 {
-    /// <summary>The ledger has no currency, so one of these signs next to an amount changes nothing.</summary>
-    public const string CurrencySigns = "$€£¥₹";
+    /// <summary>Null for a plain transfer.</summary>
+    public TransferTerms? Terms { get; init; }
+
+    public static TransferOrder Withdrawal(Money amount, string memo, string key) =>
+        new("0", amount, memo, key) { Terms = new TransferTerms.Withdrawal() };
 
     /// <param name="key">Null for no key. A blank key is an error: it is usually an unset variable.</param>
     public static bool TryCreate(
         string to, string amount, string memo, string? key,
         [NotNullWhen(true)] out TransferOrder? order, [NotNullWhen(false)] out Rejection? rejection)
     {
-        Rejection? badAmount = ParseAmount(amount, out Money money);
-        rejection = CheckAccount(to) ?? badAmount ?? CheckText("memo", memo, Limits.MemoCharacters) ?? CheckKey(key);
+        Rejection? badField = CheckFields(amount, memo, key, out Money money);
+        rejection = CheckAccount(to) ?? badField;
         order = rejection is null ? new TransferOrder(to, money, memo, key ?? string.Empty) : null;
         return rejection is null;
     }
@@ -40,35 +40,12 @@ internal sealed partial record TransferOrder(string To, Money Amount, string Mem
             : Rejection.Invalid(
                 $"{Rejection.Excerpt(account)} is not a client name or number. 'balance all' shows the clients.");
 
-    /// <summary>Reads <c>12</c>, <c>12.50</c>, <c>$12</c> and <c>1,200.00</c>.</summary>
-    public static Rejection? ParseAmount(string text, out Money amount)
+    /// <param name="amount">Null where it is optional and was left out.</param>
+    public static Rejection? CheckFields(string? amount, string memo, string? key, out Money money)
     {
-        string number = text.Trim() switch
-        {
-            [var sign, .. var rest] when CurrencySigns.Contains(sign) => rest,
-            [.. var rest, var sign] when CurrencySigns.Contains(sign) => rest,
-            var plain => plain,
-        };
-        AmountFault fault = Money.Parse(Grouped().IsMatch(number) ? number.Replace(",", null) : number, out amount);
-        return fault == AmountFault.None
-            ? null
-            : Rejection.Invalid($"{Rejection.Excerpt(text)} is refused: {Money.Describe(fault)}.");
+        money = Money.Zero;
+        string? error = (amount is null ? null : FieldText.ParseAmount(amount, out money))
+            ?? FieldText.CheckMemo(memo) ?? FieldText.CheckKey(key);
+        return error is null ? null : Rejection.Invalid(error);
     }
-
-    public static Rejection? CheckKey(string? key) =>
-        key is null ? null
-        : string.IsNullOrWhiteSpace(key)
-            ? Rejection.Invalid("the idempotency key is empty. Use a unique value, such as an invoice number.")
-            : CheckText("idempotency key", key, Limits.PaymentKeyCharacters);
-
-    private static Rejection? CheckText(string field, string text, int limit) =>
-        PlainText.IsDamaged(text) ? Rejection.Invalid($"the {field} is not valid UTF-8. Convert the input.")
-        : !Characters.ArePlain(text)
-            ? Rejection.Invalid($"the {field} has a line break or control character; write plain text on one line.")
-        : Characters.Count(text) is var count && count > limit
-            ? Rejection.Invalid($"the {field} has {count} characters; the limit is {limit}.")
-        : null;
-
-    [GeneratedRegex(@"^[1-9][0-9]{0,2}(,[0-9]{3})+\.[0-9]{1,2}\z")]
-    private static partial Regex Grouped();
 }

@@ -23,8 +23,8 @@ internal abstract record TransferResult
     /// <summary>It settled while the caller waited, as SUCCESS or ABORT.</summary>
     public sealed record Settled(ClientEvent.Settled Event) : TransferResult;
 
-    /// <summary>It was already in the chain.</summary>
-    public sealed record Recorded(Block.Payment Block, long Index, Hash Hash) : TransferResult;
+    /// <summary>It was already in the chain, in a block with a <see cref="Block.Movement"/>.</summary>
+    public sealed record Recorded(Block Block, long Index, Hash Hash) : TransferResult;
 
     /// <summary>It is stored on disk and will settle unless it is cancelled.</summary>
     /// <param name="WaitingFor">The clients that it waits for, or "the bank".</param>
@@ -33,7 +33,7 @@ internal abstract record TransferResult
     /// <summary>A dry run: the outcome that it would have now. The transfer has no id.</summary>
     public sealed record Preview(Transfer Transfer, Outcome Outcome) : TransferResult;
 
-    /// <summary>It was withdrawn and will never be paid.</summary>
+    /// <summary>It was cancelled and will never be paid.</summary>
     public sealed record Cancelled(Transfer Transfer) : TransferResult;
 
     /// <summary>Nothing was changed.</summary>

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Blockchain.Client.Application;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Csv;
 
@@ -10,7 +10,7 @@ namespace Blockchain.Client.Csv;
 internal readonly partial record struct CellAmount(string Plain, string Currency, bool IsAmbiguous)
 {
     private const int MaxLength = 64;
-    private const string CurrencyPattern = $"(?<currency>[{TransferOrder.CurrencySigns}]|USD|EUR|GBP|CHF|JPY|INR)";
+    private const string CurrencyPattern = $"(?<currency>[{FieldText.CurrencySigns}]|USD|EUR|GBP|CHF|JPY|INR)";
 
     public static CellAmount Of(string cell)
     {

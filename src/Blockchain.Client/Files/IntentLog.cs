@@ -19,7 +19,7 @@ public sealed class IntentLog : IDisposable
     private const byte Settled = 2;
     private const int PrefixBytes = 2;
     private const int ChecksumBytes = 4;
-    private const int MaxRecordBytes = PrefixBytes + 1 + Transfer.FixedBytes
+    private const int MaxRecordBytes = PrefixBytes + 1 + Transfer.FixedBytes + TransferTerms.MaxBytes
         + (4 * (Limits.MemoCharacters + Limits.PaymentKeyCharacters)) + ChecksumBytes;
 
     private const long CompactAboveBytes = 16 << 20;
@@ -52,7 +52,7 @@ public sealed class IntentLog : IDisposable
     {
         try
         {
-            open = File.Exists(path) ? Read(File.ReadAllBytes(path), path) : [];
+            open = File.Exists(path) ? AtomicBatch.WithoutFragments(Read(File.ReadAllBytes(path), path)) : [];
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
@@ -194,10 +194,12 @@ public sealed class IntentLog : IDisposable
     }
 
     // A record of 0.1.0 ends after the memo.
-    private static Transfer ReadAccepted(ref CanonicalReader reader) => Transfer.ReadFormat1(ref reader) with
+    private static Transfer ReadAccepted(ref CanonicalReader reader)
     {
-        PaymentKey = reader.Remaining > 0 ? reader.Text(Limits.PaymentKeyCharacters) : string.Empty,
-    };
+        CanonicalReader ahead = reader;
+        Transfer.ReadFormat1(ref ahead);
+        return ahead.Remaining > 0 ? Transfer.Read(ref reader) : Transfer.ReadFormat1(ref reader);
+    }
 
     /// <summary>
     /// A crash damages only what was written last. Whole records behind a damaged one mean that something else changed

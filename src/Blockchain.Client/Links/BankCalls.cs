@@ -65,6 +65,14 @@ internal sealed class BankCalls : IDisposable
         }
     }
 
+    /// <summary>Asks the bank to move the ledger to format 3.</summary>
+    public async Task UpgradeAsync(Hash ledger, int account, CancellationToken cancellationToken)
+    {
+        using IUpgradeApi bank = Rest.Connect<IUpgradeApi>(Address, WireJson.Default);
+        Signature signature = _keys.Sign(UpgradeBody.Digest(ledger, account));
+        await bank.UpgradeAsync(new UpgradeBody(account, signature.ToString()), cancellationToken);
+    }
+
     /// <summary>Makes sure that who answers at the bank's address keeps the client's ledger.</summary>
     /// <exception cref="CliException">It keeps another.</exception>
     public async Task DemandLedgerAsync(Hash known, CancellationToken cancellationToken)

@@ -19,7 +19,8 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     private const int LongList = 1_000;
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
-        "pay", [], "FILE.csv [--dry-run] [--yes]", "pay a list with the columns to, amount, key and memo", Read);
+        "pay", [], "FILE.csv [--atomic] [--dry-run] [--yes]", "pay a list with the columns to, amount, key and memo",
+        Read);
 
     /// <summary>The part that runs where the user is: reads the file once, and asks about any warnings.</summary>
     /// <param name="run">Runs the command, in this process or in a running client.</param>
@@ -58,7 +59,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         }
 
         Wording wording = await app.Session.NamesAsync();
-        BatchPlan plan = await app.Batches.PlanAsync(list.Rows);
+        BatchPlan plan = await app.Batches.PlanAsync(list.Rows, pay.Atomic);
         string[] warnings = [.. list.Notes, .. plan.Warnings.Lines];
         foreach (string warning in pay.Warnings == OnWarning.Confirmed ? [] : warnings)
         {
@@ -86,6 +87,11 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
             return Reply.Error(ExitCode.Failed, Unconfirmed, $"{pay.File} was not confirmed; nothing was paid.");
         }
 
+        if (await app.Batches.PrepareAsync(plan, cancellation) is { } rejection)
+        {
+            return Replies.Of(rejection);
+        }
+
         listed?.Invoke([.. plan.Unpaid.Select(item => item.Order.Key)]);
         BankWait wait = app.Wait(notice);
         return await app.Batches.PayAsync(plan, wait, cancellation) is { } items
@@ -99,17 +105,18 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     private static ReadResult Read(CommandWords words)
     {
         // "pay bob 5" is a transfer.
-        Arguments either = new("pay", words, ["--key"], ["--wait", "--dry-run", "--yes"]);
+        Arguments either = new("pay", words, ["--key"], ["--wait", "--dry-run", "--yes", "--atomic"]);
         if (either.Values is [_, var second, ..] && second.Text.Any(char.IsAsciiDigit)
             && !either.Values.Take(2).Any(word => word.Text.EndsWith(".csv", StringComparison.OrdinalIgnoreCase)))
         {
             return TransferCommand.Read(words);
         }
 
-        Arguments arguments = new("pay", words, [], ["--dry-run", "--yes"]);
+        Arguments arguments = new("pay", words, [], ["--dry-run", "--yes", "--atomic"]);
         return arguments.Fault is { } fault ? fault
             : arguments.Values is [{ Text: { Length: > 0 } file }]
-                ? new Command.Pay(file, arguments.Has("--dry-run")) { Yes = arguments.Has("--yes") }
+                ? new Command.Pay(file, arguments.Has("--dry-run"))
+                { Yes = arguments.Has("--yes"), Atomic = arguments.Has("--atomic") }
                 : new ParseFault(
                     $"pay: name one file, in quotes if it has spaces. Usage: {Spec.Usage}, or pay TO AMOUNT [MEMO]");
     }

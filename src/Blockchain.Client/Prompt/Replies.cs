@@ -68,8 +68,16 @@ public static class Replies
     internal static Reply Error(int exit, string kind, string[] lines) =>
         Reply.Error(exit, kind, string.Join('\n', lines)) with { Lines = lines };
 
+    /// <summary>The command that makes a transfer, as <c>--json</c> names it.</summary>
+    internal static string CommandOf(Transfer transfer) => transfer.Terms switch
+    {
+        TransferTerms.Withdrawal => "withdraw",
+        TransferTerms.Refund => "refund",
+        _ => "transfer",
+    };
+
     private static TransferAnswer Answer(Block.Payment block, long index, Hash hash) => new(
-        "transfer", block.Transfer.Id.ToString(), block.Transfer.From, block.Transfer.To,
+        CommandOf(block.Transfer), block.Transfer.Id.ToString(), block.Transfer.From, block.Transfer.To,
         block.Transfer.Amount.ToString(), block.Key.Token.Clock, block.Key.Token.Client, block.Key.Seq,
         block.Outcome.Status(), block.Outcome.Reason(), index, hash.ToString(), null, null)
     {

@@ -8,12 +8,19 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
-/// <summary><c>transfer</c>: its grammar, handler and output.</summary>
+/// <summary><c>transfer</c>, <c>withdraw</c> and <c>refund</c>: their grammar, handler and output.</summary>
 internal sealed class TransferCommand(ClientApplication app, Action<string>? notice)
 {
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "transfer", ["t", "send"], "TO AMOUNT [MEMO] [--key KEY] [--wait]",
         "pay AMOUNT to client TO, at most once per KEY; --dry-run only checks", Read);
+
+    public static readonly CommandSpec WithdrawSpec = CommandSpec.WithOptions(
+        "withdraw", [], "AMOUNT [MEMO] [--key KEY]", "take AMOUNT out of the ledger", ReadWithdrawal);
+
+    public static readonly CommandSpec RefundSpec = CommandSpec.WithOptions(
+        "refund", [], "BLOCK|TXID [AMOUNT [MEMO]] [--key KEY]", "return a transfer that you received, or part of it",
+        ReadRefund);
 
     public static ReadResult Read(CommandWords words)
     {
@@ -43,16 +50,23 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
     }
 
     /// <summary>Pays, and waits for the outcome.</summary>
-    public async Task<Reply> RunAsync(Command.Transfer command, CancellationToken cancellation)
+    public Task<Reply> RunAsync(Command.Transfer command, CancellationToken cancellation) =>
+        RunAsync(wait => app.Transfers.RunAsync(OrderOf(command), command.DryRun, wait, cancellation), command.DryRun);
+
+    public Task<Reply> RunAsync(Command.Withdraw command, CancellationToken cancellation) =>
+        RunAsync(wait => app.Transfers.RunAsync(command.Order, command.DryRun, wait, cancellation), command.DryRun);
+
+    public Task<Reply> RunAsync(Command.Refund command, CancellationToken cancellation) =>
+        RunAsync(wait => app.Transfers.RunAsync(command.Order, command.DryRun, wait, cancellation), command.DryRun);
+
+    private async Task<Reply> RunAsync(Func<BankWait, Task<TransferResult>> run, bool dryRun)
     {
         // Before the wait: a client that has stopped can no longer be asked for names.
         Wording wording = await app.Session.NamesAsync();
         BankWait wait = app.Wait(notice);
-        TransferResult result = command.DryRun
-            ? await app.Transfers.PreviewAsync(OrderOf(command))
-            : await app.Transfers.PayAsync(OrderOf(command), wait, cancellation);
+        TransferResult result = await run(wait);
         Warn(result);
-        return result is TransferResult.Pending pending && !command.DryRun
+        return result is TransferResult.Pending pending && !dryRun
             ? Reply.Error(
                 ExitCode.Unreachable, "unreachable",
                 $"{wait.Describe()}. The transfer {pending.Transfer.Id} is stored and still pending. It completes "
@@ -79,18 +93,46 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
     {
         TransferResult.Settled { Event: var settled } =>
             Replies.Settled(settled, wording) with { Outcomes = [settled.Block.Transfer.Id] },
-        TransferResult.Recorded { IsReplay: true, Block.Outcome: Outcome.Success } paid =>
-            Replies.PaidBefore(paid.Block, paid.Index, paid.Hash, wording),
-        TransferResult.Recorded recorded => Replies.Recorded(recorded.Block, recorded.Index, recorded.Hash, wording),
+        TransferResult.Recorded { IsReplay: true, Block: Block.Payment { Outcome: Outcome.Success } block } paid =>
+            Replies.PaidBefore(block, paid.Index, paid.Hash, wording),
+        TransferResult.Recorded { Block: Block.Payment block } recorded =>
+            Replies.Recorded(block, recorded.Index, recorded.Hash, wording),
         TransferResult.Preview { Outcome: Outcome.Success } preview =>
-            Unsettled("transfer", preview.Transfer, "READY", null, wording),
-        TransferResult.Preview preview =>
-            Unsettled("transfer", preview.Transfer, "ABORT", preview.Outcome.Reason(), wording),
-        TransferResult.Pending pending => Unsettled("transfer", pending.Transfer, "PENDING", null, wording),
+            Unsettled(Replies.CommandOf(preview.Transfer), preview.Transfer, "READY", null, wording),
+        TransferResult.Preview { Outcome: var outcome } preview =>
+            Unsettled(Replies.CommandOf(preview.Transfer), preview.Transfer, "ABORT", outcome.Reason(), wording),
+        TransferResult.Pending pending =>
+            Unsettled(Replies.CommandOf(pending.Transfer), pending.Transfer, "PENDING", null, wording),
         TransferResult.Cancelled cancelled => Unsettled("cancel", cancelled.Transfer, "CANCELLED", null, wording),
         TransferResult.Rejected rejected => Replies.Of(rejected.Reason),
         _ => throw new ArgumentOutOfRangeException(nameof(result)),
     };
+
+    private static ReadResult ReadWithdrawal(CommandWords words)
+    {
+        Arguments arguments = new("withdraw", words, ["--key"], ["--wait", "--dry-run"]);
+        (string memo, string? key) = (arguments.TextFrom(1), arguments["--key"]);
+        return (arguments.Fault ?? arguments.CheckAmountEnds(0)) is { } fault ? fault
+            : arguments.Values is not [var text, ..]
+                ? new ParseFault($"withdraw: an amount is needed. Usage: {WithdrawSpec.Usage}")
+            : TransferOrder.CheckFields(text.Text, memo, key, out Money amount) is { } invalid
+                ? new ParseFault(invalid.Message)
+            : new Command.Withdraw(TransferOrder.Withdrawal(amount, memo, key ?? ""), arguments.Has("--dry-run"));
+    }
+
+    private static ReadResult ReadRefund(CommandWords words)
+    {
+        Arguments arguments = new("refund", words, ["--key"], ["--wait", "--dry-run"]);
+        (string memo, string? key) = (arguments.TextFrom(2), arguments["--key"]);
+        string? text = arguments.Values is [_, var second, ..] ? second.Text : null;
+        Rejection? badField = TransferOrder.CheckFields(text, memo, key, out Money amount);
+        return (arguments.Fault ?? arguments.CheckAmountEnds(1)) is { } fault ? fault
+            : arguments.Values is not [var original, ..]
+                ? new ParseFault($"refund: name the transfer to refund. Usage: {RefundSpec.Usage}")
+            : (RefundOrder.CheckOriginal(original.Text) ?? badField) is { } invalid ? new ParseFault(invalid.Message)
+            : new Command.Refund(
+                new(original.Text, text is null ? null : amount, memo, key ?? ""), arguments.Has("--dry-run"));
+    }
 
     private static TransferOrder OrderOf(Command.Transfer command) =>
         new(command.To.ToString(), command.Amount, command.Memo, command.PaymentKey);

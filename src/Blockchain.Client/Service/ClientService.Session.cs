@@ -14,6 +14,7 @@ namespace Blockchain.Client.Service;
 internal sealed partial class ClientService
 {
     private static readonly TimeSpan LeavePatience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan SyncTimeout = TimeSpan.FromSeconds(3);
 
     /// <inheritdoc/>
     public string Name => folder.Identity.Name;
@@ -53,20 +54,33 @@ internal sealed partial class ClientService
     public Task<T> ReadAsync<T>(Func<ClientProcess, T> read) => inbox.AskAsync(read);
 
     /// <inheritdoc/>
-    public Task<SubmitResult> SubmitAsync(int to, Money amount, string memo, string paymentKey = "")
+    public Task<SubmitResult> SubmitAsync(int to, Money amount, string memo, string paymentKey = "") =>
+        SubmitAsync(new PaymentOrder(to, amount, memo, paymentKey));
+
+    /// <inheritdoc/>
+    public Task<SubmitResult> SubmitAsync(PaymentOrder order)
     {
-        ClientInput.Submit submit = NewSubmit(to, amount, memo, paymentKey);
+        ClientInput.Submit submit = NewSubmit(order);
         return SubmitResult.FollowAsync(Events, submit.Id, () => inbox.PostAsync(submit, CancellationToken.None));
     }
 
     /// <inheritdoc/>
-    public Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<PaymentOrder> orders)
+    public Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<PaymentOrder> orders) =>
+        FollowAllAsync([.. orders.Select(NewSubmit)]);
+
+    /// <inheritdoc/>
+    public Task<ClientEvent[]> SubmitAtomicAsync(IReadOnlyList<PaymentOrder> orders)
     {
-        ClientInput.Submit[] submits =
-            [.. orders.Select(order => NewSubmit(order.To, order.Amount, order.Memo, order.PaymentKey))];
-        return SubmitResult.FollowAllAsync(
-            Events, [.. submits.Select(submit => submit.Id)],
-            () => inbox.PostAsync(new ClientInput.SubmitAll(submits), CancellationToken.None));
+        ClientInput.Submit[] rows = [.. orders.Select(NewSubmit)];
+        return FollowAllAsync(
+            [.. rows.Select(row => row with { Terms = new TransferTerms.Atomic(rows[0].Id, rows.Length) })]);
+    }
+
+    /// <inheritdoc/>
+    public async Task UpgradeLedgerAsync(CancellationToken cancellationToken)
+    {
+        (Hash ledger, int account) = await ReadAsync(process => (process.Ledger.LedgerId, process.Id));
+        await calls.UpgradeAsync(ledger, account, cancellationToken);
     }
 
     /// <inheritdoc/>
@@ -87,6 +101,24 @@ internal sealed partial class ClientService
             folder.Update(folder.Identity);
             return true;
         });
+
+    /// <inheritdoc/>
+    public async Task SyncAsync()
+    {
+        using CancellationTokenSource timeout = new(SyncTimeout, time);
+        try
+        {
+            long count = bank.IsUp ? (await calls.Bank.GetLedgerAsync(0, 1, timeout.Token)).Count : 0;
+            while (await ReadAsync(process => process.Ledger.Count < count))
+            {
+                await Task.Delay(TimeSpan.FromMilliseconds(10), time, timeout.Token);
+            }
+        }
+        catch (Exception error) when (BankCalls.IsExpected(error))
+        {
+            // The caller continues with the chain that it has.
+        }
+    }
 
     /// <inheritdoc/>
     public async Task<bool> CancelAsync(TransferId id)
@@ -228,6 +260,13 @@ internal sealed partial class ClientService
 
         return (hashes, blocks);
     }
+
+    private Task<ClientEvent[]> FollowAllAsync(ClientInput.Submit[] submits) => SubmitResult.FollowAllAsync(
+        Events, [.. submits.Select(submit => submit.Id)],
+        () => inbox.PostAsync(new ClientInput.SubmitAll(submits), CancellationToken.None));
+
+    private ClientInput.Submit NewSubmit(PaymentOrder order) =>
+        NewSubmit(order.To, order.Amount, order.Memo, order.PaymentKey) with { Terms = order.Terms };
 
     private ClientInput.Submit NewSubmit(int to, Money amount, string memo, string paymentKey = "")
     {

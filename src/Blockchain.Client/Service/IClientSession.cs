@@ -70,6 +70,18 @@ public interface IClientSession
     /// <exception cref="OperationCanceledException">The client has stopped.</exception>
     Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<PaymentOrder> orders);
 
+    /// <summary>Submits one transfer, withdrawal or refund. Completes when it is on disk or refused.</summary>
+    Task<SubmitResult> SubmitAsync(PaymentOrder order) => order.Terms is null
+        ? SubmitAsync(order.To, order.Amount, order.Memo, order.PaymentKey)
+        : throw new NotSupportedException();
+
+    /// <summary>Like <see cref="SubmitAllAsync"/>, but the ledger pays all of these plain transfers or none.</summary>
+    Task<ClientEvent[]> SubmitAtomicAsync(IReadOnlyList<PaymentOrder> orders) => throw new NotSupportedException();
+
+    /// <summary>Asks the bank to move the ledger to format 3.</summary>
+    /// <exception cref="ApiException">The operator has to confirm it (409), or the bank is too old (404).</exception>
+    Task UpgradeLedgerAsync(CancellationToken cancellationToken) => throw new NotSupportedException();
+
     /// <summary>Cancels a pending transfer. Completes when the cancellation is on disk.</summary>
     /// <returns>False if it is not pending, or the bank may already have received it.</returns>
     Task<bool> CancelAsync(TransferId id) => Task.FromResult(false);
@@ -82,6 +94,10 @@ public interface IClientSession
     /// <summary>Brings the chain of a client that has not joined up to date, without adding a block.</summary>
     /// <returns>False if the client has to join instead, or is already doing so.</returns>
     Task<bool> TryCatchUpAsync(CancellationToken cancellationToken) => Task.FromResult(false);
+
+    /// <summary>Waits briefly until the chain has every block that the bank has now. A member lags by a moment, which
+    /// must not make it refuse to spend money that has just arrived.</summary>
+    Task SyncAsync() => Task.CompletedTask;
 
     /// <summary>Words that call the clients by their names.</summary>
     async Task<Wording> NamesAsync()
@@ -128,7 +144,11 @@ public sealed record StoredBlock(Block Block, long Index, Hash Previous, Hash Ha
 /// <param name="Head">Hash of the last of them.</param>
 /// <param name="Comparison">How the chain stands to the bank's, in words, as a clause: "equal to the bank's checkpoint
 /// at 12", "not compared: the bank cannot be reached".</param>
-public sealed record VerifyResult(long Count, Hash Head, Money Total, string Comparison, VerifyFault? Fault);
+public sealed record VerifyResult(long Count, Hash Head, Money Total, string Comparison, VerifyFault? Fault)
+{
+    /// <summary>Deposits minus withdrawals, as a line of output; null before format 3.</summary>
+    public string? Reconciliation { get; init; }
+}
 
 /// <summary>The first thing wrong with a chain.</summary>
 public sealed record VerifyFault(long Index, string Explanation);

@@ -42,7 +42,10 @@ internal static class OwnAudit
 
         (string comparison, VerifyFault? parted) = await CompareAsync(audit.Ledger, bank, cancellationToken)
             .ConfigureAwait(false);
-        return new VerifyResult(report.Count, report.Head, report.Total, comparison, parted);
+        return new VerifyResult(report.Count, report.Head, report.Total, comparison, parted)
+        {
+            Reconciliation = report.Reconciliation,
+        };
     }
 
     private static async Task<(string Comparison, VerifyFault? Fault)> CompareAsync(

@@ -7,9 +7,13 @@ namespace Blockchain.Client.Service;
 
 /// <summary>A payment that is to be made from the own account.</summary>
 /// <param name="PaymentKey">Under which it is made once at most; empty for none.</param>
-public sealed record PaymentOrder(int To, Money Amount, string Memo, string PaymentKey);
+public sealed record PaymentOrder(int To, Money Amount, string Memo, string PaymentKey)
+{
+    /// <summary>Makes it a withdrawal or a refund; null for a plain transfer.</summary>
+    public TransferTerms? Terms { get; init; }
+}
 
-/// <summary>What became of <see cref="IClientSession.SubmitAsync"/>.</summary>
+/// <summary>What became of a submitted transfer.</summary>
 /// <param name="Fault">Why it was refused; null when it was accepted and is on disk.</param>
 /// <param name="Settled">Completes when the transfer is settled. Cancelled when it was refused, or when the client
 /// stops first; it is finished or reported the next time the client runs.</param>

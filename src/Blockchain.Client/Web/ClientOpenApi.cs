@@ -34,11 +34,15 @@ internal static class ClientOpenApi
         operation.Security = [new() { [new OpenApiSecuritySchemeReference(Scheme, context.Document)] = [] }];
         if (context.Description.HttpMethod == "POST")
         {
+            OpenApiParameter[] keys =
+            [
+                Header("Idempotency-Key", "Makes the request safe to retry. 1 to 64 characters."),
+                Header("X-Idempotency-Key", "The same as Idempotency-Key."),
+            ];
             operation.Parameters =
             [
                 .. operation.Parameters ?? [],
-                Header("Idempotency-Key", "Makes the request safe to retry. 1 to 64 characters."),
-                Header("X-Idempotency-Key", "The same as Idempotency-Key."),
+                .. operation.OperationId == "createBatch" ? [] : keys,
                 Header("Prefer", "wait=SECONDS: how long to wait for the outcome before answering 202. Default 30."),
             ];
         }

@@ -17,11 +17,17 @@ internal sealed partial class RequestFields
     private readonly Dictionary<string, (string Value, string Source)> _values = [];
     private readonly List<string> _warnings = [];
     private readonly string[] _names;
+    private JsonElement? _rows;
+    private string? _unknown;
 
     private RequestFields(string[] names) => _names = names;
 
     /// <summary>Why the request is malformed; null if it is not.</summary>
     public string? Error { get; private set; }
+
+    /// <summary>Like <see cref="Error"/>, but an unknown field is an error too: a misspelled amount would otherwise
+    /// refund everything. Only <c>POST /transfers</c> must keep accepting them.</summary>
+    public string? StrictError => Error ?? (_unknown is null ? null : $"{_unknown} is unknown.");
 
     public IReadOnlyList<string> Warnings => _warnings;
 
@@ -64,6 +70,25 @@ internal sealed partial class RequestFields
         return fields;
     }
 
+    /// <summary>The fields of each object in the member <c>transfers</c>; empty if it is absent.</summary>
+    public IEnumerable<RequestFields> ReadRows(params string[] names)
+    {
+        foreach (JsonElement row in _rows?.EnumerateArray() ?? Enumerable.Empty<JsonElement>())
+        {
+            RequestFields fields = new(names);
+            try
+            {
+                row.EnumerateObject().ToList().ForEach(fields.AddMember);
+            }
+            catch (InvalidOperationException)
+            {
+                fields.Error = "a transfer must be a JSON object in UTF-8.";
+            }
+
+            yield return fields;
+        }
+    }
+
     private static string Canonical(string name) => name.Replace("_", null).Replace("-", null).ToLowerInvariant() switch
     {
         "idempotencykey" or "paymentkey" => "key",
@@ -78,8 +103,15 @@ internal sealed partial class RequestFields
     {
         (string name, JsonElement value) = (Canonical(member.Name), member.Value);
         string source = $"the member '{Rejection.Excerpt(member.Name)}'";
-        if (!_names.Contains(name) || value.ValueKind == JsonValueKind.String
-            || (name, value.ValueKind) is ("dryrun", not JsonValueKind.Null) or ("to" or "from", JsonValueKind.Number))
+        if (name == "transfers" && _names.Contains(name))
+        {
+            bool isValid = value.ValueKind == JsonValueKind.Array && _rows is null;
+            Error ??= isValid ? null : $"{source} must be one array.";
+            _rows = isValid ? value : null;
+        }
+        else if (!_names.Contains(name) || value.ValueKind == JsonValueKind.String
+            || (name, value.ValueKind) is ("dryrun", not JsonValueKind.Null)
+                or ("to" or "from" or "original", JsonValueKind.Number))
         {
             Add(name, value.ToString(), source);
         }
@@ -101,6 +133,7 @@ internal sealed partial class RequestFields
     {
         if (!_names.Contains(name))
         {
+            _unknown ??= source;
             if (_warnings.Count <= MaxWarnings)
             {
                 _warnings.Add(_warnings.Count < MaxWarnings ? $"{source} is unknown and was ignored." : "and more");

@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Blockchain.Client.Web;
 
-/// <summary>Creates, finds and cancels transfers for the owner's programs.</summary>
+/// <summary>Creates, finds and cancels transfers, withdrawals and refunds for the owner's programs.</summary>
 internal static partial class TransferEndpoints
 {
     /// <summary>What <see cref="PayAsync"/> takes.</summary>
@@ -22,10 +22,15 @@ internal static partial class TransferEndpoints
     public static void MapTransfers(this IEndpointRouteBuilder routes)
     {
         RouteGroupBuilder group = routes.MapGroup(ClientRoutes.Transfers).RequireOwner().ProducesProblem(400);
-        group.MapPost(string.Empty, PayAsync).WithName("createTransfer")
-            .WithSummary("Pays from the client's account, at most once per idempotency key, and waits for the outcome.")
-            .Accepts<PaymentRequest>("application/json").Produces<Payment>().Produces<Payment>(202)
-            .ProducesProblem(409).ProducesProblem(422).ProducesProblem(503);
+        routes.MapOrder<PaymentRequest, Payment>(ClientRoutes.Transfers, PayAsync).WithName("createTransfer")
+            .WithSummary(
+                "Pays from the client's account, at most once per idempotency key, and waits for the outcome.");
+        routes.MapOrder<WithdrawalRequest, Payment>("/withdrawals", WithdrawAsync).WithName("createWithdrawal")
+            .WithSummary("Takes money out of the ledger.");
+        routes.MapOrder<RefundRequest, Payment>("/refunds", RefundAsync).WithName("createRefund")
+            .WithSummary("Returns a transfer that the account has received, or part of it.");
+        routes.MapOrder<BatchRequest, PaymentBatch>(BatchEndpoint.Route, BatchEndpoint.PayAsync)
+            .WithName("createBatch").WithSummary("Pays up to 1,000 transfers atomically: all or none.");
         group.MapGet(string.Empty, FindByKeyAsync).WithName("findTransferByKey")
             .WithSummary("The transfer with an idempotency key.").Produces<Payment>().ProducesProblem(404);
         group.MapGet("/{txid}", FindAsync).WithName("getTransfer").WithSummary("A transfer and its status.")
@@ -35,13 +40,28 @@ internal static partial class TransferEndpoints
             .Produces<Payment>().ProducesProblem(404).ProducesProblem(409);
     }
 
-    private static async Task<IResult> PayAsync(HttpContext http, ClientApplication app, CancellationToken cancellation)
-    {
-        if (!http.Request.HasJsonContentType() && http.Request.ContentLength != 0)
-        {
-            return Problems.NotJson();
-        }
+    /// <summary>Waits until the client can pay, and checks the account that the caller expects to pay from.</summary>
+    /// <returns>Null to go ahead; otherwise the response.</returns>
+    public static async Task<IResult?> PrepareAsync(RequestFields fields, HttpContext http, ClientApplication app) =>
+        await app.Wait().ReadyAsync(fields.DryRun ? Needs.Bank : Needs.Membership, http.RequestAborted) is { } down
+            ? down.ToProblem()
+        : fields["from"] is { } from && await app.Queries.ResolveAsync(from) != (await app.Queries.StatusAsync()).Id
+            ? Problems.BadRequest(
+                $"'from' is {Rejection.Excerpt(from)}, but this client pays only from {app.Session.Name}'s account.")
+        : null;
 
+    private static RouteHandlerBuilder MapOrder<TRequest, TResponse>(
+        this IEndpointRouteBuilder routes, string route, Func<HttpContext, ClientApplication, Task<IResult>> handle)
+        where TRequest : notnull => routes.MapGroup(route).RequireOwner()
+        .MapPost(string.Empty, async (HttpContext http, ClientApplication app) =>
+            http.Request.HasJsonContentType() || http.Request.ContentLength == 0
+                ? await handle(http, app)
+                : Problems.NotJson())
+        .Accepts<TRequest>("application/json").Produces<TResponse>().Produces<TResponse>(202)
+        .ProducesProblem(400).ProducesProblem(409).ProducesProblem(422).ProducesProblem(503);
+
+    private static async Task<IResult> PayAsync(HttpContext http, ClientApplication app)
+    {
         RequestFields fields = await RequestFields.ReadAsync(http.Request, "to", "amount", "memo", "from");
         if (fields.Error is not null || fields["to"] is not { } to || fields["amount"] is not { } amount)
         {
@@ -53,22 +73,44 @@ internal static partial class TransferEndpoints
             return invalid.ToProblem();
         }
 
+        return await RunAsync(fields, http, app, order, app.Transfers.RunAsync);
+    }
+
+    private static async Task<IResult> WithdrawAsync(HttpContext http, ClientApplication app)
+    {
+        RequestFields fields = await RequestFields.ReadAsync(http.Request, "amount", "memo", "from");
+        (string memo, string? key) = (fields["memo"] ?? "", fields["key"]);
+        if (fields.StrictError is not null || fields["amount"] is null)
+        {
+            return Problems.BadRequest(fields.StrictError ?? "'amount' is required.");
+        }
+
+        return TransferOrder.CheckFields(fields["amount"], memo, key, out Money amount)?.ToProblem() ?? await RunAsync(
+            fields, http, app, TransferOrder.Withdrawal(amount, memo, key ?? ""), app.Transfers.RunAsync);
+    }
+
+    private static async Task<IResult> RefundAsync(HttpContext http, ClientApplication app)
+    {
+        RequestFields fields = await RequestFields.ReadAsync(http.Request, "original", "amount", "memo", "from");
+        (string memo, string? key) = (fields["memo"] ?? "", fields["key"]);
+        if (fields.StrictError is not null || fields["original"] is not { } original)
+        {
+            return Problems.BadRequest(fields.StrictError ?? "'original' is required: a block index or a transfer id.");
+        }
+
+        Rejection? invalid = TransferOrder.CheckFields(fields["amount"], memo, key, out Money amount)
+            ?? RefundOrder.CheckOriginal(original);
+        RefundOrder order = new(original, fields["amount"] is null ? null : amount, memo, key ?? "");
+        return invalid?.ToProblem() ?? await RunAsync(fields, http, app, order, app.Transfers.RunAsync);
+    }
+
+    private static async Task<IResult> RunAsync<TOrder>(
+        RequestFields fields, HttpContext http, ClientApplication app, TOrder order,
+        Func<TOrder, bool, BankWait, CancellationToken, Task<TransferResult>> run)
+    {
         BankWait wait = app.Wait(limit: WaitLimit(http.Request));
-        if (await wait.ReadyAsync(fields.DryRun ? Needs.Bank : Needs.Membership, cancellation) is { } unreachable)
-        {
-            return unreachable.ToProblem();
-        }
-
-        if (fields["from"] is { } from && await app.Queries.ResolveAsync(from) != (await app.Queries.StatusAsync()).Id)
-        {
-            return Problems.BadRequest(
-                $"'from' is {Rejection.Excerpt(from)}, but this client pays only from {app.Session.Name}'s account.");
-        }
-
-        TransferResult result = fields.DryRun
-            ? await app.Transfers.PreviewAsync(order)
-            : await app.Transfers.PayAsync(order, wait, cancellation);
-        return Respond(result, fields, http, app);
+        return await PrepareAsync(fields, http, app)
+            ?? Respond(await run(order, fields.DryRun, wait, http.RequestAborted), fields, http, app);
     }
 
     private static IResult Respond(TransferResult result, RequestFields fields, HttpContext http, ClientApplication app)
@@ -96,7 +138,7 @@ internal static partial class TransferEndpoints
     }
 
     // RFC 7240, section 4.3.
-    private static TimeSpan WaitLimit(HttpRequest request) =>
+    internal static TimeSpan WaitLimit(HttpRequest request) =>
         PreferredWait().Match(request.Headers["Prefer"].ToString()) is { Success: true } match
             ? TimeSpan.FromSeconds(int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture))
             : BankWait.Patience;

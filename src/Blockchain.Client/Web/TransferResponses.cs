@@ -30,6 +30,9 @@ internal static class TransferResponses
     {
         RejectionCode.Invalid => Problems.BadRequest(rejection.Message),
         RejectionCode.Unreachable => Problems.Unavailable(rejection.Message),
+        RejectionCode.UpgradeRequired => Problems.Of(
+            StatusCodes.Status409Conflict, ProblemTypes.Prefix + rejection.Kind, "The ledger needs an upgrade",
+            rejection.Message),
         RejectionCode.TooLate or RejectionCode.Cancelled => Problems.Of(
             StatusCodes.Status409Conflict, ProblemTypes.Prefix + rejection.Kind, "The transfer has changed state",
             rejection.Message),
@@ -38,10 +41,23 @@ internal static class TransferResponses
             rejection.Message),
     };
 
-    private static Payment Of(Block.Payment block, long index) =>
-        Of(block.Transfer, block.Outcome.Status()) with { Reason = block.Outcome.Reason(), Block = index };
+    private static Payment Of(Block block, long index)
+    {
+        (Transfer transfer, Outcome outcome) = block.Movement!.Value;
+        return Of(transfer, outcome.Status()) with
+        {
+            Reason = outcome.Reason(),
+            Block = index,
+            Booked = block.BookedMs is { } booked ? BlockJson.FormatTime(booked) : null,
+        };
+    }
 
     private static Payment Of(Transfer transfer, string status) => new(
         transfer.Id == default ? string.Empty : transfer.Id.ToString(), status, null, transfer.From, transfer.To,
-        transfer.Amount.ToString(), transfer.Memo, transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, null);
+        transfer.Amount.ToString(), transfer.Memo, transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, null)
+    {
+        Kind = transfer.Operation == "TRANSFER" ? null : transfer.Operation,
+        RefundOf = transfer.RefundOf?.ToString(),
+        Batch = (transfer.Terms as TransferTerms.Atomic)?.Batch.ToString(),
+    };
 }

@@ -51,7 +51,14 @@ public static class BlockJson
                 PaymentKey = payment.Transfer.PaymentKey.Length > 0 ? payment.Transfer.PaymentKey : null,
                 Transfers = block.Format == 1 ? null : payment.Owner?.Transfers,
                 Signature = payment.Owner?.Signature.ToString(),
+                Booked = payment.BookedMs is { } booked ? FormatTime(booked) : null,
+                Withdrawal = payment.Transfer.Terms is TransferTerms.Withdrawal,
+                RefundOf = payment.Transfer.RefundOf?.ToString(),
+                Batch = (payment.Transfer.Terms as TransferTerms.Atomic)?.Batch.ToString(),
+                BatchSize = (payment.Transfer.Terms as TransferTerms.Atomic)?.Size,
             },
+            OperatorBlock signed => WithOrder(
+                dto with { Account = signed.Order.Account, Signature = signed.Signature.ToString() }, signed.Order),
             Block.KeyChange change => dto with
             {
                 Account = change.Account,
@@ -94,6 +101,8 @@ public static class BlockJson
                 epoch, key, time, Parse.Number(dto.Account, "account"), Parse.Key(dto.PublicKey, "publicKey"),
                 Parse.Signature(dto.Signature, "signature"))
             { Format = format },
+            _ when format >= Block.BookkeepingFormat =>
+                new OperatorBlock(epoch, key, time, ToOrder(dto), Parse.Signature(dto.Signature, "signature")),
             _ => throw Parse.Fault("kind"),
         };
         return block;
@@ -104,13 +113,48 @@ public static class BlockJson
         ? DateTimeOffset.FromUnixTimeMilliseconds(unixMs).ToString(TimeFormat, CultureInfo.InvariantCulture)
         : unixMs.ToString(CultureInfo.InvariantCulture);
 
+    private static BlockDto WithOrder(BlockDto dto, OperatorOrder order) => order switch
+    {
+        OperatorOrder.Deposit deposit => dto with
+        {
+            Txid = deposit.Id.ToString(),
+            Amount = deposit.Amount.ToString(),
+            Memo = deposit.Memo,
+            PaymentKey = deposit.Key.Length > 0 ? deposit.Key : null,
+        },
+        OperatorOrder.Limit limit => dto with { Amount = limit.Amount.ToString() },
+        OperatorOrder.Close => dto,
+        _ => throw new InvariantException($"{dto.Kind} has no form in JSON"),
+    };
+
+    private static OperatorOrder ToOrder(BlockDto dto) => dto.Kind switch
+    {
+        "DEPOSIT" => new OperatorOrder.Deposit(
+            Parse.Number(dto.Account, "account"), ParseAmount(dto.Amount), ParseId(dto.Txid, "txid"),
+            Parse.Text(dto.Memo, Limits.MemoCharacters, "memo"),
+            Parse.Text(dto.PaymentKey ?? string.Empty, Limits.PaymentKeyCharacters, "paymentKey")),
+        "LIMIT" => new OperatorOrder.Limit(Parse.Number(dto.Account, "account"), ParseAmount(dto.Amount)),
+        "CLOSE" => new OperatorOrder.Close(Parse.Number(dto.Account, "account")),
+        _ => throw Parse.Fault("kind"),
+    };
+
+    private static TransferTerms? ToTerms(BlockDto dto) =>
+        (dto.Withdrawal, dto.RefundOf, dto.Batch, dto.BatchSize) switch
+        {
+            (false, null, null, null) => null,
+            (true, null, null, null) => new TransferTerms.Withdrawal(),
+            (false, { } original, null, null) => new TransferTerms.Refund(ParseId(original, "refundOf")),
+            (false, null, { } batch, int size and >= 0 and <= ushort.MaxValue) =>
+                new TransferTerms.Atomic(ParseId(batch, "batch"), size),
+            _ => throw new FormatFaultException("withdrawal, refundOf, batch and batchSize do not fit together"),
+        };
+
+    private static TransferId ParseId(string? text, string name) =>
+        TransferId.TryParse(text, out TransferId id) ? id : throw Parse.Fault(name);
+
     private static Block.Payment ToPayment(BlockDto dto, byte format, int epoch, BlockKey key, long time)
     {
-        if (!TransferId.TryParse(dto.Txid, out TransferId id))
-        {
-            throw Parse.Fault("txid");
-        }
-
+        TransferId id = ParseId(dto.Txid, "txid");
         if (!Outcomes.TryParse(dto.Status, dto.Reason, out Outcome outcome))
         {
             throw Parse.Fault("status");
@@ -128,7 +172,14 @@ public static class BlockJson
             ParseAmount(dto.Amount),
             Parse.Text(dto.Memo, Limits.MemoCharacters, "memo"),
             time,
-            Parse.Text(dto.PaymentKey ?? string.Empty, Limits.PaymentKeyCharacters, "paymentKey"));
+            Parse.Text(dto.PaymentKey ?? string.Empty, Limits.PaymentKeyCharacters, "paymentKey"))
+        { Terms = ToTerms(dto) };
+        long? booked = format >= Block.BookkeepingFormat ? ParseTime(dto.Booked, "booked") : null;
+        if (booked is null && (transfer.Terms is not null || outcome > Outcome.PaymentKeyUsed))
+        {
+            throw new FormatFaultException("this transfer needs format 3");
+        }
+
         if (format == 1 && (dto.PaymentKey is not null || outcome > Outcome.InvalidAmount))
         {
             throw new FormatFaultException("format 1 has no idempotency keys");
@@ -137,7 +188,7 @@ public static class BlockJson
         OwnerSignature? owner = dto.Signature is null ? null
             : format == 1 ? OwnerSignature.OfFormat1(Parse.Signature(dto.Signature, "signature"))
             : ParseOwner(dto);
-        return new Block.Payment(epoch, key, transfer, outcome, owner) { Format = format };
+        return new Block.Payment(epoch, key, transfer, outcome, owner, booked) { Format = format };
     }
 
     private static OwnerSignature ParseOwner(BlockDto dto) => dto.Transfers is > 0 and <= Limits.RequestTransfers
@@ -167,7 +218,7 @@ public static class BlockJson
         throw Parse.Fault("amount");
     }
 
-    private static long ParseTime(string? text)
+    private static long ParseTime(string? text, string name = "timestamp")
     {
         if (DateTimeOffset.TryParseExact(
             text,
@@ -182,6 +233,6 @@ public static class BlockJson
         return long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long unixMs)
             && unixMs > MaxUnixMs
             ? unixMs
-            : throw Parse.Fault("timestamp");
+            : throw Parse.Fault(name);
     }
 }

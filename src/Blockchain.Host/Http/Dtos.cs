@@ -11,10 +11,19 @@ namespace Blockchain.Host.Http;
 /// <param name="PublicKey">130 hexadecimal digits.</param>
 public sealed record AccountDto(int Id, string Name, string Balance, string PublicKey) : IJsonOnDeserialized
 {
+    /// <summary>How far below zero the balance may go; omitted for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? CreditLimit { get; init; }
+
+    /// <summary>True for a closed account; otherwise omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Closed { get; init; }
+
     void IJsonOnDeserialized.OnDeserialized()
     {
+        const NumberStyles Signed = NumberStyles.AllowDecimalPoint | NumberStyles.AllowLeadingSign;
         if (Id <= 0 || !Characters.AreWellFormed(Name)
-            || !decimal.TryParse(Balance, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out _))
+            || !decimal.TryParse(Balance, Signed, CultureInfo.InvariantCulture, out _))
         {
             throw new JsonException("an account has a number, a name and a balance");
         }
@@ -28,7 +37,7 @@ public sealed record HistoryDto(int Account, HistoryEntryDto[] Entries, long? Ne
 
 /// <summary>One line of an account's history.</summary>
 /// <param name="Index">Index of the block.</param>
-/// <param name="Kind">OPEN or TRANSFER.</param>
+/// <param name="Kind">The kind of the block.</param>
 /// <param name="Txid">The transfer; null for OPEN.</param>
 /// <param name="From">The paying account; null for OPEN.</param>
 /// <param name="To">The account paid; null for OPEN.</param>
@@ -114,7 +123,7 @@ public sealed record BlockDto
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Format { get; init; }
 
-    /// <summary>OPEN, VIEW, TRANSFER or KEY.</summary>
+    /// <summary>OPEN, VIEW, TRANSFER, KEY, DEPOSIT, LIMIT or CLOSE.</summary>
     public required string Kind { get; init; }
 
     /// <summary>The view in which it was made.</summary>
@@ -156,7 +165,27 @@ public sealed record BlockDto
     /// <summary>The maker's wall clock, ISO 8601, UTC, milliseconds.</summary>
     public required string Timestamp { get; init; }
 
-    /// <summary>OPEN and KEY: number of the account.</summary>
+    /// <summary>TRANSFER in format 3: the bank's booking time.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Booked { get; init; }
+
+    /// <summary>TRANSFER: true for a withdrawal.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Withdrawal { get; init; }
+
+    /// <summary>TRANSFER: the id of the transfer that it refunds.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? RefundOf { get; init; }
+
+    /// <summary>TRANSFER: the id of the first transfer of its atomic batch.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Batch { get; init; }
+
+    /// <summary>TRANSFER: the number of transfers in its atomic batch.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? BatchSize { get; init; }
+
+    /// <summary>OPEN, KEY, DEPOSIT, LIMIT and CLOSE: number of the account.</summary>
     public int? Account { get; init; }
 
     /// <summary>OPEN: name of the client.</summary>

@@ -27,6 +27,23 @@ public interface IBankAdmin
     [Post(AdminRoutes.Release)]
     Task<ReleaseDto> ReleaseAsync(CancellationToken cancellationToken);
 
+    /// <summary>Credits an account, at most once per idempotency key.</summary>
+    [Post(AdminRoutes.Deposit)]
+    Task<BookingDto> DepositAsync([Body] DepositBody deposit, CancellationToken cancellationToken);
+
+    /// <summary>Sets an account's credit limit.</summary>
+    [Post(AdminRoutes.Limit)]
+    Task<BookingDto> SetLimitAsync([Body] LimitBody limit, CancellationToken cancellationToken);
+
+    /// <summary>Closes an account whose balance is zero.</summary>
+    [Post(AdminRoutes.Close)]
+    Task<BookingDto> CloseAsync([Body] CloseBody close, CancellationToken cancellationToken);
+
+    /// <summary>Moves the ledger to format 3, as the first deposit, limit or closing also does.</summary>
+    /// <param name="confirm">Whether to go ahead even if that locks out older clients.</param>
+    [Post(AdminRoutes.Upgrade)]
+    Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancellationToken);
+
     /// <summary>Where a backup taken now ends.</summary>
     [Get(AdminRoutes.Snapshot)]
     Task<SnapshotDto> GetSnapshotAsync(CancellationToken cancellationToken);
@@ -50,6 +67,18 @@ public static class AdminRoutes
     /// <summary>POST.</summary>
     public const string Release = "/admin/release";
 
+    /// <summary>POST, with a <see cref="DepositBody"/>.</summary>
+    public const string Deposit = "/admin/deposit";
+
+    /// <summary>POST, with a <see cref="LimitBody"/>.</summary>
+    public const string Limit = "/admin/limit";
+
+    /// <summary>POST, with a <see cref="CloseBody"/>.</summary>
+    public const string Close = "/admin/close";
+
+    /// <summary>POST, with <c>?confirm=</c>.</summary>
+    public const string Upgrade = "/admin/upgrade";
+
     /// <summary>GET.</summary>
     public const string Snapshot = "/admin/snapshot";
 }
@@ -60,7 +89,7 @@ public static class AdminRoutes
 /// <param name="Awaited">Accounts that a restored bank is waiting for.</param>
 public sealed record BankStatusDto(
     string State, string Version, long Blocks, int Epoch, string Deposit, bool AdmissionOpen, string? LockHolder,
-    string[] Awaited, AccountStatusDto[] Accounts);
+    string[] Awaited, AccountStatusDto[] Accounts, int Format);
 
 /// <summary>One account in <see cref="BankStatusDto"/>.</summary>
 /// <param name="Version">Its client's release; null if it has not connected since the bank started.</param>
@@ -68,7 +97,7 @@ public sealed record BankStatusDto(
 /// <param name="WaitingFor">The members that its transfer is waiting for.</param>
 public sealed record AccountStatusDto(
     int Id, string Name, bool Member, bool Connected, bool Suspended, string? Version, long UnrecoveredBlocks,
-    string[] WaitingFor);
+    string[] WaitingFor, string CreditLimit, bool Closed);
 
 /// <summary>The result of a command on one account.</summary>
 /// <param name="Changed">False if the account was already in the requested state.</param>
@@ -94,5 +123,10 @@ public sealed record SnapshotDto(CheckpointDto Checkpoint, string Policy);
 [JsonSerializable(typeof(AccountChangeDto))]
 [JsonSerializable(typeof(AdmissionDto))]
 [JsonSerializable(typeof(ReleaseDto))]
+[JsonSerializable(typeof(DepositBody))]
+[JsonSerializable(typeof(LimitBody))]
+[JsonSerializable(typeof(CloseBody))]
+[JsonSerializable(typeof(BookingDto))]
+[JsonSerializable(typeof(UpgradeDto))]
 [JsonSerializable(typeof(SnapshotDto))]
 public sealed partial class AdminJson : JsonSerializerContext;

@@ -19,7 +19,7 @@ public static class PartyGuard
     private static readonly string[] Open =
     [
         SharedRoutes.Live, SharedRoutes.Ready, SharedRoutes.Metrics, SharedRoutes.Link, BankRoutes.Join,
-        BankRoutes.Leave, BankRoutes.Keys,
+        BankRoutes.Leave, BankRoutes.Keys, BankRoutes.Upgrade,
     ];
 
     /// <summary>Checks every request before an endpoint sees it; without TLS none, since it comes from the same

@@ -34,6 +34,9 @@ public static class BankRoutes
     /// <summary>POST: give an account another key.</summary>
     public const string Keys = "/keys";
 
+    /// <summary>POST: move the ledger to format 3.</summary>
+    public const string Upgrade = "/upgrade";
+
     /// <summary>WebSocket: the link of a member.</summary>
     public const string Link = SharedRoutes.Link;
 

@@ -11,7 +11,11 @@ public static class WireConvert
 {
     /// <summary>An account.</summary>
     public static AccountDto ToDto(Account account) =>
-        new(account.Id, account.Name, account.Balance.ToString(), account.PublicKey.ToString());
+        new(account.Id, account.Name, account.Balance.ToString(), account.PublicKey.ToString())
+        {
+            CreditLimit = account.CreditLimit == Money.Zero ? null : account.CreditLimit.ToString(),
+            Closed = account.IsClosed,
+        };
 
     /// <summary>A checkpoint.</summary>
     [return: NotNullIfNotNull(nameof(checkpoint))]

@@ -20,12 +20,16 @@ export const topOfScale = highest => roundUp(Math.max(100, highest / (LABELS - 1
 export function balanceChart(account, lastBlock, most, { width, height, hasScale = false }) {
     const [left, bottom] = hasScale ? [LEFT, BOTTOM] : [3, 3];
     const x = index => left + index / Math.max(1, lastBlock) * (width - left - 4);
-    const y = value => 4 + (1 - value / Math.max(1, most)) * (height - bottom - 4);
     const { changes } = account;
+    const debt = changes.reduce((deepest, change) => Math.max(deepest, -change.balance), 0);
+    const step = debt > 0 ? topOfScale(most + debt) / (LABELS - 1) : Math.max(1, most) / (LABELS - 1);
+    const [below, above] = [Math.ceil(debt / step), Math.max(1, Math.ceil(most / step))];
+    const values = Array.from({ length: below + above + 1 }, (_, i) => (i - below) * step);
+    const y = value => 4 + (above - value / step) / (above + below) * (height - bottom - 4);
     const start = x(changes[0].block.index);
     const steps = changes.map(change => `H${x(change.block.index)}V${y(change.balance)}`).join("");
     const line = `M${start} ${y(changes[0].balance)}${steps}H${x(lastBlock)}`;
-    const scale = hasScale ? drawScale(x, y, lastBlock, most, width) : [];
+    const scale = hasScale ? drawScale(x, y, lastBlock, values, width) : [];
     return s("svg", { class: `chart ${tint(account.id)}`, viewBox: `0 0 ${width} ${height}`, width, height, role: "img", "aria-label": `Balance of ${account.name}: ${money(account.balance)}` },
         ...scale,
         hasScale && s("path", { class: "area", d: `${line}V${y(0)}H${start}Z` }),
@@ -33,8 +37,7 @@ export function balanceChart(account, lastBlock, most, { width, height, hasScale
         s("circle", { cx: x(lastBlock), cy: y(account.balance), r: 3 }));
 }
 
-function drawScale(x, y, lastBlock, most, width) {
-    const values = [...Array(LABELS).keys()].map(i => most * i / (LABELS - 1));
+function drawScale(x, y, lastBlock, values, width) {
     const distance = roundUp(Math.max(1, lastBlock / LABELS));
     const blocks = [...Array(LABELS).keys()].map(i => i * distance).filter(index => index <= lastBlock);
     return [
@@ -42,6 +45,6 @@ function drawScale(x, y, lastBlock, most, width) {
             s("line", { class: "grid", x1: LEFT, x2: width, y1: y(value), y2: y(value) }),
             s("text", { class: "end", x: LEFT - 8, y: y(value) + 4 }, money(value).replace(/\.00$/, "")),
         ]),
-        ...blocks.map(index => s("text", { x: x(index), y: y(0) + 16 }, index ? String(index) : "block 0")),
+        ...blocks.map(index => s("text", { x: x(index), y: y(values[0]) + 16 }, index ? String(index) : "block 0")),
     ];
 }

@@ -7,7 +7,16 @@ export const money = value => (value / CENTS).toFixed(2);
 export const signed = value => `${value < 0 ? "−" : "+"}${money(Math.abs(value))}`;
 
 /**
- * The accounts by number, with every change.
+ * What a block is to an account, in a word or two; empty for a plain transfer.
+ * @param {{ kind: string, amount: string, withdrawal?: boolean, refundOf?: string, batch?: string }} block
+ * @returns {string}
+ */
+export const operationOf = block =>
+    ({ OPEN: "deposit", DEPOSIT: "deposit", LIMIT: `credit limit ${block.amount}`, CLOSE: "closed" })[block.kind]
+        ?? (block.withdrawal ? "withdrawal" : block.refundOf ? "refund" : block.batch ? "atomic batch" : "");
+
+/**
+ * The accounts by number, with every change. `deposit` is deposits minus withdrawals.
  * @param blocks The whole ledger.
  * @param {{ account: number, amount: string, counterparty: number }[][]} postings Those of each block.
  * @returns {Map<number, { id: number, name: string, balance: number, deposit: number,
@@ -27,7 +36,13 @@ export function accountsOf(blocks, postings) {
             const deposit = cents(block.amount);
             accounts.set(block.account, { id: block.account, name: block.name, balance: 0, deposit, changes: [] });
         } else if (block.status === "ABORT") {
-            change(block.from, block, 0, block.to);
+            change(block.from, block, 0, block.to || undefined);
+        } else if (block.kind === "DEPOSIT") {
+            accounts.get(block.account).deposit += cents(block.amount);
+        } else if (block.withdrawal) {
+            accounts.get(block.from).deposit -= cents(block.amount);
+        } else if (block.kind === "LIMIT" || block.kind === "CLOSE") {
+            change(block.account, block, 0, undefined);
         }
         for (const { account, amount, counterparty } of postings[block.index]) {
             change(account, block, cents(amount), counterparty || undefined);

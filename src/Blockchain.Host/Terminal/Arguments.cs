@@ -1,28 +1,27 @@
 using System.Text.RegularExpressions;
-using Blockchain.Client.Application;
-using Blockchain.Host.Terminal;
 
-namespace Blockchain.Client.Prompt;
+namespace Blockchain.Host.Terminal;
 
 /// <summary>A word of a command, without and with its quotes.</summary>
-internal readonly record struct Argument(string Text, string Raw)
+public readonly record struct CommandWord(string Text, string Raw)
 {
+    /// <summary>Whether the whole word is in quotes.</summary>
     public bool IsQuoted => Raw is ['"' or '\'', ..] && Raw != Text;
 }
 
 /// <summary>Separates a command's options from its other words. Whatever looks like an option and is not one is an
 /// error, because a mistyped <c>--key</c> that became memo text would let a retry pay twice.</summary>
-internal sealed partial class Arguments
+public sealed partial class Arguments
 {
     private readonly Dictionary<string, string> _options = [];
-    private readonly List<Argument> _values = [];
+    private readonly List<CommandWord> _values = [];
 
     /// <param name="valued">Options that take a value, as the next word or after <c>=</c>.</param>
     /// <param name="flags">Options that take none.</param>
     public Arguments(string command, CommandWords words, string[] valued, string[] flags)
     {
-        Queue<Argument> rest = new(words.Words.Zip(words.Raw, (text, raw) => new Argument(text, raw)));
-        while (Fault is null && rest.TryDequeue(out Argument word))
+        Queue<CommandWord> rest = new(words.Words.Zip(words.Raw, (text, raw) => new CommandWord(text, raw)));
+        while (Fault is null && rest.TryDequeue(out CommandWord word))
         {
             string[] parts = word.Text.Split('=', 2);
             string name = parts[0].ToLowerInvariant();
@@ -32,7 +31,7 @@ internal sealed partial class Arguments
             }
             else if (valued.Contains(name))
             {
-                Fault = Take(name, parts.Length == 2 ? parts[1] : rest.TryDequeue(out Argument next) ? next.Text : "");
+                Fault = Take(name, parts.Length == 2 ? parts[1] : rest.TryDequeue(out var next) ? next.Text : "");
             }
             else
             {
@@ -46,26 +45,28 @@ internal sealed partial class Arguments
         {
             string known = string.Join(", ", [.. valued, .. flags]);
             Fault ??= new ParseFault(
-                $"{command} has no option {Rejection.Excerpt(unknown)}; it has {known}. "
+                $"{command} has no option {FieldText.Excerpt(unknown)}; it has {known}. "
                     + "If it is text, put the whole text in quotes.");
         }
 
         if (FindOption(words.Comment) is { } hidden)
         {
             Fault ??= new ParseFault(
-                $"{command}: '{words.Comment[0]}' ends the command, so {Rejection.Excerpt(hidden)} would be ignored. "
+                $"{command}: '{words.Comment[0]}' ends the command, so {FieldText.Excerpt(hidden)} would be ignored. "
                     + "Put the memo in quotes, or move the option before it.");
         }
     }
 
+    /// <summary>What is wrong with the options; null if nothing is.</summary>
     public ParseFault? Fault { get; }
 
     /// <summary>The words that are not options.</summary>
-    public IReadOnlyList<Argument> Values => _values;
+    public IReadOnlyList<CommandWord> Values => _values;
 
     /// <summary>The value of an option; null if it was not given.</summary>
     public string? this[string option] => _options.GetValueOrDefault(option);
 
+    /// <summary>Whether an option was given.</summary>
     public bool Has(string option) => _options.ContainsKey(option);
 
     /// <summary>The words from a position on, as a memo. Quotes around only a part of it belong to the text.</summary>
@@ -84,7 +85,7 @@ internal sealed partial class Arguments
         (string amount, string next) = (_values[position].Text, _values[position + 1].Text);
         return amount is [.., >= '0' and <= '9'] && !amount.Contains('.') && AmountTail().IsMatch(next)
             ? new ParseFault(
-                $"the amount {Rejection.Excerpt($"{amount} {next}")} is ambiguous. Write it without spaces, such as "
+                $"the amount {FieldText.Excerpt($"{amount} {next}")} is ambiguous. Write it without spaces, such as "
                     + "1200.00, or put the memo in quotes.")
             : null;
     }

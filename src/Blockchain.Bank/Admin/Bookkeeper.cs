@@ -1,0 +1,161 @@
+using System.Buffers.Binary;
+using Blockchain.Bank.Service;
+using Blockchain.Core;
+using Blockchain.Core.Audit;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
+using Microsoft.AspNetCore.Http;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>Records the operator's orders in the chain. An order is decided only on a fully recovered ledger and
+/// acknowledged only when it is on disk, so a keyed deposit counts once across crashes, restores and failovers.
+/// </summary>
+/// <param name="find">Finds an account by name or number.</param>
+internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, Account> find)
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
+
+    public Task<BookingDto> DepositAsync(DepositBody body, CancellationToken cancel)
+    {
+        string memo = body.Memo ?? string.Empty;
+        ThrowIfInvalid(FieldText.ParseAmount(body.Amount, out Money amount)
+            ?? FieldText.CheckMemo(memo) ?? FieldText.CheckKey(body.Key));
+        TransferId id = new(BinaryPrimitives.ReadUInt128BigEndian(Guid.CreateVersion7().ToByteArray(bigEndian: true)));
+        return RunAsync(Deposit, cancel);
+
+        BookingDto Deposit(BankProcess bank)
+        {
+            Account account = find(bank, body.Account);
+            OperatorOrder.Deposit order = new(account.Id, amount, id, memo, body.Key ?? string.Empty);
+            if (bank.Ledger.FindPaid(Limits.Bank, order.Key) is not { } first)
+            {
+                return Book(bank, order, body.Confirm) with { Txid = id.ToString() };
+            }
+
+            bank.Ledger.TryFind(first.Id, out long index, out _);
+            return (first.To, first.Amount, first.Memo) == (account.Id, amount, memo)
+                ? Unchanged(account) with { Block = index, Txid = first.Id.ToString() }
+                : throw Conflict(
+                    "payment-key-used",
+                    $"the idempotency key {order.Key} belongs to another deposit (block {index}: "
+                        + $"{Wording.With(bank.Ledger).Of(first)}, memo \"{first.Memo}\"). Choose another key.");
+        }
+    }
+
+    public Task<BookingDto> SetLimitAsync(LimitBody body, CancellationToken cancel)
+    {
+        ThrowIfInvalid(FieldText.ParseAmount(body.Amount, out Money limit, allowZero: true));
+        return RunAsync(
+            bank => find(bank, body.Account) is var account && account.CreditLimit == limit && !account.IsClosed
+                ? Unchanged(account)
+                : Book(bank, new OperatorOrder.Limit(account.Id, limit), body.Confirm),
+            cancel);
+    }
+
+    public Task<BookingDto> CloseAsync(CloseBody body, CancellationToken cancel) => RunAsync(
+        bank => find(bank, body.Account) is var account && account.IsClosed
+            ? Unchanged(account)
+            : Book(bank, new OperatorOrder.Close(account.Id), body.Confirm),
+        cancel);
+
+    public Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancel) => RunAsync(
+        bank =>
+        {
+            byte before = bank.Ledger.Format;
+            RequireConfirmation(bank, confirm);
+            service.Step(new BankInput.Book(Order: null));
+            return new UpgradeDto(bank.Ledger.Format, bank.Ledger.Format != before);
+        },
+        cancel);
+
+    private static BookingDto Unchanged(Account account) => new(
+        account.Id, account.Name, Changed: false, Block: null, Txid: null, account.Balance.ToString(),
+        account.CreditLimit.ToString(), account.IsClosed);
+
+    private static void RequireConfirmation(BankProcess bank, bool isConfirmed)
+    {
+        IEnumerable<int> older = bank.Ledger.Accounts.Select(each => each.Id).Except(bank.Policy.UpgradedAccounts);
+        if (bank.Ledger.Format < Block.BookkeepingFormat && !isConfirmed && older.Any())
+        {
+            throw Conflict(
+                "confirmation-required",
+                "this moves the ledger to format 3, which clients before 0.4.0 cannot read. Last seen with an older "
+                    + $"client: {string.Join(", ", BankStatus.Names(bank, older))}. Upgrade and start those clients "
+                    + "first, or have the operator run 'admin upgrade --yes', which locks them out until they upgrade. "
+                    + "Nothing was changed.");
+        }
+    }
+
+    private static void ThrowIfInvalid(string? error)
+    {
+        if (error is not null)
+        {
+            throw new ApiException(StatusCodes.Status400BadRequest, ProblemTypes.BadRequest, "Invalid input", error);
+        }
+    }
+
+    private static ApiException Conflict(string type, string message) =>
+        new(StatusCodes.Status409Conflict, ProblemTypes.Prefix + type, "The order is refused", message);
+
+    private BookingDto Book(BankProcess bank, OperatorOrder order, bool isConfirmed)
+    {
+        Account account = bank.Ledger.Find(order.Account)!;
+        if (bank.Ledger.Check(order) is var fault and not LedgerFault.None)
+        {
+            throw Conflict("refused", account.IsClosed
+                ? $"the account of {account.Name} is closed."
+                : $"{fault.Describe()}; {account.Name} has {account.Balance}.");
+        }
+
+        RequireConfirmation(bank, isConfirmed);
+        long index = bank.Ledger.Count;
+        service.Log.AdminCommand("book", Wording.With(bank.Ledger).Of(order));
+        service.Step(new BankInput.Book(order));
+        return Unchanged(account) with { Changed = true, Block = index };
+    }
+
+    /// <summary>Runs a change on the event loop as soon as the bank can make a view, and waits for the disk.</summary>
+    private async Task<T> RunAsync<T>(Func<BankProcess, T> change, CancellationToken cancel)
+        where T : class
+    {
+        long started = service.Time.GetTimestamp();
+        long count = 0;
+        T? result;
+        while ((result = await service.ReadAsync(TryChange, cancel)) is null)
+        {
+            await Task.Delay(PollInterval, service.Time, cancel);
+        }
+
+        while (await service.ReadAsync(bank => bank.DurableCount < count, cancel))
+        {
+            await Task.Delay(PollInterval, service.Time, cancel);
+        }
+
+        return result;
+
+        T? TryChange(BankProcess bank)
+        {
+            if (bank.IsComplete && !cancel.IsCancellationRequested)
+            {
+                T changed = change(bank);
+                count = bank.Ledger.Count;
+                return changed;
+            }
+
+            if (bank.Phase == BankPhase.Alarmed || service.Time.GetElapsedTime(started) > Timeout)
+            {
+                throw Conflict(
+                    "not-ready",
+                    $"the bank is not accepting changes: {BankStates.Explain(BankStates.Of(bank)) ?? "it is busy"}. "
+                        + "Nothing was changed.");
+            }
+
+            service.Step(new BankInput.OperatorWaiting());
+            return null;
+        }
+    }
+}

@@ -1,0 +1,30 @@
+using System.Text.Json.Serialization;
+
+namespace Blockchain.Host.Http;
+
+/// <summary>A deposit. Unknown members are refused, because a misspelled key would let a retry count twice.</summary>
+/// <param name="Account">The account's name or number.</param>
+/// <param name="Key">The idempotency key.</param>
+/// <param name="Confirm">Whether to move the ledger to format 3 even if that locks out older clients.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record DepositBody(
+    string Account, string Amount, string? Memo = null, string? Key = null, bool Confirm = false);
+
+/// <summary>A credit limit; the members are those of <see cref="DepositBody"/>.</summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record LimitBody(string Account, string Amount, bool Confirm = false);
+
+/// <summary>An account to close; the members are those of <see cref="DepositBody"/>.</summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record CloseBody(string Account, bool Confirm = false);
+
+/// <summary>An account after a deposit, a change of its limit, or its closing. The result is on disk.</summary>
+/// <param name="Changed">False if the ledger already had this deposit, limit or closing.</param>
+/// <param name="Block">The block that records it; null for an unchanged limit or closing.</param>
+/// <param name="Txid">The id of a deposit.</param>
+public sealed record BookingDto(
+    int Id, string Name, bool Changed, long? Block, string? Txid, string Balance, string CreditLimit, bool Closed);
+
+/// <summary>The ledger's format after an upgrade.</summary>
+/// <param name="Changed">False if it already had that format.</param>
+public sealed record UpgradeDto(int Format, bool Changed);

@@ -1,0 +1,61 @@
+using System.Text.RegularExpressions;
+using Blockchain.Core;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Host.Terminal;
+
+/// <summary>Validates the amounts, memos and idempotency keys that users and operators enter. Each check returns an
+/// error message, or null.</summary>
+public static partial class FieldText
+{
+    /// <summary>The ledger has no currency, so one of these signs next to an amount changes nothing.</summary>
+    public const string CurrencySigns = "$€£¥₹";
+
+    /// <summary>Reads <c>12</c>, <c>12.50</c>, <c>$12</c> and <c>1,200.00</c>.</summary>
+    public static string? ParseAmount(string text, out Money amount, bool allowZero = false)
+    {
+        string number = text.Trim() switch
+        {
+            [var sign, .. var rest] when CurrencySigns.Contains(sign) => rest,
+            [.. var rest, var sign] when CurrencySigns.Contains(sign) => rest,
+            var plain => plain,
+        };
+        return Money.Parse(Grouped().IsMatch(number) ? number.Replace(",", null) : number, out amount) switch
+        {
+            AmountFault.None => null,
+            AmountFault.NotPositive when allowZero =>
+                number.Contains('-') ? $"{Excerpt(text)} is refused: the amount must be 0 or more." : null,
+            var fault => $"{Excerpt(text)} is refused: {Money.Describe(fault)}.",
+        };
+    }
+
+    /// <summary>Checks a memo.</summary>
+    public static string? CheckMemo(string memo) => CheckText("memo", memo, Limits.MemoCharacters);
+
+    /// <summary>Checks a key; null means none. A blank key is an error: it is usually an unset variable.</summary>
+    public static string? CheckKey(string? key) =>
+        key is null ? null
+        : string.IsNullOrWhiteSpace(key)
+            ? "the idempotency key is empty. Use a unique value, such as an invoice number."
+            : CheckText("idempotency key", key, Limits.PaymentKeyCharacters);
+
+    /// <summary>User input as a message shows it: shortened, and on one line.</summary>
+    public static string Excerpt(string text)
+    {
+        const int Shown = 40;
+        return text.Length == 0 ? "\"\"" : Wording.Plain(text.Length <= Shown ? text : $"{text[..Shown]}...");
+    }
+
+    private static string? CheckText(string field, string text, int limit) =>
+        PlainText.IsDamaged(text) ? $"the {field} is not valid UTF-8. Convert the input."
+        : !Characters.ArePlain(text)
+            ? $"the {field} has a line break or control character; write plain text on one line."
+        : Characters.Count(text) is var count && count > limit
+            ? $"the {field} has {count} characters; the limit is {limit}."
+        : null;
+
+    [GeneratedRegex(@"^[1-9][0-9]{0,2}(,[0-9]{3})+\.[0-9]{1,2}\z")]
+    private static partial Regex Grouped();
+}
