@@ -2,7 +2,7 @@
 """Checks a ledger without any code of the product, from src/Blockchain.Core/FORMAT.md alone.
 
 usage: blockchain export SOURCE | verify.py        JSON lines, one block each, and the end
-       blockchain receipt TXID SOURCE | verify.py  one payment
+       blockchain receipt TXID SOURCE | verify.py  one transfer or deposit
        verify.py --vectors src/Blockchain.Core/FORMAT.md
        verify.py --hex FILE                        one block a line, in hexadecimal
 
@@ -13,6 +13,7 @@ import hashlib
 import json
 import re
 import sys
+from collections import namedtuple
 from datetime import datetime, timezone
 from itertools import chain
 
@@ -25,10 +26,13 @@ G = (0x6B17D1F2E12C4247F8BCE6E563A440F277037D812DEB33A0F4A13945D898C296,
 
 MAX_AMOUNT = 10**15
 OUTCOMES = [None, "INSUFFICIENT_FUNDS", "UNKNOWN_ACCOUNT", "SELF_TRANSFER", "INVALID_AMOUNT", "ALREADY_PAID",
-            "PAYMENT_KEY_USED"]
+            "PAYMENT_KEY_USED", "ACCOUNT_CLOSED", "BATCH_ABORTED", "NOT_REFUNDABLE", "REFUND_EXCEEDED"]
+WITHDRAWAL, REFUND, ATOMIC = b"\x81", b"\x82", b"\x83"
 COMMON_MEMBERS = "index kind epoch clock client seq timestamp previousHash hash settled"
 KIND_MEMBERS = {"OPEN": "account name amount publicKey", "VIEW": "members bankKey",
-                "TRANSFER": "txid from to amount status reason memo paymentKey", "KEY": "account publicKey signature"}
+                "TRANSFER": "txid from to amount status reason memo paymentKey", "KEY": "account publicKey signature",
+                "DEPOSIT": "account amount txid memo paymentKey signature", "LIMIT": "account amount signature",
+                "CLOSE": "account signature"}
 LATER_MEMBERS = {"format": 1, "paymentKey": None, "transfers": None}
 NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]{0,30}[A-Za-z0-9_-])?")
 
@@ -42,7 +46,7 @@ class NewerFormat(Exception):
 
 
 def check_format(number):
-    if number > 2:
+    if number > 3:
         raise NewerFormat(f"the ledger was written by a newer version (format {number})")
     require(number > 0, "its format is unknown")
     return number
@@ -60,9 +64,9 @@ def add(a, b):
     if a[0] == b[0] and (a[1] + b[1]) % P == 0:
         return None
     if a == b:
-        slope = (3 * a[0] * a[0] - 3) * pow(2 * a[1], P - 2, P)
+        slope = (3 * a[0] * a[0] - 3) * pow(2 * a[1], -1, P)
     else:
-        slope = (b[1] - a[1]) * pow(b[0] - a[0], P - 2, P)
+        slope = (b[1] - a[1]) * pow(b[0] - a[0], -1, P)
     x = (slope * slope - a[0] - b[0]) % P
     return x, (slope * (a[0] - x) - a[1]) % P
 
@@ -120,6 +124,20 @@ class Reader:
         require(len(text) <= characters, "a text is too long")
         return text
 
+    def terms(self):
+        """The bytes of a transfer's terms; empty if it has none."""
+        return self.raw({WITHDRAWAL: 1, REFUND: 17, ATOMIC: 19}.get(self.data[self.at:self.at + 1], 0))
+
+
+class Row(namedtuple("Row", "id sender receiver amount memo key terms outcome")):
+    """A transfer and its recorded outcome."""
+
+    def original(self):
+        return self.terms[1:] if self.terms[:1] == REFUND else None
+
+    def content(self):
+        return self.receiver, self.amount, self.memo, self.original()
+
 
 class Ledger:
     """The replay: feed it blocks in order."""
@@ -131,6 +149,8 @@ class Ledger:
         self.all_keys, self.paid = set(), {}
         self.request, self.transfers, self.signature, self.signed = [], 0, None, 0
         self.hashes, self.format = [], 0
+        self.limits, self.closed, self.refundable, self.batch = {}, set(), {}, []
+        self.time = self.issued = self.deposits = self.withdrawals = 0
 
     def add(self, block):
         reader = Reader(block)
@@ -143,8 +163,12 @@ class Ledger:
         require(format_ == self.format or (format_ > self.format and key[1] == 0), "its format is not allowed here")
         self.format = format_
         require(not self.request or key[:2] == self.key[:2], "the request before it is not finished")
-        require(kind in (1, 2, 3) or (kind == 4 and format_ > 1), "its kind is unknown")
-        (self.open, self.view, self.pay, self.change_key)[kind - 1](reader, epoch, key)
+        require(1 <= kind <= (3, 4, 7)[format_ - 1], "its kind is unknown")
+        if kind != 3 or format_ == 3:
+            time = reader.number(8)
+            require(format_ < 3 or (time == self.time if self.request else time >= self.time), "its time is wrong")
+            self.time = max(self.time, time)
+        (self.open, self.view, self.pay, self.change_key, self.order)[min(kind, 5) - 1](reader, epoch, key)
         require(reader.at == len(block), "bytes follow it")
         self.head = hashlib.sha256(self.head + block).digest()
         self.hashes.append(self.head)
@@ -154,19 +178,18 @@ class Ledger:
             self.check_request()
 
     def open(self, reader, epoch, key):
-        reader.number(8)
         account, name, deposit, public = reader.number(4), reader.text(32), reader.number(8), reader.raw(65)
         require(key[1] == 0 and epoch == self.epoch, "its maker or epoch is wrong")
         require(account == len(self.balances) + 1, "its account number is not the next one")
         require(NAME.fullmatch(name) and name.lower() not in self.names, "its name is taken or not allowed")
         require(public[0] == 4 and public not in self.all_keys, "its key is taken or no key")
-        require(deposit <= MAX_AMOUNT, "its deposit is too large")
+        self.issued, self.deposits = self.issued + deposit, self.deposits + deposit
+        require(deposit <= MAX_AMOUNT and self.issued < 2**63, "its deposit is too large")
         self.balances[account], self.keys[account] = deposit, public
         self.names.add(name.lower())
         self.all_keys.add(public)
 
     def change_key(self, reader, epoch, key):
-        reader.number(8)
         account, public, signature = reader.number(4), reader.raw(65), reader.raw(64)
         require(key[1] == 0 and epoch == self.epoch, "its maker or epoch is wrong")
         require(account in self.keys, "there is no such account")
@@ -177,7 +200,6 @@ class Ledger:
         self.all_keys.add(public)
 
     def view(self, reader, epoch, key):
-        reader.number(8)
         bank_key, count = reader.raw(65), reader.number(2)
         members = [reader.number(4) for _ in range(count)]
         require(key[1] == 0 and epoch == self.epoch + 1, "its maker or epoch is wrong")
@@ -186,11 +208,36 @@ class Ledger:
         require(all(member in self.balances for member in members), "a member has no account")
         self.epoch, self.members, self.bank_key = epoch, members, bank_key
 
+    def order(self, reader, epoch, key):
+        kind, account, issued = reader.data[1], reader.number(4), 0
+        require(key[1] == 0 and epoch == self.epoch, "its maker or epoch is wrong")
+        require(account in self.balances and account not in self.closed, "its account is not open")
+        if kind == 5:
+            issued, id_, _, name = reader.number(8), reader.raw(16), reader.text(70), reader.text(64)
+            require(0 < issued <= MAX_AMOUNT, "its amount is out of range")
+            require(id_ not in self.ids and not (name and (0, name) in self.paid), "its id or key was used before")
+            self.ids.add(id_)
+            self.paid[0, name] = id_
+            self.balances[account] += issued
+            self.deposits += issued
+        elif kind == 6:
+            limit = reader.number(8)
+            require(limit <= MAX_AMOUNT, "its amount is out of range")
+            issued, self.limits[account] = max(0, limit - self.limits.get(account, 0)), limit
+        else:
+            require(self.balances[account] == 0, "it closes an account whose balance is not zero")
+            self.closed.add(account)
+        self.issued += issued
+        require(issued == 0 or self.issued <= 2**62, "its amount is more than the ledger can hold")
+        reader.raw(64)
+        require(is_signed_order(self.bank_key, self.ledger, reader.data), "the bank did not sign it")
+
     def pay(self, reader, epoch, key):
         outcome, start = reader.number(1), reader.at
         id_, sender, receiver, amount = reader.raw(16), reader.number(4), reader.number(4), reader.number(8)
         reader.number(8)
-        memo, name = reader.text(70), reader.text(64) if self.format > 1 else ""
+        memo, terms = reader.text(70), reader.terms() if self.format > 2 else b""
+        name = reader.text(64) if self.format > 1 else ""
         transfer = reader.data[start:reader.at]
         require(epoch == self.epoch and key[1] in self.members, "its maker is no member of its view")
         require(sender == key[1], "it pays from another's account")
@@ -202,25 +249,59 @@ class Ledger:
             require(0 < self.transfers <= 8190, "its request has too many transfers, or none")
         self.request.append(transfer)
         self.ids.add(id_)
-        before = self.paid.get((sender, name))
-        expected = self.replay(sender, receiver, amount) if before is None else (
-            5 if before == (receiver, amount, memo) else 6)
-        require(outcome == expected, "its outcome is not what the replay gives")
-        if outcome == 0 and name:
-            self.paid[sender, name] = receiver, amount, memo
+        row = Row(id_, sender, receiver, amount, memo, name, terms, outcome)
+        if self.batch or terms[:1] == ATOMIC:
+            self.add_to_batch(row)
+        else:
+            require(outcome == self.decide(row), "its outcome is not what the replay gives")
+            self.apply(row)
 
-    def replay(self, sender, receiver, amount):
-        if not 0 < amount <= MAX_AMOUNT:
+    def add_to_batch(self, row):
+        self.batch.append(row)
+        require(row.terms == ATOMIC + self.batch[0].id + self.transfers.to_bytes(2, "big") and self.transfers <= 1000
+                and len(self.batch) == len(self.request), "its atomic batch is not one whole request")
+        if len(self.batch) == self.transfers:
+            trial, spent, keys = [], 0, set()
+            for each in self.batch:
+                trial.append(6 if each.key and each.key in keys else self.decide(each, spent))
+                if trial[-1] == 0:
+                    spent += each.amount
+                    keys.add(each.key)
+            expected = [outcome or 8 for outcome in trial] if any(trial) else trial
+            require([each.outcome for each in self.batch] == expected, "the outcomes of its atomic batch are wrong")
+            while self.batch:
+                self.apply(self.batch.pop(0))
+
+    def decide(self, row, spent=0):
+        if row.key and (row.sender, row.key) in self.paid:
+            return 5 if self.paid[row.sender, row.key] == row.content() else 6
+        if not 0 < row.amount <= MAX_AMOUNT:
             return 4
-        if sender == receiver:
+        if row.sender == row.receiver:
             return 3
-        if receiver not in self.balances:
+        if row.receiver not in ([0] if row.terms == WITHDRAWAL else self.balances):
             return 2
-        if self.balances[sender] < amount:
-            return 1
-        self.balances[sender] -= amount
-        self.balances[receiver] += amount
-        return 0
+        if row.sender in self.closed or row.receiver in self.closed:
+            return 7
+        if row.original():
+            left = self.refundable.get((row.original(), row.receiver, row.sender))
+            if left is None or left < row.amount:
+                return 9 if left is None else 10
+        return 1 if self.balances[row.sender] + self.limits.get(row.sender, 0) - spent < row.amount else 0
+
+    def apply(self, row):
+        if row.outcome != 0:
+            return
+        self.paid[row.sender, row.key] = row.content()
+        self.balances[row.sender] -= row.amount
+        if row.terms == WITHDRAWAL:
+            self.withdrawals += row.amount
+            return
+        self.balances[row.receiver] += row.amount
+        if row.original():
+            self.refundable[row.original(), row.receiver, row.sender] -= row.amount
+        else:
+            self.refundable[row.id, row.sender, row.receiver] = row.amount
 
     def check_request(self):
         """Checks the signature of the request whose last transfer was read."""
@@ -238,6 +319,7 @@ class Ledger:
         if self.format == 1 and self.request:
             self.check_request()
         require(not self.request, f"{self.transfers - len(self.request)} transfers of its request are missing")
+        require(sum(self.balances.values()) == self.deposits - self.withdrawals, "the balances do not add up")
 
     def check_checkpoint(self, data):
         reader = Reader(data)
@@ -249,6 +331,10 @@ class Ledger:
 
 def signed_by_bank(bank_key, ledger, checkpoint):
     return verifies(bank_key, b"blockchain/checkpoint/1" + ledger + checkpoint[:40], checkpoint[40:])
+
+
+def is_signed_order(bank_key, ledger, block):
+    return verifies(bank_key, b"blockchain/order/1" + ledger + block[:-64], block[-64:])
 
 
 def unique_members(pairs):
@@ -303,17 +389,42 @@ def milliseconds(text):
     return span.days * 86_400_000 + span.seconds * 1000 + span.microseconds // 1000
 
 
+def pop_terms(block):
+    """Removes a transfer's terms from its JSON, and returns their bytes."""
+    if "withdrawal" in block:
+        require(block.pop("withdrawal") is True, "'withdrawal' is not true")
+        return WITHDRAWAL
+    if "refundOf" in block:
+        return REFUND + bytes.fromhex(block.pop("refundOf"))
+    if "batch" in block:
+        return ATOMIC + bytes.fromhex(block.pop("batch")) + block.pop("batchSize").to_bytes(2, "big")
+    return b""
+
+
+def encode_order(block, kind):
+    body = block["account"].to_bytes(4, "big") + (minor(block["amount"]).to_bytes(8, "big") if kind < 7 else b"")
+    if kind == 5:
+        texts = block["memo"].encode(), (block["paymentKey"] or "").encode()
+        body += bytes.fromhex(block["txid"]) + b"".join(len(text).to_bytes(2, "big") + text for text in texts)
+    return body + bytes.fromhex(block["signature"])
+
+
 def encode(block):
     """The canonical bytes of a block that is given as JSON."""
     block = dict(block)
     require(block.get("format") != 2, "format 2 is never stated")
     format_ = check_format(block.pop("format", 2))
+    booked, terms = b"", b""
+    if format_ == 3 and block["kind"] == "TRANSFER":
+        booked, terms = milliseconds(block.pop("booked")).to_bytes(8, "big"), pop_terms(block)
     check_block_members(block)
     require(format_ > 1 or (block["paymentKey"], block["transfers"]) == (None, None), "it has values of format 2")
     time = milliseconds(block["timestamp"]).to_bytes(8, "big")
-    kind = ["OPEN", "VIEW", "TRANSFER", "KEY"].index(block["kind"]) + 1
+    kind = list(KIND_MEMBERS).index(block["kind"]) + 1
     head = bytes([format_, kind]) + block["epoch"].to_bytes(4, "big") + block["clock"].to_bytes(8, "big")
-    head += block["client"].to_bytes(4, "big") + block["seq"].to_bytes(2, "big")
+    head += block["client"].to_bytes(4, "big") + block["seq"].to_bytes(2, "big") + booked
+    if kind > 4:
+        return head + time + encode_order(block, kind)
     if kind == 1:
         name = block["name"].encode()
         return head + time + block["account"].to_bytes(4, "big") + len(name).to_bytes(2, "big") + name + minor(
@@ -334,7 +445,7 @@ def encode(block):
     require((outcome == 0) == (block["status"] == "SUCCESS"), "its status and reason contradict each other")
     return head + bytes([outcome]) + bytes.fromhex(block["txid"]) + block["from"].to_bytes(4, "big") + block[
         "to"].to_bytes(4, "big") + minor(block["amount"]).to_bytes(8, "big") + time + len(memo).to_bytes(
-            2, "big") + memo + tail
+            2, "big") + memo + terms + tail
 
 
 def from_json(blocks, end):
@@ -381,6 +492,11 @@ def verify_receipt(receipt):
             "the bank signed for another block")
     require(signed_by_bank(bytes.fromhex(receipt["bankKey"]), ledger, checkpoint_bytes(checkpoint)),
             "the bank did not sign its place")
+    if block["kind"] == "DEPOSIT":
+        require((receipt["payerKey"], receipt["signature"], receipt["request"]) == (
+            receipt["bankKey"], block["signature"], []), "it is not the receipt of a deposit")
+        require(is_signed_order(bytes.fromhex(receipt["bankKey"]), ledger, data), "the bank did not sign it")
+        return "account {account} receives a deposit of {amount}, block {index}".format(**block)
     if is_format1:
         domain, parts = b"blockchain/request/1", [bytes.fromhex(part) for part in receipt["transfers"]]
         own = data[21:] if block["seq"] else data[21:-64]
@@ -388,12 +504,13 @@ def verify_receipt(receipt):
                 "its request is malformed")
     else:
         domain, parts = b"blockchain/request/2", [bytes.fromhex(part) for part in receipt["request"]]
-        own = hashlib.sha256(data[21:] if block["seq"] else data[21:-66]).digest()
+        own = hashlib.sha256(data[29 if "booked" in block else 21:None if block["seq"] else -66]).digest()
     require(own == parts[block["seq"]] and block["from"] == block["client"], "the payer signed another payment")
     signed = domain + ledger + data[2:18] + len(parts).to_bytes(2, "big") + b"".join(parts)
     require(verifies(bytes.fromhex(receipt["payerKey"]), signed, bytes.fromhex(receipt["signature"])),
             "the payer did not sign it")
-    return "account {from} pays account {to} {amount}: {status}, block {index}".format(**block)
+    verb = "withdraws" if "withdrawal" in block else f"{'refunds' if 'refundOf' in block else 'pays'} account {{to}}"
+    return ("account {from} " + verb + " {amount}: {status}, block {index}").format(**block)
 
 
 def from_hex(data):
@@ -474,7 +591,7 @@ def main(arguments):
         return 4
     total = sum(ledger.balances.values())
     print(f"{ledger.count} blocks hold, {ledger.signed} requests signed, {len(ledger.balances)} accounts, "
-          f"total {total // 100}.{total % 100:02d}, head {ledger.head.hex()}")
+          f"total {'-' * (total < 0)}{abs(total) // 100}.{abs(total) % 100:02d}, head {ledger.head.hex()}")
     return 0
 
 

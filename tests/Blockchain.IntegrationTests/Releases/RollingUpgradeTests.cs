@@ -75,6 +75,26 @@ public sealed class RollingUpgradeTests
         }
     }
 
+    [LongFact]
+    public async Task A_confirmed_move_to_format_3_stops_a_running_old_client_and_no_other()
+    {
+        await using FaultNetwork network = new(ProcessFaults.Seed, TimeSpan.FromSeconds(3));
+        await network.StartAsync(clients: 1);
+        network.Executable = await OldProgram.Value;
+        Member old = network.Add();
+        old.Start();
+        await network.WaitForMembershipAsync();
+
+        (await network.RunAsync("admin", "deposit", "c1", "5")).Errors.Should().Contain("older client: c2.");
+        (await network.RunAsync("admin", "deposit", "c1", "5", "--yes")).ExitCode.Should().Be(0);
+
+        await network.Members[0].SendTransferAsync(old.Id, 15);
+        await network.Members[0].WaitForAcknowledgedAsync(1);
+        await old.SendTransferAsync(1, 1);
+        (await old.LeaveAsync()).ToString().Should().Contain("Upgrade the client");
+        (await network.Bank.GetAccountAsync(old.Id, default)).Balance.Should().Be("25.00");
+    }
+
     private static async Task<RunResult> RunOldAsync(TempFolder data, params string[] arguments)
     {
         await using ProcessRunner old =

@@ -149,7 +149,7 @@ public sealed class ExportTests : IDisposable
         return await Verification.AuditAsync(source, bankKey, default);
     }
 
-    private sealed class BlockSource(IReadOnlyList<Block> blocks) : LedgerSource("vectors")
+    internal sealed class BlockSource(IReadOnlyList<Block> blocks, Checkpoint? signed = null) : LedgerSource("vectors")
     {
         public override string Kind => "client";
 
@@ -164,7 +164,7 @@ public sealed class ExportTests : IDisposable
         }
 
         public override Task<Checkpoint?> ReadCheckpointAsync(long? block, CancellationToken cancellation) =>
-            Task.FromResult<Checkpoint?>(Known.Checkpoint);
+            Task.FromResult<Checkpoint?>(signed ?? Known.Checkpoint);
 
         public override Task<AuditReport> AuditAsync(ParallelAudit audit, CancellationToken cancellation) =>
             throw new NotSupportedException();

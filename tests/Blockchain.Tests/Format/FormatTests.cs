@@ -77,6 +77,21 @@ public sealed class FormatTests
         }
     }
 
+    [Fact]
+    public void The_format_3_vectors_continue_the_ledger_in_both_implementations()
+    {
+        (LedgerState state, IndependentLedger independent) = (new(), new());
+        foreach (var vector in VectorDocument.Load().Read().Where(each => each.Key.Contains("block ")))
+        {
+            byte[] bytes = Convert.FromHexString(vector.Value["bytes"]);
+            state.TryAppend(Block.Decode(bytes)).Should().Be(LedgerFault.None);
+            independent.Add(bytes);
+            independent.Previous.Should().Be(vector.Value["hash"]);
+        }
+
+        independent.Balances.Values.Should().Equal(10_51, 0);
+    }
+
     [PythonFact]
     public void The_verifier_in_Python_agrees_with_every_vector()
     {

@@ -13,12 +13,15 @@ internal sealed class IndependentLedger
     private readonly Dictionary<int, byte[]> _keys = [];
     private readonly HashSet<string> _allKeys = [];
     private readonly HashSet<string> _names = [];
-    private readonly Dictionary<(int, string), (int, long, string)> _paid = [];
+    private readonly IndependentBooks _books = new();
+    private readonly List<IndependentBooks.Row> _rows = [];
     private readonly HashSet<string> _ids = [];
     private readonly List<byte[]> _request = [];
     private (long Clock, int Client, int Seq) _last;
     private byte[] _signature = [];
     private long _transfers;
+    private long _format = 2;
+    private long _time;
     private int _epoch;
     private int[] _members = [];
     private byte[] _bankKey = [];
@@ -28,7 +31,7 @@ internal sealed class IndependentLedger
 
     public string Previous { get; private set; } = Sha256("");
 
-    public Dictionary<int, long> Balances { get; } = [];
+    public Dictionary<int, long> Balances => _books.Balances;
 
     public long Count { get; private set; }
 
@@ -40,12 +43,20 @@ internal sealed class IndependentLedger
     public void Add(byte[] block)
     {
         (_block, _at) = (block, 0);
-        Require(Number(1) == 2, "format");
+        long format = Number(1);
         long kind = Number(1);
         long epoch = Number(4);
         (long Clock, int Client, int Seq) key = (Number(8), (int)Number(4), (int)Number(2));
         Require(Count == 0 ? kind == 2 : key.CompareTo(_last) > 0, "order");
         Require(_request.Count == 0 || (key.Clock, key.Client) == (_last.Clock, _last.Client), "unfinished request");
+        Require(format == _format || (format == 3 && key.Client == 0), "format");
+        _format = format;
+        if (kind != 3 || format == 3)
+        {
+            long time = Number(8);
+            Require(format < 3 || (_request.Count > 0 ? time == _time : time >= _time), "time");
+            _time = Math.Max(_time, time);
+        }
 
         switch (kind)
         {
@@ -60,6 +71,9 @@ internal sealed class IndependentLedger
                 break;
             case 4:
                 ChangeKey(epoch, key.Client);
+                break;
+            case 5 or 6 or 7 when format == 3:
+                Order(kind, epoch, key.Client);
                 break;
             default:
                 throw new InvalidDataException("kind");
@@ -102,13 +116,14 @@ internal sealed class IndependentLedger
             .. _request.SelectMany(SHA256.HashData),
         ];
         Require(Verifies(_keys[_last.Client], signed, _signature), "signature");
+        Require(_books.Apply(_rows), "outcome");
+        _rows.Clear();
         _request.Clear();
         Signed++;
     }
 
     private void ChangeKey(long epoch, int client)
     {
-        Number(8);
         int account = (int)Number(4);
         byte[] key = Take(65);
         byte[] signed =
@@ -123,7 +138,6 @@ internal sealed class IndependentLedger
 
     private void Open(long epoch, int client)
     {
-        Number(8);
         long account = Number(4);
         string name = Text(32);
         long deposit = Number(8);
@@ -131,13 +145,12 @@ internal sealed class IndependentLedger
         Require(client == 0 && epoch == _epoch && account == Balances.Count + 1, "open");
         Require(_names.Add(name.ToUpperInvariant()) && deposit <= 1_000_000_000_000_000 && key[0] == 4, "open");
         Require(_allKeys.Add(Convert.ToHexString(key)), "open");
-        Balances.Add((int)account, deposit);
+        Require(_books.Open((int)account, deposit), "open");
         _keys.Add((int)account, key);
     }
 
     private void View(long epoch, int client)
     {
-        Number(8);
         byte[] bankKey = Take(65);
         int[] members = Enumerable.Range(0, (int)Number(2)).Select(_ => (int)Number(4)).ToArray();
         Require(client == 0 && epoch == _epoch + 1, "view");
@@ -157,6 +170,8 @@ internal sealed class IndependentLedger
         long amount = Number(8);
         Number(8);
         string memo = Text(70);
+        int tag = _format == 3 ? _block.ElementAtOrDefault(_at) : 0;
+        string terms = Convert.ToHexString(Take(tag switch { 129 => 1, 130 => 17, 131 => 19, _ => 0 }));
         string name = Text(64);
         byte[] transfer = _block[start.._at];
         Require(epoch == _epoch && _members.Contains(key.Client) && from == key.Client && _ids.Add(id), "transfer");
@@ -169,40 +184,27 @@ internal sealed class IndependentLedger
 
         _request.Add(transfer);
         Require(_request.Count <= _transfers && _transfers <= 8_190, "number of transfers");
-        bool isPaid = _paid.TryGetValue((from, name), out (int, long, string) paid);
-        long expected = !isPaid ? Replay(from, to, amount) : paid == (to, amount, memo) ? 5 : 6;
-        Require(outcome == expected, "outcome");
-        if (outcome == 0 && name.Length > 0)
-        {
-            _paid.Add((from, name), (to, amount, memo));
-        }
+        _rows.Add(new(id, from, to, amount, memo, terms, name, outcome));
     }
 
-    private long Replay(int from, int to, long amount)
+    private void Order(long kind, long epoch, int client)
     {
-        if (amount is 0 or > 1_000_000_000_000_000)
+        int account = (int)Number(4);
+        Require(client == 0 && epoch == _epoch && _books.IsOpen(account), "order");
+        if (kind == 5)
         {
-            return 4;
+            long amount = Number(8);
+            Require(_ids.Add(Convert.ToHexString(Take(16))), "deposit id");
+            Text(70);
+            Require(_books.Deposit(account, amount, Text(64)), "deposit");
+        }
+        else
+        {
+            Require(kind == 6 ? _books.Limit(account, Number(8)) : _books.Close(account), "limit or closing");
         }
 
-        if (from == to)
-        {
-            return 3;
-        }
-
-        if (!Balances.ContainsKey(to))
-        {
-            return 2;
-        }
-
-        if (Balances[from] < amount)
-        {
-            return 1;
-        }
-
-        Balances[from] -= amount;
-        Balances[to] += amount;
-        return 0;
+        byte[] signed = [.. "blockchain/order/1"u8, .. Convert.FromHexString(_ledgerId), .. _block[.._at]];
+        Require(Verifies(_bankKey, signed, Take(64)), "order signature");
     }
 
     private static bool Verifies(byte[] key, byte[] signed, byte[] signature)

@@ -26,6 +26,7 @@ internal sealed partial class Vectors
         AddMessages();
         AddProofs();
         AddFiles();
+        AddFormat3();
     }
 
     /// <summary>Fields of each vector, by its name.</summary>

@@ -18,7 +18,7 @@ internal static class JsonTargets
 
     public static IReadOnlyList<FuzzTarget> All { get; } =
     [
-        new("block-json", 3_000, [.. Samples.Blocks.Select(Json)], bytes => Takes(
+        new("block-json", 3_000, [.. Samples.Blocks.Concat(Samples.Vectors.Format3).Select(Json)], bytes => Takes(
             bytes, WireJson.Default.BlockDto, BlockJson.ToBlock, AgreesWithItsBytes)),
         new(
             "join-body", 2_000,
@@ -84,7 +84,7 @@ internal static class JsonTargets
     }
 
     private static byte[] Json(Block block, int i) => Json(
-        BlockJson.From(block, i, i == 0 ? Hash.Empty : Samples.Hashes[i - 1], Samples.Hashes[i], true),
+        BlockJson.From(block, i, Hash.Empty, block.HashAfter(Hash.Empty), true),
         WireJson.Default.BlockDto);
 
     private static byte[] JoinAnswer() => Json(

@@ -10,6 +10,10 @@ namespace Blockchain.Tests.Operations;
 public sealed class PostgresOperationsTests(PostgresFixture server)
 {
     [PostgresFact]
+    public Task Keyed_operations_count_once_after_a_restore() =>
+        Bookkeeping.BookkeepingHostTests.RestoreAndRetryAsync(server.NewLedger);
+
+    [PostgresFact]
     public async Task A_live_backup_is_restored_only_to_an_empty_database()
     {
         await using Site site = await RestoreTests.LoseATransferAsync(server.NewLedger());
