@@ -17,9 +17,15 @@ internal static class AdminEndpoints
     public static void MapAdmin(this IEndpointRouteBuilder app, BankService service, AdminCredential credential)
     {
         RouteGroupBuilder routes = app.MapGroup(string.Empty).ProducesProblem(403).ProducesProblem(503);
-        routes.AddEndpointFilter((call, next) => credential.Admits(PartyGuard.RightOf(call.HttpContext))
-            ? RunAsync(call, next)
-            : ValueTask.FromResult<object?>(Deny(service, call.HttpContext)));
+        routes.AddEndpointFilter(RunAsync);
+
+        // A filter would run only after the body has been parsed.
+        ((IEndpointConventionBuilder)routes).Finally(endpoint =>
+        {
+            RequestDelegate next = endpoint.RequestDelegate!;
+            endpoint.RequestDelegate = http =>
+                credential.Admits(PartyGuard.RightOf(http)) ? next(http) : Deny(service, http).ExecuteAsync(http);
+        });
 
         BankAdmin admin = new(service);
         routes.MapGet(AdminRoutes.Status, admin.GetStatusAsync)

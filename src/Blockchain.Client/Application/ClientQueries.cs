@@ -75,7 +75,7 @@ internal sealed class ClientQueries(IClientSession session)
     public async Task<TransferResult.Recorded> RecordedAsync(long index)
     {
         StoredBlock stored = (await session.ReadBlocksAsync(index, 1))[0];
-        return new TransferResult.Recorded((Block.Payment)stored.Block, index, stored.Hash);
+        return new TransferResult.Recorded(stored.Block, index, stored.Hash);
     }
 
     /// <summary>Whom pending transfers wait for: the head of the queue and members that have not replied, or else the

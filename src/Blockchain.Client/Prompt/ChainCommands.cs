@@ -167,8 +167,11 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
                 Block.Open open => (string.Empty, open.Name, open.Deposit.ToString(), $"account {open.Account}"),
                 Block.View view => (string.Empty, string.Empty, string.Empty, Change(before, view, wording)),
                 Block.KeyChange change => (string.Empty, wording.Account(change.Account), string.Empty, "new key"),
+                OperatorBlock { Order: var order } => (
+                    string.Empty, wording.Account(order.Account), ToDto(block).Amount ?? string.Empty, string.Empty),
                 Block.Payment payment => (
-                    wording.Account(payment.Transfer.From), wording.Account(payment.Transfer.To),
+                    wording.Account(payment.Transfer.From),
+                    payment.Transfer.To == Limits.Bank ? string.Empty : wording.Account(payment.Transfer.To),
                     payment.Transfer.Amount.ToString(), Wording.Of(payment.Outcome)),
                 _ => throw new InvariantException("the kinds of block are closed"),
             };
@@ -177,7 +180,7 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
             last = dateOf is not null ? [settled, $"{dateOf(block):yyyy-MM-dd}", memo] : [block.Hash.Short, settled];
             table.Add(
             [
-                block.Index.ToString(), Wording.Of(block.Block.Key), block.Block.Kind, from, to, amount, status,
+                block.Index.ToString(), Wording.Of(block.Block.Key), block.Block.Operation, from, to, amount, status,
                 .. last,
             ]);
             before = block.Block as Block.View ?? before;
@@ -211,11 +214,20 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
             "OPEN" => $"  account: id={block.Account} name='{block.Name}' deposit={block.Amount}",
             "VIEW" => $"  view: epoch={block.Epoch} members=[{string.Join(", ", block.Members ?? [])}]",
             "KEY" => $"  key: account={block.Account} public_key={block.PublicKey}",
+            "DEPOSIT" => $"  deposit: account={block.Account} amount={block.Amount} timestamp='{block.Timestamp}' "
+                + $"memo='{Wording.Plain(block.Memo!)}' payment_key='{Wording.Plain(block.PaymentKey ?? "")}' "
+                + $"txid={block.Txid}",
+            "LIMIT" => $"  limit: account={block.Account} amount={block.Amount} timestamp='{block.Timestamp}'",
+            "CLOSE" => $"  close: account={block.Account} timestamp='{block.Timestamp}'",
             _ => $"  transaction: sender_id={block.From} recipient_id={block.To} amount={block.Amount} "
                 + $"sender_logic_clock={block.Clock} timestamp='{block.Timestamp}' status='{block.Status}'"
                 + $"{(block.Reason is null ? string.Empty : $" reason='{block.Reason}'")} "
                 + $"memo='{Wording.Plain(block.Memo!)}' "
                 + (block.PaymentKey is null ? string.Empty : $"payment_key='{Wording.Plain(block.PaymentKey)}' ")
+                + (block.Booked is null ? string.Empty : $"booked='{block.Booked}' ")
+                + (block.Withdrawal ? "withdrawal=true " : string.Empty)
+                + (block.RefundOf is null ? string.Empty : $"refund_of={block.RefundOf} ")
+                + (block.Batch is null ? string.Empty : $"batch={block.Batch} ")
                 + $"txid={block.Txid}",
         };
         string following = next is null ? "None" : $"{next.Block.Kind} {Wording.Of(next.Block.Key)} {next.Hash.Short}";

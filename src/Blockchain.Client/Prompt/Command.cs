@@ -33,6 +33,7 @@ public abstract record Command
     internal Needs Needs => this switch
     {
         Transfer { DryRun: true } or Pay { DryRun: true } or Balance or Balances => Needs.Bank,
+        Withdraw { DryRun: true } or Refund { DryRun: true } => Needs.Bank,
         Chain or OneBlock or History or Statement or BalanceAt or Verify => Needs.Chain,
         Queue or Why or Clock or Peers => Needs.View,
         Cancel or Help or Log or Clear or Exit => Needs.Nothing,
@@ -54,6 +55,9 @@ public abstract record Command
     /// <param name="DryRun">Only check it, and show what would be paid.</param>
     public sealed record Pay(string File, bool DryRun) : Command
     {
+        /// <summary>Have the ledger pay all rows or none.</summary>
+        public bool Atomic { get; init; }
+
         /// <summary>Do not ask for confirmation when the list has warnings.</summary>
         public bool Yes { get; init; }
 
@@ -63,7 +67,13 @@ public abstract record Command
         internal OnWarning Warnings { get; init; }
     }
 
-    /// <summary>Withdraw a pending transfer.</summary>
+    /// <summary>Take money out of the ledger.</summary>
+    internal sealed record Withdraw(TransferOrder Order, bool DryRun) : Command;
+
+    /// <summary>Return a transfer that the account has received.</summary>
+    internal sealed record Refund(RefundOrder Order, bool DryRun) : Command;
+
+    /// <summary>Cancel a pending transfer.</summary>
     /// <param name="Which">Its id or idempotency key; null if only one is pending.</param>
     public sealed record Cancel(string? Which) : Command;
 

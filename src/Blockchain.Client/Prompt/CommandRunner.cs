@@ -97,6 +97,8 @@ public sealed class CommandRunner
     private async Task<Reply> DispatchAsync(Command command, CancellationToken cancellationToken) => command switch
     {
         Command.Transfer transfer => await _transfer.RunAsync(transfer, cancellationToken),
+        Command.Withdraw withdrawal => await _transfer.RunAsync(withdrawal, cancellationToken),
+        Command.Refund refund => await _transfer.RunAsync(refund, cancellationToken),
         Command.Pay list => await _list.PayAsync(list, cancellationToken),
         Command.Cancel cancel => await CancelCommand.RunAsync(cancel, _app),
         Command.Balance { Account: { } account } => await FindAsync(account) is { } id
@@ -138,6 +140,7 @@ public sealed class CommandRunner
             ? [$"block {fault.Index} is wrong: {fault.Explanation}"]
             : [$"{result.Count} blocks verified, head {result.Head.Short}, balances sum to {result.Total}; "
                 + $"{result.Comparison}"];
+        lines = result is { Fault: null, Reconciliation: { } sums } ? [.. lines, sums] : lines;
         return new Reply(result.Fault is null ? ExitCode.Done : ExitCode.Integrity, lines, answer);
     }
 

@@ -53,6 +53,8 @@ public static class CommandTable
     [
         TransferCommand.Spec,
         ListCommand.Spec,
+        TransferCommand.WithdrawSpec,
+        TransferCommand.RefundSpec,
         CancelCommand.Spec,
         new("balance", ["bal", "b"], "[CLIENT|all] [--at DATE]", "balances now, or at the end of a day", 3,
             words => StatementCommand.ReadBalance(words, ReadBalance)),

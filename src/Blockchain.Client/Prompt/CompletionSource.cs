@@ -29,7 +29,8 @@ internal static class CompletionSource
     {
         ("transfer", 1) => names,
         ("transfer", > 2) => ["--key", "--wait"],
-        ("pay", 2) => ["--dry-run", "--yes"],
+        ("pay", 2) => ["--atomic", "--dry-run", "--yes"],
+        ("withdraw" or "refund", > 1) => ["--dry-run", "--key"],
         ("balance", 1) => [.. names, "all"],
         ("balance", 2) => ["--at"],
         ("statement", _) => [.. place == 1 ? names : [], "--from", "--to", "--format"],

@@ -26,7 +26,10 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
                 "this client has no account yet. It gets one when the bank is reached.");
         }
 
-        return Render(LineOf(await session.BalanceAsync(id, cancellationToken)));
+        AccountDto answer = await session.BalanceAsync(id, cancellationToken);
+        string standing = answer.Closed ? "  closed" : answer.CreditLimit is { } limit ? $"  credit limit {limit}" : "";
+        Reply reply = Render(LineOf(answer));
+        return reply with { Lines = [reply.Lines[0] + standing] };
     }
 
     public async Task<Reply> BalancesAsync(CancellationToken cancellationToken) =>

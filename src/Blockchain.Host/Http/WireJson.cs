@@ -24,6 +24,7 @@ namespace Blockchain.Host.Http;
 [JsonSerializable(typeof(JoinAnswerDto))]
 [JsonSerializable(typeof(LeaveBody))]
 [JsonSerializable(typeof(NewKeyBody))]
+[JsonSerializable(typeof(UpgradeBody))]
 [JsonSerializable(typeof(ProblemDto))]
 [JsonSerializable(typeof(TransferAnswer))]
 [JsonSerializable(typeof(UnsettledAnswer))]

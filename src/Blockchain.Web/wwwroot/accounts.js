@@ -1,7 +1,7 @@
 // Who has what, and how it came about.
 import { $, count, disc, h, show, tellStatus, tint, who } from "./dom.js";
 import { balanceChart, topOfScale } from "./chart.js";
-import { accountsOf, cents, money, signed } from "./ledger.js";
+import { accountsOf, cents, money, operationOf, signed } from "./ledger.js";
 import { Processes, joiningForm, paymentForm } from "./processes.js";
 import { get } from "./server.js";
 import { statementPanel } from "./statement.js";
@@ -75,8 +75,8 @@ function draw() {
     }
     show($("#story"),
         h("h1", { class: !isRight && "bad" }, `${money(total)} in ${count(all.length, "account")}.`),
-        h("p", {}, isRight ? "This is the sum of all deposits: money moves, and none is made or lost."
-            : `The deposits are ${money(deposits)}. The difference is a fault.`));
+        h("p", {}, isRight ? "This is the sum of all deposits, minus withdrawals: money moves, and none is made or lost."
+            : `Deposits minus withdrawals are ${money(deposits)}. The difference is a fault.`));
     if (!accounts.has(chosen) && all.length > 0) {
         chosen = all[0].id;
     }
@@ -92,7 +92,8 @@ function draw() {
 
 function drawRow(account) {
     const { by, other, block } = account.changes.at(-1);
-    const what = other === undefined ? "opened" : by === 0 ? "ABORT" : `${signed(by)} ${by > 0 ? "from" : "to"} ${name(other)}`;
+    const what = block.kind === "OPEN" ? "opened" : block.status === "ABORT" ? "ABORT"
+        : other === undefined ? `${by ? signed(by) : ""} ${operationOf(block)}` : `${signed(by)} ${by > 0 ? "from" : "to"} ${name(other)}`;
     return h("button", { class: `account ${tint(account.id)}`, "data-account": account.id, "aria-pressed": String(account.id === chosen), onclick: () => choose(account.id) },
         disc(account.id), h("b", {}, account.name),
         balanceChart(account, ledger.blocks.length - 1, highest(), { width: 140, height: 34 }),
@@ -150,11 +151,11 @@ function drawAccount(account) {
 
 function drawChange({ block, by, other, balance }) {
     const isAborted = block.status === "ABORT";
-    const amount = isAborted ? [h("em", { title: block.reason }, "ABORT "), h("s", {}, block.amount)] : signed(by);
+    const amount = isAborted ? [h("em", { title: block.reason }, "ABORT "), h("s", {}, block.amount)] : by ? signed(by) : "";
     return h("tr", { class: isAborted && "aborted" },
         h("td", {}, h("a", { href: `chain?block=${block.index}` }, String(block.index))),
         h("td", {}, other === undefined ? "the bank" : who(other, name(other))),
-        h("td", {}, other === undefined ? "deposit" : block.memo),
+        h("td", {}, [operationOf(block), block.memo].filter(Boolean).join(": ")),
         h("td", { class: `right ${by > 0 ? "good" : ""}` }, amount),
         h("td", { class: "right soft" }, money(balance)));
 }

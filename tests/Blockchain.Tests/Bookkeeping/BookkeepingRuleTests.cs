@@ -109,6 +109,20 @@ public sealed class BookkeepingRuleTests
     }
 
     [Fact]
+    public void A_replay_names_the_broken_rule()
+    {
+        _books.Order(_books.Deposit(1, 1, "slip"));
+        Transfer[] batch = Atomic(_books.Plain(1, 2, 1), _books.Plain(1, 2, 1));
+        LedgerState state = _books.State;
+
+        state.TryAppend(_books.Sign(_books.Deposit(2, 2, "slip"))).Should().Be(LedgerFault.DuplicateKey);
+        state.TryAppend(_books.Sign(new OperatorOrder.Close(1))).Should().Be(LedgerFault.BalanceNotZero);
+        state.TryAppend(_books.Forge(batch[1..], Success)[0]).Should().Be(LedgerFault.WrongBatch);
+        _books.Bank.UnixMs--;
+        state.TryAppend(_books.Forge(batch, Success, Success)[0]).Should().Be(LedgerFault.WrongTime);
+    }
+
+    [Fact]
     public void Deposits_stop_before_a_balance_could_overflow()
     {
         int deposits = 0;

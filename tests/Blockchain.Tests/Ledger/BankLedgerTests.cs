@@ -133,8 +133,8 @@ public sealed class BankLedgerTests
         string source = File.ReadAllText(
             Repository.PathOf("tests", "Blockchain.Tests", "Ledger", "BankLedgerTests.cs"));
 
-        // A bank that recovers refuses before its rules are asked.
-        Enum.GetValues<Refusal>().Except([Refusal.Recovering])
+        // A bank that recovers refuses before its rules are asked. BookkeepingRuleTests covers malformed requests.
+        Enum.GetValues<Refusal>().Except([Refusal.Recovering, Refusal.Malformed])
             .Should().AllSatisfy(refusal => source.Should().Contain($" {refusal}\")]"));
     }
 

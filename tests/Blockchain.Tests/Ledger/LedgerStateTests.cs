@@ -222,6 +222,9 @@ public sealed class LedgerStateTests
     {
         string source = File.ReadAllText(
             Repository.PathOf("tests", "Blockchain.Tests", "Ledger", "LedgerStateTests.cs"));
+        source += File.ReadAllText(
+            Repository.PathOf("tests", "Blockchain.Tests", "Bookkeeping", "BookkeepingRuleTests.cs"))
+            .Replace("LedgerFault.", " ");
 
         // The replay knows no keys' secrets: signatures are an auditor's affair. Format1Tests covers formats.
         LedgerFault[] expected = Enum.GetValues<LedgerFault>()

@@ -86,11 +86,11 @@ public sealed class TransferTests
     {
         Action reading = () =>
         {
-            CanonicalReader reader = new([7]);
+            CanonicalReader reader = new([11]);
             Outcomes.Read(ref reader);
         };
 
-        reading.Should().Throw<FormatFaultException>().WithMessage("7 is no outcome*");
+        reading.Should().Throw<FormatFaultException>().WithMessage("11 is no outcome*");
     }
 
     [Fact]

@@ -86,7 +86,7 @@ public sealed class AdminTests
             (await http.SendAsync(request)).StatusCode.Should().Be(HttpStatusCode.Forbidden, route.Path);
         }
 
-        site.Bank.Service.Policy.Should().BeEquivalentTo(BankPolicy.Default);
+        site.Bank.Service.Policy.Should().BeEquivalentTo(BankPolicy.Default with { UpgradedAccounts = [1] });
         BackupTests.ShouldBeOwnerOnly(site.PathOf("bank/admin.json"));
     }
 

@@ -1,3 +1,4 @@
+using Blockchain.Client.Application;
 using Blockchain.Client.Prompt;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Statements;
@@ -70,6 +71,10 @@ public sealed class CommandGrammarTests
         { "help t", new Command.Help(CommandTable.Find("transfer")) },
         { "help print all", new Command.Help(CommandTable.Find("all")) },
         { "clear", new Command.Clear() },
+        { "withdraw 5 cash --key k", new Command.Withdraw(TransferOrder.Withdrawal(new(5_00), "cash", "k"), false) },
+        { "refund 7 --dry-run", new Command.Refund(new RefundOrder("7", null, "", ""), true) },
+        { "refund 7 1.50 too much", new Command.Refund(new RefundOrder("7", new(1_50), "too much", ""), false) },
+        { "pay a.csv --atomic", new Command.Pay("a.csv", false) { Atomic = true } },
         { "exit", new Command.Exit() },
         { "quit", new Command.Exit() },
         { "q", new Command.Exit() },
@@ -134,7 +139,8 @@ public sealed class CommandGrammarTests
     [InlineData("t 2 1 --now",
         "transfer has no option --now; it has --key, --wait, --dry-run. If it is text, put the whole text in quotes.")]
     [InlineData("pay --dry-run",
-        "pay: name one file, in quotes if it has spaces. Usage: pay FILE.csv [--dry-run] [--yes], "
+        "pay: name one file, in quotes if it has spaces. Usage: pay FILE.csv [--atomic] "
+            + "[--dry-run] [--yes], "
         + "or pay TO AMOUNT [MEMO]")]
     [InlineData("balance 1 2", "balance: too many words. Usage: balance [CLIENT|all] [--at DATE]")]
     [InlineData("queue 1", "queue: too many words. Usage: queue")]
