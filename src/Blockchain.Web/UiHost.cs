@@ -4,6 +4,7 @@ using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Web.Access;
 using Blockchain.Web.Chains;
+using Blockchain.Web.Export;
 using Blockchain.Web.Feed;
 using Blockchain.Web.Nodes;
 using Blockchain.Web.Processes;
@@ -38,10 +39,13 @@ public sealed record UiOptions : ICheckedOptions
     /// <summary>Processes that the pages may steer; null for none.</summary>
     public IOwnProcesses? Own { get; init; }
 
+    /// <summary>Where to serve a read-only view that other machines may reach; null for none.</summary>
+    public IPEndPoint? Classroom { get; init; }
+
     /// <inheritdoc/>
     public IEnumerable<string> Faults() => IPAddress.IsLoopback(Listen.Address)
         ? []
-        : [$"{Listen} can be reached from other machines. Use 127.0.0.1."];
+        : [$"{Listen} is not a loopback address. To share a read-only view, use --allow-remote and --classroom."];
 }
 
 /// <summary>Serves the pages that show a ledger at work. It is a process of its own, so that it outlives a killed
@@ -54,6 +58,7 @@ public sealed class UiHost : IAsyncDisposable
 
     private readonly WebApplication _app;
     private readonly StepRecorder? _recorder;
+    private WebApplication? _classroom;
 
     private UiHost(WebApplication app, StepRecorder? recorder)
     {
@@ -63,6 +68,9 @@ public sealed class UiHost : IAsyncDisposable
 
     /// <summary>The address of the first page, with the key that lets it act.</summary>
     public Uri Address { get; private set; } = new("http://127.0.0.1");
+
+    /// <summary>The read-only URL with its viewing key; null without <see cref="UiOptions.Classroom"/>.</summary>
+    public Uri? ClassroomAddress { get; private set; }
 
     /// <summary>Whether there is such a page, with or without what it is to show: "worlds?lesson=tie".</summary>
     public static bool HasPage(string page) => Pages.Contains($"/{page.Split('?')[0]}");
@@ -93,6 +101,11 @@ public sealed class UiHost : IAsyncDisposable
         UiHost host = new(app, recorder);
         Uri address = await WebListening.StartAsync(app, options.Listen.ToString(), cancel);
         host.Address = new Uri(address, $"/#key={app.Services.GetRequiredService<RequestGuard>().Key}");
+        if (options.Classroom is { } classroom)
+        {
+            await host.StartClassroomAsync(options, classroom, cancel);
+        }
+
         return host;
     }
 
@@ -109,10 +122,37 @@ public sealed class UiHost : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
+        if (_classroom is not null)
+        {
+            await _classroom.DisposeAsync();
+        }
+
         await _app.DisposeAsync();
         if (_recorder is not null)
         {
             await _recorder.DisposeAsync();
+        }
+    }
+
+    // A separate server that has no process endpoints, so no key or header can make it act.
+    private async Task StartClassroomAsync(UiOptions options, IPEndPoint listen, CancellationToken cancel)
+    {
+        WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(listen, UiJson.Default, StopPatience);
+        builder.Logging.ClearProviders();
+        _classroom = builder.Build();
+        ViewingKey key = new();
+        UseGuards(_classroom);
+        key.Use(_classroom);
+        MapReadOnly(_classroom, _app.Services, About(options) with { HasOwn = false, Program = "blockchain" });
+        try
+        {
+            Uri address = await WebListening.StartAsync(_classroom, listen.ToString(), cancel);
+            ClassroomAddress = new Uri(WebListening.Advertise(address, host: null), $"{key.Prefix}/");
+        }
+        catch (ListenFaultException fault) when (fault.InnerException is { } cause)
+        {
+            await DisposeAsync();
+            throw WebListening.Explain(cause, isInUse: false, listen.ToString(), "--classroom");
         }
     }
 
@@ -144,24 +184,37 @@ public sealed class UiHost : IAsyncDisposable
     private static void Map(WebApplication app, UiOptions options)
     {
         RequestGuard guard = app.Services.GetRequiredService<RequestGuard>();
-        ErrorPages.Use(app, app.Services.GetRequiredService<ILogger<UiHost>>(), UiProblems.Of, static _ => null);
-        RequestGuard.Use(app);
-        MapPages(app);
+        UseGuards(app);
         if (options.File is not null)
         {
             Recording.Read(options.File, app.Services.GetRequiredService<StepLog>());
         }
 
-        app.Services.GetRequiredService<FeedEndpoints>().Map(app);
-        app.Services.GetRequiredService<ChainEndpoints>().Map(app);
-        app.Services.GetRequiredService<NodeEndpoints>().Map(app);
-        WorldEndpoints.Map(app);
+        MapReadOnly(app, app.Services, About(options));
         app.Services.GetService<ProcessEndpoints>()?.Map(app, guard);
-        app.MapGet("/api/about", () => TypedResults.Ok(new AboutDto(
-            Path.GetFileName(options.File), options.Bank.GetLeftPart(UriPartial.Authority),
-            options.Node.GetLeftPart(UriPartial.Authority), options.Own is not null,
-            Invocation.Here("blockchain ui")[..^" ui".Length])));
     }
+
+    private static void UseGuards(WebApplication app)
+    {
+        ErrorPages.Use(app, app.Services.GetRequiredService<ILogger<UiHost>>(), UiProblems.Of, static _ => null);
+        RequestGuard.Use(app);
+    }
+
+    private static void MapReadOnly(WebApplication app, IServiceProvider services, AboutDto about)
+    {
+        MapPages(app);
+        services.GetRequiredService<FeedEndpoints>().Map(app);
+        services.GetRequiredService<ChainEndpoints>().Map(app);
+        services.GetRequiredService<NodeEndpoints>().Map(app);
+        WorldEndpoints.Map(app);
+        app.MapGet("/api/about", () => TypedResults.Ok(about));
+        app.MapGet("/api/player", () => TypedResults.Text(StandalonePage.Template));
+    }
+
+    private static AboutDto About(UiOptions options) => new(
+        Path.GetFileName(options.File), options.Bank.GetLeftPart(UriPartial.Authority),
+        options.Node.GetLeftPart(UriPartial.Authority), options.Own is not null,
+        Invocation.Here("blockchain ui")[..^" ui".Length]);
 
     private static void MapPages(WebApplication app)
     {

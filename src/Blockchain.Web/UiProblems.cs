@@ -15,7 +15,7 @@ internal static class UiProblems
         ApiException refused => Problems.Of(
             refused.Status, refused.Type, refused.Title, refused.Detail ?? refused.Title),
         OwnProcessException refused => Problems.Of(
-            StatusCodes.Status409Conflict, ProblemTypes.Prefix + "not-done", "This could not be done", refused.Message),
+            StatusCodes.Status409Conflict, ProblemTypes.Prefix + "not-done", "The action failed", refused.Message),
         HttpRequestException => Problems.Unavailable("the bank cannot be reached."),
         _ => null,
     };

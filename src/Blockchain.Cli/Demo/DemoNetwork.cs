@@ -146,7 +146,7 @@ internal sealed class DemoNetwork : IAsyncDisposable
         {
             throw new CliException(
                 ExitCode.Failed,
-                $"port {port} is in use by another process. Choose another with --port, or none for a free one.");
+                $"port {port} is in use by another process. Choose another with --port, or omit the option.");
         }
 
         bool isChoosing = !_options.IsPortGiven && port != 0;

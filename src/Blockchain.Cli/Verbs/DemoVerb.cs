@@ -18,31 +18,30 @@ public static class DemoVerb
 
     private static readonly Setting<int> Clients = new(
         "--clients",
-        $"How many clients, {RacingClients} to {MostClients}.",
+        $"Number of clients, {RacingClients} to {MostClients}.",
         "N",
         RacingClients.ToString(CultureInfo.InvariantCulture),
         Texts.Number(RacingClients, MostClients));
 
     private static readonly Setting<Money> Deposit = new(
-        "--deposit", "What each client starts with.", "AMOUNT", "10", Texts.Deposit);
+        "--deposit", "Each client's opening balance.", "AMOUNT", "10", Texts.Deposit);
 
     private static readonly Setting<TimeSpan> Delay = new(
         "--delay",
-        "Holds every message between clients this long, to watch the protocol at work. At a terminal it is 1s when it "
-            + "is not given.",
+        "Delay messages between clients, to make the protocol visible. At a terminal, the default is 1s.",
         "DURATION", "0s", Texts.Duration);
 
     private static readonly Setting<int> Port = new(
-        "--port", "The bank's port; when it is not given and in use, the next free one.", "PORT", "8000", Texts.Port);
+        "--port", "The bank's port. If the default is in use, the next free one.", "PORT", "8000", Texts.Port);
 
     private static readonly Setting<string> Data = new(
-        "--data", "Folder for data, kept afterwards; without it a temporary one that is removed.", "DIR", null,
+        "--data", "Keep the data in this folder. By default, a temporary folder is used.", "DIR", null,
         Texts.Text);
 
     /// <summary>Makes the command.</summary>
     public static Command Create() => Verb.Create(
         "demo",
-        "Starts a bank and clients as processes, has them race and verifies what came out; a terminal gets a prompt.",
+        "Starts a bank and clients, runs concurrent transfers, verifies the ledger and opens a prompt.",
         "blockchain demo\nblockchain demo --clients 5 --delay 500ms",
         [Clients.Option, Deposit.Option, Delay.Option, Port.Option, Data.Option],
         RunAsync);
@@ -90,7 +89,7 @@ public static class DemoVerb
             options, Console.Out.WriteLine, context.Stopping);
         string bank = network.Bank.GetLeftPart(UriPartial.Authority);
         Console.Out.WriteLine(
-            $"A bank at {bank} and {options.Names.Count} clients, each a process of its own: "
+            $"A bank at {bank} and {options.Names.Count} clients, each in its own process: "
                 + $"{string.Join(", ", options.Names)}. Each has {options.Deposit}.");
         await using UiHost? page = Prompting.IsTerminal ? await ShowAsync(network, context.Stopping) : null;
         int exitCode = await new Demonstration(network, options.Deposit, options.Delay, Console.Out)
@@ -104,7 +103,7 @@ public static class DemoVerb
         DemoClient first = network.Clients[0];
         await network.StopAsync(first);
         Console.Out.WriteLine(DemoText.ThreeThings);
-        Console.Out.WriteLine($"To see it as a picture, open this address:\n{page.Address}");
+        Console.Out.WriteLine($"Open the web UI to watch:\n{page.Address}");
         ClientOptions client = new()
         {
             Bank = network.Bank,

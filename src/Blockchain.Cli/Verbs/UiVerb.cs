@@ -9,6 +9,7 @@ using Blockchain.Core.Ledger;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Web;
+using Blockchain.Web.Export;
 
 namespace Blockchain.Cli.Verbs;
 
@@ -25,38 +26,52 @@ public static class UiVerb
 
     private static readonly Setting<Uri> Bank = new(
         "--bank",
-        "The bank to follow. When none is given and none answers there, a bank and three clients are started, whose "
-            + "ledger is kept.",
+        "The bank to observe. If omitted and none is running, a bank and three clients are started.",
         "URL", "http://127.0.0.1:8000", Texts.Url);
 
     private static readonly Setting<IPEndPoint> Listen = new(
-        "--listen", "Address and port of the page; when it is not given and in use, a free port.", "ADDRESS",
+        "--listen", "Loopback address and port of the web UI. If the default is in use, a free port.", "ADDRESS",
         "127.0.0.1:8080", Texts.Endpoint);
 
     private static readonly Setting<string> Open = new(
         "--open",
-        "Shows a file of steps (.jsonl), a script of a world, or another page: 'worlds?lesson=tie'.",
+        "Open a trace (.jsonl), a scenario file, or a page such as 'worlds?lesson=tie'.",
         "FILE", null, Texts.Path);
 
     private static readonly Setting<string> Record = new(
-        "--record", "Writes the steps into a file (.jsonl), which --open shows again.", "FILE", null, Texts.Path);
+        "--record", "Record a trace (.jsonl) that --open can replay.", "FILE", null, Texts.Path);
 
     private static readonly Setting<Uri> Node = new(
-        "--node", "A node of the open network, to see proof of work. No bank is started then.", "URL",
+        "--node", "An open network node to observe. No bank is started.", "URL",
         "http://127.0.0.1:8100", Texts.Url);
+
+    private static readonly Option<bool> AllowRemote = new("--allow-remote")
+    {
+        Description = "Also serve a read-only classroom URL to other machines, with its own viewing key.",
+    };
+
+    private static readonly Setting<IPEndPoint> Classroom = new(
+        "--classroom", "Address and port for --allow-remote; port 0 picks a free one.", "ADDRESS", "0.0.0.0:8081",
+        Texts.Endpoint);
+
+    private static readonly Setting<string> ExportLessons = new(
+        "--export-lessons", "Write all lessons to this folder as a static site, and exit.", "DIR", null, Texts.Path);
 
     private static readonly Option<bool> NoBrowser = new("--no-browser")
     {
-        Description = "Only print the address.",
+        Description = "Print the URL without opening a browser.",
     };
 
     /// <summary>Makes the command.</summary>
     public static Command Create() => Verb.Create(
         "ui",
-        "Shows a ledger at work as a live picture in a browser.",
+        "Serves the web UI: a live space-time diagram, the chain and lessons.",
         "blockchain ui\nblockchain ui --bank http://127.0.0.1:9000\nblockchain ui --record steps.jsonl\n"
             + "blockchain ui --open steps.jsonl\nblockchain ui --node http://127.0.0.1:8100",
-        [Bank.Option, Node.Option, Listen.Option, Open.Option, Record.Option, NoBrowser],
+        [
+            Bank.Option, Node.Option, Listen.Option, Open.Option, Record.Option, AllowRemote, Classroom.Option,
+            ExportLessons.Option, NoBrowser,
+        ],
         RunAsync);
 
     private static async Task<int> RunAsync(VerbContext context)
@@ -71,10 +86,23 @@ public static class UiVerb
             Node = settings.Read(Node)!,
             File = isRecording ? open : null,
             Record = settings.Read(Record),
+            Classroom = settings.Read(AllowRemote) ? settings.Read(Classroom) : null,
         };
+        if (settings.IsGiven(Classroom) && !settings.Read(AllowRemote))
+        {
+            settings.Fault("--classroom requires --allow-remote.");
+        }
+
+        string? site = settings.Read(ExportLessons);
         bool isFixed = settings.IsGiven(Listen);
         bool isBrowserWanted = !settings.Read(NoBrowser) && Prompting.IsTerminal;
         settings.ThrowIfFaulty();
+        if (site is not null)
+        {
+            Console.Out.WriteLine($"Exported the lessons. Open {LessonSite.Write(site, context.Stopping)}");
+            return ExitCode.Done;
+        }
+
         OptionsValidator.Check(options);
         string page = isRecording ? string.Empty
             : open is not null ? PageOf(open)
@@ -87,8 +115,8 @@ public static class UiVerb
 
         DataFolders folders = new(DataFolders.Find(null).Picture);
         Console.Out.WriteLine(
-            $"No bank answers at {options.Bank}, so a bank and some clients are started. Their ledger stays in "
-                + $"{folders.Root}, and goes on the next time; 'fresh' begins a new one.");
+            $"No bank is running at {options.Bank}; starting one with clients. The ledger is kept in "
+                + $"{folders.Root} and resumes next time; 'fresh' starts over.");
         await using DemoNetwork network = await DemoNetwork.StartAsync(
             new DemoOptions(folders.Root, NamesIn(folders), Deposit, Pace, Pace, options.Bank.Port, false),
             Console.Out.WriteLine,
@@ -135,7 +163,12 @@ public static class UiVerb
     {
         await using UiHost host = await StartAsync(options, isFixed, context.Stopping);
         Uri address = host.AddressOf(page);
-        Console.Out.WriteLine($"The picture is at {address}   (Ctrl-C ends it)");
+        Console.Out.WriteLine($"The picture is at {address}   (Ctrl-C to stop)");
+        if (host.ClassroomAddress is { } classroom)
+        {
+            Console.Out.WriteLine($"Classroom URL (read-only, unencrypted): {new Uri(classroom, page)}");
+        }
+
         if (isBrowserWanted)
         {
             Show(address);

@@ -31,6 +31,9 @@ public sealed record ClientState
     /// <summary>Most transfers that one request carries; 1 gives each its own critical section.</summary>
     public int MaxBatch { get; init; } = Limits.RequestTransfers;
 
+    /// <summary>Whether to answer every REQUEST, even when a pending request makes the REPLY redundant.</summary>
+    public bool AlwaysReplies { get; init; }
+
     /// <summary>How long messages are held on their way here, in milliseconds. Waiting times grow by it.</summary>
     public int DelayMs { get; init; }
 }

@@ -44,6 +44,12 @@ public sealed record ClientStep(
     /// <summary>Other members without a later word than the own request, for which it waits.</summary>
     public IReadOnlyList<int> Unheard { get; init; } = [];
 
+    /// <summary>The end of its chain, provisional blocks included.</summary>
+    public IReadOnlyList<ChainLink> Chain { get; init; } = [];
+
+    /// <summary>Set in lab traces, where the queue holds only the node's own request.</summary>
+    public NodeOutput? Node { get; init; }
+
     /// <summary>The own request; null when none is open.</summary>
     public Token? Own => Queue.FirstOrDefault(entry => entry.Token.Client == Process)?.Token;
 
@@ -66,7 +72,9 @@ public sealed record ClientStep(
         TracedMessage[] sent = [.. outputs.Select(output => MessageOf(process.Id, output)).OfType<TracedMessage>()];
         ClientEvent[] told =
             [.. outputs.OfType<ClientOutput.Tell>().Select(tell => tell.Event).Where(IsOfTheAlgorithm)];
-        bool isEvent = received is not null || sent.Length > 0 || told.Length > 0 || process.Clock != clockBefore;
+        ClientOutput.Store? committed = outputs.OfType<ClientOutput.Store>().LastOrDefault();
+        bool isEvent = received is not null || sent.Length > 0 || told.Length > 0 || process.Clock != clockBefore
+            || committed is not null;
         return !isEvent || process.Id == 0 ? null : new ClientStep(timeMs, process.Id, received, sent, told)
         {
             ClockBefore = clockBefore,
@@ -75,6 +83,7 @@ public sealed record ClientStep(
             IsInside = process.InCriticalSection,
             Queue = process.Queue,
             Unheard = process.Unheard,
+            Chain = ChainLink.TailOf(process.Chain, committed),
         };
     }
 

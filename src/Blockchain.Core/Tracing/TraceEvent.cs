@@ -28,5 +28,9 @@ public abstract record TraceEvent(double TimeMs)
 
     /// <summary>A simulated world is over.</summary>
     /// <param name="Violation">The invariant that does not hold, and why; null when all held.</param>
-    public sealed record Verdict(double TimeMs, string? Violation) : TraceEvent(TimeMs);
+    public sealed record Verdict(double TimeMs, string? Violation) : TraceEvent(TimeMs)
+    {
+        /// <summary>The simulator's violation in structured form.</summary>
+        public ViolationDetails? Details { get; init; }
+    }
 }

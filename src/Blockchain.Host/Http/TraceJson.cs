@@ -82,6 +82,7 @@ public static class TraceJson
                 break;
             case TraceEvent.Verdict verdict:
                 writer.WriteString("violation", verdict.Violation);
+                WriteDetails(writer, verdict.Details);
                 break;
             case ProcessStep step:
                 WriteStep(writer, step);
@@ -114,6 +115,12 @@ public static class TraceJson
         {
             WriteList(writer, "tell", client.Told, WriteTold);
             WriteExclusion(writer, client);
+            WriteNode(writer, client.Node);
+            if (client.Chain.Count > 0)
+            {
+                WriteList(writer, "chain", client.Chain, WriteLink);
+            }
+
             if (client.Vector.Count > 0)
             {
                 WriteNumbers(writer, "v", client.Vector);
@@ -122,6 +129,53 @@ public static class TraceJson
         else if (step is BankStep bank)
         {
             WriteList(writer, "tell", bank.Told, WriteTold);
+        }
+    }
+
+    private static void WriteDetails(Utf8JsonWriter writer, ViolationDetails? details)
+    {
+        if (details is null)
+        {
+            return;
+        }
+
+        writer.WriteString("code", details.Code);
+        writer.WriteString("detail", details.Detail);
+        WriteList(writer, "tokens", details.Tokens, WriteToken);
+        WriteUnlessZero(writer, "client", details.Client ?? 0);
+        if (details.Block is { } block)
+        {
+            writer.WriteNumber("block", block);
+        }
+    }
+
+    private static void WriteLink(Utf8JsonWriter writer, ChainLink link)
+    {
+        writer.WriteStartObject();
+        writer.WriteNumber("index", link.Index);
+        writer.WriteString("hash", link.Hash.Short);
+        if (link.Token is { } token)
+        {
+            WriteToken(writer, "token", token);
+        }
+
+        if (link.IsProvisional)
+        {
+            writer.WriteBoolean("provisional", true);
+        }
+
+        writer.WriteEndObject();
+    }
+
+    private static void WriteNode(Utf8JsonWriter writer, NodeOutput? node)
+    {
+        if (node is not null)
+        {
+            writer.WriteStartObject("node");
+            writer.WriteString("input", node.Input);
+            writer.WriteString("note", node.Note);
+            WriteList(writer, "stderr", node.Stderr, static (writer, line) => writer.WriteStringValue(line));
+            writer.WriteEndObject();
         }
     }
 
@@ -245,13 +299,24 @@ public static class TraceJson
             writer.WriteStartObject();
             writer.WriteNumber("to", transfer.To);
             writer.WriteString("amount", transfer.Amount.ToString());
+            if (transfer.Memo.Length > 0)
+            {
+                writer.WriteString("memo", transfer.Memo);
+            }
+
             writer.WriteEndObject();
         });
     }
 
     private static void WriteToken(Utf8JsonWriter writer, string name, Token token)
     {
-        writer.WriteStartObject(name);
+        writer.WritePropertyName(name);
+        WriteToken(writer, token);
+    }
+
+    private static void WriteToken(Utf8JsonWriter writer, Token token)
+    {
+        writer.WriteStartObject();
         writer.WriteNumber("c", token.Clock);
         writer.WriteNumber("p", token.Client);
         writer.WriteEndObject();

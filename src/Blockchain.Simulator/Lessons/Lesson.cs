@@ -11,8 +11,8 @@ public sealed record Lesson(string Name, string Text)
     [
         .. new[]
         {
-            "tie", "asked-first", "vectors", "waiting", "overtaken", "spared", "unanswered", "killed", "asleep",
-            "forgotten", "copy", "changed", "two-histories", "no-bank", "final",
+            "tie", "asked-first", "vectors", "waiting", "overtaken", "spared", "rehash", "unanswered", "killed",
+            "asleep", "forgotten", "copy", "changed", "two-histories", "no-bank", "final",
         }.Select(Load),
     ];
 

@@ -26,7 +26,7 @@ internal static class CopyCheck
                 : $"block {fault.Index} is bad, {fault.Explanation}.")));
             return true;
         },
-        () => world.Say(judge.Id, $"asks client {other.Id} for its copy, and hears no answer."));
+        () => world.Say(judge.Id, $"asks client {other.Id} for its copy and gets no response."));
 
     private static AuditReport Judge(IReadOnlyList<Block> blocks, Hash[] hashes, Checkpoint? checkpoint)
     {

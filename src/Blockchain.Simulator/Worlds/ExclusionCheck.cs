@@ -32,7 +32,10 @@ internal sealed class ExclusionCheck
         if (_inside is { } other && other.Client != token.Client)
         {
             throw new ViolationException(
-                "exclusion", FormattableString.Invariant($"{token} enters view {epoch} while {other} is inside"));
+                "exclusion", FormattableString.Invariant($"{token} enters view {epoch} while {other} is inside"))
+            {
+                Tokens = [token, other],
+            };
         }
 
         _inside = token;
@@ -44,7 +47,10 @@ internal sealed class ExclusionCheck
     {
         if (!_entered.Contains(token))
         {
-            throw new ViolationException("exclusion", $"the bank ordered {token}, which never entered view {_epoch}");
+            throw new ViolationException("exclusion", $"the bank ordered {token}, which never entered view {_epoch}")
+            {
+                Tokens = [token],
+            };
         }
 
         Left(token);

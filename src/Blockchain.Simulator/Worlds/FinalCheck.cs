@@ -16,7 +16,13 @@ internal static class FinalCheck
     {
         if (Obstacle(world) is { } obstacle)
         {
-            throw new ViolationException("progress", $"{obstacle}, long after the last fault");
+            SimulatedClient? outsider = world.Clients.FirstOrDefault(
+                client => client is { Liar: null, Id: > 0 } && client.Process?.Phase != ClientPhase.Member);
+            throw new ViolationException("progress", $"{obstacle}, long after the last fault")
+            {
+                Code = outsider is null ? "progress" : "not-member",
+                Client = outsider?.Id,
+            };
         }
 
         CheckTransfers(world);

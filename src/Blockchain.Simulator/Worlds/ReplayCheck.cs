@@ -113,7 +113,11 @@ internal sealed class ReplayCheck
     {
         if (!holds)
         {
-            throw new ViolationException(rule, $"block {index}, {Wording.Numbers.Of(block)}");
+            throw new ViolationException(rule, $"block {index}, {Wording.Numbers.Of(block)}")
+            {
+                Block = index,
+                Tokens = block is Block.Payment ? [block.Key.Token] : [],
+            };
         }
     }
 }

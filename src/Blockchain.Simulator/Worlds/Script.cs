@@ -16,6 +16,12 @@ public sealed record Script
     /// <summary>Answers to choose from before one looks.</summary>
     public IReadOnlyList<string> Guesses { get; init; } = [];
 
+    /// <summary>The index of the correct choice in <see cref="Guesses"/>, if one is marked.</summary>
+    public int? CorrectGuess { get; init; }
+
+    /// <summary>Whether clients answer every REQUEST with a REPLY.</summary>
+    public bool AlwaysReplies { get; init; }
+
     /// <summary>Where to look for the answer.</summary>
     public string LookAt { get; init; } = string.Empty;
 

@@ -16,7 +16,7 @@ internal sealed class ScriptReader
     private static readonly string[] FromTheBank = ["RECEIPT", "REFUSED"];
     private readonly List<ScriptedAct> _acts = [];
     private static readonly string[] OfABank =
-        ["clocks", "without", "deposit", "messages", "disk", "inside", "lease", "stop"];
+        ["clocks", "without", "deposit", "messages", "disk", "inside", "lease", "stop", "replies"];
 
     private readonly List<ScriptedMessage> _messages = [];
     private Script _script = new();
@@ -101,6 +101,10 @@ internal sealed class ScriptReader
         "look" => _script with { LookAt = Join(_script.LookAt, value) },
         "answer" => _script with { Answer = Join(_script.Answer, value) },
         "guess" => _script with { Guesses = [.. _script.Guesses, value] },
+        "correct" => _script.CorrectGuess is null
+            ? _script with { Guesses = [.. _script.Guesses, value], CorrectGuess = _script.Guesses.Count }
+            : throw new FormatException("only one choice can be correct"),
+        "replies" => _script with { AlwaysReplies = ReadOnly(value, "always", "write 'replies always', or omit it") },
         "try" => _script with { Try = Join(_script.Try, value) },
         "clocks" => _script with { HasVectors = ReadOnly(value, "vectors", VectorsRule) },
         "network" => _script with { IsOpen = ReadOnly(value, "open", "write 'network open', or leave it out") },
@@ -116,7 +120,7 @@ internal sealed class ScriptReader
         _ => throw new FormatException(
             "a line begins with 'at', with the name of a message such as REQUEST, or with title, question, guess, "
                 + "look, answer, try, network, clients, clocks, without, deposit, messages, disk, inside, lease, "
-                + "end or stop"),
+                + "correct, replies, end or stop"),
     };
 
     private void ReadAct(string[] words)

@@ -118,6 +118,7 @@ internal sealed class SimulatedClient
             Checkpoint = Disk.Checkpoint,
             Intents = intents,
             MaxBatch = _world.MaxBatch,
+            AlwaysReplies = _world.Options.Script?.AlwaysReplies ?? (_world.HasMixedReplies && Place % 2 == 1),
             DelayMs = _world.DelayMs,
         };
         Process = new ClientProcess(state, SimulatedSignatures.Instance, _world.Options.Rules);

@@ -65,7 +65,7 @@ public static class Simulation
     {
         World world = new(seed, options, new StepTrace(tell));
         SeedResult result = Run(world, seed);
-        tell(new TraceEvent.Verdict(world.NowMs, result.Violation));
+        tell(new TraceEvent.Verdict(world.NowMs, result.Violation) { Details = result.Details });
         return result;
     }
 
@@ -78,7 +78,7 @@ public static class Simulation
         }
         catch (ViolationException violation)
         {
-            return new SeedResult(seed, world.Coverage, violation.Message);
+            return new SeedResult(seed, world.Coverage, violation.Message) { Details = violation.Details };
         }
     }
 
@@ -95,4 +95,8 @@ public static class Simulation
 
 /// <summary>What became of a seed.</summary>
 /// <param name="Violation">The invariant that does not hold and why; null when all held.</param>
-public sealed record SeedResult(ulong Seed, Coverage Coverage, string? Violation);
+public sealed record SeedResult(ulong Seed, Coverage Coverage, string? Violation)
+{
+    /// <summary>The violation in structured form.</summary>
+    public ViolationDetails? Details { get; init; }
+}

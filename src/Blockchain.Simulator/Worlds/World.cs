@@ -25,6 +25,7 @@ internal sealed class World
     {
         Options = options;
         Trace = trace;
+        HasMixedReplies = seed % 4 == 0;
         Random = new Prng(seed);
         Plan = new FaultPlan(Random, options.Allowed);
         Deposit = new Money(Random.PerMille(50) ? 0 : Random.Pick([100L, 1_000L, 100_000L]));
@@ -63,6 +64,9 @@ internal sealed class World
 
     /// <summary>Most transfers in a request.</summary>
     public int MaxBatch { get; }
+
+    /// <summary>Whether every second client answers all requests while the others omit redundant replies.</summary>
+    public bool HasMixedReplies { get; }
 
     /// <summary>For how long clients hold what peers send them, in milliseconds.</summary>
     public int DelayMs { get; }

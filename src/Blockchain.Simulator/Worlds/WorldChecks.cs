@@ -210,7 +210,11 @@ internal sealed class WorldChecks(World world)
         {
             throw new ViolationException(
                 $"{refused.Reason} never fires inside a view".ToLowerInvariant(),
-                $"the bank refused {refused.Token} of client {refused.Client}");
+                $"the bank refused {refused.Token} of client {refused.Client}")
+            {
+                Code = $"refused-{refused.Reason}".ToLowerInvariant(),
+                Tokens = [refused.Token],
+            };
         }
     }
 

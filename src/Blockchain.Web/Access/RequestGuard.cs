@@ -45,6 +45,6 @@ internal sealed class RequestGuard
             Encoding.UTF8.GetBytes(Key))
             ? await next(context)
             : Problems.Of(
-                StatusCodes.Status403Forbidden, ProblemTypes.Prefix + "forbidden", "This is not allowed",
-                "open the page with the address that 'blockchain ui' prints: it has the key for actions.");
+                StatusCodes.Status403Forbidden, ProblemTypes.Prefix + "forbidden", "Forbidden",
+                "open the URL that 'blockchain ui' prints, which includes the access key.");
 }

@@ -35,7 +35,11 @@ public sealed record TamperDto(int Holder, int Index, int To, string Amount, str
 /// <param name="Holds">Whether nothing contradicts anything.</param>
 /// <param name="Text">In words.</param>
 /// <param name="Hashes">First digits of the hash of each block, computed from its bytes.</param>
-public sealed record JudgedChainDto(int Holder, bool Holds, string Text, string[] Hashes);
+public sealed record JudgedChainDto(int Holder, bool Holds, string Text, string[] Hashes)
+{
+    /// <summary>The name of the first fault's <see cref="AuditFaultKind"/>; null if the chain is valid.</summary>
+    public string? Fault { get; init; }
+}
 
 /// <summary>What the verifier says about all chains.</summary>
 /// <param name="Chains">One by one.</param>
@@ -83,7 +87,7 @@ internal static class Tampering
     {
         if (change.Index < 0 || change.Index >= blocks.Count || blocks[change.Index] is not Block.Payment payment)
         {
-            throw new FormatFaultException($"block {change.Index} is no payment. Choose a block with a payment");
+            throw new FormatFaultException($"block {change.Index} is not a transfer");
         }
 
         AmountFault fault = Money.Parse(change.Amount, out Money amount);
@@ -115,7 +119,10 @@ internal static class Tampering
             ? $"BAD at block {fault.Index}: {fault.Explanation}"
             : $"good, {report.Count:N0} blocks, head {report.Head.Short}";
         return new JudgedChainDto(
-            chain.Holder, report.Holds, text, [.. audit.Hashes.Select(hash => hash.Short)]);
+            chain.Holder, report.Holds, text, [.. audit.Hashes.Select(hash => hash.Short)])
+        {
+            Fault = report.Fault?.Kind.ToString(),
+        };
     }
 
     private static long? FindParting(IReadOnlyList<List<Hash>> chains)

@@ -9,7 +9,7 @@ namespace Blockchain.Web.Feed;
 /// it.</summary>
 internal static class Recording
 {
-    private const string Remedy = "Make a file of steps with 'blockchain ui --record FILE.jsonl'";
+    private const string Remedy = "Record a trace with 'blockchain ui --record FILE.jsonl'";
 
     /// <summary>Reads a file into a log; of a long one the end.</summary>
     /// <exception cref="FormatFaultException">It is no such file.</exception>
@@ -59,14 +59,14 @@ internal static class Recording
         {
             using JsonDocument document = JsonDocument.Parse(line);
             JsonElement root = document.RootElement;
-            return root.ValueKind != JsonValueKind.Object ? $"this is no object of JSON. {Remedy}"
+            return root.ValueKind != JsonValueKind.Object ? $"not a JSON object. {Remedy}"
                 : number == 1 ? FaultOfHeader(root)
                 : root.TryGetProperty("event", out _) ? null
-                : "this is no step: it has no \"event\"";
+                : "not a trace event: it has no \"event\"";
         }
         catch (JsonException)
         {
-            return $"this is no JSON. {Remedy}";
+            return $"invalid JSON. {Remedy}";
         }
     }
 
@@ -75,7 +75,7 @@ internal static class Recording
         if (!header.TryGetProperty("format", out JsonElement format) || format.ValueKind != JsonValueKind.String
             || !format.ValueEquals(TraceJson.Format))
         {
-            return $"a file of steps begins with its format. {Remedy}";
+            return $"the trace header is missing. {Remedy}";
         }
 
         string version = header.TryGetProperty("version", out JsonElement number) ? number.GetRawText() : "none";

@@ -64,7 +64,7 @@ internal sealed class NodeEndpoints(NodeCollector collector, BlockArchive archiv
         }
 
         NodeBlockDto lost = archive.FindWith(txid)
-            ?? throw Absent("this transaction neither waits for a block nor is it in one.");
+            ?? throw Absent("this transaction is neither in the mempool nor in a block.");
         return new TransactionPageDto(
             lost.Transactions!.First(transaction => transaction.Txid == txid), "lost", 0, lost.Header.Height,
             lost.Header.Hash);
@@ -103,5 +103,5 @@ internal sealed class NodeEndpoints(NodeCollector collector, BlockArchive archiv
     }
 
     private static ApiException Absent(string detail) =>
-        new(NotFound, ProblemTypes.NotFound, "There is no such thing", detail);
+        new(NotFound, ProblemTypes.NotFound, "Not found", detail);
 }

@@ -61,7 +61,7 @@ internal sealed class ProcessEndpoints(IOwnProcesses own, StepLog feed, TimeProv
         // A line of its own would be a command of its own.
         if (payment.Memo.Any(char.IsControl))
         {
-            return Problems.BadRequest("a memo is plain text on one line.");
+            return Problems.BadRequest("a memo must be plain text on one line.");
         }
 
         return Find(name) is null
@@ -109,5 +109,5 @@ internal sealed class ProcessEndpoints(IOwnProcesses own, StepLog feed, TimeProv
     private OwnProcess? Find(string name) => own.All.FirstOrDefault(one => one.Name == name);
 
     private static IResult NotOwn(string name) =>
-        Problems.NotFound($"{name} was not started from this page, so that the page cannot steer it.");
+        Problems.NotFound($"{name} was not started by this web UI and cannot be controlled from it.");
 }

@@ -21,7 +21,18 @@ namespace Blockchain.Web.Worlds;
 /// <param name="Text">The script.</param>
 public sealed record LessonDto(
     string Name, string Title, string Question, IReadOnlyList<string> Guesses, string LookAt, string Answer, string Try,
-    string Text);
+    string Text)
+{
+    /// <summary>The index of the correct choice in <see cref="Guesses"/>, if one is marked.</summary>
+    public int? Correct { get; init; }
+
+    internal static LessonDto From(Lesson lesson) => new(
+        lesson.Name, lesson.Script.Title, lesson.Script.Question, lesson.Script.Guesses, lesson.Script.LookAt,
+        lesson.Script.Answer, lesson.Script.Try, lesson.Text)
+    {
+        Correct = lesson.Script.CorrectGuess,
+    };
+}
 
 /// <summary>What a search among many seeds has found.</summary>
 /// <param name="Seed">The seed of the shortest world that breaks an invariant; null when none does.</param>
@@ -39,9 +50,7 @@ internal static class WorldEndpoints
     /// <summary>Adds them.</summary>
     public static void Map(IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/lessons", () => TypedResults.Ok(Lesson.All.Select(lesson => new LessonDto(
-            lesson.Name, lesson.Script.Title, lesson.Script.Question, lesson.Script.Guesses, lesson.Script.LookAt,
-            lesson.Script.Answer, lesson.Script.Try, lesson.Text)).ToArray()));
+        app.MapGet("/api/lessons", () => TypedResults.Ok(Lesson.All.Select(LessonDto.From).ToArray()));
         RouteGroupBuilder worlds = app.MapGroup("/api/worlds");
         worlds.MapGet("/seed", (
                 string seed, string? clients, string? faults, string? without, CancellationToken cancel) =>
@@ -49,7 +58,7 @@ internal static class WorldEndpoints
         worlds.MapGet("/search", (string? clients, string? faults, string? without, CancellationToken cancel) =>
             SimulateAsync(stop => Search(Read($"1..{SearchedSeeds}", clients, faults, without), stop), cancel));
         worlds.MapGet("/script", (string text, CancellationToken cancel) =>
-            SimulateAsync(stop => Play(Script.Read(text), stop), cancel));
+            SimulateAsync(stop => Write(Trace(Script.Read(text), stop)), cancel));
     }
 
     private static async Task<IResult> SimulateAsync(
@@ -65,7 +74,7 @@ internal static class WorldEndpoints
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
             return Problems.Unavailable(
-                $"the world was not done after {MostTime.TotalSeconds:0} s. Take fewer clients or another seed.");
+                $"the simulation timed out after {MostTime.TotalSeconds:0} s. Try fewer clients or another seed.");
         }
         finally
         {
@@ -85,18 +94,19 @@ internal static class WorldEndpoints
         return TypedResults.Ok(new FoundDto(found));
     }
 
-    private static IResult Play(Script script, CancellationToken stop) => script.IsOpen
-        ? Write(OpenFilm.Play(script, out _, stop).Select(happened => EventJson.Write([
+    /// <summary>Runs a scenario and returns the lines of its trace.</summary>
+    public static IEnumerable<string> Trace(Script script, CancellationToken stop) => script.IsOpen
+        ? OpenFilm.Play(script, out _, stop).Select(happened => EventJson.Write([
             ("event", happened.Event), ("t", happened.TimeMs), ("n", happened.Node == 0 ? null : happened.Node),
-            ("text", happened.Text), .. happened.Fields])))
-        : Write(Recorder.Play(script, stop), "soak --play FILE");
+            ("text", happened.Text), .. happened.Fields]))
+        : Lines(Recorder.Play(script, stop), "soak --play FILE");
 
     private static IResult Record(SoakOptions options, CancellationToken stop) =>
-        Write(Recorder.Record(options, stop), $"soak --seeds {options.First} {options.Words}");
+        Write(Lines(Recorder.Record(options, stop), $"soak --seeds {options.First} {options.Words}"));
 
     /// <summary>The same lines as in a file of steps, so that the page can save them.</summary>
-    private static IResult Write(Recording recording, string command) =>
-        Write(recording.Events.Select(TraceJson.Write).Prepend(TraceJson.Header(command)));
+    private static IEnumerable<string> Lines(Recording recording, string command) =>
+        recording.Events.Select(TraceJson.Write).Prepend(TraceJson.Header(command));
 
     private static IResult Write(IEnumerable<string> lines) =>
         TypedResults.Text(string.Concat(lines.Select(line => line + "\n")), "application/jsonl");
@@ -105,18 +115,18 @@ internal static class WorldEndpoints
     {
         if (!SoakOptions.TryParseSeeds(seeds, out ulong first, out ulong last))
         {
-            throw new FormatFaultException("a seed is a number of digits");
+            throw new FormatFaultException("a seed must be a non-negative integer");
         }
 
         if (!int.TryParse(clients ?? "3", NumberStyles.None, CultureInfo.InvariantCulture, out int count)
             || count is < 1 or > SoakOptions.MaxClients)
         {
-            throw new FormatFaultException($"a world begins with 1 to {SoakOptions.MaxClients} clients");
+            throw new FormatFaultException($"a simulation needs 1 to {SoakOptions.MaxClients} clients");
         }
 
         if (!Faults.TryParse(faults ?? "all", out Fault chosen, out string unknown))
         {
-            throw new FormatFaultException($"'{unknown}' is no fault");
+            throw new FormatFaultException($"unknown fault '{unknown}'");
         }
 
         return SoakOptions.TryParseWithout(without ?? string.Empty, out ProtocolRules rules)

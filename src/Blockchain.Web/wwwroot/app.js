@@ -7,7 +7,7 @@ const PAGES = {
     "": ["Live", "./live.js"],
     accounts: ["Accounts", "./accounts.js"],
     chain: ["Chain", "./chain.js"],
-    worlds: ["Worlds", "./worlds.js"],
+    worlds: ["Lessons", "./worlds.js"],
     work: ["Proof of work", "./work.js"],
 };
 

@@ -1,17 +1,17 @@
 // Who holds which block, and a lab in which blocks can be changed. What breaks is said by the verifier of the product.
-import { $, count, h, payment, show, tellStatus, tint, who } from "./dom.js";
+import { $, count, disc, h, payment, show, tellStatus, tint, who } from "./dom.js";
 import { get, post } from "./server.js";
 
-export const keys = [["Click", "choose a payment for the lab"]];
+export const keys = [["Click", "choose a transfer to tamper with"]];
 
 const LOOK_AGAIN_MS = 2000;
 const SHOWN = 40;
 /** Of more holders only the numbers are shown. */
 const MOST_NAMES = 7;
 const POWERS = [
-    ["Field", "Change a field", "Somebody edits a file."],
-    ["Hashes", "Compute the hashes anew", "Somebody who knows how the chain works."],
-    ["Bank", "Be the bank", "Somebody with the bank's own key leaves the payment out."],
+    ["Field", "Change a field", "An attacker edits the file."],
+    ["Hashes", "Recompute the hashes", "The attacker also rehashes the chain."],
+    ["Bank", "Be the bank", "An attacker with the bank's key omits the transfer."],
 ];
 
 let blocks = [];
@@ -19,13 +19,16 @@ let judgement = { chains: [], partsAt: null };
 let names = new Map([[0, "bank"]]);
 let first = null;
 let change = null;
+let areViewsFolded = true;
+/** What the table shows. Redrawing it without need would take the focus from its buttons. */
+let drawn = "";
 
 export async function open(main) {
     const wanted = new URLSearchParams(location.search).get("block");
     main.replaceChildren(
-        h("div", { id: "story", class: "hero", "aria-live": "polite" }, h("p", {}, "All copies of the ledger are being read.")),
+        h("div", { id: "story", class: "hero", "aria-live": "polite" }, h("p", {}, "Loading the replicas…")),
         h("div", { class: "split" },
-            h("section", { "aria-label": "Blocks" }, h("div", { id: "pages" }), h("div", { id: "rows", class: "table" })),
+            h("section", { "aria-label": "Blocks" }, foldSwitch(), h("div", { id: "pages" }), h("div", { id: "rows", class: "table", tabindex: 0 })),
             h("section", { id: "lab", class: "card", "aria-label": "Tamper lab" })));
     await refresh();
     const block = blocks[wanted] ?? blocks.findLast(one => one.status === "SUCCESS");
@@ -36,18 +39,39 @@ export async function open(main) {
     if (block?.kind === "TRANSFER") {
         choose(block.index);
     }
-    setInterval(() => change === null && refresh().then(draw), LOOK_AGAIN_MS);
+    setTimeout(poll, LOOK_AGAIN_MS);
+}
+
+async function poll() {
+    const untampered = await refresh();
+    const latest = blocks.findLast(one => one.kind === "TRANSFER" && one.status === "SUCCESS");
+    if (change) {
+        await judge(untampered);
+    } else if (latest) {
+        choose(latest.index);
+    }
+    draw();
+    setTimeout(poll, LOOK_AGAIN_MS);
+}
+
+function foldSwitch() {
+    const onchange = event => {
+        areViewsFolded = event.target.checked;
+        draw();
+    };
+    return h("label", { class: "rule" }, h("input", { type: "checkbox", checked: true, onchange }), h("span", {}, "Fold membership blocks"));
 }
 
 async function refresh() {
     try {
         const [ledger, judged] = await Promise.all([get("api/ledger"), get("api/chains")]);
         blocks = ledger.blocks;
-        judgement = judged;
+        judgement = change ? judgement : judged;
         names = new Map([[0, "bank"], ...blocks.filter(one => one.kind === "OPEN").map(one => [one.account, one.name])]);
         const isBankGone = ledger.holder > 0;
-        const copies = `${count(judged.chains.length, "copy", "copies")} of ${count(blocks.length, "block")}`;
-        tellStatus(isBankGone ? `${copies}, the bank is gone` : copies, isBankGone ? "bad" : "good");
+        const copies = `${count(judged.chains.length, "replica")} of ${count(blocks.length, "block")}`;
+        tellStatus(isBankGone ? `${copies}, bank down` : copies, isBankGone ? "bad" : "good");
+        return judged;
     } catch (fault) {
         tellStatus(blocks.length ? fault.message : "no ledger", "bad");
     }
@@ -55,18 +79,22 @@ async function refresh() {
 
 function draw() {
     drawStory();
-    drawPages();
-    drawBlocks();
+    const state = JSON.stringify([blocks.at(-1)?.hash, judgement, first, change?.index, areViewsFolded]);
+    if (state !== drawn) {
+        drawn = state;
+        drawPages();
+        drawBlocks();
+    }
 }
 
 function drawStory() {
     const broken = judgement.chains.find(one => !one.holds);
     const [title, text] = change && (broken || judgement.partsAt !== null)
         ? caught(broken)
-        : broken ? [`The chain of ${names.get(broken.holder)} is bad.`, broken.text]
-            : judgement.partsAt !== null ? ["There are two ledgers.", `They part at block ${judgement.partsAt}.`]
-                : judgement.chains.length === 1 ? ["There is only one copy.", "Each client keeps one. They are compared here as soon as clients take part."]
-                : blocks.length ? ["All have the same chain.", "Each block has the hash of the one before it, so a change of one word shows in every later hash."]
+        : broken ? [`${names.get(broken.holder)}'s chain is invalid.`, broken.text]
+            : judgement.partsAt !== null ? ["There are two ledgers.", `They diverge at block ${judgement.partsAt}.`]
+                : judgement.chains.length === 1 ? ["There is only one replica.", "Each client keeps its own. They are compared here once clients join."]
+                : blocks.length ? ["All replicas agree.", "Each block includes the previous block's hash, so any change alters every later hash."]
                     : ["There is no ledger to show.", "Start a bank and clients first."];
     show($("#story"), h("h1", {}, title), h("p", {}, text));
 }
@@ -74,15 +102,15 @@ function drawStory() {
 /** What has shown the change, by the verifier's first fault. */
 function caught(broken) {
     if (!broken) {
-        return ["The other copies catch it.", "The changed chain is good by itself, and everybody else holds another one."];
+        return ["The other replicas catch it.", "The altered chain is valid on its own, but it differs from everyone else's."];
     }
     if (change.power === "Field") {
-        return ["The hash catches it.", "The content of the block gives another hash than the one beside it."];
+        return ["The hash catches it.", "The block's contents no longer match its stored hash."];
     }
     const payer = names.get(blocks[change.index].from);
-    return /did not sign/.test(broken.text)
-        ? ["The signature catches it.", `${payer} has signed what was paid, to whom and what for. New hashes do not change that.`]
-        : ["The replay catches it.", "What comes later does not fit to the changed block."];
+    return broken.fault === "BadSignature"
+        ? ["The signature catches it.", `${payer} signed the amount, recipient and memo. Rehashing cannot forge that signature.`]
+        : ["The replay catches it.", "Replaying the ledger with the altered block contradicts the recorded results."];
 }
 
 function drawPages() {
@@ -101,10 +129,25 @@ function drawBlocks() {
     const from = first ?? Math.max(0, blocks.length - SHOWN);
     const { chains } = judgement;
     const table = h("table", { class: `chain-table ${chains.length > MOST_NAMES ? "many" : ""}` },
-        h("thead", {}, h("tr", {}, ["Block", "Token", "What"].map(head => h("th", { scope: "col" }, head)),
+        h("thead", {}, h("tr", {}, ["Block", "Timestamp", "Contents"].map(head => h("th", { scope: "col" }, head)),
             chains.map(chain => h("th", { scope: "col", class: `holder ${chain.holds ? "" : "bad"}` }, who(chain.holder, names.get(chain.holder)))))),
-        h("tbody", {}, blocks.slice(from, from + SHOWN).map(drawBlock)));
+        h("tbody", {}, fold(blocks.slice(from, from + SHOWN)).map(run => run.length > 1 ? drawFolded(run) : drawBlock(run[0]))));
     $("#rows").replaceChildren(...blocks.length ? [table] : []);
+}
+
+/** Groups runs of VIEW blocks. Joining alternates them with OPEN blocks, so those are part of a run. */
+function fold(page) {
+    const isMembership = block => block?.kind === "VIEW" || block?.kind === "OPEN";
+    const runs = [];
+    page.forEach((block, i) => areViewsFolded && isMembership(block) && isMembership(page[i - 1]) ? runs.at(-1).push(block) : runs.push([block]));
+    return runs;
+}
+
+function drawFolded(run) {
+    const opened = run.filter(block => block.kind === "OPEN").length;
+    const words = `${count(run.length - opened, "view change")}${opened ? `, ${count(opened, "account")} opened` : ""}`;
+    return h("tr", { class: "folded" }, h("td", {}, `${run[0].index}–${run.at(-1).index}`), h("td"),
+        h("td", { class: "what soft" }, words), drawHashes(run.at(-1).index));
 }
 
 function drawBlock(block) {
@@ -121,11 +164,11 @@ function describe(block) {
         return h("span", { class: "soft" }, `${block.name} opens account ${block.account} with ${block.amount}`);
     }
     if (block.kind === "KEY") {
-        return h("span", { class: "soft" }, `${names.get(block.account)} gets another key`);
+        return h("span", { class: "soft" }, `${names.get(block.account)} rotates its key`);
     }
     if (block.kind === "VIEW") {
         const members = block.members.length ? `members ${block.members.join(" ")}` : "no members";
-        return h("span", { class: "soft" }, block.index === 0 ? "the ledger begins" : `view ${block.epoch}, ${members}`);
+        return h("span", { class: "soft" }, block.index === 0 ? "genesis block" : `view ${block.epoch}, ${members}`);
     }
     const isAborted = block.status === "ABORT";
     return h("span", { class: `parties ${isAborted ? "aborted" : ""}` }, payment(block.from, block.to, block.amount),
@@ -139,12 +182,12 @@ function drawHashes(index) {
     const cells = [];
     hashes.forEach((hash, i) => {
         if (i > 0 && hash === hashes[i - 1]) {
-            cells.at(-1).span++;
+            cells.at(-1).holders.push(judgement.chains[i].holder);
         } else {
-            cells.push({ hash, span: 1 });
+            cells.push({ hash, holders: [judgement.chains[i].holder] });
         }
     });
-    return cells.map(({ hash, span }) => h("td", { colspan: span, class: "hash" },
+    return cells.map(({ hash, holders }) => h("td", { colspan: holders.length, class: "hash" }, holders.map(p => disc(p, "small")),
         h("code", { class: hash === "" ? "missing" : hash === usual ? "" : "odd" }, hash || "–")));
 }
 
@@ -163,12 +206,12 @@ function drawLab() {
     const accounts = [...names].filter(([id]) => id > 0);
     const holders = judgement.chains.map(chain => [chain.holder, names.get(chain.holder)]);
     const form = h("form", { oninput: () => { read(form); judge(); }, onsubmit: event => event.preventDefault() },
-        h("fieldset", { class: "powers" }, h("legend", {}, `Change block ${change.index}, on a copy. Nothing is written.`),
+        h("fieldset", { class: "powers" }, h("legend", {}, `Change block ${change.index} in a temporary copy. Nothing is saved.`),
             POWERS.map(([power, title, whom]) => h("label", {},
                 h("input", { type: "radio", name: "power", value: power, checked: power === change.power }),
                 h("span", {}, h("b", {}, title), h("small", {}, whom))))),
         h("div", { class: "fields" },
-            h("label", {}, h("span", {}, "In the copy of"), pick("holder", holders)),
+            h("label", {}, h("span", {}, "Replica"), pick("holder", holders)),
             h("label", {}, h("span", {}, `${names.get(block.from)} pays`), pick("to", accounts)),
             h("label", {}, h("span", {}, "Amount"), h("input", { name: "amount", value: change.amount, inputmode: "decimal", autocomplete: "off" })),
             h("label", { class: "memo" }, h("span", {}, "Memo"), h("input", { name: "memo", value: change.memo, maxlength: 70, autocomplete: "off" }))));
@@ -180,7 +223,8 @@ function read(form) {
     change = { ...change, ...data, holder: Number(data.holder), to: Number(data.to) };
 }
 
-async function judge() {
+/** @param untampered The latest verdict without the change, shown while the form is invalid. */
+async function judge(untampered) {
     const asked = change;
     try {
         const judged = await post("api/tamper", asked);
@@ -190,6 +234,7 @@ async function judge() {
             drawVerdict();
         }
     } catch (fault) {
+        judgement = untampered ?? judgement;
         show($("#verdict"), h("p", { class: "bad" }, fault.message));
     }
 }
@@ -197,6 +242,6 @@ async function judge() {
 function drawVerdict() {
     const rows = judgement.chains.map(chain => h("li", { class: !chain.holds && "bad" },
         who(chain.holder, names.get(chain.holder)), h("span", {}, chain.text)));
-    const parting = judgement.partsAt === null ? "All copies agree." : `The copies part at block ${judgement.partsAt}.`;
-    show($("#verdict"), h("h3", {}, "What 'blockchain verify' says"), h("ul", {}, rows), h("p", {}, parting));
+    const parting = judgement.partsAt === null ? "All replicas agree." : `The replicas diverge at block ${judgement.partsAt}.`;
+    show($("#verdict"), h("h3", {}, "Result of 'blockchain verify'"), h("ul", {}, rows), h("p", {}, parting));
 }

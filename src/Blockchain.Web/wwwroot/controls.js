@@ -6,7 +6,7 @@ import { joiningForm, paymentForm } from "./processes.js";
 function ask(title, makeForm) {
     const dialog = h("dialog", { class: "ask-for", "aria-label": title, onclose: () => dialog.remove() });
     const close = () => dialog.close();
-    dialog.append(h("h2", {}, title), makeForm(close), h("button", { class: "quiet", onclick: close }, "Not now"));
+    dialog.append(h("h2", {}, title), makeForm(close), h("button", { class: "quiet", onclick: close }, "Cancel"));
     document.body.append(dialog);
     dialog.showModal();
     dialog.querySelector("input:not([type=radio])")?.select();
@@ -20,7 +20,7 @@ export function controls(run, processes, p) {
     }
     const act = (words, verb) => h("button", { class: "quiet", onclick: () => processes.act(own.name, verb) }, words);
     const isPaused = own.state === "Paused";
-    const pause = processes.canPause ? [isPaused ? act("Go on", "resume") : act("Pause", "pause")] : [];
+    const pause = processes.canPause ? [isPaused ? act("Resume", "resume") : act("Pause", "pause")] : [];
     const steering = own.state === "Ended" ? [act("Start", "start")] : [...pause, act("Kill", "kill")];
     if (p === 0) {
         return [h("button", { onclick: () => join(processes) }, "Add a client"), h("span", {}, steering)];
@@ -38,7 +38,7 @@ function choosePayment(run, processes, own) {
 }
 
 function join(processes) {
-    ask("A new client", close => joiningForm(name => {
+    ask("Add a client", close => joiningForm(name => {
         close();
         processes.act(name, "start");
     }));
@@ -51,5 +51,5 @@ export function raceButton(processes) {
         const payment = { to: clients[(i + 1) % clients.length].number, amount: `${i + 1}.00`, memo: "race" };
         processes.act(one.name, "pay", payment);
     });
-    return clients.length > 1 ? [h("button", { onclick: race }, "Let all pay at once")] : [];
+    return clients.length > 1 ? [h("button", { onclick: race }, "All pay at once")] : [];
 }

@@ -69,14 +69,14 @@ export function networkForm(text, run, onPlay) {
     choose(messages[0]);
     const element = h("form", { class: "network", onsubmit: event => { event.preventDefault(); play(`takes ${time.value}ms`); } },
         h("h2", {}, "You are the network"),
-        h("p", {}, "Click an arrow in the picture, or choose a message here. Then decide when it arrives."),
+        h("p", {}, "Click an arrow in the diagram or choose a message here, then decide when it arrives."),
         h("div", { class: "fields" },
             h("label", {}, h("span", {}, "Message"), choice),
             h("label", {}, h("span", {}, "Arrives after (ms)"), time)),
-        h("div", { class: "buttons" }, h("button", { class: "main" }, "Deliver it then"),
-            h("button", { type: "button", onclick: () => play("is lost") }, "Lose it")),
+        h("div", { class: "buttons" }, h("button", { class: "main" }, "Set delay"),
+            h("button", { type: "button", onclick: () => play("is lost") }, "Drop message")),
         h("label", { class: "rule" },
             h("input", { type: "checkbox", checked: isWithoutOrder(text), onchange: event => onPlay(setOrder(text, !event.target.checked)) }),
-            h("span", {}, "Messages of a link may overtake each other")));
+            h("span", {}, "Allow out-of-order delivery (no FIFO links)")));
     return { element, choose };
 }

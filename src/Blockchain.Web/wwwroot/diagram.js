@@ -2,6 +2,7 @@
 // draws anew only what is still open or under way.
 import { s, tint } from "./dom.js";
 import { countUntil } from "./history.js";
+import { stackOverlaps } from "./overlap.js";
 import {
     TOP_ROW, blockWidth, clockWidth, drawBlock, drawCut, drawGap, drawLabel, drawLost, drawMessage, drawNote, drawStep,
     drawTurn, drawView, viewWidth,
@@ -17,6 +18,8 @@ const REDRAW_AFTER = 50;
 /** A world that is over goes on a little at the right, so that one sees who was inside at its last moment. */
 const AFTER_END = 52;
 const BEFORE_FIRST = 14;
+/** Messages are labeled when steps are at least this far apart. */
+const LABELED_STEP_WIDTH = 40;
 const MOST_STEPS = 260;
 const MOST_TURNS = 60;
 const LONGEST_WAY = 120_000;
@@ -29,6 +32,7 @@ let diagrams = 0;
 export class Diagram {
     #drawn = new Map();
     #lit = new Set();
+    #slots = new Map();
     #layout = "";
     #version = -1;
     #drawnAt = NaN;
@@ -42,7 +46,7 @@ export class Diagram {
         this.host = host;
         this.run = run;
         this.axis = axis;
-        this.grid = { x: t => this.axis.x(t), y: p => this.#y(p), height: 0 };
+        this.grid = { x: t => this.axis.x(t), y: p => this.#y(p), height: 0, hasLabels: axis.least >= LABELED_STEP_WIDTH };
         this.layers = Object.fromEntries(LAYERS.map(name => [name, s("g", { class: name })]));
         this.window = s("rect", { y: 0, height: 4000 });
         const { back, gaps, turns, open, messages, flying, steps, words, heads, cursor, later } = this.layers;
@@ -104,7 +108,7 @@ export class Diagram {
         this.layers.back.replaceChildren(
             s("rect", { class: "top", x: head, y: 4, width: Math.max(0, width - head), height: TOP_ROW, rx: 5 }),
             ...order.map(line));
-        const title = isSmall() ? [] : [s("text", { class: "soft", x: 0, y: 21 }, "inside")];
+        const title = isSmall() ? [] : [s("text", { class: "soft", x: 0, y: 21 }, "critical section")];
         this.layers.heads.replaceChildren(...title, ...order.map(p => this.#drawHead(p)));
     }
 
@@ -138,7 +142,7 @@ export class Diagram {
             this.#clear();
         }
         const room = this.width - this.head - 14;
-        let right = this.#end(edge);
+        let right = Math.max(this.#end(edge), room - BEFORE_FIRST);
         const x = this.axis.x(at);
         const ahead = isLaterHidden ? AFTER_END : room / 2;
         if (x < right - ahead) {
@@ -203,9 +207,11 @@ export class Diagram {
 
     #wantTurns(wanted, first, last) {
         const seen = this.run.turns.filter(turn => turn.left >= first && turn.t <= last).slice(-MOST_TURNS);
+        this.#slots = stackOverlaps(this.run.turns, this.#until);
         for (const turn of seen) {
-            const key = `${turn.key} ${turn.left} ${turn.ordered} ${turn.index}`;
-            wanted.set(`turn ${key}`, ["turns", () => drawTurn(this.run, this.grid, turn)]);
+            const slot = this.#slots.get(turn);
+            const key = `${turn.key} ${turn.left} ${turn.ordered} ${turn.index} ${slot?.row}/${slot?.rows}`;
+            wanted.set(`turn ${key}`, ["turns", () => drawTurn(this.run, this.grid, turn, slot)]);
             wanted.set(`label ${key}`, ["words", () => drawLabel(this.run, this.grid, turn)]);
         }
     }
@@ -227,7 +233,7 @@ export class Diagram {
             const seen = p === 0 ? [] : steps.slice(countUntil(steps, first), countUntil(steps, last));
             // Vector clocks are wide, and those of the requests are the ones to compare: others leave them room.
             const requests = seen.filter(one => one.v && one.tell.some(({ k: kind }) => kind === "requested"));
-            for (const step of seen.filter(one => one.c !== one.c0 || one.in)) {
+            for (const step of seen.filter(one => one.c !== one.c0 || one.in || one.node)) {
                 const x = this.axis.x(step.t);
                 const width = clockWidth(step);
                 const isInTheWay = requests.some(one => one.t > step.t && this.axis.x(one.t) - x <= width);
@@ -270,7 +276,7 @@ export class Diagram {
         const open = this.run.turns.slice(-MOST_TURNS).filter(turn => turn.left === undefined && turn.t <= edge);
         const stopped = [...this.run.processes.values()].flatMap(({ p, gaps }) =>
             gaps.filter(gap => gap.to === undefined && gap.from <= edge).map(gap => drawGap(this.grid, p, gap, right)));
-        this.layers.open.replaceChildren(...stopped, ...open.map(turn => drawTurn(this.run, this.grid, turn, right, this.#from)));
+        this.layers.open.replaceChildren(...stopped, ...open.map(turn => drawTurn(this.run, this.grid, turn, this.#slots.get(turn), right, this.#from)));
         this.layers.flying.replaceChildren(
             ...this.#drawUnderWay(edge, right), ...open.map(turn => drawLabel(this.run, this.grid, turn, right, this.#from)));
     }
@@ -344,10 +350,10 @@ export class Diagram {
     #labelHead(head, p, t) {
         const gap = this.run.gapOf(p, t);
         head.classList.toggle("off", gap !== undefined);
-        const clock = `clock ${this.run.stateOf(p, t)?.c ?? this.run.processes.get(p).clock ?? "–"}`;
-        const words = gap ? gap.isPaused ? "paused" : "not running" : p === 0 ? "records all" : clock;
+        const clock = this.run.isLab ? "" : `clock ${this.run.stateOf(p, t)?.c ?? this.run.processes.get(p).clock ?? "–"}`;
+        const words = gap ? gap.isPaused ? "paused" : "not running" : p === 0 ? "ledger" : clock;
         const balance = this.run.balanceOf(p, t);
-        for (const [name, text] of [["clock", words], ["balance", balance ? `has ${balance}` : ""]]) {
+        for (const [name, text] of [["clock", words], ["balance", balance ? `balance ${balance}` : ""]]) {
             const label = head.querySelector(`.${name}`);
             if (label && label.textContent !== text) {
                 label.textContent = text;

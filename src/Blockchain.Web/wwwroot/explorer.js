@@ -33,7 +33,7 @@ export async function openPage(main, query) {
     try {
         await (pages[kind] ?? showBlock)(id);
     } catch (fault) {
-        tell("Nothing is found.", h("span", { class: "bad" }, fault.message));
+        tell("Not found.", h("span", { class: "bad" }, fault.message));
         $("#page").remove();
     }
 }
@@ -44,14 +44,14 @@ const ask = (kind, id) => get(`api/nodes/${kind}/${encodeURIComponent(id)}`);
 async function showBlock(id) {
     const { block, confirmations, lostTo } = await ask("blocks", id);
     const { header, transactions, transactionCount } = block;
-    const depth = confirmations === 1 ? "It is the last one of the chain." : `It is on the chain, and ${confirmations - 1} more came after it.`;
+    const depth = confirmations === 1 ? "It is the tip of the chain." : `It is on the chain, with ${confirmations} confirmations.`;
     tell(`Block ${header.height}`, ...lostTo
-        ? [h("span", { class: "bad" }, "This block has lost. "), "Its place on the chain has ", link("block", lostTo), "."]
+        ? [h("span", { class: "bad" }, "This block is stale. "), "It was replaced by ", link("block", lostTo), "."]
         : [confirmations ? depth : "This block is not on the chain."]);
     show($("#page"),
         fields([
             ["hash", h("code", {}, header.hash)],
-            ["block before", header.height ? link("block", header.previousHash) : "none: it is the first"],
+            ["previous block", header.height ? link("block", header.previousHash) : "none (genesis block)"],
             ["found by", transactions[0].outputs[0] && link("address", transactions[0].outputs[0].address)],
             ["reward", coins(block.reward)],
             ["time", new Date(header.time * 1000).toLocaleString()],
@@ -74,9 +74,9 @@ async function showTransaction(id) {
     const titles = { coinbase: "Reward", payment: "Payment", message: "Message", election: "Election", ballot: "Ballot" };
     const block = blockHash && link("block", blockHash, `block ${height}`);
     tell(`${titles[transaction.kind] ?? transaction.kind}${transaction.value ? ` of ${coins(transaction.value)}` : ""}`, ...{
-        pending: ["It waits for a block."],
-        confirmed: ["It is in ", block, `, ${confirmations === 1 ? "the last one" : `with ${confirmations - 1} more after it`}.`],
-        lost: [h("span", { class: "bad" }, "It is not on the chain. "), "Only ", block, " had it, and that block has lost."],
+        pending: ["It is in the mempool."],
+        confirmed: ["It is in ", block, `, ${confirmations === 1 ? "the tip of the chain" : `with ${confirmations} confirmations`}.`],
+        lost: [h("span", { class: "bad" }, "It is not on the chain. "), "Only ", block, " included it, and that block is stale."],
     }[status]);
     show($("#page"),
         fields([

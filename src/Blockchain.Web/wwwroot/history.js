@@ -54,6 +54,8 @@ export class History {
     times = [];
     /** The simulator's last word: { t, violation }. */
     verdict = null;
+    /** Whether the steps are those of a student's node, whose queue is unknown. */
+    isLab = false;
 
     get first() {
         return this.times[0] ?? 0;
@@ -79,6 +81,12 @@ export class History {
     stateOf(p, t) {
         const steps = this.processes.get(p)?.steps ?? [];
         return steps[countUntil(steps, t) - 1];
+    }
+
+    /** The latest event at a moment, if it is a client's step. */
+    stepAt(t) {
+        const latest = this.times[countUntil(this.times, t, time => time) - 1];
+        return this.clients.map(({ p }) => this.stateOf(p, t)).find(step => step && step.t === latest);
     }
 
     /** The time in which a process is dead or stands still, when the moment is in one. */

@@ -14,13 +14,13 @@ export const keys = PLAYER_KEYS;
 /** Steps of different processes arrive a little out of order; the picture waits for them. */
 const LAG_MS = 250;
 const LATEST_BLOCKS = 7;
-/** Real steps are counted from 1970, those of a simulated world from its beginning. */
-const LONGEST_WORLD_MS = 1e11;
+
+const savedRun = async () => ({ title: "Recorded run", lines: await getLines("api/steps") });
 
 export async function open(main) {
     main.replaceChildren(
         h("div", { class: "top" }, h("div", { id: "story", class: "hero", "aria-live": "polite" }), h("div", { id: "race" })),
-        h("section", { id: "player", "aria-label": "What happens" }),
+        h("section", { id: "player", "aria-label": "Diagram" }),
         h("p", { id: "notice", role: "status" }),
         h("section", { id: "blocks", "aria-label": "Latest blocks" }));
     if (about.file) {
@@ -33,12 +33,9 @@ export async function open(main) {
 }
 
 async function replay() {
-    const lines = await getLines("api/steps");
-    const isSimulated = lines.some(line => line.t < LONGEST_WORLD_MS);
-    const run = new Run(isSimulated);
-    lines.forEach(line => run.add(line));
+    const run = Run.of(await getLines("api/steps"));
     tellStatus(about.file);
-    new Player($("#player"), run, { gaps: isSimulated ? "even" : undefined, steps: "api/steps", onMoment: t => tell(run, t) });
+    new Player($("#player"), run, { content: savedRun, onMoment: t => tell(run, t) });
 }
 
 function follow(processes) {
@@ -64,7 +61,7 @@ function follow(processes) {
         } else if (!player && run.clients.length > 0) {
             player = new Player($("#player"), run, {
                 present: () => feed.now - LAG_MS,
-                steps: "api/steps",
+                content: savedRun,
                 actions: p => controls(run, processes, p),
                 onMoment(t) {
                     tell(run, t);
@@ -89,7 +86,7 @@ function tell(run, t) {
 function tellMembers(run, t) {
     const here = run.clients.filter(one => !run.gapOf(one.p, t)).length;
     const isGone = run.gapOf(0, t) !== undefined;
-    tellStatus(`${count(here, "client")}, bank ${isGone ? "gone" : "up"}`, isGone ? "bad" : "good");
+    tellStatus(`${count(here, "client")}, bank ${isGone ? "down" : "up"}`, isGone ? "bad" : "good");
 }
 
 function drawBlock(run, turn) {

@@ -26,12 +26,12 @@ export class NodesPlayer {
         this.pause = h("button", { class: "main", onclick: () => this.toggle() });
         this.time = h("output", { class: "moment" });
         this.tree = h("section", { "aria-label": "Blocks and nodes" });
-        this.events = h("section", { "aria-label": "What happened" });
+        this.events = h("section", { "aria-label": "Events" });
         host.replaceChildren(
             h("div", { class: "tools", role: "toolbar", "aria-label": "Time" }, this.pause,
-                h("button", { "aria-label": "One event back", onclick: () => this.step(-1) }, "‹"),
-                h("button", { "aria-label": "One event on", onclick: () => this.step(1) }, "›"), this.time, tools),
-            this.tree, h("div", { class: "split" }, this.events, h("section", { "aria-label": "How to read it" }, howToRead())));
+                h("button", { "aria-label": "Previous event", onclick: () => this.step(-1) }, "‹"),
+                h("button", { "aria-label": "Next event", onclick: () => this.step(1) }, "›"), this.time, tools),
+            this.tree, h("div", { class: "split" }, this.events, h("section", { "aria-label": "Legend" }, howToRead())));
         const { signal } = this.#leaving;
         onKeys(({ key }) => ({
             " ": () => this.toggle(), ArrowLeft: () => this.step(-1), ArrowRight: () => this.step(1),
@@ -89,11 +89,11 @@ export class NodesPlayer {
 }
 
 /** What squares, flags and frames mean. */
-const howToRead = () => [h("h2", {}, "How to read it"), h("ul", { class: "reading" },
-    h("li", {}, "A square is a block, in the colour of the node that found it. With a dot it has payments."),
-    h("li", {}, "A flag is a node. It stands on the last block of the chain that the node follows."),
-    h("li", {}, "A dashed block has lost: no node follows it any more."),
-    h("li", {}, "Below is the chain of each node. Blocks in which two nodes differ have a frame."))];
+const howToRead = () => [h("h2", {}, "Legend"), h("ul", { class: "reading" },
+    h("li", {}, "A square is a block, colored by its miner. A dot means that it contains transfers."),
+    h("li", {}, "A flag marks the tip of a node's chain."),
+    h("li", {}, "A dashed block is stale: it is no longer on any node's chain."),
+    h("li", {}, "The rows show each node's chain. Blocks on which nodes disagree are outlined."))];
 
 const named = n => who(n, `node ${n}`);
 const names = nodes => list(nodes.map(n => `node ${n}`));
@@ -104,8 +104,8 @@ function story(network, t) {
     if (news && t - news.t < NEWS_MS) {
         const blocks = news.off === 1 ? "1 block" : `${news.off} blocks`;
         return {
-            head: [named(news.n), ` gives up ${blocks} for ${news.on} others.`],
-            rest: [`The other branch behind block ${news.common} has more work. Payments of the blocks that lost wait for another block.`],
+            head: [named(news.n), ` reorganizes, replacing ${blocks} with ${news.on}.`],
+            rest: [`The other branch after block ${news.common} has more work. Transfers in the stale blocks return to the mempool.`],
         };
     }
     return tellTips(network, t);
@@ -115,32 +115,32 @@ function tellTips(network, t) {
     const tips = Map.groupBy([...network.nodes.keys()].filter(n => network.tipOf(n, t)), n => network.tipOf(n, t));
     if (tips.size < 2) {
         const [tip] = tips.keys();
-        return { head: ["All nodes agree."], rest: [tip ? `They follow one chain, and its last block is ${tip.height}. Nobody had to be trusted.` : ""] };
+        return { head: ["All nodes agree."], rest: [tip ? `They follow the same chain, at height ${tip.height}, with no trusted party.` : ""] };
     }
     const alone = [...tips.values()].flat().find(n => network.infoOf(n, t)?.peers === 0);
     if (alone) {
-        return { head: [named(alone), " is cut off and goes on alone."], rest: ["Two chains grow from one block. When the nodes meet again, the chain with more work stays."] };
+        return { head: [named(alone), " is partitioned and mines alone."], rest: ["The chain has forked. When the partition heals, the branch with more work wins."] };
     }
     const where = [...tips].map(([tip, nodes]) => `${names(nodes)} at block ${tip.height}`);
-    return { head: ["The nodes differ for a moment."], rest: [`${list(where)}. A new block takes its time to reach everybody.`.replace(/^n/, "N")] };
+    return { head: ["The nodes briefly disagree."], rest: [`${list(where)}. A new block takes time to propagate.`.replace(/^n/, "N")] };
 }
 
 /** The last events up to a moment, as a list. */
 function tellEvents(network, t, timeText) {
     const words = {
-        mined: event => [network.minerOf(event), "found ", link(network, "block", event.hash, `block ${event.height}`)],
-        fork: event => [event.n, "sees ", link(network, "block", event.hash, `another block ${event.height}`), " beside its chain"],
-        reorganization: event => [event.n, `gives up ${event.off} and takes ${event.on}, behind block ${event.common}`],
-        returned: event => [event.n, "puts ", link(network, "transaction", event.txid, "a payment"), " back among those that wait"],
-        down: event => [event.n, "does not answer any more"],
+        mined: event => [network.minerOf(event), "mined ", link(network, "block", event.hash, `block ${event.height}`)],
+        fork: event => [event.n, "sees ", link(network, "block", event.hash, `a competing block ${event.height}`)],
+        reorganization: event => [event.n, `reorganizes after block ${event.common}: ${event.off} removed, ${event.on} added`],
+        returned: event => [event.n, "returns ", link(network, "transaction", event.txid, "a transfer"), " to the mempool"],
+        down: event => [event.n, "is unreachable"],
         pays: event => [event.n, event.text],
         cut: event => [event.n, event.text],
     };
     const items = network.events.filter(event => event.t <= t).slice(-SHOWN_EVENTS).reverse().map(event => {
         const [n, ...what] = words[event.event](event);
-        return h("li", {}, h("time", {}, timeText(event.t)), n ? named(n) : h("span", {}, "somebody"), h("span", {}, what));
+        return h("li", {}, h("time", {}, timeText(event.t)), n ? named(n) : h("span", {}, "unknown"), h("span", {}, what));
     });
-    return [h("h2", {}, "What happened"), h("ol", { class: "events" }, items)];
+    return [h("h2", {}, "Events"), h("ol", { class: "events" }, items)];
 }
 
 const link = (network, kind, id, words) => network.hasPages ? h("a", { href: `work?${kind}=${id}` }, words) : words;

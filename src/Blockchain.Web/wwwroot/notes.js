@@ -14,7 +14,7 @@ export class Notes {
 
     #tellCut({ turns, shown }) {
         const share = Math.round(turns / Math.max(1, shown));
-        return h("p", {}, `This ledger is too fast to follow. Every 2 seconds you see a short piece of it, 1 turn of ${share}.`);
+        return h("p", {}, `This ledger is too busy to show in full. A short sample appears every 2 seconds, about 1 request in ${share}.`);
     }
 
     #tellClocks() {
@@ -33,6 +33,6 @@ export class Notes {
             this.tell();
         };
         return h("p", {}, `${list(clocks)}, ${why}. `,
-            h("button", { class: "quiet", onclick: toggle }, run.isCorrecting ? "Show all clocks as they are" : "Put the clocks right"));
+            h("button", { class: "quiet", onclick: toggle }, run.isCorrecting ? "Show uncorrected times" : "Correct clock skew"));
     }
 }

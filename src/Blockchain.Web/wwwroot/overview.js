@@ -11,7 +11,7 @@ export class Overview {
     constructor(run, go) {
         this.run = run;
         this.track = s("svg", { "aria-hidden": "true", preserveAspectRatio: "none", viewBox: `0 0 ${WIDTH} 20` });
-        this.range = h("input", { type: "range", min: 0, max: WIDTH, "aria-label": "Moment", oninput: () => go(this.range.value / WIDTH) });
+        this.range = h("input", { type: "range", min: 0, max: WIDTH, "aria-label": "Timeline", oninput: () => go(this.range.value / WIDTH) });
         this.element = h("div", { class: "scrub" }, this.track, this.range);
     }
 

@@ -3,13 +3,15 @@ import { Axis } from "./axis.js";
 import { explain } from "./breach.js";
 import { Diagram, isSmall } from "./diagram.js";
 import { h } from "./dom.js";
+import { stepWidth } from "./fit.js";
 import { countUntil } from "./history.js";
 import { onKeys } from "./keys.js";
 import { Notes } from "./notes.js";
 import { Overview } from "./overview.js";
+import { Replicas } from "./replicas.js";
 import { Rows } from "./rows.js";
-import { savingMenu } from "./saving.js";
-import { stepTable, usualDelay } from "./steps.js";
+import { saveMenu } from "./saving.js";
+import { stepTable } from "./steps.js";
 
 /** Fifteen pictures a second look smooth at the pace of this one, and leave the processor to others. */
 const FRAME_MS = 66;
@@ -25,16 +27,14 @@ const STILL_MS = 2000;
 const MOST_STEPS_IN_MOTION = 60;
 /** How long a piece of a very busy ledger is shown: until the next one has surely come. */
 const PIECE_MS = 3500;
-/** Links without a delay are readable only with even steps. */
-const SHORT_DELAY_MS = 60;
 
 const CALM = matchMedia("(prefers-reduced-motion: reduce)");
 
 /** What the player does on a key, for the list of keys. */
 export const PLAYER_KEYS = [
-    ["Space", "pause, go on"], ["← →", "one step back, one step on"], ["Shift ← →", "one request back, one on"],
-    ["+ −", "wider, narrower"], ["G", "true to time, or even steps"], ["1 – 9", "only this client's request"],
-    ["Esc", "back to the present"],
+    ["Space", "pause or play"], ["← →", "previous or next step"], ["Shift ← →", "previous or next request"],
+    ["+ −", "zoom in or out"], ["G", "fit to activity, or real time"], ["1 – 9", "highlight this client's request"],
+    ["Esc", "return to live"],
 ];
 
 export class Player {
@@ -48,7 +48,7 @@ export class Player {
     #surveyed = 0;
     #drawn = 0;
     #known = "";
-    #areGapsChosen;
+    #stepWidth = 0;
     #isLaterHidden = false;
     #leaving = new AbortController();
 
@@ -56,19 +56,17 @@ export class Player {
      * @param host The element that it fills.
      * @param run What happened.
      * @param options `present`: gives the present moment of a live picture; without it the run is whole.
-     *     `gaps`: "time" or "even"; without it the delay of the messages decides. `steps`: address of the steps.
+     *     `content`: gives the title and trace to save.
      *     `onMoment`: hears which moment is shown. `onMessage`: hears whose arrow is clicked. `actions`: gives buttons for a process.
      */
     constructor(host, run, options) {
         this.run = run;
         this.options = options;
-        this.#areGapsChosen = options.gaps !== undefined;
         if (run.verdict?.violation) {
             explain(run).causes.forEach(one => Object.assign(one, { isCause: true }));
         }
         this.#build(host);
         this.#listen();
-        this.#chooseGaps();
         this.rescale();
         this.#label();
         this.#frame();
@@ -113,24 +111,24 @@ export class Player {
         const { run, options } = this;
         this.pause = h("button", { class: "main", onclick: () => this.toggle() });
         this.time = h("output", { class: "moment" });
-        this.gaps = h("select", { "aria-label": "Distance between steps", onchange: () => this.#setGaps(this.gaps.value) },
-            h("option", { value: "time" }, "true to time"), h("option", { value: "even" }, "even steps"));
-        this.gaps.value = options.gaps ?? "time";
+        this.gaps = h("select", { "aria-label": "Time scale", onchange: () => this.#setGaps(this.gaps.value) },
+            h("option", { value: "even" }, "Fit to activity"), h("option", { value: "time" }, "Real time"));
         this.picture = h("div", { class: "picture" });
         this.rows = new Rows(run, options.actions);
         this.overview = new Overview(run, part => this.go(run.first + part * (this.edge - run.first)));
         this.notes = new Notes(run);
+        this.replicas = new Replicas(run);
         this.steps = stepTable(run);
-        const words = { request: "request", reply: "reply", release: "release", bank: "to and from the bank", waits: "waits", inside: "inside" };
+        const words = { request: "request", reply: "reply", release: "release", ...!run.isLab && { bank: "bank call" }, waits: "waiting", inside: "holds lock" };
         host.replaceChildren(
             h("div", { class: "tools", role: "toolbar", "aria-label": "Time" }, this.pause,
-                h("button", { "aria-label": "One step back", title: "One step back (←)", onclick: () => this.step(-1) }, "‹"),
-                h("button", { "aria-label": "One step on", title: "One step on (→)", onclick: () => this.step(1) }, "›"),
+                h("button", { "aria-label": "Previous step", title: "Previous step (←)", onclick: () => this.step(-1) }, "‹"),
+                h("button", { "aria-label": "Next step", title: "Next step (→)", onclick: () => this.step(1) }, "›"),
                 this.time,
                 h("span", { class: "legend" }, Object.entries(words).map(([kind, text]) => h("span", { class: `key ${kind}` }, text))),
-                this.gaps, savingMenu(run, () => this.diagram.svg, options.steps)),
-            h("div", { class: "stage" }, this.picture, h("div", { class: "knows" }, h("h2", {}, "queue of each client (clock, client)"), this.rows.element)),
-            h("div", { class: "below" }, this.overview.element, this.steps.details), this.notes.element);
+                this.gaps, saveMenu(options.content, () => this.diagram)),
+            h("div", { class: "stage" }, this.picture, h("div", { class: "knows" }, h("h2", {}, run.isLab ? "Each node's latest note and stderr" : "Request queues (clock, client)"), this.rows.element)),
+            h("div", { class: "below" }, this.overview.element, this.steps.details), this.notes.element, this.replicas.element);
     }
 
     #listen() {
@@ -156,29 +154,34 @@ export class Player {
         this.#leaving.abort();
     }
 
-    /** Until the reader chooses: messages without a delay are readable only with even steps. */
-    #chooseGaps() {
-        const fitting = usualDelay(this.run) < SHORT_DELAY_MS ? "even" : "time";
-        if (!this.#areGapsChosen && fitting !== this.gaps.value) {
-            this.gaps.value = fitting;
+    get #room() {
+        return Math.max(100, this.picture.clientWidth - (isSmall() ? 50 : 130));
+    }
+
+    get #fittingWidth() {
+        return this.run.verdict ? stepWidth(this.run, this.#room - 60) : stepWidth(this.run, this.#room, this.edge);
+    }
+
+    #refit() {
+        if (this.gaps.value === "even" && this.#fittingWidth !== this.#stepWidth) {
             this.rescale();
         }
     }
 
     #setGaps(value) {
-        this.#areGapsChosen = true;
         this.gaps.value = value;
         this.rescale();
     }
 
     /** Chooses how wide time is drawn. */
     rescale() {
-        const room = Math.max(100, this.picture.clientWidth - (isSmall() ? 50 : 130));
+        const room = this.#room;
         const seconds = isSmall() ? 9 : 22;
         const span = Math.max(1, this.run.last - this.run.first);
         const perSecond = this.#scale * (this.isLive ? room / seconds : Math.max(room / seconds, room * 1000 / span));
-        const least = this.#scale * Math.max(isSmall() || this.isLive ? 24 : 18, Math.min(56, room / Math.max(1, this.run.times.length)));
-        const axis = this.gaps.value === "even" ? new Axis(perSecond, least, least * 2) : new Axis(perSecond);
+        this.#stepWidth = this.#fittingWidth;
+        const width = this.#scale * this.#stepWidth;
+        const axis = this.gaps.value === "even" ? new Axis(perSecond, width, width) : new Axis(perSecond);
         this.diagram = new Diagram(this.picture, this.run, axis);
         this.diagram.layout();
         this.#known = "";
@@ -204,8 +207,8 @@ export class Player {
             this.#at = this.run.first;
         }
         this.#timer = setInterval(() => {
-            this.#at = this.run.stepFrom(this.moment, 1);
-            if (this.#at >= this.run.times.at(-1)) {
+            this.#at = this.#stepFromHere(1);
+            if (this.#at >= this.run.last) {
                 this.#halt();
             }
         }, PLAY_MS);
@@ -237,8 +240,13 @@ export class Player {
         this.#draw(performance.now()); // a lesson opens before its answer, which must not be seen for a moment
     }
 
+    /** The verdict counts as the last step. */
+    #stepFromHere(by) {
+        return by > 0 && !(this.moment < this.run.times.at(-1)) ? this.run.last : this.run.stepFrom(this.moment, by);
+    }
+
     step(by) {
-        const next = this.run.stepFrom(this.moment, by);
+        const next = this.#stepFromHere(by);
         if (this.#stopped !== null && next > this.#stopped && next <= this.options.present()) {
             this.#stopped = next;
         }
@@ -306,7 +314,7 @@ export class Player {
         if (isNew || now - this.#surveyed > SURVEY_MS) {
             this.#surveyed = now;
             this.overview.draw(t, edge, this.diagram.seen, this.#isLaterHidden ? t : edge);
-            this.#chooseGaps();
+            this.#refit();
         }
     }
 
@@ -314,12 +322,13 @@ export class Player {
     #look(t) {
         const { run } = this;
         const stopped = [...run.processes.keys()].filter(p => run.gapOf(p, t));
-        const known = [run.version, countUntil(run.times, t, time => time), countUntil(run.balances, t), stopped].join(" ");
+        const known = [run.version, countUntil(run.times, t, time => time), countUntil(run.balances, t), stopped, t >= run.verdict?.t].join(" ");
         if (known !== this.#known) {
             this.#known = known;
             this.diagram.light(t);
             this.rows.tell(this.diagram.order, t);
             this.steps.update(t);
+            this.replicas.update(t);
             this.notes.tell(this.isLive ? this.#cutAt(this.options.present()) : undefined);
             this.options.onMoment?.(t);
         }

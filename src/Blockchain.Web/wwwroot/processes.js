@@ -68,7 +68,7 @@ export function paymentForm(from, others, onPay) {
         h("fieldset", {}, h("legend", {}, "To"), h("div", { class: "choices" }, choices)),
         h("label", {}, h("span", {}, "Amount"),
             h("input", { name: "amount", inputmode: "decimal", pattern: "[0-9]+([.][0-9]{1,2})?", title: "An amount like 2.50", required: true, value: "2.00", autocomplete: "off" })),
-        h("label", { class: "memo" }, h("span", {}, "Memo"), h("input", { name: "memo", maxlength: 70, placeholder: "what for", autocomplete: "off" })),
+        h("label", { class: "memo" }, h("span", {}, "Memo"), h("input", { name: "memo", maxlength: 70, placeholder: "optional", autocomplete: "off" })),
         button);
     tell();
     return form;
@@ -93,5 +93,5 @@ export function paymentForm(from, others, onPay) {
 
 /** A form that starts a client of a new name. */
 export const joiningForm = onJoin => h("form", { class: "join", onsubmit: event => { event.preventDefault(); onJoin(new FormData(event.target).get("name")); } },
-    h("label", {}, h("span", {}, "Name of a new client"), h("input", { name: "name", required: true, maxlength: 32, pattern: "[A-Za-z0-9][A-Za-z0-9_.\\-]*", title: "Letters, digits, - and _", placeholder: "erin", autocomplete: "off" })),
+    h("label", {}, h("span", {}, "New client's name"), h("input", { name: "name", required: true, maxlength: 32, pattern: "[A-Za-z0-9][A-Za-z0-9_.\\-]*", title: "Letters, digits, - and _", placeholder: "erin", autocomplete: "off" })),
     h("button", {}, "Start"));

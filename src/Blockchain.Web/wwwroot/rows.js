@@ -1,6 +1,7 @@
 // What each process knows, in a row beside its line.
 import { disc, h, show, tint, tokenChip } from "./dom.js";
 import { keyOf } from "./history.js";
+import { nodeOutput } from "./lab.js";
 import { state } from "./story.js";
 
 /** Of a longer queue only the first and the own one are shown. */
@@ -14,7 +15,7 @@ export class Rows {
     constructor(run, actions) {
         this.run = run;
         this.actions = actions;
-        this.element = h("ol", { class: "now", "aria-label": "The queue, as each client has it" });
+        this.element = h("ol", { class: "now", "aria-label": "State of each process" });
     }
 
     /** Shows a moment. The rows stay, and only their words change: a button must not vanish under a finger. */
@@ -45,13 +46,17 @@ export class Rows {
         const gap = this.run.gapOf(0, t);
         const last = this.run.blocks.findLast(block => block.t <= t);
         return gap
-            ? { kind: "bad", text: gap.isPaused ? "stands still" : "not running" }
+            ? { kind: "bad", text: gap.isPaused ? "paused" : "not running" }
             : { kind: "idle", text: last ? `last block: ${last.index}` : "" };
     }
 
     #drawQueue(p, t) {
         if (this.run.gapOf(p, t)) {
             return "";
+        }
+        if (this.run.isLab) {
+            const output = nodeOutput(this.run.stateOf(p, t)).join("\n");
+            return h("samp", { title: output }, output);
         }
         const queue = this.run.stateOf(p, t)?.queue ?? [];
         const inside = this.run.insideAt(t).map(turn => turn.key);

@@ -5,10 +5,12 @@ import { History, countUntil, insert, keyOf } from "./history.js";
 
 const KEPT_STEPS = 12_000;
 const DROPPED_STEPS = 3_000;
+/** Real steps are counted from 1970, those of a simulated world from its beginning. */
+const LONGEST_WORLD_MS = 1e11;
 
 /** Whether a message of a step was sent before: it has an older clock than a new one would. Perhaps nobody listened yet when
  * it was sent, and it has arrived since. */
-const isRepeated = (message, step) => step.in === null && message.c <= step.c0;
+const isRepeated = (message, step) => !step.node && step.in === null && message.c <= step.c0;
 
 export class Run extends History {
     /** Changes with every line. */
@@ -28,6 +30,13 @@ export class Run extends History {
     constructor(isWhole = false) {
         super();
         this.#isWhole = isWhole;
+    }
+
+    /** The run in a complete trace. */
+    static of(lines) {
+        const run = new Run(lines.some(line => line.t < LONGEST_WORLD_MS));
+        lines.forEach(line => run.add(line));
+        return run;
     }
 
     /** Forgets everything: the steps come again from the beginning. */
@@ -56,6 +65,7 @@ export class Run extends History {
     /** Takes a line of `GET /steps`, of the page's server or of a file. */
     add(line) {
         if (line.event === undefined) {
+            this.isLab = line.command?.split(" ")[0] === "lab";
             return;
         }
         this.version++;
@@ -68,7 +78,7 @@ export class Run extends History {
             case "down":
                 return this.#end(line, t);
             case "verdict":
-                this.verdict = { t, violation: line.violation };
+                this.verdict = { ...line, t };
                 return;
             case "view":
                 line.members.forEach(p => this.process(p));
@@ -286,7 +296,7 @@ export class Run extends History {
             }
         } else if (told.k === "ordered") {
             this.#order(told, step.t);
-        } else if (one.p > 0) {
+        } else if (one.p > 0 && told.k !== "reordered") {
             this.#advance(one.p, told, step);
         }
     }

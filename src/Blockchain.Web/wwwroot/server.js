@@ -29,8 +29,8 @@ export const canAct = () => sessionStorage.getItem(KEY) !== null;
 /** Says on the whole page whether the server is there. */
 function tellServer(isHere) {
     document.body.classList.toggle("lost", !isHere);
-    show($("#lost"), !isHere && [h("b", {}, "This page stands still: its server has ended."),
-        " Start ", h("code", {}, `${about.program} ui`), " again, and the page goes on by itself."]);
+    show($("#lost"), !isHere && [h("b", {}, "Disconnected from the server."),
+        " Start ", h("code", {}, `${about.program} ui`), " again, and the page will reconnect."]);
 }
 
 async function read(answer) {
@@ -39,13 +39,13 @@ async function read(answer) {
         return answer;
     }
     const problem = await answer.json().catch(() => ({}));
-    const words = problem.detail ?? `The server answered ${answer.status}.`;
+    const words = problem.detail ?? `The server responded with status ${answer.status}.`;
     throw Object.assign(new Error(words[0].toUpperCase() + words.slice(1)), { status: answer.status });
 }
 
 const reach = (path, options) => fetch(path, options).then(read, () => {
     tellServer(false);
-    throw new Error("The server has ended.");
+    throw new Error("The server is unreachable.");
 });
 
 const keyHeader = () => ({ "X-Blockchain-Key": sessionStorage.getItem(KEY) ?? "" });

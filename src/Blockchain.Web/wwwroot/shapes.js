@@ -8,12 +8,14 @@ const BAND = 19;
 const BELOW_LINE = 7;
 const LETTER = 6.3;
 const LEAST_WIDTH = 3;
+/** Students name their own messages, and those names must not become CSS classes. */
+const STYLED_KINDS = ["REPLY", "RELEASE", "APPLY", "RECEIPT", "REFUSED"];
 
 const textFits = (words, width) => words.length * LETTER + 8 < width;
 
 /** A request: pale while it waits, solid while it is inside, a shade lighter once the bank has ordered it. The part
  * inside stands again in the top row. `edge` is where an open request ends for now, and `from` where its name may stand. */
-export function drawTurn(run, grid, turn, edge, from) {
+export function drawTurn(run, grid, turn, slot, edge, from) {
     const x = t => t === undefined ? edge : grid.x(t);
     const top = grid.y(turn.p) + BELOW_LINE;
     const asked = x(turn.t);
@@ -25,7 +27,7 @@ export function drawTurn(run, grid, turn, edge, from) {
     }
     if (turn.entered !== undefined) {
         const end = Math.min(left, x(endOfHold(run, turn)));
-        group.append(...drawInside(run, grid, turn, { top, entered, end, width: Math.max(LEAST_WIDTH, left - entered), from }));
+        group.append(...drawInside(run, grid, turn, { top, entered, end, width: Math.max(LEAST_WIDTH, left - entered), from, slot }));
     }
     return group;
 }
@@ -36,16 +38,18 @@ function endOfHold(run, turn) {
     return Math.min(turn.ordered ?? Infinity, next?.t ?? Infinity, turn.left ?? Infinity, run.last + 1e6) || undefined;
 }
 
-function drawInside(run, grid, turn, { top, entered, end, width, from = entered }) {
-    const bars = [[top, BAND], [4, TOP_ROW]].flatMap(([y, height]) => [
+function drawInside(run, grid, turn, { top, entered, end, width, from = entered, slot = { row: 0, rows: 1 } }) {
+    const rowHeight = TOP_ROW / slot.rows;
+    const rowTop = 4 + slot.row * rowHeight;
+    const bars = [[top, BAND], [rowTop, rowHeight]].flatMap(([y, height]) => [
         s("rect", { class: "known", x: entered, y, width, height, rx: 5 }),
         s("rect", { class: "inside", x: entered, y, width: Math.max(LEAST_WIDTH, end - entered), height, rx: 5 }),
     ]);
     const stripe = s("rect", { class: "stripe", x: entered, y: 30, width, height: grid.height - 64 });
     const seen = width - Math.max(0, from - entered);
     const name = [run.name(turn.p), String(turn.p)].find(words => textFits(words, seen));
-    const label = name && s("text", { class: "on", x: entered + width - seen / 2, y: 21.5 }, name);
-    return [stripe, ...bars, label ?? ""];
+    const label = name && slot.rows <= 2 && s("text", { class: "on", x: entered + width - seen / 2, y: rowTop + rowHeight / 2 + 4.5 }, name);
+    return [stripe, ...bars, label || ""];
 }
 
 /** Token, amount and payee of a request, above the arrows that cross its band. */
@@ -53,7 +57,7 @@ export function drawLabel(run, grid, turn, edge, from = -Infinity) {
     const x = Math.max(from, grid.x(turn.t));
     const end = turn.entered ?? turn.left;
     const width = (end === undefined ? edge : grid.x(end)) - x;
-    const token = `${turn.token.c},${turn.p}`;
+    const token = run.isLab && turn.token.c === 0 ? "" : `${turn.token.c},${turn.p}`;
     const what = purpose(run, turn);
     const words = [what && `${token}\u2002${what.replace(" to ", " → ")}`, token].find(one => one && textFits(one, width));
     const y = grid.y(turn.p) + BELOW_LINE + 13.5;
@@ -70,12 +74,15 @@ export function drawMessage(grid, message, x1, x2, part = 1) {
     const size = message.kind === "REPLY" ? 6 : 7.5;
     const [ex, ey] = [x2 - ux * inset, y2 - uy * inset];
     const [bx, by] = [ex - ux * size, ey - uy * size];
+    // The label sits in the free strip next to the receiver's line; its band is below the line.
+    const back = Math.min(length, (uy > 0 ? 30 : 42) / Math.abs(uy));
     const half = size * 0.42;
     const head = `M${ex} ${ey}L${bx - uy * half} ${by + ux * half}L${bx + uy * half} ${by - ux * half}Z`;
-    return s("g", { class: `message ${message.kind.toLowerCase()} ${tint(message.token.p)}${message.isCause ? " cause" : ""}`, "data-token": tokenKey(message) },
+    return s("g", { class: `message ${STYLED_KINDS.includes(message.kind) ? message.kind.toLowerCase() : "request"} ${tint(message.token.p)}${message.isCause ? " cause" : ""}`, "data-token": tokenKey(message) },
         s("line", { class: "touch", x1, y1, x2, y2 }),
         s("line", { class: "wire", x1, y1, x2: bx, y2: by }),
-        s("path", { d: head }));
+        s("path", { d: head }),
+        grid.hasLabels && part === 1 && s("text", { x: x2 - ux * back, y: y2 - uy * back + 4 }, message.kind.slice(0, 12)));
 }
 
 const tokenKey = ({ token }) => `(${token.c},${token.p})`;
@@ -131,7 +138,7 @@ export function drawView(grid, view, row) {
         row >= 0 && s("text", { x: x + 5, y: 44 + row * 13 }, viewWords(view)));
 }
 
-const viewWords = view => `view ${view.epoch}: ${view.members.join(" ") || "nobody"}`;
+const viewWords = view => `view ${view.epoch}: ${view.members.join(" ") || "empty"}`;
 export const viewWidth = view => viewWords(view).length * LETTER + 8;
 
 /** The time in which a process does not run. */

@@ -1,19 +1,25 @@
 // The steps up to a moment as a table: the picture for those who cannot see it, and the details for all others.
 import { h, show, who } from "./dom.js";
 import { countUntil, keyOf } from "./history.js";
+import { nodeOutput } from "./lab.js";
 
 const SHOWN = 30;
 
 /** What a process did in one step, in words. */
 export function describe(run, step) {
     const party = p => run.name(p);
-    const received = step.in ? [`${step.in.m} ${keyOf(step.in.token)} comes from ${party(step.in.from)}`] : [];
+    if (step.node) {
+        const sends = step.out.map(message => `sends ${message.m} to ${party(message.to)}`);
+        return [step.node.input, ...sends, ...step.inside ? ["holds the lock"] : [], ...nodeOutput(step)].join("; ");
+    }
+    const received = step.in ? [`receives ${step.in.m} ${keyOf(step.in.token)} from ${party(step.in.from)}`] : [];
     const told = step.tell.map(({ k: kind, token, epoch, members, index }) => ({
-        requested: () => `asks with ${keyOf(token)}`,
+        requested: () => `requests the lock with ${keyOf(token)}`,
         entered: () => `enters with ${keyOf(token)}`,
         left: () => `leaves with ${keyOf(token)}`,
-        settled: () => `block ${index} is settled`,
-        ordered: () => `block ${index} is for ${keyOf(token)}`,
+        settled: () => `block ${index} is final`,
+        reordered: () => `inserts late block ${index} and rehashes the blocks after it`,
+        ordered: () => `appends block ${index} for ${keyOf(token)}`,
         view: () => `view ${epoch} has ${members.length ? `members ${members.join(" ")}` : "no members"}`,
     }[kind]()));
     const sent = new Map();
@@ -21,14 +27,14 @@ export function describe(run, step) {
         const name = `${message.m} ${keyOf(message.token)}`;
         sent.set(name, [...sent.get(name) ?? [], party(message.to)]);
     }
-    return [...received, ...told, ...[...sent].map(([name, to]) => `sends ${name} to ${to.join(", ")}`)].join("; ") || "a local event";
+    return [...received, ...told, ...[...sent].map(([name, to]) => `sends ${name} to ${to.join(", ")}`)].join("; ") || (step.c === step.c0 ? "commits provisional blocks" : "local event");
 }
 
 /** A part of the page that opens to the table. */
 export function stepTable(run) {
     const body = h("tbody");
     const details = h("details", { class: "steps" }, h("summary", {}, "Steps as a table"),
-        h("table", {}, h("thead", {}, h("tr", {}, ["Who", "Clock", "What"].map(head => h("th", { scope: "col" }, head)))), body));
+        h("table", {}, h("thead", {}, h("tr", {}, ["Process", "Clock", "Event"].map(head => h("th", { scope: "col" }, head)))), body));
     const update = t => {
         if (details.open) {
             const steps = [...run.processes.values()].flatMap(one => one.steps.slice(0, countUntil(one.steps, t)).slice(-SHOWN))
@@ -38,11 +44,4 @@ export function stepTable(run) {
         }
     };
     return { details, update };
-}
-
-/** How long a message is under way, in the middle of the last ones, in milliseconds. */
-export function usualDelay(run) {
-    const times = run.messages.slice(-50).filter(message => message.received > message.sent && message.to > 0)
-        .map(message => message.received - message.sent).sort((a, b) => a - b);
-    return times[times.length >> 1] ?? Infinity;
 }

@@ -2,6 +2,8 @@
 import { explain } from "./breach.js";
 import { count, list, who } from "./dom.js";
 import { keyOf } from "./history.js";
+import { labStory } from "./lab.js";
+import { reorderStory } from "./replicas.js";
 
 const MANY = 2;
 /** Of those who wait behind the first. */
@@ -19,7 +21,7 @@ export function purpose(run, turn) {
         return "";
     }
     const [first] = turn.pays;
-    const more = turn.count > 1 ? `, and ${count(turn.count - 1, "more payment")}` : "";
+    const more = turn.count > 1 ? `, and ${count(turn.count - 1, "more transfer")}` : "";
     return `${first.amount} to ${run.name(first.to)}${more}`;
 }
 
@@ -30,6 +32,14 @@ export function story(run, t) {
     if (run.verdict?.violation && t >= run.verdict.t) {
         return explain(run);
     }
+    const note = run.notes.findLast(one => one.t <= t);
+    if (note && !(run.stepFrom(note.t, 1) > note.t && run.stepFrom(note.t, 1) <= t)) {
+        return { head: [named(run, note), ` ${note.text}`], rest: [] };
+    }
+    return run.isLab ? labStory(run, t) : reorderStory(run, t) ?? lockStory(run, t);
+}
+
+function lockStory(run, t) {
     const holders = run.holdersAt(t);
     if (holders.length > 1) {
         return tellBreach(run, holders);
@@ -41,28 +51,29 @@ export function story(run, t) {
         return tellBankGone(run, inside, rest);
     }
     if (inside && run.gapOf(inside.p, t)) {
-        const then = "The others go on as soon as the bank has taken it out of the group. ";
-        return { isBad: true, head: [named(run, inside), " has stopped inside."], rest: [then, ...rest] };
+        const then = "The others continue once the bank removes it from the view. ";
+        return { isBad: true, head: [named(run, inside), " stopped while holding the lock."], rest: [then, ...rest] };
     }
     if (inside && isOutdated(run, inside, t)) {
-        const then = "The bank has taken it out of the group meanwhile, and refuses its payment. The others have gone on. ";
-        return { head: [named(run, inside), " still believes that it is inside."], rest: [then, ...(waiting.length ? rest : [])] };
+        const then = "The bank has since removed it from the view and will reject its transfer. ";
+        return { head: [named(run, inside), " still believes it holds the lock."], rest: [then, ...(waiting.length ? rest : [])] };
     }
     if (inside) {
         const what = purpose(run, inside);
-        const head = [named(run, inside), " is inside", what ? ` and pays ${what}.` : "."];
-        return { head, rest: waiting.length || others.length ? rest : ["Only one may be inside at a time. Nobody else asks."] };
+        const memo = inside.count === 1 && inside.pays[0].memo ? ` (“${inside.pays[0].memo}”)` : "";
+        const head = [named(run, inside), " holds the lock", what ? ` and pays ${what}${memo}.` : "."];
+        return { head, rest: waiting.length || others.length ? rest : ["Only one client may be in the critical section at a time. No other request is pending."] };
     }
     if (waiting.length && run.gapOf(waiting[0].p, t)) {
-        return { isBad: true, head: [named(run, waiting[0]), " is next, but stands still."], rest: ["The others go on as soon as the bank has taken it out of the group."] };
+        return { isBad: true, head: [named(run, waiting[0]), " is next, but is paused."], rest: ["The others continue once the bank removes it from the view."] };
     }
     if (waiting.length) {
         const isSure = missingFor(run, waiting[0], undefined, t).unheard.length === 0;
         return { head: [named(run, waiting[0]), isSure ? " is next." : " is first in line."], rest };
     }
     return run.turns.length
-        ? { head: ["Nobody wants to pay."], rest: ["Whoever asks may go inside as soon as all others have answered."] }
-        : { head: ["Nobody wants to pay."], rest: ["Let two clients pay at the same time, and see who may go first."] };
+        ? { head: ["The lock is free."], rest: ["The next client to request it enters once all the others have replied."] }
+        : { head: ["The lock is free."], rest: ["Have two clients pay at the same time to see which goes first."] };
 }
 
 /** Whether the bank has a newer view than the one in which a client went inside: then it is inside no longer. */
@@ -86,8 +97,8 @@ function tellBreach(run, holders) {
     const tokens = holders.map(turn => turn.key).join(" and ");
     return {
         isBad: true,
-        head: [...people, " are both inside."],
-        rest: [`Mutual exclusion is broken: ${tokens} hold the critical section at the same time.`],
+        head: [...people, " both hold the lock."],
+        rest: [`Mutual exclusion is violated: ${tokens} are in the critical section at the same time.`],
     };
 }
 
@@ -95,13 +106,13 @@ function tellBankGone(run, inside, rest) {
     return inside
         ? {
             isBad: true,
-            head: [named(run, inside), " is inside, and the bank is gone."],
-            rest: ["It keeps its place and asks again until the bank is back. ", ...rest],
+            head: [named(run, inside), " holds the lock, and the bank is down."],
+            rest: ["It keeps its place and retries until the bank is back. ", ...rest],
         }
         : {
             isBad: true,
-            head: ["The bank is gone."],
-            rest: ["The clients keep what they have. Payments wait until the bank is back. ", ...rest],
+            head: ["The bank is down."],
+            rest: ["The clients keep their chains. Transfers wait until the bank is back. ", ...rest],
         };
 }
 
@@ -117,10 +128,10 @@ function tellWaiting(run, [first, ...later], inside, t) {
     return [
         inside ? ["Next is ", named(run, first), ": "] : "",
         tellRank(run, first, later, inside),
-        gone.length > 0 && ` ${name} has not heard yet that ${names(run, gone, t)} ${gone.length > 1 ? "have" : "has"} left.`,
-        dead.length > 0 && ` ${names(run, dead, t)} ${dead.length > 1 ? "are" : "is"} not running: ${name} waits until the bank has taken ${dead.length > 1 ? "them" : "it"} out of the group.`,
+        gone.length > 0 && ` ${name} is waiting for a RELEASE from ${names(run, gone, t)}.`,
+        dead.length > 0 && ` ${names(run, dead, t)} ${dead.length > 1 ? "are" : "is"} not running: ${name} waits until the bank removes ${dead.length > 1 ? "them" : "it"} from the view.`,
         unheard.length > 0 && tellUnheard(run, first, unheard, inside, t),
-        !inside && !gone.length && !dead.length && !unheard.length && ` All others have answered, so ${name} goes inside now.`,
+        !inside && !gone.length && !dead.length && !unheard.length && ` All others have replied, so ${name} enters now.`,
         ...order, more ? `, and then ${more} others` : "", later.length ? "." : "",
     ].filter(Boolean);
 }
@@ -135,54 +146,57 @@ function missingFor(run, first, inside, t) {
 /** Why a request is the first of those that wait. */
 function tellRank(run, { p, token }, [second], inside) {
     if (!second) {
-        return inside ? "nobody else waits." : "Nobody else asks.";
+        return inside ? "no other request is pending." : "No other request is pending.";
     }
     return second.token.c === token.c
-        ? `${run.name(p)} and ${run.name(second.p)} have the same number, ${token.c}. Then the number of the client decides: ${p} goes before ${second.p}.`
-        : `${inside ? "of those who wait, " : ""}${run.name(p)}'s number is the smallest, ${token.c}.`;
+        ? `${run.name(p)} and ${run.name(second.p)} have the same clock, ${token.c}, so the client ID breaks the tie: ${p} goes before ${second.p}.`
+        : `${inside ? "its" : "Its"} timestamp ${keyOf(token)} is the earliest of the pending requests.`;
 }
 
 /** Whose answer is missing, why it is needed, and who has answered with a request of its own. */
 function tellUnheard(run, { p }, unheard, inside, t) {
     const missing = names(run, unheard, t);
     if (inside) {
-        return ` ${run.name(p)} still needs an answer from ${missing}.`;
+        return ` ${run.name(p)} still needs a reply from ${missing}.`;
     }
     const queue = (run.stateOf(p, t)?.queue ?? []).map(other => other.p);
     const asked = queue.slice(queue.indexOf(p) + 1).filter(other => !unheard.includes(other));
-    const own = asked.length ? ` The ${asked.length > 1 ? "requests" : "request"} of ${names(run, asked, t)} ${asked.length > 1 ? "are answers" : "is an answer"}, too.` : "";
-    return ` ${run.name(p)} waits for an answer from ${missing}, to know that nobody else is ahead.${own}`;
+    const own = asked.length ? ` A later request from ${names(run, asked, t)} also counts as a reply.` : "";
+    return ` ${run.name(p)} must hear from ${missing} to rule out an earlier request.${own}`;
 }
 
 function tellStale(run, others, holders) {
     const stale = others.find(turn => !holders.includes(turn) && !(turn.ordered < Infinity));
-    return stale ? [" ", named(run, stale), " still believes that it is inside, but its view is old."] : [];
+    return stale ? [" ", named(run, stale), " still believes it holds the lock, but its view is stale."] : [];
 }
 
 /** What one client does, for its row: { kind, text }. */
 export function state(run, p, t) {
     const gap = run.gapOf(p, t);
     if (gap) {
-        return { kind: "bad", text: gap.isPaused ? "stands still" : "not running" };
+        return { kind: "bad", text: gap.isPaused ? "paused" : "not running" };
     }
     const inside = run.insideAt(t).find(turn => turn.p === p);
     if (inside && isOutdated(run, inside, t)) {
-        return { kind: "wait", text: "believes that it is inside" };
+        return { kind: "wait", text: "believes it holds the lock" };
     }
     if (inside) {
         const what = purpose(run, inside);
-        return { kind: "in", text: what ? `inside, pays ${what}` : "inside" };
+        return { kind: "in", text: what ? `holds the lock, pays ${what}` : "holds the lock" };
     }
     if (!run.waitingAt(t).some(turn => turn.p === p)) {
         return { kind: "idle", text: "" };
+    }
+    if (run.isLab) {
+        return { kind: "wait", text: "waiting" };
     }
     const { there, gone, dead } = aheadOf(run, p, t);
     const unheard = run.missingAt(p, t).unheard.filter(other => ![...there, ...gone, ...dead].includes(other));
     const reasons = [
         there.length && `behind ${there.length > MANY ? `${there.length} others` : list(there.map(other => run.name(other)))}`,
-        gone.length && `has not heard that ${names(run, gone, t)} left`,
+        gone.length && `no release yet from ${names(run, gone, t)}`,
         dead.length && `behind ${names(run, dead, t)}, not running`,
-        unheard.length && `no answer yet from ${names(run, unheard, t)}`,
+        unheard.length && `no reply yet from ${names(run, unheard, t)}`,
     ];
-    return { kind: "wait", text: reasons.filter(Boolean).join("; ") || "about to go inside" };
+    return { kind: "wait", text: reasons.filter(Boolean).join("; ") || "about to enter" };
 }

@@ -24,7 +24,7 @@ export function drawTree(network, t, width) {
         grid.blocks.map(block => drawBlock(network, grid, block, kindOf(block))),
         drawFlags(grid, tips),
         s("line", { class: "rule", x1: 0, x2: width, y1: grid.lane(0) - 40, y2: grid.lane(0) - 40 }),
-        !isSmall() && s("text", { class: "soft end", x: width, y: grid.lane(0) - 22 }, "payments that wait"),
+        !isSmall() && s("text", { class: "soft end", x: width, y: grid.lane(0) - 22 }, "mempool"),
         [...network.nodes.keys()].map((n, i) => drawNode(network, grid, { n, y: grid.lane(i), chains, t })));
 }
 

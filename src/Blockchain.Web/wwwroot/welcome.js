@@ -5,8 +5,8 @@ import { about } from "./server.js";
 export function welcome(story, place, hasBank) {
     const bank = `${about.program} bank --listen ${new URL(about.bank).host}`;
     const client = `${about.program} client --name alice --delay 1s --bank ${about.bank}`;
-    show(story, h("h1", {}, hasBank ? "Nobody is here." : "No bank is here."),
-        h("p", {}, hasBank ? `The bank at ${about.bank} waits for clients.` : `The page looks for one at ${about.bank}.`));
-    show(place, h("p", { class: "soft" }, hasBank ? "Start some in terminals, each with another name:" : "Start it and some clients, each in a terminal of its own and with another name:"),
+    show(story, h("h1", {}, hasBank ? "No clients are connected." : "No bank is running."),
+        h("p", {}, hasBank ? `The bank at ${about.bank} is waiting for clients.` : `Waiting for one at ${about.bank}.`));
+    show(place, h("p", { class: "soft" }, hasBank ? "Start a few, each in its own terminal and with its own name:" : "Start a bank and a few clients with different names, each in its own terminal:"),
         (hasBank ? [client] : [bank, client]).map(line => h("p", { class: "shell" }, h("code", {}, line))));
 }

@@ -6,7 +6,7 @@ import { Network } from "./network.js";
 import { NodesPlayer } from "./nodes.js";
 import { about } from "./server.js";
 
-export const keys = [["Space", "pause, go on"], ["← →", "one event back, one on"], ["Esc", "back to the present"]];
+export const keys = [["Space", "pause or play"], ["← →", "previous or next event"], ["Esc", "return to live"]];
 
 export async function open(main) {
     const query = new URLSearchParams(location.search);
@@ -37,8 +37,8 @@ export async function open(main) {
 function tellNobody() {
     tellStatus("no nodes");
     show($("#player"));
-    show($("#story"), h("h1", {}, "No node is here."),
-        h("p", {}, `The page looks for one at ${about.node}. Start three with `, h("code", {}, `${about.program} open-demo`), ", and then the page with the command that it names."));
+    show($("#story"), h("h1", {}, "No node is running."),
+        h("p", {}, `Waiting for one at ${about.node}. Start three with `, h("code", {}, `${about.program} open-demo`), ", then run the ui command that it prints."));
 }
 
 function tell(network, { head, rest }, t) {

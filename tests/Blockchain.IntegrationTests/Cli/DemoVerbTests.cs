@@ -27,6 +27,7 @@ public sealed class DemoVerbTests : IDisposable
         result.ExitCode.Should().Be(0, result.ToString());
         result.Output.Should().Contain("Port 8000 is in use, so the bank takes ");
         result.Output.Should().Contain("carol pays alice 12.00").And.Contain("bob pays carol 5.00");
+        result.Lines.Should().ContainSingle(line => line.Contains(" OPEN")).Which.Should().Contain("VIEW, 3 OPEN");
         result.Lines.Should().Contain(line => line.StartsWith("  (", StringComparison.Ordinal)
             && line.Contains("carol pays alice 11.00") && line.Contains("INSUFFICIENT_FUNDS"));
         result.Lines.Should().ContainSingle(line => line.StartsWith("verified: ", StringComparison.Ordinal)).Which
@@ -54,7 +55,7 @@ public sealed class DemoVerbTests : IDisposable
         string address = (await demo.WaitForOutputAsync("A bank at ", Patience)).Split(' ')[3];
         Uri bank = new(address);
         await demo.WaitForOutputAsync("The race", Patience);
-        await demo.WaitForOutputAsync("held for 5 s", Patience);
+        await demo.WaitForOutputAsync("delayed by 5 s", Patience);
         Uri[] clients = await MembersAsync(bank);
 
         demo.Kill();

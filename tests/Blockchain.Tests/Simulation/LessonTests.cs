@@ -18,9 +18,9 @@ public sealed class LessonTests
         new(Lesson.All.Where(lesson => !lesson.Script.IsOpen).Select(lesson => lesson.Name));
 
     [Fact]
-    public void There_are_fifteen_lessons_with_all_their_words()
+    public void There_are_sixteen_lessons_with_all_their_words()
     {
-        Lesson.All.Should().HaveCount(15).And.AllSatisfy(lesson =>
+        Lesson.All.Should().HaveCount(16).And.AllSatisfy(lesson =>
         {
             Script script = lesson.Script;
             new[] { script.Title, script.Question, script.LookAt, script.Answer, script.Try }

@@ -26,10 +26,10 @@ public sealed class StepRecorderTests : IDisposable
 
     [Theory]
     [InlineData("", "*is empty*")]
-    [InlineData("hello", "*line 1: this is no JSON*")]
-    [InlineData("""{"format":"other"}""", "*line 1: a file of steps begins with its format*")]
+    [InlineData("hello", "*line 1: invalid JSON*")]
+    [InlineData("""{"format":"other"}""", "*line 1: the trace header is missing*")]
     [InlineData("""{"format":"blockchain-steps"}""", "*has version none*")]
-    [InlineData("""{"format":"blockchain-steps","version":1}""" + "\n{}", "*line 2: this is no step*")]
+    [InlineData("""{"format":"blockchain-steps","version":1}""" + "\n{}", "*line 2: not a trace event*")]
     public void What_is_no_recording_is_refused_with_the_reason(string text, string expected)
     {
         File.WriteAllText(_file, text);

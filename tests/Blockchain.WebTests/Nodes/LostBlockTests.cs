@@ -22,10 +22,10 @@ public sealed class LostBlockTests(Chromium browser)
 
         first.Take([genesis, better, best]);
 
-        await tab.Page.GetByText("gives up 1 block for 2 others").WaitForAsync();
+        await tab.Page.GetByText("replacing 1 block with 2").WaitForAsync();
         await tab.Page.GetByText("2 nodes, one chain").WaitForAsync();
         await tab.Page.GetByLabel("block 1 of node 1, lost").ClickAsync();
-        await tab.Page.GetByText("This block has lost.").WaitForAsync();
+        await tab.Page.GetByText("This block is stale.").WaitForAsync();
         await tab.Page.GetByTitle(better.Header.Hash).First.ClickAsync();
         await tab.Page.GetByText("It is on the chain, and 1 more came after it.").WaitForAsync();
         tab.Complaints.Should().BeEmpty();
@@ -47,8 +47,8 @@ public sealed class LostBlockTests(Chromium browser)
         node.See(before, last);
 
         await tab.Page.Locator(".mined.lost").Nth(1).WaitForAsync();
-        await tab.Page.GetByText("another block 2").ClickAsync();
-        await tab.Page.GetByText("This block has lost.").WaitForAsync();
+        await tab.Page.GetByText("a competing block 2").ClickAsync();
+        await tab.Page.GetByText("This block is stale.").WaitForAsync();
         tab.Complaints.Should().BeEmpty();
     }
 }

@@ -21,7 +21,7 @@ public sealed class LiveTests(Chromium browser)
                 const host = document.createElement("div");
                 document.body.replaceChildren(host);
                 window.load = { run, lines, span: JSON.parse(lines.at(-1)).t + 1000, next: 0, now: 0 };
-                new Player(host, run, { present: () => window.load.now, steps: "" });
+                new Player(host, run, { present: () => window.load.now });
             }
             const { load } = window;
             let most = 0;
@@ -51,10 +51,10 @@ public sealed class LiveTests(Chromium browser)
         await tab.Page.EvaluateAsync("window.isSamePage = true");
         Tell(bank);
         await tab.Page.GetByText("bank up").WaitForAsync();
-        await tab.Page.GetByText("has 7.50").WaitForAsync();
+        await tab.Page.GetByText("balance 7.50").WaitForAsync();
 
         await bank.DisposeAsync();
-        await tab.Page.GetByText("bank gone").WaitForAsync(new() { Timeout = 2_000 });
+        await tab.Page.GetByText("bank down").WaitForAsync(new() { Timeout = 2_000 });
         await using FakeBank restarted = await FakeBank.StartAsync(bank.Address.Port);
         await tab.Page.GetByText("bank up").WaitForAsync();
 

@@ -28,12 +28,12 @@ public sealed class NetworkTests(Chromium browser)
         // The first arrow is the request of client 1 to client 2.
         await page.Locator(".message .touch").First.DispatchEventAsync("click");
         await page.GetByLabel("Arrives after").FillAsync("200");
-        await page.GetByText("Deliver it then").ClickAsync();
-        await page.GetByText("A world of your own.").WaitForAsync();
+        await page.GetByText("Set delay").ClickAsync();
+        await page.GetByText("Custom scenario").WaitForAsync();
         await page.GetByLabel("may overtake").CheckAsync();
-        await page.GetByText("This world breaks.").WaitForAsync();
+        await page.GetByText("This scenario violates an invariant.").WaitForAsync();
 
-        (await page.GetByLabel("What happens in this world").InputValueAsync()).Split('\n')
+        (await page.GetByLabel("Scenario source").InputValueAsync()).Split('\n')
             .Should().Equal(
                 "without fifo", "at 0ms 1 pays 3 5.00", "at 0ms 2 pays 3 5.00", "REQUEST 1 to 2 takes 200ms",
                 string.Empty);

@@ -67,7 +67,7 @@ public sealed class PageTests(Chromium browser)
 
         await site.DisposeAsync();
 
-        await tab.Page.GetByText("This page stands still: its server has ended.").WaitForAsync();
+        await tab.Page.GetByText("Disconnected from the server.").WaitForAsync();
     }
 
     [BrowserFact]
@@ -92,14 +92,14 @@ public sealed class PageTests(Chromium browser)
         await tab.Page.EvaluateAsync("fetch('api/lessons')"); // the page has done by then what it does with it
 
         await tab.Page.Locator("#story h1").GetByText("Did one cause the other?").WaitForAsync();
-        await tab.Page.Locator("#answer").GetByText("Compare the lists of the two requests.").WaitForAsync();
+        await tab.Page.Locator("#quiz").GetByText("Lamport clocks alone cannot tell.").WaitForAsync();
     }
 
     [BrowserFact]
     public async Task A_lesson_shows_what_is_still_to_come_only_after_its_answer()
     {
         await using Site site = await Site.StartAsync(new UiOptions());
-        await using Tab tab = await browser.OpenAsync(site.PageOf("/worlds?lesson=tie"));
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/worlds?lesson=spared"));
         await tab.Page.Locator("#answer .why").WaitForAsync();
         (await CountColoursToComeAsync(tab.Page)).Should().Be(1, "nothing but the ground is seen there");
 
@@ -118,7 +118,7 @@ public sealed class PageTests(Chromium browser)
 
         await tab.Page.GetByLabel("Amount").FillAsync("1.01");
         await tab.Page.GetByText("The hash catches it.").WaitForAsync();
-        await tab.Page.GetByLabel("Compute the hashes anew").CheckAsync();
+        await tab.Page.GetByLabel("Recompute the hashes").CheckAsync();
         await tab.Page.GetByText("The signature catches it.").WaitForAsync();
 
         (await tab.Page.Locator("#verdict").InnerTextAsync()).Should().Contain("did not sign request (8,1)");

@@ -16,15 +16,15 @@ public sealed class ReadmePictureTests(Chromium browser)
         await using Site site = await Site.StartAsync(new UiOptions { File = "Pages/live.jsonl" });
         await using Tab tab = await browser.OpenAsync(site.PageOf("/"), height: 860);
         ILocator story = tab.Page.Locator("#story");
-        await story.GetByText("is inside").WaitForAsync();
+        await story.GetByText("holds the lock").WaitForAsync();
 
         if (Environment.GetEnvironmentVariable("BLOCKCHAIN_UPDATE") == "1")
         {
             await tab.Page.ScreenshotAsync(new() { Path = Repository.PathOf("docs", "live.png") });
         }
 
-        (await story.Locator("h1").TextContentAsync()).Should().Be("3carol is inside and pays 3.00 to alice.");
+        (await story.Locator("h1").TextContentAsync()).Should().Be("3carol holds the lock and pays 3.00 to alice.");
         (await story.Locator("p").TextContentAsync()).Should().Be(
-            "Next is 1alice: of those who wait, alice's number is the smallest, 28. After alice: 2bob.");
+            "Next is 1alice: its timestamp (28,1) is the earliest of the pending requests. After alice: 2bob.");
     }
 }

@@ -54,12 +54,12 @@ public sealed class VerdictTests(Chromium browser)
             """;
         (ProtocolRules Rule, string Word, string Expected)[] cases =
         [
-            (ProtocolRules.Fifo, "fifo", "client N and client N are both inside. REQUEST REPLY"),
-            (ProtocolRules.Epoch, "epoch", "The bank takes a payment of an old view. block"),
-            (ProtocolRules.Dedup, "dedup", "The bank refuses client N, which is inside. block REFUSED"),
+            (ProtocolRules.Fifo, "fifo", "client N and client N both hold the lock. REQUEST REPLY"),
+            (ProtocolRules.Epoch, "epoch", "The bank accepts a transfer from an old view. block"),
+            (ProtocolRules.Dedup, "dedup", "The bank rejects client N, which holds the lock. block REFUSED"),
             (ProtocolRules.Catchup, "catchup", "client N pays without knowing the ledger. REFUSED"),
             (ProtocolRules.Rejoin, "rejoin", "client N can never pay again."),
-            (ProtocolRules.OneBank, "one-bank", "Two banks have written into one ledger."),
+            (ProtocolRules.OneBank, "one-bank", "Two banks wrote to the same ledger."),
         ];
 
         foreach ((ProtocolRules rule, string word, string expected) in cases)

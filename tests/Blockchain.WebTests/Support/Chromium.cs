@@ -40,6 +40,7 @@ public sealed class Chromium : IAsyncLifetime
         {
             ViewportSize = new ViewportSize { Width = width, Height = height },
             ColorScheme = isDark ? ColorScheme.Dark : ColorScheme.Light,
+            Offline = address.IsFile,
         });
         Tab tab = new(context, await context.NewPageAsync());
         await tab.Page.GotoAsync(address.ToString());

@@ -22,6 +22,9 @@ internal sealed class FakeBank : IAsyncDisposable
 
     public SampleLedger Ledger { get; } = SampleLedger.Create();
 
+    /// <summary>How many blocks at the end of the ledger are not served yet.</summary>
+    public int WithheldBlocks { get; set; }
+
     /// <param name="port">0 for a free one.</param>
     public static async Task<FakeBank> StartAsync(int port = 0)
     {
@@ -46,7 +49,7 @@ internal sealed class FakeBank : IAsyncDisposable
         app.MapGet("/accounts/{id}", (int id) => TypedResults.Ok(
             new AccountDto(id, $"client-{id}", "7.50", new string('0', 130))));
         app.MapGet("/ledger", (long from) => TypedResults.Bytes(
-            BlockStream.Write([.. Ledger.Blocks.Skip((int)from)]), BlockStream.ContentType));
+            BlockStream.Write([.. Ledger.Blocks.SkipLast(WithheldBlocks).Skip((int)from)]), BlockStream.ContentType));
         app.MapGet("/checkpoint", () => TypedResults.Ok(WireConvert.ToDto(
             Ledger.CheckpointAt(10), Ledger.LedgerId, SampleLedger.Public(Ledger.BankKey))));
         app.MapGet("/steps", (CancellationToken cancel) => TypedResults.ServerSentEvents(FollowAsync(cancel)));

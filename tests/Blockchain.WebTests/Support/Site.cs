@@ -23,6 +23,8 @@ internal sealed class Site : IAsyncDisposable
 
     public string Key => _host.Address.Fragment["#key=".Length..];
 
+    public Uri? Classroom => _host.ClassroomAddress;
+
     public string Origin => _host.Address.GetLeftPart(UriPartial.Authority);
 
     public static async Task<Site> StartAsync(UiOptions options)

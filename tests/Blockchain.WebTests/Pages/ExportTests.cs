@@ -1,0 +1,82 @@
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Core.Tracing;
+using Blockchain.Host.Http;
+using Blockchain.Simulator.Lessons;
+using Blockchain.Web;
+using Blockchain.Web.Export;
+using Blockchain.WebTests.Support;
+using Microsoft.Playwright;
+
+namespace Blockchain.WebTests.Pages;
+
+/// <summary>Exported pages, opened from disk with the browser offline.</summary>
+[Collection(BrowserTests.Name)]
+public sealed class ExportTests(Chromium browser) : IDisposable
+{
+    private const string Markup = "</script><img src=x><!-- $& {{content}} é";
+    private static readonly Token Request = new(1, 1);
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    [BrowserFact]
+    public async Task The_Save_menu_writes_a_page_that_shows_a_memo_as_text()
+    {
+        Transfer transfer = new(default, 1, 2, new Money(100), Markup, 0, string.Empty);
+        await File.WriteAllLinesAsync(PathOf("run.jsonl"), Trace("ui", Entry(transfer)));
+        await using (Site site = await Site.StartAsync(new UiOptions { File = PathOf("run.jsonl") }))
+        {
+            await using Tab online = await browser.OpenAsync(site.PageOf("/"));
+            IDownload saved = await online.Page.RunAndWaitForDownloadAsync(
+                () => online.Page.GetByLabel("Save").SelectOptionAsync("html"));
+            await saved.SaveAsAsync(PathOf("run.html"));
+        }
+
+        await using Tab tab = await browser.OpenAsync(new Uri(PathOf("run.html")));
+
+        (await tab.Page.Locator("#story").InnerTextAsync()).Should().Contain(Markup);
+        tab.Complaints.Should().BeEmpty();
+    }
+
+    [BrowserFact]
+    public async Task A_lab_failure_shows_the_nodes_own_output_and_no_queue()
+    {
+        ClientStep step = Entry() with { Node = new NodeOutput("requests the lock", Markup, ["q=[1]"]) };
+        await File.WriteAllTextAsync(PathOf("lab.html"), StandalonePage.OfTrace(Markup, Trace("lab", step)));
+
+        await using Tab tab = await browser.OpenAsync(new Uri(PathOf("lab.html")));
+
+        (await tab.Page.Locator(".now samp").TextContentAsync()).Should().Be($"note: {Markup}\nstderr: q=[1]");
+        (await tab.Page.Locator(".now .token, img").CountAsync()).Should().Be(0);
+        tab.Complaints.Should().BeEmpty();
+    }
+
+    [BrowserFact]
+    public async Task The_lesson_site_plays_both_networks_from_files_under_one_megabyte()
+    {
+        await using Tab tab = await browser.OpenAsync(
+            new Uri(LessonSite.Write(_folder.FullName, CancellationToken.None)));
+
+        await tab.Page.GetByText("Finality").ClickAsync();
+        await tab.Page.Locator(".mined").First.WaitForAsync();
+        await tab.Page.GetByText("Next lesson").ClickAsync();
+        await tab.Page.GetByLabel("Next step").ClickAsync();
+
+        (await tab.Page.Locator("#sent").InnerTextAsync()).Should().Contain("1 REPLY");
+        _folder.GetFiles().Should().HaveCount(Lesson.All.Count + 1).And.OnlyContain(file => file.Length < 1_000_000);
+        tab.Complaints.Should().BeEmpty();
+    }
+
+    private static ClientStep Entry(params Transfer[] transfers) =>
+        new(1, 1, null, [], [new ClientEvent.Requested(Request, transfers), new ClientEvent.Entered(Request)])
+        {
+            IsInside = true,
+            Queue = [new(Request, transfers, 0, 0)],
+        };
+
+    private static string[] Trace(string command, ClientStep step) =>
+        [TraceJson.Header(command), TraceJson.Write(step)];
+
+    private string PathOf(string name) => Path.Combine(_folder.FullName, name);
+}
