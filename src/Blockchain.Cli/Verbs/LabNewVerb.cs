@@ -13,10 +13,10 @@ internal static class LabNewVerb
     {
         string languages = string.Join(", ", Starter.All.Select(starter => starter.Language));
         Argument<string> language = new("LANGUAGE") { Description = $"One of {languages}." };
-        Argument<string> folder = new("DIR") { Description = "The folder to make." };
+        Argument<string> folder = new("DIR") { Description = "The folder to create." };
         return Verb.Create(
             "lab new",
-            "Makes a folder with the beginning of a node: it reads every event, and does nothing yet.",
+            "Creates a starter template that handles the input and output of a node.",
             "blockchain lab new python my-node",
             [language, folder],
             context =>
@@ -25,9 +25,9 @@ internal static class LabNewVerb
                 string path = context.Parsed.GetValue(folder)!;
                 Starter starter = Starter.All.FirstOrDefault(starter => starter.Language == name)
                     ?? throw new CliException(
-                        ExitCode.Usage, $"there is no beginning in '{name}'. There is one in {languages}.");
+                        ExitCode.Usage, $"there is no starter template for '{name}'. Choose from {languages}.");
                 starter.Write(path);
-                Console.Out.WriteLine($"{path} is ready. Read its README.md, and fill in 'step'. Then, there:");
+                Console.Out.WriteLine($"{path} is ready. Read its README.md, implement 'step', then run there:");
                 string judge = Invocation.Here($"blockchain lab --node \"{starter.Run}\"", fromElsewhere: true);
                 foreach (string line in new[] { starter.Build, judge })
                 {

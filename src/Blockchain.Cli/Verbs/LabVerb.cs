@@ -1,12 +1,9 @@
 using System.CommandLine;
-using System.Diagnostics;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
 using Blockchain.Lab.Exams;
-using Blockchain.Lab.Programs;
 using Blockchain.Lab.Schedules;
-using Blockchain.Simulator.Worlds;
 
 namespace Blockchain.Cli.Verbs;
 
@@ -14,38 +11,30 @@ namespace Blockchain.Cli.Verbs;
 /// whenever the same program is judged.</summary>
 internal static class LabVerb
 {
-    private const long ProgressEveryMs = 5_000;
-    private static readonly string Names = string.Join(", ", Level.All.Select(level => level.Name));
+    private static readonly LabSettings Search = new("exclusion");
 
     private static readonly Setting<string> Node = new(
-        "--node", "The command that starts the program to be judged.", "COMMAND", null, Texts.Text);
-
-    private static readonly Setting<IReadOnlyList<Level>> Levels = new(
-        "--level", $"What it is judged at: {Names}, or all.", "LEVEL", "exclusion", ParseLevel);
-
-    private static readonly Setting<(ulong First, ulong Last)> Seeds = new(
-        "--seeds", "Seeds of the random orders that follow when every order of a small world has passed.", "SEEDS",
-        "1..1000", ParseSeeds);
-
-    private static readonly Setting<TimeSpan> Patience = new(
-        "--patience", "How long the program may take for an answer, its start included.", "DURATION", "10s",
-        Texts.PositiveDuration);
+        "--node", "The command that starts your node.", "COMMAND", null, Texts.Text);
 
     private static readonly Setting<string> Trace = new(
-        "--trace", "Writes the schedule of the first failure into this file (.jsonl), which 'ui --open' shows.", "FILE",
-        null, Texts.Path);
+        "--trace", "Save the first counterexample (.jsonl) for --replay and 'ui --open'.", "FILE", null, Texts.Path);
+
+    private static readonly Setting<string> Html = new(
+        "--html", "Save the first counterexample as a page that plays offline.", "FILE", null, Texts.Path);
+
+    private static readonly Setting<SavedSchedule> Replay = new(
+        "--replay", "Run only the schedule that --trace saved in this file.", "FILE", null,
+        text => LabFiles.ReadSchedule(Texts.Path(text)));
 
     private static readonly Setting<string> JUnit = new(
-        "--junit", "Writes the results into this file, as GitHub, GitLab and others read them.", "FILE", null,
-        Texts.Path);
+        "--junit", "Write the results as JUnit XML.", "FILE", null, Texts.Path);
 
     private static readonly Setting<string> Gradescope = new(
-        "--gradescope", "Writes the results into this file, as Gradescope reads them, with points.", "FILE", null,
-        Texts.Path);
+        "--gradescope", "Write Gradescope's results.json, with points and without seeds.", "FILE", null, Texts.Path);
 
     private static readonly Option<bool> Json = new("--json")
     {
-        Description = "Prints an object of JSON for each level.",
+        Description = "Print one JSON object per level.",
     };
 
     /// <summary>Makes the verb.</summary>
@@ -53,15 +42,16 @@ internal static class LabVerb
     {
         Command lab = Verb.Create(
             "lab",
-            "Judges a node that you wrote, in any language, in every order of messages, and shows why it fails.",
+            "Checks your own mutual exclusion algorithm, in any language, and shows a counterexample.",
             "blockchain lab new python my-node\nblockchain lab --node \"python3 node.py\"\n"
                 + "blockchain lab --node \"python3 node.py\" --level all --junit lab.xml",
             [
-                Node.Option, Levels.Option, Seeds.Option, Patience.Option, Trace.Option, Json, JUnit.Option,
+                Node.Option, .. Search.Symbols, Trace.Option, Html.Option, Replay.Option, Json, JUnit.Option,
                 Gradescope.Option,
             ],
             context => Task.FromResult(Run(context)));
         lab.Subcommands.Add(LabNewVerb.Create());
+        lab.Subcommands.Add(LabGradeVerb.Create());
         return lab;
     }
 
@@ -69,70 +59,60 @@ internal static class LabVerb
     {
         SettingsReader settings = context.Settings;
         string? command = settings.Read(Node);
-        IReadOnlyList<Level> levels = settings.Read(Levels) ?? [];
-        (ulong first, ulong last) = settings.Read(Seeds);
-        TimeSpan patience = settings.Read(Patience);
+        (Level[] levels, GradingOptions options) = Search.Read(settings, settings.Read(Replay));
         if (!settings.IsGiven(Node))
         {
-            settings.Fault("--node is missing. Say how your program is started: --node \"python3 node.py\"");
+            settings.Fault("--node is missing. Give the command that starts your node: --node \"python3 node.py\"");
         }
 
-        (string? trace, string? junit, string? gradescope) =
-            (settings.Read(Trace), settings.Read(JUnit), settings.Read(Gradescope));
+        string? trace = LabSettings.ReadOutput(settings, Trace);
+        string? html = LabSettings.ReadOutput(settings, Html);
+        string? junit = LabSettings.ReadOutput(settings, JUnit);
+        string? gradescope = LabSettings.ReadOutput(settings, Gradescope);
         bool isJson = settings.Read(Json);
-        foreach (string file in new[] { trace, junit, gradescope }.OfType<string>())
-        {
-            if (!Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(file))))
-            {
-                settings.Fault($"{file} cannot be written: its folder does not exist. Make it first.");
-            }
-        }
-
         settings.ThrowIfFaulty();
+        Grader grader = new(options, LabSettings.Report, context.Stopping);
         List<Verdict> verdicts = [];
         // Side by side, since the lab and a program wait for each other most of the time.
         foreach (Verdict verdict in levels.AsParallel().AsOrdered().WithCancellation(context.Stopping)
-            .WithMergeOptions(ParallelMergeOptions.NotBuffered).Select(Judge))
+            .WithMergeOptions(ParallelMergeOptions.NotBuffered).Select(level => grader.Grade(command!, level)))
         {
+            // One mistake often breaks several levels: only the first is explained.
             bool isFirst = verdicts.TrueForAll(one => one.Broken is null);
             verdicts.Add(verdict);
-            Console.Out.Write(isJson ? $"{Grades.Json(verdict)}\n" : Describe(verdict, isFirst));
+            Console.Out.Write(isJson ? $"{Grades.Json(verdict)}\n" : Grades.Text(verdict, isFirst));
         }
 
         Write(junit, Grades.JUnit(verdicts));
         Write(gradescope, Grades.Gradescope(verdicts));
         Verdict? failed = verdicts.Find(verdict => verdict.Steps > 0);
-        if (failed is not null && trace is not null)
+        if (failed is not null)
         {
-            SoakRecordings.Write(trace, $"lab --level {failed.Level.Name}", failed.Film);
+            Write(trace, LabFiles.Trace(failed));
+            Write(html, LabFiles.Html(failed));
+            Console.Out.Write(isJson ? null : NextSteps(trace, html));
+        }
+        else if ((html ?? trace) is { } unused)
+        {
+            LabSettings.Report($"there is no counterexample, so {unused} was not written");
         }
 
-        if (failed is not null && !isJson)
+        return verdicts.Min(verdict => verdict.Broken) switch
         {
-            Console.Out.WriteLine(trace is null
-                ? "To see the schedule as a picture, add --trace steps.jsonl."
-                : Invocation.Here($"its picture: blockchain ui --open {trace}"));
-        }
-
-        return verdicts.Exists(verdict => verdict.Broken == Rule.Program) ? ExitCode.Usage
-            : verdicts.Exists(verdict => verdict.Broken is not null) ? ExitCode.Failed
-            : ExitCode.Done;
-
-        Verdict Judge(Level level) => new Exam(
-            () => new NodeProcess(command!, patience, context.Stopping),
-            first,
-            last,
-            Progress(level, last - first + 1),
-            context.Stopping).Judge(level);
+            null => ExitCode.Done,
+            Rule.Program => ExitCode.Usage,
+            Rule.Timeout => ExitCode.Unreachable,
+            _ => ExitCode.Failed,
+        };
     }
 
-    /// <summary>One mistake often breaks several levels: only the first is explained.</summary>
-    private static string Describe(Verdict verdict, bool isFirst)
+    private static string NextSteps(string? trace, string? html)
     {
-        string line = $"{verdict.Level.Name,-10} {(verdict.Broken is null ? "passed" : "FAILED")}  {verdict.Summary}\n";
-        return verdict.Broken is null ? line
-            : isFirst ? $"{line}\n{verdict.Explanation}\n"
-            : $"{line}{string.Empty,-19}--level {verdict.Level.Name} tells more\n";
+        string view = html is not null ? $"open {html}"
+            : trace is not null ? Invocation.Here($"blockchain ui --open {trace}")
+            : "add --html failure.html";
+        string rerun = trace is null ? "save it with --trace failure.jsonl" : $"add --replay {trace}";
+        return $"To view this schedule in a browser: {view}\nTo rerun it after a fix: {rerun}\n";
     }
 
     private static void Write(string? file, string text)
@@ -142,28 +122,4 @@ internal static class LabVerb
             File.WriteAllText(file, text);
         }
     }
-
-    private static Action<ulong> Progress(Level level, ulong seeds)
-    {
-        Stopwatch watch = Stopwatch.StartNew();
-        return done =>
-        {
-            if (watch.ElapsedMilliseconds >= ProgressEveryMs)
-            {
-                watch.Restart();
-                Console.Error.WriteLine($"lab: {level.Name}, {done} of {seeds} seeds");
-            }
-        };
-    }
-
-    private static IReadOnlyList<Level> ParseLevel(string text) => text == "all"
-        ? Level.All
-        : Level.All.FirstOrDefault(level => level.Name == text) is { } one
-            ? [one]
-            : throw new FormatException($"the levels are {Names}, and all");
-
-    private static (ulong First, ulong Last) ParseSeeds(string text) =>
-        SoakOptions.TryParseSeeds(text, out ulong first, out ulong last)
-            ? (first, last)
-            : throw new FormatException(SoakOptions.SeedsRule);
 }

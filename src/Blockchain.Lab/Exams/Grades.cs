@@ -10,11 +10,22 @@ public static class Grades
     private static readonly JsonSerializerOptions Indented = new()
     {
         WriteIndented = true,
+        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
         NewLine = "\n",
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
     private static readonly JsonSerializerOptions OneLine = new(Indented) { WriteIndented = false };
+
+    /// <summary>A verdict as text, with the explanation of a failure or a pointer to it.</summary>
+    public static string Text(Verdict verdict, bool isExplained)
+    {
+        string line = $"{verdict.Level.Name,-10} {verdict.Status,-7} {verdict.Summary}\n"
+            + (verdict.Remark is null ? null : $"{string.Empty,-19}Remark: {verdict.Remark}\n");
+        return verdict.Broken is null ? line
+            : isExplained ? $"{line}\n{verdict.Explanation}\n"
+            : $"{line}{string.Empty,-19}Run with --level {verdict.Level.Name} for details.\n";
+    }
 
     /// <summary>A verdict as a line of JSON.</summary>
     public static string Json(Verdict verdict) => JsonSerializer.Serialize(
@@ -28,6 +39,9 @@ public static class Grades
             explanation = verdict.Explanation,
             steps = verdict.Steps,
             seed = verdict.Seed,
+            checks = Schedules.CheckNames.Format(verdict.Level.Checks).Split(','),
+            remark = verdict.Remark,
+            searched = verdict.Searched,
         },
         OneLine);
 
@@ -59,13 +73,14 @@ public static class Grades
     public static string Gradescope(IEnumerable<Verdict> verdicts) => JsonSerializer.Serialize(
         new
         {
-            tests = verdicts.Select(verdict => new
+            stdout_visibility = "hidden",
+            tests = verdicts.Select(verdict => verdict.WithoutSeeds()).Select(verdict => new
             {
                 name = verdict.Level.Name,
-                score = verdict.Broken is null ? verdict.Level.Points : 0,
+                score = verdict.Score,
                 max_score = verdict.Level.Points,
                 status = verdict.Broken is null ? "passed" : "failed",
-                output = $"{verdict.Summary}\n{verdict.Explanation}",
+                output = $"{verdict.Summary}\n{verdict.Explanation}{verdict.Remark}",
             }),
         },
         Indented) + "\n";

@@ -22,5 +22,39 @@ public sealed record Verdict(Level Level, string Summary)
     /// <summary>The same schedule for the live picture; empty when there is none.</summary>
     public IReadOnlyList<TraceEvent> Film => Steps == 0 ? [] : [.. Pictures.Film.Of(Schedule!, Summary)];
 
+    /// <summary>An observation that does not affect the result.</summary>
+    public string? Remark { get; init; }
+
+    /// <summary>How much was searched.</summary>
+    public SearchTotals? Searched { get; init; }
+
+    /// <summary>The points earned.</summary>
+    public int Score => Broken is null ? Level.Points : 0;
+
+    /// <summary>"passed", "FAILED" or "TIMEOUT".</summary>
+    public string Status => Broken switch { null => "passed", Rule.Timeout => "TIMEOUT", _ => "FAILED" };
+
+    /// <summary>The failing schedule in a form that can be replayed; null if there is none.</summary>
+    public SavedSchedule? Replay => Schedule is null ? null : SavedSchedule.Of(Schedule);
+
     internal Trial? Schedule { get; init; }
+
+    /// <summary>The only part of the summary or explanation that names seeds.</summary>
+    internal string? SeedText { get; init; }
+
+    /// <summary>The verdict as a student may see it when the seeds are unpublished.</summary>
+    public Verdict WithoutSeeds() => SeedText is null ? this : this with
+    {
+        Summary = Summary.Replace(SeedText, null, StringComparison.Ordinal),
+        Explanation = Explanation.Replace(SeedText, null, StringComparison.Ordinal),
+        Seed = null,
+        SeedText = null,
+    };
+
+    internal static Verdict OfProgramFault(Level level, string message)
+    {
+        string[] lines = message.Split('\n', 2);
+        string rest = lines.Length > 1 ? lines[1] + "\n" : string.Empty;
+        return new Verdict(level, lines[0]) { Broken = Rule.Program, Explanation = rest };
+    }
 }

@@ -9,7 +9,7 @@ internal static class Diagram
     private const int Gap = 2;
     private const int MostSteps = 60;
     private const int Beginning = 20;
-    private const int MostNote = 60;
+    private const int MostNote = 48;
 
     /// <summary>Draws it; of a long one the beginning.</summary>
     public static string Of(Trial trial)
@@ -39,7 +39,7 @@ internal static class Diagram
 
         foreach (Sent one in trial.OnTheWay.Take(MostSteps))
         {
-            text.Append($"       still on its way: {one.Name} from {one.From} to {one.To}, sent in step {one.Step}\n");
+            text.Append($"       still in flight: {one.Name} from {one.From} to {one.To}, sent in step {one.Step}\n");
         }
 
         return text.ToString();
@@ -56,7 +56,7 @@ internal static class Diagram
         yield return step.What;
         foreach (IGrouping<string, Sent> same in step.Out.GroupBy(one => one.Name))
         {
-            yield return $"  sends {same.Key} to {string.Join(" and ", same.Select(one => one.To))}";
+            yield return $"  sends {same.Key} to {string.Join(", ", same.Select(one => one.To))}";
         }
 
         if (step.IsEntry)
@@ -64,10 +64,17 @@ internal static class Diagram
             yield return "  ENTERS";
         }
 
-        if (step.Note is { } note)
+        IEnumerable<string> note = step.Note is null ? [] : Wrap("note: ", step.Note);
+        foreach (string line in note.Concat((step.Life?.Stderr ?? []).SelectMany(text => Wrap("stderr: ", text))))
         {
-            string plain = string.Concat(note.Select(one => char.IsControl(one) ? ' ' : one));
-            yield return $"  {(plain.Length > MostNote ? plain[..MostNote] + "…" : plain)}";
+            yield return line;
         }
+    }
+
+    private static IEnumerable<string> Wrap(string label, string text)
+    {
+        const int MaxLines = 8;
+        return text.EnumerateRunes().Chunk(MostNote).Take(MaxLines + 1).Select((part, line) =>
+            $"  {(line == 0 ? label : new string(' ', label.Length))}{(line < MaxLines ? string.Concat(part) : "…")}");
     }
 }

@@ -6,8 +6,8 @@ using Blockchain.Lab.Schedules;
 
 namespace Blockchain.Lab.Pictures;
 
-/// <summary>A schedule as the steps that the live picture draws. The queues are those of a client that keeps to
-/// Lamport's rules, since a program does not show its own.</summary>
+/// <summary>A schedule as the steps that the live picture draws. It shows only what the node reported: the lab
+/// cannot see its queue.</summary>
 internal static class Film
 {
     private const int StepMs = 100;
@@ -37,9 +37,13 @@ internal static class Film
             {
                 yield return new TraceEvent.Stopped(now, step.Client, IsPaused: false);
             }
-            else if (step.Kind != EventKind.Lose)
+            else if (step.Kind == EventKind.Lose)
             {
-                yield return Draw(step, now, trial.Count, sent => new TracedMessage(
+                yield return new TraceEvent.Noted(now, step.Client, step.What);
+            }
+            else
+            {
+                yield return Draw(step, now, sent => new TracedMessage(
                     sent.Message!.Kind.ToUpperInvariant(), sent.From, sent.To, sent.About)
                 {
                     Epoch = 1,
@@ -52,24 +56,20 @@ internal static class Film
         yield return new TraceEvent.Verdict(now + StepMs, violation);
     }
 
-    private static ClientStep Draw(Step step, double now, int count, Func<Sent, TracedMessage> message) =>
+    private static ClientStep Draw(Step step, double now, Func<Sent, TracedMessage> message) =>
         new(
             now,
             step.Client,
             step.Got?.Message is null ? null : message(step.Got),
             [.. step.Out.Select(message)],
-            [.. Tell(step, step.Token ?? new Token(step.Clock, step.Client))])
+            [.. Tell(step, step.Token ?? new Token(0, step.Client))])
         {
             ClockBefore = step.ClockBefore,
             Clock = step.Clock,
             Epoch = 1,
             IsInside = step.IsInside,
-            Queue =
-            [
-                .. step.Queue.Select(token => new QueueEntry(
-                    token, [], token == step.Token ? count - 1 - step.Unheard.Count : 0, count - 1)),
-            ],
-            Unheard = step.Unheard,
+            Queue = step.HasRequest ? [new QueueEntry(step.Token ?? new Token(0, step.Client), [], 0, 0)] : [],
+            Node = new NodeOutput(step.What, step.Note, step.Life?.Stderr ?? []),
         };
 
     private static IEnumerable<ClientEvent> Tell(Step step, Token token)

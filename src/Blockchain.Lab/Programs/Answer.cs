@@ -38,7 +38,7 @@ internal sealed record Answer(
         catch (InvalidOperationException)
         {
             throw new ProgramFaultException(
-                $"a text has half a character, such as \\ud800 alone:\n    {Characters.Plain(line)}");
+                $"a string contains an unpaired surrogate, such as \\ud800:\n    {Characters.Plain(line)}");
         }
     }
 
@@ -47,24 +47,24 @@ internal sealed record Answer(
         JsonObject answer = Parse(line, question);
         if (answer.Select(field => field.Key).FirstOrDefault(IsUnknown) is { } key)
         {
-            throw Refuse($"\"{key}\" is nothing that an answer has; it has send, enter, note and chain");
+            throw Refuse($"unknown field \"{key}\"; a response can have send, enter, note and chain");
         }
 
         JsonNode? enter = answer["enter"];
         if (enter is not null && enter.GetValueKind() is not (JsonValueKind.True or JsonValueKind.False))
         {
-            throw Refuse("\"enter\" is true or false");
+            throw Refuse("\"enter\" must be true or false");
         }
 
         if (answer["send"] is { } sends and not JsonArray)
         {
-            throw Refuse("\"send\" is a list: [{\"to\":1,\"kind\":\"request\",\"clock\":1}]");
+            throw Refuse("\"send\" must be an array: [{\"to\":1,\"kind\":\"request\",\"clock\":1}]");
         }
 
         IEnumerable<Message> send = (answer["send"] as JsonArray ?? []).Select(one =>
             one is JsonObject message
                 ? ReadMessage(message)
-                : throw Refuse("\"send\" has something that is no message"));
+                : throw Refuse("\"send\" must contain only objects"));
         return new Answer(
             [.. send.OrderBy(message => message.To)],
             enter?.GetValue<bool>() ?? false,
@@ -82,13 +82,13 @@ internal sealed record Answer(
 
             if (message.ContainsKey("type"))
             {
-                throw Refuse("what a message is stands in its \"kind\"; \"type\" is the lab's");
+                throw Refuse("put the message's name in \"kind\"; \"type\" is reserved");
             }
 
             long clock = 0;
             if (message["clock"] is { } value && !(value is JsonValue number && number.TryGetValue(out clock)))
             {
-                throw Refuse("\"clock\" is a whole number");
+                throw Refuse("\"clock\" must be an integer");
             }
 
             bool hasClock = message["clock"] is not null;
@@ -134,7 +134,7 @@ internal sealed record Answer(
 
         string shown = Characters.Plain(line.Length > 300 ? line[..300] + "…" : line);
         throw new ProgramFaultException(
-            $"the answer is no object of JSON:\n    {shown}\nto\n    {question}\nOnly answers go to standard output. "
-            + "Print what you want to see to standard error, or answer it as \"note\": then it stands in the diagram.");
+            $"the response is not a JSON object:\n    {shown}\nThe input was\n    {question}\n"
+            + "Standard output is for responses only. Write debug output to standard error or to \"note\".");
     }
 }

@@ -21,6 +21,9 @@ internal sealed class Life(Life? before, string input, Answer answer, int client
     /// <summary>Tells lives apart.</summary>
     public int Number => number;
 
+    /// <summary>What the node wrote to standard error for this input. Captured only for a counterexample.</summary>
+    public IReadOnlyList<string> Stderr { get; set; } = [];
+
     /// <summary>What came next, by the line that was given.</summary>
     public Dictionary<string, Life> Next { get; } = [];
 

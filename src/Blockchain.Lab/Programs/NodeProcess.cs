@@ -3,7 +3,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
-using Blockchain.Core.Bytes;
 
 namespace Blockchain.Lab.Programs;
 
@@ -12,7 +11,6 @@ namespace Blockchain.Lab.Programs;
 public sealed partial class NodeProcess : INode
 {
     private const int MostBytes = 65_536;
-    private const int MostErrorLines = 24; // Node.js prints 12 behind what is wrong
     private static readonly TimeSpan MostToEnd = TimeSpan.FromSeconds(5);
 
     // Set for the program and inherited by what it starts, so that also a process that has left its parent is found.
@@ -24,7 +22,7 @@ public sealed partial class NodeProcess : INode
     private readonly Stream _output;
     private readonly TimeSpan _patience;
     private readonly CancellationToken _cancel;
-    private readonly Queue<string> _errors = [];
+    private readonly OutputTail _errors;
     private readonly byte[] _buffer = new byte[MostBytes];
     private readonly Timer _watch;
     private readonly CancellationTokenRegistration _stop;
@@ -38,9 +36,26 @@ public sealed partial class NodeProcess : INode
     /// <param name="cancel">Says that its end is no fault of its own.</param>
     /// <exception cref="ProgramFaultException">It cannot be started.</exception>
     public NodeProcess(string command, TimeSpan patience, CancellationToken cancel)
+        : this(command, directory: null, stderrFile: null, patience, cancel)
+    {
+    }
+
+    /// <summary>Starts it in a directory, optionally with standard error redirected to a file (Unix only).</summary>
+    internal NodeProcess(
+        string command, string? directory, string? stderrFile, TimeSpan patience, CancellationToken cancel)
     {
         (_patience, _cancel) = (patience, cancel);
         string[] words = [.. Word().Matches(command).Select(word => word.Value.Replace("\"", string.Empty))];
+        if (directory is not null && words.Length > 0 && words[0].Contains('/'))
+        {
+            words[0] = Path.GetFullPath(words[0], directory);
+        }
+
+        if (stderrFile is not null)
+        {
+            words = ["/bin/sh", "-c", "exec \"$@\" 2>>\"$0\"", stderrFile, .. words];
+        }
+
         ProcessStartInfo start = new(words.FirstOrDefault() ?? string.Empty, words.Skip(1))
         {
             RedirectStandardInput = true,
@@ -51,8 +66,10 @@ public sealed partial class NodeProcess : INode
             StandardErrorEncoding = Encoding.UTF8,
             UseShellExecute = false,
             CreateNoWindow = true,
+            WorkingDirectory = directory,
         };
         start.Environment[Mark] = _mark;
+        start.Environment.Remove("BLOCKCHAIN__LAB__SEEDS"); // a node's output is shown to its author
         start.Environment["PYTHONHASHSEED"] = "0"; // without it the order of a set of strings is another each time
         start.Environment["PYTHONIOENCODING"] = "utf-8";
         start.Environment["PYTHONUNBUFFERED"] = "1";
@@ -70,8 +87,7 @@ public sealed partial class NodeProcess : INode
                 + "--node \"python3 node.py\".");
         }
 
-        _process.ErrorDataReceived += (_, line) => Keep(line.Data);
-        _process.BeginErrorReadLine();
+        _errors = new OutputTail(_process.StandardError);
         _input = _process.StandardInput.BaseStream;
         _output = _process.StandardOutput.BaseStream;
         _watch = new Timer(_ =>
@@ -104,6 +120,23 @@ public sealed partial class NodeProcess : INode
         _input.Close();
         string? line = ReadLine();
         return _isLate ? null : line;
+    }
+
+    /// <summary>Waits for a command that takes no input, such as a compiler.</summary>
+    /// <exception cref="ProgramFaultException">It failed or timed out.</exception>
+    internal void RunBuild()
+    {
+        _input.Close();
+        OutputTail output = new(_process.StandardOutput);
+        bool hasExited = _process.WaitForExit(_patience);
+        _cancel.ThrowIfCancellationRequested();
+        if (!hasExited || _process.ExitCode != 0)
+        {
+            Kill();
+            string[] lines = [.. output.Finish(MostToEnd), .. _errors.Finish(MostToEnd)];
+            throw new ProgramFaultException(
+                $"the build {(hasExited ? "failed" : "timed out")}.\n    {string.Join("\n    ", lines)}");
+        }
     }
 
     /// <inheritdoc/>
@@ -166,7 +199,7 @@ public sealed partial class NodeProcess : INode
             seen = _to;
             if (_to == MostBytes)
             {
-                throw new ProgramFaultException("an answer is longer than 64 KiB. One line of JSON is enough.");
+                throw new ProgramFaultException("a response is longer than 64 KiB.");
             }
 
             int got = _output.Read(_buffer, _to, MostBytes - _to);
@@ -183,52 +216,19 @@ public sealed partial class NodeProcess : INode
     {
         _process.WaitForExit(1_000);
         _cancel.ThrowIfCancellationRequested();
-        WaitForErrors();
+        Kill(); // A leftover child process may keep the pipe open.
         if (_isLate)
         {
             return new ProgramFaultException(string.Create(
                 CultureInfo.InvariantCulture,
-                $"no answer within {_patience.TotalSeconds} s.\nIt was given\n    {question}\nEach line needs one line "
-                + $"back, {{}} when there is nothing to do, and standard output must be flushed after it."));
+                $"no response within {_patience.TotalSeconds} s.\nThe input was\n    {question}\nWrite one line for "
+                + $"each input line, {{}} if there is nothing to do, and flush standard output."));
         }
 
-        lock (_errors)
-        {
-            string code = _process.HasExited ? $" with exit code {_process.ExitCode}" : string.Empty;
-            string said = _errors.Count > 0 ? $"\nand printed\n    {string.Join("\n    ", _errors)}" : string.Empty;
-            return new ProgramFaultException($"the program ended{code}.\nIt was given\n    {question}{said}");
-        }
-    }
-
-    // What it printed last is read by another thread. A process that it has left behind may keep the pipe open.
-    private void WaitForErrors()
-    {
-        Kill();
-        using CancellationTokenSource patience = new(MostToEnd);
-        try
-        {
-            _process.WaitForExitAsync(patience.Token).GetAwaiter().GetResult();
-        }
-        catch (OperationCanceledException)
-        {
-            // Then what has come must do.
-        }
-    }
-
-    private void Keep(string? line)
-    {
-        lock (_errors)
-        {
-            if (line is not null)
-            {
-                _errors.Enqueue(Characters.Plain(line.Length > 200 ? line[..200] : line));
-            }
-
-            if (_errors.Count > MostErrorLines)
-            {
-                _errors.Dequeue();
-            }
-        }
+        string[] errors = _errors.Finish(MostToEnd);
+        string code = _process.HasExited ? $" with code {_process.ExitCode}" : string.Empty;
+        string said = errors.Length > 0 ? $"\nand it printed\n    {string.Join("\n    ", errors)}" : string.Empty;
+        return new ProgramFaultException($"the program exited{code}.\nThe input was\n    {question}{said}");
     }
 
     private void Kill()

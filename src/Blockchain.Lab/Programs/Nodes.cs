@@ -42,9 +42,9 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
         if (node.End() is { } line)
         {
             throw new ProgramFaultException(
-                $"client {life.Client} printed a line that is no answer, since it had answered everything:\n"
-                + $"    {line}\n"
-                + "Print one line for each that comes in, and everything else to standard error.");
+                $"client {life.Client} printed an extra line after its last response:\n"
+                + $"    {Core.Bytes.Characters.Plain(line)}\n"
+                + "Write one line for each input line, and everything else to standard error.");
         }
     }
 
@@ -93,10 +93,10 @@ internal sealed class Nodes(Func<INode> start) : IDisposable
                 && Answer.Read(line, one.Input, one.Client, one.Count).Meaning != one.Answer.Meaning)
             {
                 throw new ProgramFaultException(
-                    $"client {one.Client} was given the same lines twice, and answered differently.\nTo\n"
-                    + $"    {one.Input}\nit said first\n    {one.Answer.Line}\nand then\n    {line}\n"
-                    + "Forget everything at init, and use no time, no thread and no random number. Sort what comes "
-                    + "from a set or a map: in some languages its order is another each time.") { IsWhole = true };
+                    $"client {one.Client} is not deterministic: the same inputs gave different responses.\nTo\n"
+                    + $"    {one.Input}\nit first responded\n    {one.Answer.Line}\nand then\n    {line}\n"
+                    + "Reset all state on init, and do not use time, threads or random numbers. Sort sets and "
+                    + "maps before iterating: their order can vary between runs.") { IsWhole = true };
             }
         }
     }

@@ -20,6 +20,9 @@ public enum Rule
 
     /// <summary>What comes later has a greater clock.</summary>
     Clock,
+
+    /// <summary>The search finishes within its time limit.</summary>
+    Timeout,
 }
 
 /// <summary>A broken rule.</summary>

@@ -21,6 +21,9 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
     /// <summary>How often somebody has entered.</summary>
     public int Entries { get; private set; }
 
+    /// <summary>The first harmless departure from Lamport's clock rules.</summary>
+    public string? Remark { get; private set; }
+
     /// <summary>Other clients of which a client has no message later than its own request.</summary>
     public static IEnumerable<Member> Silent(Member who, Token own, IEnumerable<Member> members) =>
         members.Where(other => other != who && other.State != MemberState.Gone && !who.HasLaterFrom(other.Id, own));
@@ -34,8 +37,8 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
         if (who.State != MemberState.Waiting)
         {
             Break(
-                Rule.Exclusion, $"Client {who.Id} enters and did not want to.",
-                "\"enter\" is for who has a request open.");
+                Rule.Exclusion, $"Client {who.Id} enters without having requested the lock.",
+                "Respond with \"enter\" only between \"want\" and \"leave\".");
             return;
         }
 
@@ -45,15 +48,14 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
         Entries++;
         if (other is not null)
         {
-            Break(Rule.Exclusion, $"Two clients are inside at once: {who} and {other}.", who.Early ?? other.Early);
-            return;
+            Break(Rule.Exclusion, $"Two clients hold the lock: {who} and {other}.", who.Early ?? other.Early);
         }
 
         Member? passed = members.FirstOrDefault(member =>
             member.State == MemberState.Waiting && member.Own is { } less && who.Own is { } own && less < own);
-        if (passed is not null)
+        if (passed is not null && !Breaches.ContainsKey(Rule.Exclusion))
         {
-            Break(Rule.Order, $"{Capital(who)} enters before {passed}, which is less and still waits.", who.Early);
+            Break(Rule.Order, $"{Capital(who)} enters before {passed}, an earlier pending request.", who.Early);
         }
 
         if (who.Pays is { } pays)
@@ -70,29 +72,23 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
         {
             Break(
                 Rule.Clock,
-                $"Client {who.Id} sends one request with the clocks {string.Join(" and ", clocks.Distinct())}.",
-                "A request is one event and has one clock, whoever gets it.");
+                $"Client {who.Id} sends one request with clocks {string.Join(" and ", clocks.Distinct())}.",
+                "A request is a single event: send the same clock to every client.");
         }
         else if (kind == EventKind.Want && clocks.Length == 0 && send.Count > 0)
         {
             Break(
-                Rule.Clock, $"Client {who.Id} sends a request without \"clock\".",
-                "All compare requests by their clocks.");
+                level.Checks.HasFlag(Checks.Clock) ? Rule.Clock : Rule.Order,
+                $"Client {who.Id} sends a request without \"clock\".",
+                "Requests are ordered by their clocks.");
         }
 
-        if (level.IsOrdered && clocks.Length > 0 && clocks.Min() <= Math.Max(who.Said, who.Told))
+        if (level.IsOrdered && level.Checks.HasFlag(Checks.Clock) && clocks.Length > 0)
         {
-            bool isHeard = who.Told >= clocks.Min();
-            Break(
-                Rule.Clock,
-                $"Client {who.Id} sends clock {clocks.Min()} after it has {(isHeard ? "received" : "sent")} clock "
-                    + $"{(isHeard ? who.Told : who.Said)}.",
-                isHeard
-                    ? "On each message the clock becomes the greater of both, and one more."
-                    : "The clock goes up by one with each event.");
+            CheckAdvance(who, clocks.Min(), isRequest: kind == EventKind.Want);
         }
 
-        who.Said = Math.Max(who.Said, clocks.DefaultIfEmpty().Max());
+        who.Said = clocks.Append(who.Said).Max();
     }
 
     /// <summary>Nothing happens any more: whoever still waits waits for ever.</summary>
@@ -100,9 +96,12 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
     {
         if (members.FirstOrDefault(member => member.State == MemberState.Waiting) is { } waiting)
         {
+            string silence = level.HasLoss
+                ? $"nothing was retransmitted for {Trial.MaxSilentTicks} ticks"
+                : "no message is in flight";
             Break(
                 Rule.Progress,
-                $"{Capital(waiting)} waits for ever: nobody is inside, and no message is on its way.",
+                $"{Capital(waiting)} waits forever: the lock is free and {silence}.",
                 BlockedBy(waiting));
         }
         else if (level.HasLedger)
@@ -119,9 +118,9 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
                 {
                     Break(
                         Rule.Chain,
-                        $"Client {member.Id} has another chain than the bank.\n    the bank   {right}\n"
-                            + $"    client {member.Id}   {answer.Chain ?? "no \"chain\" in its answer"}",
-                        "A payment is [clock, client, to, amount, status], with the clock of its request. The chain is "
+                        $"Client {member.Id}'s chain differs from the bank's.\n    the bank   {right}\n"
+                            + $"    client {member.Id}   {answer.Chain ?? "no \"chain\" in its response"}",
+                        "A transfer is [clock, client, to, amount, status], with its request's clock. The chain is "
                             + "sorted by clock and client.");
                 }
             }
@@ -130,33 +129,60 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
 
     /// <summary>Messages never come to an end.</summary>
     public void Endless(int steps) => Break(
-        Rule.Progress, $"After {steps} steps messages still go on, though nobody new wants to enter.",
+        Rule.Progress, $"Messages are still being sent after {steps} steps, with no new requests.",
         level.HasLoss
-            ? "Do not confirm a confirmation, and do not send it again when time passes."
-            : "An answer to an answer never ends: answer requests only.");
+            ? "Do not acknowledge or retransmit acknowledgments."
+            : "Replying to a reply never ends: reply only to requests.");
+
+    // Textbooks differ on which events advance the clock. What matters is that it never decreases, and that a request
+    // sorts after everything its sender has received.
+    private void CheckAdvance(Member who, long clock, bool isRequest)
+    {
+        long highest = Math.Max(who.Said, who.Told);
+        if (clock > highest)
+        {
+            return;
+        }
+
+        string text = $"Client {who.Id} sends clock {clock} after {(who.Told == highest ? "receiving" : "sending")} "
+            + $"clock {highest}.";
+        if (clock < highest || (isRequest && clock == who.Told))
+        {
+            Break(Rule.Clock, text, "On receiving a message, set your clock to the larger of the two, plus one.");
+        }
+        else
+        {
+            Remark ??= $"{text} This is harmless here, although Lamport's clock advances on every event.";
+        }
+    }
 
     /// <summary>What Lamport's rule 5 says against an entry; null when it allows it.</summary>
     private string? EarlyOf(Member who)
     {
-        if (who.Own is not { } own)
+        if (who.Own is not { } own || !level.Checks.HasFlag(Checks.Order))
         {
             return null;
         }
 
         return who.Queue.Min < own
-            ? $"Client {who.Id} had been told of {who.Queue.Min}, which is less than its own {own}, and entered."
+            ? $"Client {who.Id} entered although it had received {who.Queue.Min}, which precedes its own {own}."
             : Silent(who, own, members).FirstOrDefault() is { } silent
                 ? $"Client {who.Id} entered without a message from client {silent.Id} that is later than {own}. "
-                    + "Until then an older request may be on its way."
+                    + "Until then, an earlier request may be in flight."
                 : level.IsOrdered ? null
-                : "Here a later message can overtake an earlier one. Number them, and sort them.";
+                : "Messages can be reordered at this level. Add sequence numbers and process them in order.";
     }
 
     private string? BlockedBy(Member waiting)
     {
         if (members.All(other => other == waiting || other.State == MemberState.Gone))
         {
-            return "Nobody else is left, and the requests of the others are gone with them: it may enter at once.";
+            return "All other clients have crashed and their requests are void, so it may enter at once.";
+        }
+
+        if (!level.Checks.HasFlag(Checks.Order))
+        {
+            return null; // The remaining hints assume a timestamp-based algorithm.
         }
 
         if (waiting.Own is not { } own)
@@ -166,13 +192,13 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
 
         if (waiting.Queue.Min is var least && least < own)
         {
-            return $"It has been told of {least}, and not that client {least.Client} has left.";
+            return $"It has received request {least}, but no release from client {least.Client}.";
         }
 
         return Silent(waiting, own, members).FirstOrDefault() is { } silent
             ? $"It has no message from client {silent.Id} that is later than {own}."
-            : $"It has a later message from everybody who is there, and knows of no request less than {own}: it may "
-                + (level.IsOrdered ? "enter." : "enter. Or does it keep a message back, for one that never comes?");
+            : $"It has a later message from every live client and knows of no request before {own}: it may "
+                + (level.IsOrdered ? "enter." : "enter. Is it buffering a message behind one that never arrives?");
     }
 
     private void Pay(Member who, DuePayment pays)
@@ -186,6 +212,19 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
 
     private static string Capital(Member who) => $"C{who.ToString()[1..]}";
 
-    private void Break(Rule rule, string text, string? hint = null) =>
-        Breaches.TryAdd(rule, new Breach(rule, text, hint));
+    private void Break(Rule rule, string text, string? hint = null)
+    {
+        Checks needed = rule switch
+        {
+            Rule.Exclusion => Checks.Safety,
+            Rule.Progress => Checks.Liveness,
+            Rule.Order => Checks.Order,
+            Rule.Clock => Checks.Clock,
+            _ => default,
+        };
+        if (level.Checks.HasFlag(needed))
+        {
+            Breaches.TryAdd(rule, new Breach(rule, text, hint));
+        }
+    }
 }

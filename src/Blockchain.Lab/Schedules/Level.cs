@@ -27,6 +27,9 @@ public sealed record Level(string Name, int Points)
     /// <summary>Whether clients pay each other, and keep the chain.</summary>
     public bool HasLedger { get; private init; }
 
+    /// <summary>The properties to check.</summary>
+    public Checks Checks { get; init; } = Checks.All;
+
     /// <summary>How often each of two clients enters where every schedule is tried. What goes wrong by itself makes
     /// many more of them.</summary>
     public int Turns => HasLoss || HasCrashes ? 1 : 2;

@@ -18,8 +18,11 @@ internal sealed record DuePayment(int To, int Amount);
 /// <summary>A client as it is seen from outside: what it was told, and what it said.</summary>
 internal sealed class Member(Life life, int count)
 {
-    private readonly long[] _heard = new long[count + 1];
-    private readonly long[] _over = new long[count + 1];
+    /// <summary>Lower than any clock that a node sends; 0 is a valid clock.</summary>
+    public const long NoClock = long.MinValue;
+
+    private readonly long[] _heard = [.. Enumerable.Repeat(NoClock, count + 1)];
+    private readonly long[] _over = [.. Enumerable.Repeat(NoClock, count + 1)];
 
     /// <summary>Its number.</summary>
     public int Id { get; } = life.Client;
@@ -36,13 +39,13 @@ internal sealed class Member(Life life, int count)
     public Token? Own { get; set; }
 
     /// <summary>The clock of its last request that is over.</summary>
-    public long Over { get; set; }
+    public long Over { get; set; } = NoClock;
 
-    /// <summary>Its clock: the one that it has sent, and by Lamport's rules what became of that since.</summary>
+    /// <summary>The last clock that it sent.</summary>
     public long Clock { get; set; }
 
     /// <summary>The greatest clock that it has sent.</summary>
-    public long Said { get; set; }
+    public long Said { get; set; } = NoClock;
 
     /// <summary>The greatest clock that it was told.</summary>
     public long Told => _heard.Max();
@@ -64,7 +67,7 @@ internal sealed class Member(Life life, int count)
     /// <summary>A message arrives.</summary>
     public void Hear(Sent got)
     {
-        _heard[got.From] = Math.Max(_heard[got.From], got.Message?.Clock ?? 0);
+        _heard[got.From] = Math.Max(_heard[got.From], got.Message?.Clock ?? NoClock);
         _over[got.From] = Math.Max(_over[got.From], got.Over);
         if (got.IsRequest)
         {

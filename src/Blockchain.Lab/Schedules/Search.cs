@@ -13,12 +13,20 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
     /// <summary>Clients of the worlds of seeds.</summary>
     public const int Many = 3;
 
-    private const int MostTurns = 3;
+    /// <summary>The largest supported group.</summary>
+    public const int MaxClients = 8;
+
+    /// <summary>The most requests that one client makes in a schedule.</summary>
+    public const int MostTurns = 3;
+
     private const int MostStates = 6_000;
     private const int MostChoices = 400;
 
     // No choice has this place in a schedule.
     private const int LeftOut = -1;
+
+    /// <summary>The smallest group that a counterexample may be reduced to.</summary>
+    public int MinClients { get; init; } = Few;
 
     /// <summary>States that the last look at every schedule has seen.</summary>
     public int States { get; private set; }
@@ -48,6 +56,8 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
             Array.ForEach(way, choice => there.Apply(choice));
             if (!there.IsOver && seen.Add(there.State))
             {
+                States = seen.Count;
+
                 // One thing that goes wrong is enough here.
                 Choice[] bad = isGood || way.Any(IsMischief) ? [] : [.. there.Mischief()];
                 there.Possible().Concat(bad).Where(_ => way.Length < steps).ToList()
@@ -67,13 +77,14 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
     }
 
     /// <summary>The world of a seed, to its end or to a broken rule.</summary>
-    public Trial Run(ulong seed)
+    public Trial Run(ulong seed, int clients)
     {
         cancel.ThrowIfCancellationRequested();
         Prng prng = new(seed);
-        Trial trial = new(nodes, level, Each(Many, prng.Between(1, MostTurns)));
+        Trial trial = new(nodes, level, Each(clients, prng.Between(1, MostTurns)));
         // In some worlds some links are slow: by an even choice hardly any message waits for long.
-        int[] weights = [.. Enumerable.Range(0, (Many + 1) * (Many + 1)).Select(_ => prng.PerMille(300) ? 1 : 40)];
+        int stride = clients + 1;
+        int[] weights = [.. Enumerable.Range(0, stride * stride).Select(_ => prng.PerMille(300) ? 1 : 40)];
         int wish = prng.PerMille(500) ? 12 : 2;
         int mischief = level.HasLoss ? 150 : level.HasCrashes ? 60 : 0;
         while (!trial.IsOver && trial.Choices.Count < MostChoices && trial.Possible() is { Count: > 0 } possible)
@@ -87,7 +98,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
 
             if (level.HasLoss && prng.PerMille(100))
             {
-                trial.Apply(new Choice(EventKind.Tick, prng.Between(1, Many)));
+                trial.Apply(new Choice(EventKind.Tick, prng.Between(1, clients)));
             }
         }
 
@@ -96,7 +107,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
 
         int Weight(Choice choice) => choice.Kind switch
         {
-            EventKind.Deliver => weights[(choice.From * (Many + 1)) + choice.Client],
+            EventKind.Deliver => weights[(choice.From * stride) + choice.Client],
             EventKind.Want => wish,
             _ => 4,
         };
@@ -108,7 +119,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
     public Trial Shorten(Trial found, Rule rule)
     {
         int[] all = [.. Enumerable.Range(0, found.Choices.Count)];
-        Trial best = Replay(found, all, Few, rule) is var few && few.Breaches.ContainsKey(rule) ? few : found;
+        Trial best = Replay(found, all, MinClients, rule) is var few && few.Breaches.ContainsKey(rule) ? few : found;
         for (int size = all.Length / 2; ;)
         {
             Trial? better = Orders(best.Choices, size)
@@ -133,7 +144,7 @@ internal sealed class Search(Nodes nodes, Level level, CancellationToken cancel)
             .Select(place => (int[])[.. turns.Select((many, client) => client == place ? many - 1 : many)]);
         // Lost messages make so many schedules that the search would end early.
         bool isGood = level.HasLoss || !found.Choices.Any(IsMischief);
-        foreach (int[] some in fewer.Where(_ => found.Count > Few).Prepend(Each(Few, 2)))
+        foreach (int[] some in fewer.Where(_ => found.Count > Few).Prepend(Each(MinClients, 2)))
         {
             found = Every(some, found.Steps.Count - 1, rule, isGood) ?? found;
         }

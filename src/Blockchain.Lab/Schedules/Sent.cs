@@ -41,6 +41,6 @@ internal sealed class Sent(int from, int to, Message? message, Token about, int 
 
     /// <summary>As the diagram calls it: "request 1".</summary>
     public string Name => message is null
-        ? $"the word that {from} is gone"
+        ? $"crash notice for {from}"
         : $"{message.Kind} {message.Clock}".TrimEnd();
 }

@@ -1,4 +1,5 @@
 using Blockchain.Core.Ledger;
+using Blockchain.Lab.Programs;
 
 namespace Blockchain.Lab.Schedules;
 
@@ -29,9 +30,9 @@ internal sealed record Step(int Client, EventKind Kind, string What)
     /// <summary>Its open request, or the one that it has just given back.</summary>
     public Token? Token { get; init; }
 
-    /// <summary>The requests that it knew of after it.</summary>
-    public IReadOnlyList<Token> Queue { get; init; } = [];
+    /// <summary>The node's state after the step; null if the node was not called.</summary>
+    public Life? Life { get; init; }
 
-    /// <summary>Other clients without a message later than its own request.</summary>
-    public IReadOnlyList<int> Unheard { get; init; } = [];
+    /// <summary>Whether it is waiting for the lock or holding it after the step.</summary>
+    public bool HasRequest { get; init; }
 }

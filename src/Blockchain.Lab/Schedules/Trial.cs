@@ -6,6 +6,9 @@ namespace Blockchain.Lab.Schedules;
 /// <summary>One schedule: the clients, their links, and what has happened so far.</summary>
 internal sealed class Trial
 {
+    /// <summary>The longest retransmission interval that the liveness check allows, in ticks.</summary>
+    public const int MaxSilentTicks = 64;
+
     private const int MostSteps = 1_000;
     private const int Choosable = 4;
     private const int QuietRounds = 2;
@@ -15,6 +18,7 @@ internal sealed class Trial
     private readonly int[] _turns;
     private readonly Member[] _members;
     private readonly List<Sent> _sent = [];
+    private readonly List<Sent>[] _links;
     private readonly Judge _judge;
     private string _fate = string.Empty;
 
@@ -24,6 +28,7 @@ internal sealed class Trial
     {
         (_nodes, _level, _turns) = (nodes, level, turns);
         _members = [.. turns.Select((_, place) => new Member(nodes.Begin(place + 1, turns.Length), turns.Length))];
+        _links = [.. Enumerable.Range(0, Count * Count).Select(_ => new List<Sent>())];
         _judge = new Judge(level, _members);
     }
 
@@ -56,7 +61,7 @@ internal sealed class Trial
         || (Sought is { } sought && (Breaches.ContainsKey(sought.Rule) || Steps.Count > sought.Steps));
 
     /// <summary>Whether it has more steps than any that comes to an end.</summary>
-    public bool IsEndless => Steps.Count > MostSteps;
+    public bool IsEndless => Steps.Count > MostSteps * (Count <= 3 ? 1 : Count * Count / 2);
 
     /// <summary>What each client was given: two schedules that gave the same are in the same state.</summary>
     public string State => string.Join(' ', _members.Select(member => member.Life.Number)) + _fate;
@@ -67,8 +72,14 @@ internal sealed class Trial
     /// <summary>Messages that have not arrived.</summary>
     public IEnumerable<Sent> OnTheWay => _sent.Where(one => one.IsOpen);
 
-    /// <summary>How many messages each turn took.</summary>
-    public double MessagesATurn => _judge.Entries == 0 ? 0 : (double)_sent.Count / _judge.Entries;
+    /// <summary>The number of messages that the nodes have sent.</summary>
+    public int Messages => _sent.Count(one => one.Message is not null);
+
+    /// <summary>The number of entries into the critical section.</summary>
+    public int Entries => _judge.Entries;
+
+    /// <summary>A harmless departure from Lamport's clock rules, if there was one.</summary>
+    public string? Remark => _judge.Remark;
 
     /// <summary>Whether nothing happens any more unless somebody wants to enter, or time passes.</summary>
     public bool IsQuiet => Possible(isEnding: true).Count == 0;
@@ -92,9 +103,14 @@ internal sealed class Trial
 
             foreach (Member other in _members)
             {
-                all.AddRange(Link(other.Id, one.Id).Where(sent => sent.IsOpen)
-                    .Take(_level.IsOrdered ? 1 : Choosable)
-                    .Select(sent => new Choice(EventKind.Deliver, one.Id, other.Id, sent.Cause, sent.Place)));
+                int limit = all.Count + (_level.IsOrdered ? 1 : Choosable);
+                foreach (Sent sent in Link(other.Id, one.Id))
+                {
+                    if (sent.IsOpen && all.Count < limit)
+                    {
+                        all.Add(new Choice(EventKind.Deliver, one.Id, other.Id, sent.Cause, sent.Place));
+                    }
+                }
             }
         }
 
@@ -115,10 +131,13 @@ internal sealed class Trial
 
     /// <summary>What the message of a choice says; null when it is about none, or about the word that somebody is
     /// gone.</summary>
-    public string? TextOf(Choice choice) => choice.From == 0
+    public string? TextOf(Choice choice) => MessageOf(choice)?.Fields;
+
+    /// <summary>The message that a choice delivers or loses, if any.</summary>
+    public Message? MessageOf(Choice choice) => choice.From == 0
         ? null
         : Link(choice.From, choice.Client)
-            .Find(one => one.Cause == choice.Cause && one.Place == choice.Place)?.Message?.Fields;
+            .Find(one => one.Cause == choice.Cause && one.Place == choice.Place)?.Message;
 
     /// <summary>Lets something happen.</summary>
     /// <param name="text">What the message says: where this one was not sent, another with the same words does. Null
@@ -154,7 +173,7 @@ internal sealed class Trial
     public void Settle()
     {
         int made = Choices.Count;
-        for (int quiet = 0; !IsDone && quiet < QuietRounds;)
+        for (int quiet = 0; !IsDone && quiet < (AwaitsRetransmission ? MaxSilentTicks : QuietRounds);)
         {
             if (IsEndless)
             {
@@ -173,7 +192,7 @@ internal sealed class Trial
                 _members.ToList().ForEach(member => Apply(new Choice(EventKind.Tick, member.Id)));
             }
 
-            quiet = OnTheWay.Any() ? 0 : quiet + 1;
+            quiet = IsQuiet ? quiet + 1 : 0;
         }
 
         if (!IsDone || Breaches.ContainsKey(Rule.Progress))
@@ -187,7 +206,18 @@ internal sealed class Trial
         }
     }
 
-    private List<Sent> Link(int from, int to) => _sent.FindAll(one => one.From == from && one.To == to);
+    private bool AwaitsRetransmission => _level.HasLoss && _members.Any(one => one.State == MemberState.Waiting);
+
+    private List<Sent> Link(int from, int to) => _links[((from - 1) * Count) + to - 1];
+
+    private void Post(IEnumerable<Sent> messages)
+    {
+        foreach (Sent message in messages)
+        {
+            _sent.Add(message);
+            Link(message.From, message.To).Add(message);
+        }
+    }
 
     private bool Happens(Choice choice, Member who, Sent? got)
     {
@@ -203,7 +233,7 @@ internal sealed class Trial
                     ? Give(
                         choice, who, $$$"""{"type":"want","pay":{"to":{{{to}}},"amount":{{{amount}}}}}""",
                         $"wants to pay {amount} to {to}")
-                    : Give(choice, who, """{"type":"want"}""", "wants to enter");
+                    : Give(choice, who, """{"type":"want"}""", "requests the lock");
             case EventKind.Leave when who.State == MemberState.Inside:
                 who.State = MemberState.Outside;
                 return Give(
@@ -211,7 +241,7 @@ internal sealed class Trial
                     _level.HasLedger ? $$"""{"type":"leave","status":"{{who.Status}}"}""" : """{"type":"leave"}""",
                     _level.HasLedger ? $"leaves: {who.Status}" : "leaves");
             case EventKind.Tick:
-                return Give(choice, who, """{"type":"tick"}""", "time passes");
+                return Give(choice, who, """{"type":"tick"}""", "timer ticks");
             case EventKind.Crash:
                 End(who);
                 return true;
@@ -231,12 +261,12 @@ internal sealed class Trial
 
     private bool Deliver(Choice choice, Member who, Sent got)
     {
-        string again = choice.Kind == EventKind.Repeat ? ", which will come again" : string.Empty;
+        string again = choice.Kind == EventKind.Repeat ? " (duplicated)" : string.Empty;
         return got.Message is { } message
             ? Give(
                 choice, who, $$"""{"type":"message","from":{{got.From}}{{message.Fields}}}""",
-                $"gets {got.Name} from {got.From}{again}", got)
-            : Give(choice, who, $$"""{"type":"gone","who":{{got.From}}}""", $"is told that {got.From} is gone", got);
+                $"receives {got.Name} from {got.From}{again}", got)
+            : Give(choice, who, $$"""{"type":"gone","who":{{got.From}}}""", $"learns that {got.From} crashed", got);
     }
 
     /// <summary>Whatever was on its way to it is lost; the others are told after all that it has sent.</summary>
@@ -245,7 +275,7 @@ internal sealed class Trial
         who.State = MemberState.Gone;
         Steps.Add(Look(new Step(who.Id, EventKind.Crash, "CRASHES"), who, who.Clock));
         _sent.Where(one => one.To == who.Id).ToList().ForEach(one => one.IsOpen = false);
-        _sent.AddRange(_members.Where(other => other.State != MemberState.Gone).Select(other =>
+        Post(_members.Where(other => other.State != MemberState.Gone).Select(other =>
             new Sent(who.Id, other.Id, null, who.Own ?? new Token(0, who.Id), Steps.Count)
             {
                 Cause = Choices.Count,
@@ -283,10 +313,8 @@ internal sealed class Trial
             : who.Own ?? new Token(0, who.Id);
         List<Sent> sent = [.. answer.Send.Select((message, place) => Send(choice.Kind, who, message, about, place))];
         _judge.Clocks(choice.Kind, who, answer.Send);
-        who.Clock = answer.Send.Any(message => message.Clock is not null)
-            ? who.Said
-            : Math.Max(before, got?.Message?.Clock ?? 0) + 1;
-        _sent.AddRange(sent);
+        who.Clock = answer.Send.Max(message => message.Clock) ?? before;
+        Post(sent);
         bool wasInside = who.State == MemberState.Inside;
         if (answer.Fault is not null)
         {
@@ -300,6 +328,7 @@ internal sealed class Trial
         Step step = new(who.Id, choice.Kind, what)
         {
             Got = got,
+            Life = who.Life,
             Out = sent,
             Note = answer.Note,
             IsEntry = answer.Enter && !wasInside,
@@ -341,7 +370,6 @@ internal sealed class Trial
         IsInside = who.State == MemberState.Inside,
         ClockBefore = before,
         Clock = who.Clock,
-        Queue = [.. who.Queue],
-        Unheard = who.Own is { } own ? [.. Judge.Silent(who, own, _members).Select(other => other.Id)] : [],
+        HasRequest = who.State is MemberState.Waiting or MemberState.Inside,
     };
 }

@@ -12,12 +12,15 @@ public sealed partial record Starter(string Language, string Build, string Run)
     /// <summary>The languages.</summary>
     public static readonly IReadOnlyList<Starter> All =
     [
-        new("python", string.Empty, "python3 node.py"),
-        new("javascript", string.Empty, "node node.js"),
-        new("java", "javac -d out Node.java Json.java", "java -cp out Node"),
-        new("go", "go build -o node .", "./node"),
-        new("csharp", "dotnet build -c Release -o out", "dotnet out/Node.dll"),
+        new("python", string.Empty, "python3 node.py") { MainFile = "node.py" },
+        new("javascript", string.Empty, "node node.js") { MainFile = "node.js" },
+        new("java", "javac -d out Node.java Json.java", "java -cp out Node") { MainFile = "Node.java" },
+        new("go", "go build -o node .", "./node") { MainFile = "main.go" },
+        new("csharp", "dotnet build -c Release -o out", "dotnet out/Node.dll") { MainFile = "Node.csproj" },
     ];
+
+    /// <summary>The file that identifies a submission in this language.</summary>
+    public string MainFile { get; init; } = string.Empty;
 
     /// <summary>Writes the files.</summary>
     /// <param name="folder">A folder that has none of them yet.</param>
@@ -34,7 +37,7 @@ public sealed partial record Starter(string Language, string Build, string Run)
         ];
         if (files.Select(file => Path.Combine(folder, file.Path)).FirstOrDefault(File.Exists) is { } present)
         {
-            throw new IOException($"{present} is there already. Name another folder.");
+            throw new IOException($"{present} already exists. Choose another folder.");
         }
 
         foreach ((string path, string text) in files)

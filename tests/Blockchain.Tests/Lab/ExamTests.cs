@@ -19,7 +19,7 @@ public sealed class ExamTests
         Verdict verdict = Judge(() => new ProductNode(), level, (ulong)LongRun.Amount(usual: 100, full: 10_000));
 
         verdict.Broken.Should().BeNull("{0} {1}", verdict.Summary, verdict.Explanation);
-        verdict.Summary.Should().StartWith("every schedule of 2 clients").And.Contain("messages a turn");
+        verdict.Summary.Should().StartWith("every schedule of 2 clients").And.Contain("messages per entry");
     }
 
     [ProgramTheory("python3", isLong: true)]

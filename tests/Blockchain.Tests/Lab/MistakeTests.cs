@@ -56,17 +56,17 @@ public sealed class MistakeTests
         Release, "pass\n        chain")]
     [InlineData(
         "counts replies, and never anew",
-        "exclusion Exclusion 10, ledger Exclusion 10, crash Exclusion 10, reorder Order 6, loss Exclusion 10",
+        "exclusion Exclusion 10, ledger Exclusion 10, crash Exclusion 10, reorder Exclusion 12, loss Exclusion 10",
         Heard, Count, Later, Enough)]
     [InlineData(
         "counts replies, and ignores clocks",
-        "exclusion Exclusion 11, ledger Exclusion 11, crash Clock 2, reorder Order 9",
+        "exclusion Exclusion 11, ledger Exclusion 11, crash Clock 6, reorder Order 9",
         Heard, Count, Later, Enough, Want, Anew, Clock, "clock + 1")]
     // Nobody is ever inside with another: the link keeps order, so a reply still comes after every older request. Only
     // the rule for clocks is broken, and that is not judged where messages overtake each other.
     [InlineData(
         "counts replies that say nothing",
-        "exclusion Clock 2, ledger Clock 2, crash Clock 2",
+        "exclusion Clock 7, ledger Clock 7, crash Clock 5",
         Heard, Count, Later, Enough, Want, Anew, Reply, Echo)]
     [InlineData(
         "forgets a reply that it held back",

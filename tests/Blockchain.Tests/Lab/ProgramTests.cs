@@ -12,13 +12,13 @@ public sealed class ProgramTests
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(120);
 
     [ProgramTheory("python3")]
-    [InlineData("prints", "print('I got', line, flush=True)", "the answer is no object of JSON")]
-    [InlineData("says too much", "print('{}'); print('{}', flush=True)", "printed a line that is no answer")]
-    [InlineData("ends", "raise SystemExit('no idea')", "the program ended with exit code 1")]
-    [InlineData("says why it ends", "raise SystemExit('no idea')", "and printed\n    no idea")]
-    [InlineData("notes half a character", "print('{\"note\":\"\\\\ud800\"}')", "a text has half a character")]
-    [InlineData("floods", "sys.stdout.write('x' * 100_000)", "an answer is longer than 64 KiB")]
-    [InlineData("misspells", "print('{\"sned\":[]}')", "\"sned\" is nothing that an answer has")]
+    [InlineData("prints", "print('I got', line, flush=True)", "the response is not a JSON object")]
+    [InlineData("says too much", "print('{}'); print('{}', flush=True)", "printed an extra line")]
+    [InlineData("ends", "raise SystemExit('no idea')", "the program exited with code 1")]
+    [InlineData("says why it ends", "raise SystemExit('no idea')", "and it printed\n    no idea")]
+    [InlineData("notes half a character", "print('{\"note\":\"\\\\ud800\"}')", "an unpaired surrogate")]
+    [InlineData("floods", "sys.stdout.write('x' * 100_000)", "a response is longer than 64 KiB")]
+    [InlineData("misspells", "print('{\"sned\":[]}')", "unknown field \"sned\"")]
     [InlineData("talks to itself", "print('{\"send\":[{\"to\":7}]}')", "\"to\" must be the number of another client")]
     public void A_program_that_breaks_the_contract_is_told_how(string what, string body, string words)
     {
@@ -41,7 +41,7 @@ public sealed class ProgramTests
                 + "import os; os.fork() or os._exit(0)",
             TimeSpan.FromSeconds(5));
 
-        verdict.Summary.Should().ContainAny("no answer within", "the program ended");
+        verdict.Summary.Should().ContainAny("no response within", "the program exited");
         int child = int.Parse(File.ReadAllText(file));
         SpinWait.SpinUntil(() => IsOver(child), Patience).Should().BeTrue("it is ended, too");
     }
@@ -52,7 +52,7 @@ public sealed class ProgramTests
         Verdict verdict = Judge(
             "import time\n    while True: print(end=' ', flush=True); time.sleep(0.05)", TimeSpan.FromSeconds(1));
 
-        verdict.Summary.Should().Contain("no answer within 1 s");
+        verdict.Summary.Should().Contain("no response within 1 s");
     }
 
     [Fact]
@@ -134,6 +134,6 @@ public sealed class ProgramTests
         verdict.Explanation.Should().StartWith("It has sent no request.");
         File.ReadAllText(folder.File(".github/workflows/lab.yml")).Should().Contain($"--node \"{starter.Run}\"");
         Action again = () => starter.Write(folder.Path);
-        again.Should().Throw<IOException>().WithMessage("* is there already. Name another folder.");
+        again.Should().Throw<IOException>().WithMessage("* already exists. Choose another folder.");
     }
 }

@@ -27,7 +27,7 @@ public sealed class LostBlockTests(Chromium browser)
         await tab.Page.GetByLabel("block 1 of node 1, lost").ClickAsync();
         await tab.Page.GetByText("This block is stale.").WaitForAsync();
         await tab.Page.GetByTitle(better.Header.Hash).First.ClickAsync();
-        await tab.Page.GetByText("It is on the chain, and 1 more came after it.").WaitForAsync();
+        await tab.Page.GetByText("It is on the chain, with 2 confirmations.").WaitForAsync();
         tab.Complaints.Should().BeEmpty();
     }
 

@@ -30,7 +30,7 @@ public sealed class NetworkTests(Chromium browser)
         await page.GetByLabel("Arrives after").FillAsync("200");
         await page.GetByText("Set delay").ClickAsync();
         await page.GetByText("Custom scenario").WaitForAsync();
-        await page.GetByLabel("may overtake").CheckAsync();
+        await page.GetByLabel("out-of-order").CheckAsync();
         await page.GetByText("This scenario violates an invariant.").WaitForAsync();
 
         (await page.GetByLabel("Scenario source").InputValueAsync()).Split('\n')

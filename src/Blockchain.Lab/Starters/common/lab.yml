@@ -1,19 +1,42 @@
-# Runs the lab at each push. The variable BLOCKCHAIN_REPOSITORY names the repository of the program, as OWNER/NAME: set it
-# in the settings of this repository, or once for a whole organization.
+# Runs the lab on every push. Set these in the repository's or organization's Actions settings:
+#   variable BLOCKCHAIN_REPOSITORY  the repository that hosts Blockchain, as OWNER/NAME
+#   secret   BLOCKCHAIN_TOKEN       a token that can read it, if it is private
 name: lab
 on: [push]
+permissions:
+  contents: read
+defaults:
+  run:
+    shell: bash # enables pipefail, so that tee does not hide a failure
 jobs:
   lab:
     runs-on: ubuntu-latest
+    timeout-minutes: 30
     steps:
+      - if: vars.BLOCKCHAIN_REPOSITORY == ''
+        run: echo "::error::Set the BLOCKCHAIN_REPOSITORY variable to OWNER/NAME." && exit 1
       - uses: actions/checkout@v4
       - uses: actions/checkout@v4
         with:
           repository: ${{ vars.BLOCKCHAIN_REPOSITORY }}
+          token: ${{ secrets.BLOCKCHAIN_TOKEN || github.token }}
+          persist-credentials: false
           path: .blockchain
       - uses: actions/setup-dotnet@v4
         with:
           dotnet-version: 10.0.x
-      - run: |
+      - name: Check the node
+        run: |
           BUILD
-          .blockchain/scripts/blockchain lab --node "RUN" --level all --junit lab.xml
+          .blockchain/scripts/blockchain lab --node "RUN" --level all \
+            --junit lab.xml --html failure.html --trace failure.jsonl | tee lab.txt
+      - name: Show the results
+        if: always() && hashFiles('lab.txt') != ''
+        run: sed 's/^/    /' lab.txt >> "$GITHUB_STEP_SUMMARY"
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: lab-results
+          path: |
+            lab.*
+            failure.*

@@ -1,4 +1,4 @@
-// My node. Each line of standard input is an event, and gets one line back.
+// My node. Each line of standard input is an event; write one line in response.
 package main
 
 import (
@@ -30,7 +30,7 @@ type Answer struct {
 
 func step(event Event) Answer {
 	if event.Type == "init" {
-		// Begin anew and forget everything. You are event.Me; all clients are event.All.
+		// Reset all state. You are event.Me; all clients are event.All.
 		return Answer{}
 	}
 	return Answer{}

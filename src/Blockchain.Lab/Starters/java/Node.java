@@ -1,14 +1,14 @@
 import java.util.*;
 
-/** My node. Each line of standard input is an event, and gets one line back. */
+/** My node. Each line of standard input is an event; write one line in response. */
 public class Node {
     /**
-     * One event in, what to do out: "send", "enter" and "note", or an empty map for nothing. Numbers are Integer, lists
+     * Returns the response: "send", "enter" and "note", or an empty map for nothing. Numbers are Integer, lists
      * are List, objects are Map: (int) event.get("clock").
      */
     static Map<String, Object> step(Map<String, Object> event) {
         if (event.get("type").equals("init")) {
-            // Begin anew and forget everything. You are event.get("me"); all clients are event.get("all").
+            // Reset all state. You are event.get("me"); all clients are event.get("all").
             return Map.of();
         }
         return Map.of();

@@ -1,9 +1,9 @@
-// My node. Each line of standard input is an event, and gets one line back.
+// My node. Each line of standard input is an event; write one line in response.
 
-/** One event in, what to do out: { send: [...], enter: true, note: "..." }, or {} for nothing. */
+/** Returns the response: { send: [...], enter: true, note: "..." }, or {} for nothing. */
 function step(event) {
     if (event.type === "init") {
-        // Begin anew and forget everything. You are event.me; all clients are event.all.
+        // Reset all state. You are event.me; all clients are event.all.
         return {};
     }
     return {};

@@ -1,12 +1,12 @@
-"""My node. Each line of standard input is an event, and gets one line back."""
+"""My node. Each line of standard input is an event; write one line in response."""
 import json
 import sys
 
 
 def step(event):
-    """One event in, what to do out: {"send": [...], "enter": True, "note": "..."}, or {} for nothing."""
+    """Returns the response: {"send": [...], "enter": True, "note": "..."}, or {} for nothing."""
     if event["type"] == "init":
-        # Begin anew and forget everything. You are event["me"]; all clients are event["all"].
+        # Reset all state. You are event["me"]; all clients are event["all"].
         return {}
     return {}
 

@@ -1,0 +1,40 @@
+using Blockchain.Host.Files;
+using Blockchain.Host.Http;
+using Blockchain.Lab.Exams;
+using Blockchain.Lab.Schedules;
+using Blockchain.Web.Export;
+
+namespace Blockchain.Cli.Verbs;
+
+/// <summary>A lab counterexample as a trace file or a playable page.</summary>
+internal static class LabFiles
+{
+    private const int MaxHeaderLength = 16 << 20;
+
+    /// <summary>The trace that <c>ui --open</c> and <c>lab --replay</c> read.</summary>
+    public static string Trace(Verdict failure) => string.Concat(Lines(failure).Select(line => line + "\n"));
+
+    /// <summary>The playable page.</summary>
+    public static string Html(Verdict failure) =>
+        StandalonePage.OfTrace($"Counterexample: {failure.Level.Name}", Lines(failure));
+
+    /// <summary>Reads the schedule in a trace file.</summary>
+    /// <exception cref="FormatException">The file is unreadable or has no schedule.</exception>
+    public static SavedSchedule ReadSchedule(string path)
+    {
+        try
+        {
+            using StreamReader file = UserText.Open(path);
+            return SavedSchedule.FromHeader(
+                UserText.Lines(file, MaxHeaderLength).FirstOrDefault(line => !string.IsNullOrWhiteSpace(line))
+                    ?? throw new FormatException("it is empty"));
+        }
+        catch (Exception fault) when (fault is FormatException or IOException or UnauthorizedAccessException)
+        {
+            throw new FormatException($"{fault.Message.TrimEnd('.')}. Use a file written by 'lab --trace'.", fault);
+        }
+    }
+
+    private static IEnumerable<string> Lines(Verdict failure) => failure.Film.Select(TraceJson.Write)
+        .Prepend(failure.Replay!.AddToHeader(TraceJson.Header($"lab --level {failure.Level.Name}")));
+}

@@ -1,0 +1,176 @@
+using Blockchain.Lab.Programs;
+using Blockchain.Lab.Schedules;
+
+namespace Blockchain.Lab.Exams;
+
+/// <summary>Checks one node at one level, and keeps its findings so far in case time runs out.</summary>
+internal sealed class LevelRun : IDisposable
+{
+    // Larger groups cost several times more per schedule, so only some seeds run them.
+    private const int LargeGroupInterval = 10;
+    private const string ShortestFound = "Shortest schedule found";
+
+    private readonly Level _level;
+    private readonly GradingOptions _options;
+    private readonly Nodes _nodes;
+    private readonly Search _search;
+    private readonly SearchTotals _totals = new();
+    private Counterexample? _failure;
+    private string? _remark;
+    private ulong _seedsDone;
+
+    public LevelRun(Func<INode> start, Level level, GradingOptions options, CancellationToken cancel)
+    {
+        (_level, _options, _nodes) = (level, options, new Nodes(start));
+        _search = new Search(_nodes, level, cancel) { MinClients = options.Clients ?? Search.Few };
+    }
+
+    /// <summary>Receives the number of seeds done.</summary>
+    public Action<ulong>? OnSeed { get; init; }
+
+    /// <summary>Starts the node with standard error redirected to a file; null to leave it uncaptured.</summary>
+    public Func<string, INode>? StartWithStderr { get; init; }
+
+    /// <summary>How far the search has come. May be read from another thread.</summary>
+    public string Progress => _failure is { Trial.IsOver: true }
+        ? "shrinking a counterexample"
+        : $"{_search.States:n0} states, {_seedsDone} of {_options.LastSeed - _options.FirstSeed + 1} seeds";
+
+    private int Turns => _search.MinClients == Search.Few ? _level.Turns : 1;
+
+    private string Scope => $"{_search.MinClients} clients with {(Turns == 1 ? "1 entry" : $"{Turns} entries")} each";
+
+    /// <summary>Searches or replays.</summary>
+    /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
+    public Verdict Run()
+    {
+        try
+        {
+            return _options.Replay is { } schedule ? Replay(schedule) : Explore();
+        }
+        catch (ProgramFaultException fault)
+        {
+            return Verdict.OfProgramFault(_level, fault.Message);
+        }
+    }
+
+    /// <summary>The verdict after the time limit. A violation that was already found still counts.</summary>
+    public Verdict TimedOut() => _failure?.ToVerdict() ?? new Verdict(
+        _level, $"The time limit of {_options.EffectiveTimeLimit.TotalSeconds:0.###} s was reached after {Progress}.")
+    {
+        Broken = Rule.Timeout,
+        Explanation = "No violation was found, but the search is incomplete. Remove any sleeps or slow work from the "
+            + "node, or raise --time-limit.\n",
+    };
+
+    /// <inheritdoc/>
+    public void Dispose() => _nodes.Dispose();
+
+    private Verdict Replay(SavedSchedule schedule)
+    {
+        (Trial trial, int applied) = schedule.Play(_nodes, _level);
+        if (trial.Breaches.Count > 0)
+        {
+            return Explain(new Counterexample(trial, "Replayed schedule"));
+        }
+
+        Confirm(trial);
+        return new Verdict(_level, $"the replayed schedule only ({applied} of {schedule.Length} events still apply)")
+        {
+            Remark = "Run without --replay to search all schedules.",
+        };
+    }
+
+    private Verdict Explore()
+    {
+        if (_search.Every(Search.Each(_search.MinClients, Turns)) is { } found)
+        {
+            _failure = new Counterexample(
+                found, _search.IsWhole && !_level.HasLoss ? $"Shortest schedule of {Scope}" : ShortestFound);
+        }
+
+        (_totals.States, _totals.Complete) = (_search.States, _search.IsWhole);
+
+        // Keep going after an order or clock violation: a safety or liveness violation is the one to report.
+        for (ulong seed = _options.FirstSeed; _failure is not { Trial.IsOver: true }; seed++)
+        {
+            RunSeed(seed);
+            if (seed == _options.LastSeed)
+            {
+                break;
+            }
+        }
+
+        return _failure is null ? Pass() : Explain(Shrink(_failure));
+    }
+
+    private void RunSeed(ulong seed)
+    {
+        int[] sizes = _options.Clients is { } only ? [only]
+            : _seedsDone % LargeGroupInterval == 0 ? [Search.Many, 4, 5]
+            : [Search.Many];
+        foreach (int clients in sizes.TakeWhile(_ => _failure is not { Trial.IsOver: true }))
+        {
+            _nodes.Forget();
+            Trial trial = _search.Run(seed, clients);
+            _totals.Add(trial);
+            _remark ??= trial.Remark;
+            if (trial.IsOver || (trial.Breaches.Count > 0 && _failure is null))
+            {
+                _failure = new Counterexample(trial, ShortestFound, seed);
+            }
+            else if (seed == _options.LastSeed && clients == sizes[0])
+            {
+                Confirm(trial);
+            }
+        }
+
+        _seedsDone++;
+        OnSeed?.Invoke(_seedsDone);
+    }
+
+    private Counterexample Shrink(Counterexample found)
+    {
+        // Breadth-first search gives the shortest schedule, unless retransmissions add steps at the end.
+        if (found.Seed is null && !_level.HasLoss)
+        {
+            return found;
+        }
+
+        _failure = found with { Trial = _search.Shorten(found.Trial, found.Rule) };
+        return found.Seed is null ? _failure : found with { Trial = _search.Tighten(_failure.Trial, found.Rule) };
+    }
+
+    private Verdict Explain(Counterexample failure)
+    {
+        _failure = failure;
+        Confirm(failure.Trial);
+        try
+        {
+            foreach (Life life in StartWithStderr is null ? [] : failure.Trial.Lives)
+            {
+                StderrCapture.Fill(life, StartWithStderr!);
+            }
+        }
+        catch (Exception fault) when (fault is ProgramFaultException or IOException or UnauthorizedAccessException)
+        {
+            return failure.ToVerdict() with { Remark = "The node's standard error could not be captured." };
+        }
+
+        return failure.ToVerdict();
+    }
+
+    private void Confirm(Trial trial) => trial.Lives.ToList().ForEach(_nodes.Confirm);
+
+    private Verdict Pass()
+    {
+        IReadOnlyDictionary<int, double> costs = _totals.MessagesPerEntry;
+        string seeds = $" (seeds {_options.FirstSeed}..{_options.LastSeed})";
+        string? checks = _level.Checks == Checks.All ? null : $"; checked only {CheckNames.Format(_level.Checks)}";
+        string summary = $"{(_totals.Complete ? "every schedule" : "the first schedules")} of {Scope} "
+            + $"({_totals.States:n0} states) and {_totals.Schedules:n0} random schedules of "
+            + $"{string.Join('/', costs.Keys)} clients{seeds}; {string.Join('/', costs.Values)} messages per entry "
+            + $"(Lamport: {string.Join('/', costs.Keys.Select(clients => 3 * (clients - 1)))}){checks}";
+        return new Verdict(_level, summary) { SeedText = seeds, Remark = _remark, Searched = _totals };
+    }
+}

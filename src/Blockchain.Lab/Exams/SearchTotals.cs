@@ -1,0 +1,29 @@
+using Blockchain.Lab.Schedules;
+
+namespace Blockchain.Lab.Exams;
+
+/// <summary>How much a search has covered.</summary>
+public sealed class SearchTotals
+{
+    private readonly SortedDictionary<int, (long Messages, long Entries)> _costs = [];
+
+    /// <summary>States visited by the exhaustive search.</summary>
+    public int States { get; internal set; }
+
+    /// <summary>Whether the exhaustive search finished within its state limit.</summary>
+    public bool Complete { get; internal set; }
+
+    /// <summary>Random schedules run.</summary>
+    public long Schedules { get; private set; }
+
+    /// <summary>Mean messages per entry in the random schedules, by number of clients.</summary>
+    public IReadOnlyDictionary<int, double> MessagesPerEntry => _costs.ToDictionary(
+        cost => cost.Key, cost => Math.Round((double)cost.Value.Messages / Math.Max(1, cost.Value.Entries), 1));
+
+    internal void Add(Trial trial)
+    {
+        (long messages, long entries) = _costs.GetValueOrDefault(trial.Count);
+        _costs[trial.Count] = (messages + trial.Messages, entries + trial.Entries);
+        Schedules++;
+    }
+}

@@ -1,0 +1,105 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using Blockchain.Lab.Programs;
+
+namespace Blockchain.Lab.Schedules;
+
+/// <summary>A schedule that can be rerun against a changed node. It is stored in the header of a trace file.</summary>
+public sealed class SavedSchedule
+{
+    private const string Member = "schedule";
+
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false) },
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+    };
+
+    private readonly Content _content;
+
+    private SavedSchedule(Content content)
+    {
+        _content = content;
+        Level level = Level.All.FirstOrDefault(level => level.Name == content.Level)
+            ?? throw new FormatException("its schedule has an unknown level");
+        Level = level with { Checks = CheckNames.Parse(content.Checks) };
+    }
+
+    /// <summary>The level and properties that the schedule was found with.</summary>
+    public Level Level { get; }
+
+    internal int Length => _content.Events.Length;
+
+    /// <summary>Reads the schedule from the first line of a trace.</summary>
+    /// <exception cref="FormatException">The line has no valid schedule.</exception>
+    public static SavedSchedule FromHeader(string header)
+    {
+        try
+        {
+            Content content = JsonSerializer.Deserialize<Header>(header, Json)?.Schedule
+                ?? throw new FormatException("it contains no schedule");
+            return content.Clients is >= Search.Few and <= Search.MaxClients
+                && content.Events.All(one => one is { Client: >= 1, From: >= 0 }
+                    && Math.Max(one.Client, one.From) <= content.Clients)
+                ? new SavedSchedule(content)
+                : throw new FormatException("its schedule names a client that does not exist");
+        }
+        catch (JsonException fault)
+        {
+            throw new FormatException("its first line is not a valid trace header", fault);
+        }
+    }
+
+    /// <summary>Adds the schedule to the first line of a trace.</summary>
+    public string AddToHeader(string header)
+    {
+        JsonNode root = JsonNode.Parse(header)!;
+        root[Member] = JsonSerializer.SerializeToNode(_content, Json);
+        return root.ToJsonString();
+    }
+
+    internal static SavedSchedule Of(Trial trial) => new(new Content(
+        trial.Level.Name,
+        CheckNames.Format(trial.Level.Checks),
+        trial.Count,
+        [
+            .. trial.Choices.Select(one =>
+                new Event(one.Kind, one.Client, one.From, one.Cause, one.Place, trial.MessageOf(one)?.Kind)),
+        ]));
+
+    /// <summary>Applies each event that is still possible, then lets the run finish on a reliable network.</summary>
+    internal (Trial Trial, int Applied) Play(Nodes nodes, Level level)
+    {
+        Trial trial = new(nodes, level, Search.Each(_content.Clients, Search.MostTurns));
+        Dictionary<int, int> positions = [];
+        foreach ((int index, Event saved) in _content.Events.Index().TakeWhile(_ => !trial.IsOver))
+        {
+            // A fix may add or move messages, so take the closest match on the same link.
+            int cause = positions.GetValueOrDefault(saved.Cause, -1);
+            Sent? match = trial.OnTheWay
+                .Where(one => one.From == saved.From && one.To == saved.Client && one.Message?.Kind == saved.Message)
+                .MaxBy(one => (one.Cause == cause, one.Place == saved.Place));
+            Choice choice = new(
+                saved.Kind, saved.Client, saved.From, match?.Cause ?? cause, match?.Place ?? saved.Place);
+            if (trial.Apply(choice))
+            {
+                positions[index] = trial.Choices.Count - 1;
+            }
+        }
+
+        if (trial.Breaches.Count == 0)
+        {
+            trial.Settle();
+        }
+
+        return (trial, positions.Count);
+    }
+
+    private sealed record Header(Content? Schedule = null);
+
+    private sealed record Content(string Level, string Checks, int Clients, Event[] Events);
+
+    private sealed record Event(EventKind Kind, int Client, int From, int Cause, int Place, string? Message);
+}

@@ -1,0 +1,87 @@
+using Blockchain.IntegrationTests.Node;
+using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
+
+namespace Blockchain.IntegrationTests.Cli;
+
+/// <summary>Debugging one node and grading a class, from the command line.</summary>
+public sealed class LabVerbTests : IDisposable
+{
+    private const string Greedy = """
+        import json, sys
+        for line in sys.stdin:
+            kind = json.loads(line)["type"]
+            print("saw", kind, file=sys.stderr)
+            print(json.dumps({"enter": kind == "want", "note": "mine </script>"}))
+        """;
+
+    private static readonly string Correct =
+        File.ReadAllText(Repository.PathOf("tests", "Blockchain.Tests", "Lab", "nodes", "lamport.py"));
+
+    private readonly TempFolder _data = new();
+
+    public void Dispose() => _data.Dispose();
+
+    [PythonFact]
+    public async Task A_counterexample_shows_debug_output_and_replays_before_and_after_a_fix()
+    {
+        string[] lab = ["lab", "--node", $"python3 {Write("node.py", Greedy)}", "--timeout", "30s"];
+        string trace = PathOf("failure.jsonl");
+
+        RunResult found = await InProcess.RunAsync(null, [.. lab, "--trace", trace, "--html", PathOf("f.html")]);
+        RunResult before = await InProcess.RunAsync(null, [.. lab, "--replay", trace]);
+        Write("node.py", Correct);
+        RunResult after = await InProcess.RunAsync(null, [.. lab, "--replay", trace]);
+
+        (found.ExitCode, before.ExitCode, after.ExitCode).Should().Be((1, 1, 0), after.ToString());
+        found.Output.Should().Contain("stderr: saw want", Exactly.Twice()).And.Contain("note: mine </script>");
+        before.Lines[0].Should().Be(found.Lines[0]);
+        after.Output.Should().Contain("2 of 2 events");
+        File.ReadAllText(PathOf("f.html")).Should().Contain("saw want").And.NotContain("mine </script>");
+    }
+
+    [PythonFact]
+    public async Task Broken_submissions_do_not_stop_the_class_and_feedback_names_no_seed()
+    {
+        Write("class/=1+1/node.py", "syntax error");
+        Write("class/Zoë, B/node.py", Correct);
+        Write("class/empty/notes.txt", "todo");
+        Write("class/greedy one.py", Greedy);
+
+        RunResult result = await InProcess.RunAsync(
+            null, "lab", "grade", PathOf("class"), "--level", "crash", "--seeds", "70001..70002",
+            "--csv", PathOf("grades.csv"), "--reports", PathOf("feedback"));
+
+        result.ExitCode.Should().Be(0, result.ToString());
+        File.ReadAllLines(PathOf("grades.csv")).Select(line => line.Split("crash FAILED")[0].TrimEnd('"')).Should()
+            .Equal(
+                "submission,crash,total,possible,notes", "\"'=1+1\",0,0,15,", "\"Zoë, B\",15,15,15,", "empty,0,0,15,",
+                "greedy one.py,0,0,15,");
+        File.ReadAllText(PathOf("feedback/Zoë, B/lab.txt")).Should().Contain("3/4/5 clients").And.NotContain("7000");
+        File.ReadAllText(PathOf("feedback/Zoë, B/results.json")).Should().NotContain("7000");
+        File.Exists(PathOf("feedback/greedy one.py/failure.html")).Should().BeTrue();
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("[1]")]
+    [InlineData("""{"format":"blockchain-steps","version":1}""")]
+    [InlineData("""{"schedule":{"level":"loss","checks":"all","clients":2,"events":[null]}}""")]
+    [InlineData("""{"schedule":{"level":"loss","checks":"all","clients":900,"events":[]}}""")]
+    public async Task An_invalid_replay_file_is_one_usage_error(string text)
+    {
+        RunResult result = await InProcess.RunAsync(null, "lab", "--node", "x", "--replay", Write("bad.jsonl", text));
+
+        result.ExitCode.Should().Be(2);
+        result.Errors.Split('\n').Should().ContainSingle().Which.Should().Contain("lab --trace");
+    }
+
+    private string PathOf(string name) => Path.Combine(_data.Path, name);
+
+    private string Write(string name, string text)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(PathOf(name))!);
+        File.WriteAllText(PathOf(name), text);
+        return PathOf(name);
+    }
+}
