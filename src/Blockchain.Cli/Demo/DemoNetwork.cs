@@ -104,7 +104,7 @@ internal sealed class DemoNetwork : IAsyncDisposable
         ChildProcess process = ChildProcess.Start(
             name, "client", "--json", "--keep-going", "--with-parent", "--name", name, "--data", _options.Data,
             "--bank", Bank.GetLeftPart(UriPartial.Authority), "--delay", Text(_options.Delay),
-            "--hold", Text(_options.Hold));
+            "--hold", Text(_options.Hold), "--replies", "always");
         DemoClient client = new(process, name, _patience);
         _clients = _clients.Add(client);
         await client.JoinAsync(cancellation);

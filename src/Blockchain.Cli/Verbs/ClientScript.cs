@@ -102,6 +102,7 @@ internal sealed class ClientScript : IDisposable
             : options.Delay > TimeSpan.Zero ? "--delay"
             : options.History is not null ? "--history"
             : options.MaxBatch != Limits.RequestTransfers ? "--batch"
+            : options.AlwaysReplies ? "--replies"
             : null;
         if (option is not null)
         {

@@ -111,6 +111,7 @@ public static class DemoVerb
             DataDirectory = options.Data,
             Delay = options.Delay,
             Hold = options.Hold,
+            AlwaysReplies = true,
         };
         return await ClientVerb.RunAsync(client, ClientManner.AtPrompt, context);
     }

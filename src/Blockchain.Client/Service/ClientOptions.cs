@@ -52,6 +52,9 @@ public sealed record ClientOptions : ICheckedOptions
     /// <summary>Most transfers in one request; for measurements.</summary>
     public int MaxBatch { get; init; } = Limits.RequestTransfers;
 
+    /// <summary>Whether to answer every REQUEST, as the textbook algorithm does.</summary>
+    public bool AlwaysReplies { get; init; }
+
     /// <inheritdoc/>
     public IEnumerable<string> Faults()
     {

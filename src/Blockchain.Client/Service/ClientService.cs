@@ -97,6 +97,7 @@ internal sealed partial class ClientService(
             Checkpoint = folder.Mark?.Checkpoint,
             Intents = folder.OpenIntents,
             MaxBatch = options.Value.MaxBatch,
+            AlwaysReplies = options.Value.AlwaysReplies,
             DelayMs = (int)options.Value.Delay.TotalMilliseconds,
         };
         return new ClientProcess(state, _signatures);

@@ -36,6 +36,8 @@ internal static class ClientEventJson
             ("needed", heard.Needed)),
         ClientEvent.Entered entered => OfToken("entered", entered.Token),
         ClientEvent.Left left => OfToken("left", left.Token),
+        ClientEvent.Reordered late => OfToken(
+            "reordered", late.Token, ("index", late.Index), ("rehashed", late.Rehashed.Count)),
         ClientEvent.Settled settled => Of(settled),
         ClientEvent.Received received => Item(
             "received",

@@ -50,6 +50,9 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
     /// otherwise.</summary>
     public long LinksHashed { get; private set; }
 
+    /// <summary>The blocks that the last insert displaced and rehashed; empty if it only appended.</summary>
+    public IReadOnlyList<HashChange> Rehashed { get; private set; } = [];
+
     /// <summary>Why <see cref="Settle"/> last said <see cref="SettleResult.Invalid"/>.</summary>
     public LedgerFault Fault { get; private set; }
 
@@ -76,11 +79,13 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
             }
         }
 
+        List<HashChange> changes = [];
         if (inserted > 0)
         {
-            HashFrom(lowest);
+            HashFrom(lowest, changes);
         }
 
+        Rehashed = changes;
         return inserted;
     }
 
@@ -239,7 +244,7 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
         return isMisreported ? LedgerFault.WrongOutcome : fault;
     }
 
-    private void HashFrom(int place)
+    private void HashFrom(int place, List<HashChange>? changes = null)
     {
         Hash previous = place == 0 ? settled.Head : _provisional[place - 1].Hash;
         for (int i = place; i < _provisional.Count; i++)
@@ -248,6 +253,11 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
             LinksHashed++;
             if (_provisional[i].Hash != previous)
             {
+                if (_provisional[i].Hash != default)
+                {
+                    changes?.Add(new HashChange(_provisional[i].Index, _provisional[i].Hash, previous));
+                }
+
                 _provisional[i] = _provisional[i] with { Hash = previous };
             }
         }

@@ -103,7 +103,8 @@ public sealed partial class ClientProcess
         // A simulation without ordered links always replies, as the paper does. Such a reply can overtake its sender's
         // own request, which breaks exclusion: the checkers must see that.
         Hear(from, messageClock, request);
-        if (_mutex!.OnRequest(request.Token, request.Transfers) || !_rules.HasFlag(ProtocolRules.Fifo))
+        if (_mutex!.OnRequest(request.Token, request.Transfers) || _state.AlwaysReplies
+            || !_rules.HasFlag(ProtocolRules.Fifo))
         {
             _links!.Send(from, Clock, new PeerMessage.Reply(request.Token), _nowMs);
         }

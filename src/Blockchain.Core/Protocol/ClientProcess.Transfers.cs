@@ -259,7 +259,14 @@ public sealed partial class ClientProcess
         }
     }
 
-    private void Insert(int epoch, Token token, IReadOnlyList<Transfer> transfers, Applied applied) => Chain.Insert(
-        Block.Payment.OfRequest(epoch, token, transfers, applied.Outcomes, applied.Signature, applied.BookedMs),
-        applied.FirstIndex);
+    private void Insert(int epoch, Token token, IReadOnlyList<Transfer> transfers, Applied applied)
+    {
+        Chain.Insert(
+            Block.Payment.OfRequest(epoch, token, transfers, applied.Outcomes, applied.Signature, applied.BookedMs),
+            applied.FirstIndex);
+        if (Chain.Rehashed.Count > 0)
+        {
+            Tell(new ClientEvent.Reordered(token, applied.FirstIndex, Chain.Rehashed));
+        }
+    }
 }

@@ -59,6 +59,10 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         ClientEvent.Evicted evicted => $"view {evicted.Epoch} is without this client",
         ClientEvent.JoinRefused refused => $"the bank does not let this client join: {Of(refused.Reason)}",
         ClientEvent.BankUnreachable => "the bank cannot be reached; still trying. Accepted transfers are kept.",
+        ClientEvent.Reordered { Rehashed: [var next, ..] } late =>
+            $"block {late.Index} {late.Token} arrived late and was inserted in order; rehashed block {next.Index} "
+                + $"({next.Before.Short} -> {next.After.Short})"
+                + (late.Rehashed.Count > 1 ? $" and {late.Rehashed.Count - 1} more" : string.Empty),
         ClientEvent.PeerFault fault => $"{Client(fault.Peer)} breaks the protocol: {fault.Explanation}",
         ClientEvent.Alarm { Evidence: var evidence } =>
             $"ALARM at block {evidence.Index}: {evidence.Explanation}. The client has stopped. Run verify on the bank "

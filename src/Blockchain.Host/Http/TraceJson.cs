@@ -20,6 +20,7 @@ public static class TraceJson
     public const int Version = 1;
 
     private const int ShownTransfers = 3;
+    private const int ShownHashChanges = 8;
 
     /// <summary>The first line of a file.</summary>
     public static string Header(string command) => Write(writer =>
@@ -149,6 +150,14 @@ public static class TraceJson
         }
     }
 
+    private static void WriteHashChange(Utf8JsonWriter writer, HashChange change)
+    {
+        writer.WriteStartObject();
+        writer.WriteString("before", change.Before.Short);
+        writer.WriteString("after", change.After.Short);
+        writer.WriteEndObject();
+    }
+
     private static void WriteLink(Utf8JsonWriter writer, ChainLink link)
     {
         writer.WriteStartObject();
@@ -241,6 +250,12 @@ public static class TraceJson
                 break;
             case ClientEvent.Left left:
                 WriteToldHead(writer, "left", left.Token);
+                break;
+            case ClientEvent.Reordered late:
+                WriteToldHead(writer, "reordered", late.Token);
+                writer.WriteNumber("index", late.Index);
+                writer.WriteNumber("count", late.Rehashed.Count);
+                WriteList(writer, "rehashed", late.Rehashed.Take(ShownHashChanges), WriteHashChange);
                 break;
             case ClientEvent.Settled settled:
                 WriteToldHead(writer, "settled", settled.Block.Key.Token);

@@ -130,6 +130,8 @@ public sealed class PageTests(Chromium browser)
         Clip rest = await page.EvaluateAsync<Clip>(
             """
             () => {
+                // The label of a request that was already made may extend past the cursor.
+                document.querySelectorAll(".ask").forEach(label => label.style.visibility = "hidden");
                 const picture = document.querySelector(".diagram").getBoundingClientRect();
                 const x = document.querySelector(".cursor line").getBoundingClientRect().right + 10;
                 return { x, y: picture.y, width: picture.right - x, height: picture.height };

@@ -30,6 +30,23 @@ public sealed class TeachingTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task A_late_block_moves_into_place_and_every_request_has_its_replies()
+    {
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/worlds?lesson=rehash"));
+        string early = await tab.Page.Locator("[data-block='3:11'] > code").InnerTextAsync();
+        string agreed = await tab.Page.Locator("[data-block='1:11'] > code").InnerTextAsync();
+
+        await tab.Page.GetByLabel("Next step").ClickAsync();
+
+        early.Should().NotBe(agreed);
+        (await tab.Page.Locator("[data-client='3'] .provisional b").AllInnerTextsAsync()).Should().Equal("10", "11");
+        (await tab.Page.Locator("[data-block='3:11'] code").AllInnerTextsAsync()).Should().Equal(early, agreed);
+        (await tab.Page.Locator(".message.reply").CountAsync()).Should().Be(4);
+        tab.Complaints.Should().BeEmpty();
+    }
+
+    [BrowserFact]
     public async Task Two_lock_holders_are_stacked_in_the_top_row()
     {
         await using Site site = await Site.StartAsync(new UiOptions());
