@@ -126,7 +126,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
                     break;
                 case "help":
                     await output.WriteLineAsync(string.Join(
-                        output.NewLine, [Help, "", .. AdminCommands.All.Select(c => $"{c.Usage,-23} {c.Summary}")]));
+                        output.NewLine, [Help, "", .. AdminCommands.All.Select(HelpOf)]));
                     break;
                 case "exit" or "quit" or "q":
                     return false;
@@ -145,6 +145,10 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
 
         return true;
     }
+
+    private string HelpOf(AdminCommand command) => command.Usage.Length <= 23
+        ? $"{command.Usage,-23} {command.Summary}"
+        : $"{command.Usage}{output.NewLine}{"",-23} {command.Summary}";
 
     private async Task PrintTableAsync(CancellationToken cancel)
     {

@@ -148,13 +148,19 @@ public sealed class LedgerState
     /// <summary>The outcome of a single transfer if it comes next.</summary>
     public Outcome Decide(Transfer transfer) => Decide(transfer, reserved: 0);
 
-    /// <param name="reserved">What earlier rows of its batch take from the payer, in minor units.</param>
-    internal Outcome Decide(Transfer transfer, long reserved)
+    /// <summary>The outcome of a transfer whose idempotency key has already been paid.</summary>
+    internal static Outcome DecideRetry(Transfer retry, Transfer paid) =>
+        (paid.To, paid.Amount, paid.Memo, paid.RefundOf) == (retry.To, retry.Amount, retry.Memo, retry.RefundOf)
+            ? Outcome.AlreadyPaid
+            : Outcome.PaymentKeyUsed;
+
+    /// <param name="reserved">What earlier transfers of its request, not appended yet, take from the payer.</param>
+    /// <param name="refunded">What they refund of the same original. Both are in minor units.</param>
+    internal Outcome Decide(Transfer transfer, long reserved, long refunded = 0)
     {
         if (transfer.PaymentKey.Length > 0 && FindPaid(transfer.From, transfer.PaymentKey) is { } paid)
         {
-            bool isSame = (paid.To, paid.Amount, paid.Memo) == (transfer.To, transfer.Amount, transfer.Memo);
-            return isSame && paid.RefundOf == transfer.RefundOf ? Outcome.AlreadyPaid : Outcome.PaymentKeyUsed;
+            return DecideRetry(transfer, paid);
         }
 
         if (!transfer.Amount.IsTransferable)
@@ -186,7 +192,7 @@ public sealed class LedgerState
                 return Outcome.NotRefundable;
             }
 
-            if (transfer.Amount.Minor > original.Remaining.Minor)
+            if (transfer.Amount.Minor > original.Remaining.Minor - refunded)
             {
                 return Outcome.RefundExceeded;
             }

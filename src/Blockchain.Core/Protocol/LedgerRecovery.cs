@@ -195,7 +195,7 @@ internal sealed class LedgerRecovery(
 
     private bool IsSignedRequest(List<Block> blocks) => blocks[0] is Block.Payment && blocks[0].Epoch == ledger.Epoch
         && BlockGroup.Check(blocks, ledger, signatures) == LedgerFault.None
-        && !AtomicBatch.IsMisreported(blocks, ledger);
+        && RequestPreview.IsConsistent(blocks, ledger);
 
     // No signature covers these booking times, and one far in the future would date every later block.
     private bool IsTimely(List<Block> blocks) => blocks.TrueForAll(block => block.BookedMs == blocks[0].BookedMs)
