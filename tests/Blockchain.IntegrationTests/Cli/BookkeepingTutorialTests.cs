@@ -1,0 +1,58 @@
+using System.Text.RegularExpressions;
+using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
+
+namespace Blockchain.IntegrationTests.Cli;
+
+/// <summary>Runs the commands of bookkeeping.md in a shell, and expects the output that the page shows.</summary>
+public sealed partial class BookkeepingTutorialTests
+{
+    [HledgerFact]
+    public async Task The_tutorial_runs_as_written_and_hledger_agrees_with_the_bank()
+    {
+        using TempFolder data = new();
+        string address = $"127.0.0.1:{Ports.Free()}";
+        await using ProcessRunner bank = ProcessRunner.Start(data, "bank", "--deposit", "0", "--listen", address);
+        Dictionary<string, string> environment = new()
+        {
+            ["BLOCKCHAIN__CLIENT__BANK"] = address,
+            ["PROGRAM"] = ProcessRunner.Executable,
+            ["LC_ALL"] = "C.UTF-8",
+        };
+        await using ProcessRunner shell = ProcessRunner.StartFile("sh", data, environment, "-e");
+        await shell.SendLineAsync("""blockchain() { dotnet "$PROGRAM" "$@" </dev/null; }""");
+        string page = await File.ReadAllTextAsync(Repository.PathOf("docs", "bookkeeping.md"));
+
+        foreach (string line in Transcript().Matches(page).SelectMany(block => block.Groups[1].Value.Split('\n')))
+        {
+            await (line.StartsWith("$ ", StringComparison.Ordinal)
+                ? shell.SendLineAsync(line[2..])
+                : shell.WaitForOutputAsync(output => Words(output).EndsWith(Words(line), StringComparison.Ordinal)));
+        }
+
+        shell.CloseInput();
+        RunResult result = await shell.WaitForExitAsync();
+        result.ExitCode.Should().Be(0, result.ToString());
+        result.Output.Should().Contain("assets:ledger:cem");
+
+        string export = Path.Combine(data.Path, "ledger.jsonl");
+        await File.WriteAllTextAsync(export, (await File.ReadAllTextAsync(export)).Replace("tomatoes", "potatoes"));
+        RunResult forged = await InProcess.RunAsync(data, "statement", "ann", export);
+        (forged.ExitCode, forged.Output).Should().Be((4, string.Empty));
+    }
+
+    private static string Words(string line) =>
+        string.Concat(line.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(word => $" {word}"));
+
+    [GeneratedRegex("```console\n(.*?)\n```", RegexOptions.Singleline)]
+    private static partial Regex Transcript();
+
+    private sealed class HledgerFactAttribute : FactAttribute
+    {
+        public HledgerFactAttribute()
+        {
+            string[] path = (Environment.GetEnvironmentVariable("PATH") ?? string.Empty).Split(Path.PathSeparator);
+            Skip = path.Any(folder => File.Exists(Path.Combine(folder, "hledger"))) ? null : "hledger is not installed";
+        }
+    }
+}
