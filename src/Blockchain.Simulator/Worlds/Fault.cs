@@ -73,8 +73,12 @@ public enum Fault
     /// <summary>Clients rotate their keys.</summary>
     Rotate = 1 << 20,
 
+    /// <summary>The ledger moves to format 3, with deposits, withdrawals, credit limits, atomic batches, refunds and
+    /// closed accounts.</summary>
+    Books = 1 << 21,
+
     /// <summary>Everything above.</summary>
-    All = (1 << 21) - 1,
+    All = (1 << 22) - 1,
 }
 
 /// <summary>Names of faults, as the command line takes them.</summary>

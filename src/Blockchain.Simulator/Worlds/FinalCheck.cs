@@ -88,7 +88,7 @@ internal static class FinalCheck
         foreach ((TransferId id, TransferOperation operation) in world.Users.Transfers)
         {
             bool there = places.TryGetValue(id, out long index);
-            bool forgotten = operation.Client.Disk.HasForgotten(id);
+            bool forgotten = operation.Batch.Append(id).Any(operation.Client.Disk.HasForgotten);
             if (operation.Client.Liar is null && operation.Accepted && !there && !forgotten)
             {
                 throw new ViolationException("nothing lost",
@@ -109,7 +109,7 @@ internal static class FinalCheck
         Transfer transfer = payment.Transfer;
         bool known = world.Users.Transfers.TryGetValue(transfer.Id, out TransferOperation? operation);
         bool asked = known && !operation!.Rejected && operation.Client.Id == transfer.From
-            && operation.To == transfer.To && operation.Amount == transfer.Amount;
+            && operation.To == transfer.To && operation.Amount == transfer.Amount && operation.Terms == transfer.Terms;
         if (!asked && world.FindClient(transfer.From)?.Liar is null)
         {
             throw new ViolationException("authority", $"nobody asked for block {index}, {Wording.Numbers.Of(payment)}");

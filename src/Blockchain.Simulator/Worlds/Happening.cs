@@ -145,6 +145,33 @@ public enum Happening
 
     /// <summary>Keys rotated.</summary>
     KeyRotation,
+
+    /// <summary>Deposits by the operator.</summary>
+    Deposit,
+
+    /// <summary>Successful withdrawals.</summary>
+    Withdrawal,
+
+    /// <summary>Credit limits set.</summary>
+    CreditLimit,
+
+    /// <summary>Transfers paid in an atomic batch.</summary>
+    AtomicSuccess,
+
+    /// <summary>Transfers aborted because another row of their batch failed.</summary>
+    AtomicAbort,
+
+    /// <summary>Successful refunds.</summary>
+    Refund,
+
+    /// <summary>Refunds aborted because they exceeded the original.</summary>
+    ExcessRefund,
+
+    /// <summary>Accounts closed.</summary>
+    ClosedAccount,
+
+    /// <summary>Withdrawals, refunds and batch rows that were retried under their key and not paid again.</summary>
+    RepeatedOperation,
 }
 
 /// <summary>Counts of what happened.</summary>

@@ -15,6 +15,12 @@ internal sealed class TransferOperation(SimulatedClient client, int to, Money am
     /// <summary>How much.</summary>
     public Money Amount { get; } = amount;
 
+    /// <summary>Null for a plain transfer.</summary>
+    public TransferTerms? Terms { get; init; }
+
+    /// <summary>The transfers that are lost with it if a disk forgets one of them.</summary>
+    public IReadOnlyList<TransferId> Batch { get; init; } = [];
+
     /// <summary>When the user asked.</summary>
     public long Invoked { get; } = invoked;
 

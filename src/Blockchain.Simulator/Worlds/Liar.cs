@@ -102,7 +102,7 @@ internal sealed class Liar(World world, SimulatedClient host)
     public static Block.Payment Enrich(Block.Payment payment)
     {
         Transfer richer = payment.Transfer with { Amount = new Money(payment.Transfer.Amount.Minor + 1) };
-        return new Block.Payment(payment.Epoch, payment.Key, richer, payment.Outcome, payment.Owner);
+        return new Block.Payment(payment.Epoch, payment.Key, richer, payment.Outcome, payment.Owner, payment.BookedMs);
     }
 
     /// <summary>Says something that nobody asked for.</summary>

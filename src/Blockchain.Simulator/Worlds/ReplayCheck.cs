@@ -10,11 +10,10 @@ namespace Blockchain.Simulator.Worlds;
 /// </summary>
 internal sealed class ReplayCheck
 {
-    private readonly List<long> _balances = [];
+    private readonly MoneyCheck _money = new();
     private readonly HashSet<UInt128> _ids = [];
-    private readonly Dictionary<(int From, string Key), (int To, long Amount, string Memo)> _paid = [];
     private HashSet<int> _members = [];
-    private long _deposits;
+    private long _bookedMs;
     private BlockKey _last;
 
     /// <summary>Hash of every block.</summary>
@@ -28,7 +27,7 @@ internal sealed class ReplayCheck
 
     /// <summary>What an account holds; null when there is none.</summary>
     public long? Balance(int account) =>
-        account >= 1 && account <= _balances.Count ? _balances[account - 1] : null;
+        account >= 1 && account <= _money.Balances.Count ? _money.Balances[account - 1] : null;
 
     /// <summary>The next block.</summary>
     public void Append(Block block, long index, Hash? claimed)
@@ -38,6 +37,9 @@ internal sealed class ReplayCheck
         Check(index == Hashes.Count, "place", block, index);
         Check(claimed is null || claimed == hash, "hash", block, index);
         Check(Hashes.Count == 0 || block.Key.CompareTo(_last) > 0, "order: keys rise along the ledger", block, index);
+        Check(block.Format < 3 || block.BookedMs >= _bookedMs, "booking times never go backwards", block, index);
+        Check(block.Key.Token == _last.Token || !_money.IsInsideBatch, "an atomic batch is complete", block, index);
+        _bookedMs = Math.Max(_bookedMs, block.BookedMs ?? 0);
         switch (block)
         {
             case Block.View view:
@@ -48,9 +50,12 @@ internal sealed class ReplayCheck
                 _members = [.. view.Members];
                 break;
             case Block.Open open:
-                Check(open.Epoch == Epoch && open.Account == _balances.Count + 1, "accounts count up", block, index);
-                _balances.Add(open.Deposit.Minor);
-                _deposits += open.Deposit.Minor;
+                _money.Open(open.Deposit);
+                Check(open.Epoch == Epoch && open.Account == _money.Balances.Count, "accounts count up", block, index);
+                break;
+            case OperatorBlock signed:
+                Check(signed.Epoch == Epoch && signed.Key.Token.Client == 0, "the bank makes orders", block, index);
+                Report(_money.Apply(signed.Order), block, index);
                 break;
             case Block.Payment payment:
                 Pay(payment, index);
@@ -61,13 +66,13 @@ internal sealed class ReplayCheck
         Hashes.Add(hash);
     }
 
-    /// <summary>The sum of all balances is the sum of the deposits. Called where a ledger ends.</summary>
+    /// <summary>The sum of all balances is deposits minus withdrawals. Called where a ledger ends.</summary>
     public void CheckConservation()
     {
-        long sum = _balances.Sum();
-        if (sum != _deposits)
+        long sum = _money.Balances.Sum();
+        if (sum != _money.NetDeposits)
         {
-            throw new ViolationException("conservation", $"balances sum to {sum}, deposits to {_deposits}");
+            throw new ViolationException("conservation", $"balances sum to {sum}, deposits to {_money.NetDeposits}");
         }
     }
 
@@ -80,34 +85,10 @@ internal sealed class ReplayCheck
         int seq = payment.Key.Token == _last.Token ? _last.Seq + 1 : 0;
         Check(payment.Key.Seq == seq, "places in a request count up", payment, index);
         Check(_ids.Add(transfer.Id.Value), "no double: a transfer has one block", payment, index);
-        long amount = transfer.Amount.Minor;
-        (int To, long Amount, string Memo) content = (transfer.To, amount, transfer.Memo);
-        if (transfer.PaymentKey.Length > 0
-            && _paid.TryGetValue((transfer.From, transfer.PaymentKey), out (int, long, string) before))
-        {
-            Outcome expected = before == content ? Outcome.AlreadyPaid : Outcome.PaymentKeyUsed;
-            Check(payment.Outcome == expected, "paid once: a payment key pays once at most", payment, index);
-            return;
-        }
-
-        bool sound = amount is > 0 and <= 1_000_000_000_000_000 && transfer.To != transfer.From
-            && Balance(transfer.To) is not null;
-        bool paid = sound && _balances[transfer.From - 1] >= amount;
-        Check(paid == (payment.Outcome == Outcome.Success), "replay: the outcome is what the balances give", payment,
-            index);
-        Check(
-            paid || !sound || payment.Outcome == Outcome.InsufficientFunds,
-            "replay: the reason is right", payment, index);
-        if (paid)
-        {
-            _balances[transfer.From - 1] -= amount;
-            _balances[transfer.To - 1] += amount;
-            if (transfer.PaymentKey.Length > 0)
-            {
-                _paid.Add((transfer.From, transfer.PaymentKey), content);
-            }
-        }
+        Report(_money.Apply(payment), payment, index);
     }
+
+    private static void Report(string? broken, Block block, long index) => Check(broken is null, broken!, block, index);
 
     private static void Check(bool holds, string rule, Block block, long index)
     {

@@ -39,7 +39,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     /// <summary>Its database.</summary>
     public BankDisk Disk => disk;
 
-    /// <summary>How wrong its wall clock is; nothing may depend on it.</summary>
+    /// <summary>How wrong its wall clock is; only booking times may depend on it.</summary>
     public long WallClockErrorMs { get; set; }
 
     /// <summary>Whether another bank has its place.</summary>
@@ -82,7 +82,10 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         LedgerState ledger = Disk.Open();
         BankState state = new(
             ledger, _key, world.Deposit, world.LeaseMs, index => Disk[index], Disk.MayBeBackup)
-        { Policy = BankPolicy.Default with { AwaitsAllAccounts = Disk.AwaitsAllAccounts } };
+        {
+            Policy = BankPolicy.Default with { AwaitsAllAccounts = Disk.AwaitsAllAccounts },
+            SignOrder = digest => SimulatedSignatures.Sign(_key, digest),
+        };
         Process = new BankProcess(state, SimulatedSignatures.Instance, world.Options.Rules);
         world.Note(null, $"starts with {ledger.Count} blocks");
         if (front is null)
@@ -250,6 +253,18 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
 
     /// <summary>An owner asks for a key rotation.</summary>
     public void ChangeKey(NewKey key) => Step(new BankInput.ChangeKey(key));
+
+    /// <summary>The operator gives an order, or with null only moves the ledger to format 3.</summary>
+    public void Book(OperatorOrder? order)
+    {
+        // Like a new client, an order would end the wait of an old copy that was put in place without 'restore'.
+        if (Disk.AwaitsAllAccounts || !world.Checks.BehindBackup)
+        {
+            Step(new BankInput.OperatorWaiting());
+        }
+
+        Step(new BankInput.Book(order));
+    }
 
     private bool SignatureHolds(int client, SignedRequest request)
     {

@@ -81,6 +81,21 @@ internal sealed class Users(World world)
     public void Pay(SimulatedClient client, int to, Money amount) =>
         Pay(client, new TransferId((UInt128)(_transfers.Count + 1)), to, amount);
 
+    /// <summary>A user submits a withdrawal, a refund or an atomic batch.</summary>
+    public void Submit(SimulatedClient client, ClientInput.Submit[] rows)
+    {
+        foreach (ClientInput.Submit row in rows)
+        {
+            _transfers.Add(row.Id, new TransferOperation(client, row.To, row.Amount, world.Schedule.Now)
+            {
+                Terms = row.Terms,
+                Batch = [.. rows.Select(each => each.Id)],
+            });
+        }
+
+        client.Step(new ClientInput.SubmitAll(rows));
+    }
+
     /// <summary>A user asks the bank what the own account has, and looks into the own copy.</summary>
     public void Read(SimulatedClient client)
     {

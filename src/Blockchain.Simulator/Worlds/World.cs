@@ -140,6 +140,11 @@ internal sealed class World
             Liar.Liar = new Liar(this, Liar);
         }
 
+        if (Plan.Has(Fault.Books))
+        {
+            new Treasurer(this).Begin();
+        }
+
         _injector.Begin();
         RunUntil(Random.Between(6_000L, 14_000L), () => false);
         Heal();

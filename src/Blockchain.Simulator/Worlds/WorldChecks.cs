@@ -155,6 +155,7 @@ internal sealed class WorldChecks(World world)
         {
             Block block = persist.Blocks[i];
             _ordered.Append(block, persist.From + i, persist.Hashes[i]);
+            Treasurer.Count(block, world.Coverage);
             if (block is Block.View view)
             {
                 _exclusion.NewView(view.Epoch);
@@ -206,7 +207,7 @@ internal sealed class WorldChecks(World world)
         }
 
         bool lied = world.Liar is not null && (refused.Client == world.Liar.Id || LiarInView());
-        if (!lied && refused.Reason is Refusal.Stale or Refusal.BadSignature or Refusal.Conflict)
+        if (!lied && refused.Reason is Refusal.Stale or Refusal.BadSignature or Refusal.Conflict or Refusal.Malformed)
         {
             throw new ViolationException(
                 $"{refused.Reason} never fires inside a view".ToLowerInvariant(),
