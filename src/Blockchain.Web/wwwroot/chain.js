@@ -1,5 +1,6 @@
 // Who holds which block, and a lab in which blocks can be changed. What breaks is said by the verifier of the product.
 import { $, count, disc, h, payment, show, tellStatus, tint, who } from "./dom.js";
+import { operationOf } from "./ledger.js";
 import { get, post } from "./server.js";
 
 export const keys = [["Click", "choose a transfer to tamper with"]];
@@ -170,9 +171,12 @@ function describe(block) {
         const members = block.members.length ? `members ${block.members.join(" ")}` : "no members";
         return h("span", { class: "soft" }, block.index === 0 ? "genesis block" : `view ${block.epoch}, ${members}`);
     }
+    if (block.kind === "LIMIT" || block.kind === "CLOSE") {
+        return h("span", { class: "soft" }, `${names.get(block.account)}: ${operationOf(block)}`);
+    }
     const isAborted = block.status === "ABORT";
-    return h("span", { class: `parties ${isAborted ? "aborted" : ""}` }, payment(block.from, block.to, block.amount),
-        h("span", { class: "soft" }, block.memo), isAborted && h("em", {}, "ABORT"));
+    return h("span", { class: `parties ${isAborted ? "aborted" : ""}` }, payment(block.from ?? 0, block.to ?? block.account, block.amount),
+        h("span", { class: "soft" }, [operationOf(block), block.memo].filter(Boolean).join(": ")), isAborted && h("em", {}, "ABORT"));
 }
 
 /** Neighbours with the same hash are one cell; a hash that differs from the chain that most hold is red. */
@@ -203,7 +207,7 @@ function choose(index) {
 function drawLab() {
     const block = blocks[change.index];
     const pick = (name, values) => h("select", { name }, values.map(([value, words]) => h("option", { value, selected: value === change[name] }, words)));
-    const accounts = [...names].filter(([id]) => id > 0);
+    const accounts = [...names].filter(([id]) => id > 0 || block.withdrawal);
     const holders = judgement.chains.map(chain => [chain.holder, names.get(chain.holder)]);
     const form = h("form", { oninput: () => { read(form); judge(); }, onsubmit: event => event.preventDefault() },
         h("fieldset", { class: "powers" }, h("legend", {}, `Change block ${change.index} in a temporary copy. Nothing is saved.`),

@@ -70,6 +70,21 @@ internal sealed class SampleLedger
         return blocks;
     }
 
+    /// <summary>Continues in format 3: account 3 gets 1.00 and a limit of 9.00, and withdraws 8.00 in block 13.
+    /// </summary>
+    public void Overdraw()
+    {
+        Order(9, new OperatorOrder.Deposit(3, new Money(1_00), new TransferId(1), "cash", ""));
+        Order(10, new OperatorOrder.Limit(3, new Money(9_00)));
+        Token token = new(11, 3);
+        Transfer[] made = [new(new TransferId(2), 3, 0, new(8_00), "", 0) { Terms = new TransferTerms.Withdrawal() }];
+        Signature signature = Sign(ClientKeys[2], SignedRequest.Digest(LedgerId, 2, token, made));
+        _blocks.AddRange(Block.Payment.OfRequest(2, token, made, [Outcome.Success], signature, 3_000));
+
+        void Order(long clock, OperatorOrder order) => Bank(
+            clock, key => new OperatorBlock(2, key, 3_000, order, default).Signed(LedgerId, it => Sign(BankKey, it)));
+    }
+
     /// <summary>The blocks of a request, signed by its client as they stand.</summary>
     public Block.Payment[] Signed(int epoch, Token token, params (int To, long Minor, Outcome Outcome)[] transfers)
     {
