@@ -353,7 +353,7 @@ export class Diagram {
         const clock = this.run.isLab ? "" : `clock ${this.run.stateOf(p, t)?.c ?? this.run.processes.get(p).clock ?? "–"}`;
         const words = gap ? gap.isPaused ? "paused" : "not running" : p === 0 ? "ledger" : clock;
         const balance = this.run.balanceOf(p, t);
-        for (const [name, text] of [["clock", words], ["balance", balance ? `balance ${balance}` : ""]]) {
+        for (const [name, text] of [["clock", words], ["balance", balance ? `has ${balance}` : ""]]) {
             const label = head.querySelector(`.${name}`);
             if (label && label.textContent !== text) {
                 label.textContent = text;

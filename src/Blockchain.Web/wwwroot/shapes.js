@@ -35,7 +35,8 @@ export function drawTurn(run, grid, turn, slot, edge, from) {
 /** Until when a client is inside by the rule: until the bank has ordered, or has a view without it. */
 function endOfHold(run, turn) {
     const next = run.views.find(view => view.t > turn.entered && view.epoch > turn.epoch);
-    return Math.min(turn.ordered ?? Infinity, next?.t ?? Infinity, turn.left ?? Infinity, run.last + 1e6) || undefined;
+    const end = Math.min(turn.ordered ?? Infinity, next?.t ?? Infinity, turn.left ?? Infinity);
+    return end < Infinity ? end : undefined;
 }
 
 function drawInside(run, grid, turn, { top, entered, end, width, from = entered, slot = { row: 0, rows: 1 } }) {
@@ -75,7 +76,9 @@ export function drawMessage(grid, message, x1, x2, part = 1) {
     const [ex, ey] = [x2 - ux * inset, y2 - uy * inset];
     const [bx, by] = [ex - ux * size, ey - uy * size];
     // The label sits in the free strip next to the receiver's line; its band is below the line.
-    const back = Math.min(length, (uy > 0 ? 30 : 42) / Math.abs(uy));
+    // The bank's responses are labeled near the bank, where there is more room.
+    const rise = message.from === 0 ? Math.abs(y2 - y1) - 48 : uy > 0 ? 30 : 42;
+    const back = Math.min(length, rise / Math.abs(uy));
     const half = size * 0.42;
     const head = `M${ex} ${ey}L${bx - uy * half} ${by + ux * half}L${bx + uy * half} ${by - ux * half}Z`;
     return s("g", { class: `message ${STYLED_KINDS.includes(message.kind) ? message.kind.toLowerCase() : "request"} ${tint(message.token.p)}${message.isCause ? " cause" : ""}`, "data-token": tokenKey(message) },

@@ -51,7 +51,7 @@ public sealed class LiveTests(Chromium browser)
         await tab.Page.EvaluateAsync("window.isSamePage = true");
         Tell(bank);
         await tab.Page.GetByText("bank up").WaitForAsync();
-        await tab.Page.GetByText("balance 7.50").WaitForAsync();
+        await tab.Page.GetByText("has 7.50").WaitForAsync();
 
         await bank.DisposeAsync();
         await tab.Page.GetByText("bank down").WaitForAsync(new() { Timeout = 2_000 });
