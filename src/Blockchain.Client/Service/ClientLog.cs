@@ -44,6 +44,7 @@ internal static class ClientLog
         ClientEvent.PeerFault => (2013, "PeerFault", LogLevel.Error),
         ClientEvent.Alarm => (2014, "ForkDetected", LogLevel.Critical),
         ClientEvent.ReplyHeard => (2015, "ReplyReceived", LogLevel.Trace),
+        ClientEvent.Reordered => (2016, "ChainReordered", LogLevel.Information),
         _ => throw new InvariantException("the events of a client are closed"),
     };
 
@@ -53,6 +54,7 @@ internal static class ClientLog
         ClientEvent.Rejected e => [new("Txid", e.Id), new("Reason", e.Reason)],
         ClientEvent.Requested e => [new("Token", e.Token), new("Count", e.Transfers.Count)],
         ClientEvent.Entered e => [new("Token", e.Token)],
+        ClientEvent.Reordered e => [new("Token", e.Token), new("Index", e.Index)],
         ClientEvent.Left e => [new("Token", e.Token)],
         ClientEvent.Settled e =>
             [.. Properties(e.Block.Transfer), new("Index", e.Index), new("Outcome", e.Block.Outcome)],
