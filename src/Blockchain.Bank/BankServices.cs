@@ -6,6 +6,7 @@ using Blockchain.Core.Ledger;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
+using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
@@ -44,6 +45,7 @@ public static class BankServices
         services.AddSingleton<BankMetrics>();
         services.ConfigureHttpJsonOptions(
             static json => json.SerializerOptions.TypeInfoResolverChain.Insert(1, AdminJson.Default));
+        services.Configure<OpenApiOptions>("v1", BankOpenApi.Describe);
         services.AddMetrics(BankMetrics.Meter);
         services.AddHealthChecks().AddCheck<BankHealth>("bank");
         return services;

@@ -46,8 +46,8 @@ public static class BankStandby
 
         store.Close();
         throw new StoreFaultException(
-            $"{address} holds no blocks, and {folder.Key} belongs to a ledger. Name the right database, restore it, or "
-                + "begin a new ledger with bank --new-ledger.");
+            $"{address} holds no blocks, but {folder.Key} belongs to a ledger. Specify the right database, restore it, "
+                + "or start a new ledger with bank --new-ledger.");
 
         // A bank that could not go on had better say so before it is needed.
         void Follow(ILedgerReader ledger)

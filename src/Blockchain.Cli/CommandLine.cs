@@ -3,6 +3,7 @@ using System.CommandLine.Help;
 using System.CommandLine.Parsing;
 using Blockchain.Cli.Verbs;
 using Blockchain.Commands;
+using Blockchain.Commands.Settings;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
 
@@ -19,7 +20,7 @@ public static class CommandLine
         {
             return End(
                 arguments, ExitCode.Usage,
-                $"'{damaged}' has lost characters: what was given is not UTF-8. Convert it.");
+                $"'{damaged}' is not UTF-8, so characters were lost. Convert it to UTF-8.");
         }
 
         RootCommand root = Create();
@@ -42,6 +43,17 @@ public static class CommandLine
         };
         try
         {
+            if (parsed.Action is HelpAction)
+            {
+                if (parsed.CommandResult.Command == root)
+                {
+                    Console.Out.WriteLine(HelpPages.Overview);
+                    return ExitCode.Done;
+                }
+
+                HelpPages.ShortenSubcommands(parsed.CommandResult.Command);
+            }
+
             return await parsed.InvokeAsync(configuration, CancellationToken.None);
         }
         catch (Exception fault)
@@ -82,9 +94,7 @@ public static class CommandLine
 
     private static RootCommand Create()
     {
-        RootCommand root = new(
-            "Ledgers whose order nobody can rewrite: a bank whose clients agree on it, and an open network by proof of "
-                + "work.");
+        RootCommand root = new();
         foreach (Command verb in All.Verbs())
         {
             root.Subcommands.Add(verb);
@@ -107,18 +117,18 @@ public static class CommandLine
         string? unknown = parsed.UnmatchedTokens.Count > 0 ? parsed.UnmatchedTokens[0] : null;
         string cause = (isGroup, unknown) switch
         {
-            (true, null) => "a verb is missing.",
+            (true, null) => "a subcommand is missing.",
             (true, not null) when !unknown.StartsWith('-') =>
-                $"no such verb: {unknown}.{Suggest(command, unknown)}",
+                $"no such subcommand: {unknown}.{Suggest(command, unknown)}",
             (_, not null) when unknown.StartsWith('-') => $"no such option: {unknown}.{Suggest(command, unknown)}",
-            (_, not null) => $"one argument too many: {unknown}.",
+            (_, not null) => $"unexpected argument: {unknown}.",
             _ when parsed.Errors[0].SymbolResult is OptionResult { IdentifierTokenCount: > 1 } twice =>
                 $"{twice.Option.Name} was given twice.",
             _ when parsed.Errors[0].SymbolResult is OptionResult option => $"{option.Option.Name} needs a value.",
             _ when Missing(parsed) is { } missing => $"{missing} is missing.",
             _ => parsed.Errors[0].Message,
         };
-        return $"{cause} '{name} --help' tells more.";
+        return $"{cause} See '{name} --help'.";
     }
 
     private static string? Missing(ParseResult parsed) => parsed.CommandResult.Command.Arguments
@@ -132,7 +142,7 @@ public static class CommandLine
     private static string Suggest(Command command, string word)
     {
         IEnumerable<string> known = word.StartsWith('-')
-            ? command.Options.Select(option => option.Name)
+            ? command.Options.SelectMany(OptionNames.Of)
             : command.Subcommands.Select(verb => verb.Name);
         return Suggestion.Nearest(word, known) is { } nearest ? $" Did you mean {nearest}?" : string.Empty;
     }

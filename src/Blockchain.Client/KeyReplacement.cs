@@ -57,7 +57,7 @@ public static class KeyReplacement
             string name = folder.Identity.Name;
             throw new CliException(
                 fault is ApiException ? ExitCode.Failed : ExitCode.Unreachable,
-                $"{name} was interrupted while it got a new key, and only its bank knows whether it has it. Start "
+                $"{name} was interrupted during key rotation, and only the bank knows which key is current. Start "
                     + $"{name} again when the bank at {new Uri(folder.Identity.Bank).Authority} answers: "
                     + fault.Message,
                 fault);

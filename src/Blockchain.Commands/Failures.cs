@@ -22,21 +22,21 @@ public static class Failures
         IntegrityException => (ExitCode.Integrity, fault.Message),
         StoreFaultException or NewerFormatException or ListenFaultException => (ExitCode.Failed, fault.Message),
         InvariantException => (
-            ExitCode.Integrity, $"{fault.Message}. This is a defect of the program.{Environment.NewLine}{fault}"),
+            ExitCode.Integrity, $"{fault.Message}. This is a bug.{Environment.NewLine}{fault}"),
         ApiException or FormatFaultException or PlatformNotSupportedException => (ExitCode.Failed, fault.Message),
         WrongKeyException => (ExitCode.Unreachable, fault.Message),
         HttpRequestException or SocketException => (
             ExitCode.Unreachable,
-            $"{fault.Message.TrimEnd('.')}. Start what should answer there, or give another address."),
+            $"{fault.Message.TrimEnd('.')}. Check that the server is running, or use another address."),
         LinkFaultException or TimeoutException => (ExitCode.Unreachable, fault.Message),
         UnauthorizedAccessException { Message: var message } when message.Contains(Path.DirectorySeparatorChar) =>
-            (ExitCode.Failed, $"{message} Allow it, or choose another folder with --data."),
+            (ExitCode.Failed, $"{message} Fix the permissions, or choose another folder with --data."),
         UnauthorizedAccessException => (
             ExitCode.Failed,
-            $"{fault.Message} Is standard input or output closed? Give it a place, such as /dev/null."),
+            $"{fault.Message} Is standard input or output closed? Redirect it, for example to /dev/null."),
         DirectoryNotFoundException => (
-            ExitCode.Failed, $"{fault.Message} Make its folder, or give another file."),
-        FileNotFoundException => (ExitCode.Failed, $"{fault.Message} Name a file that is there."),
+            ExitCode.Failed, $"{fault.Message} Create its folder, or specify another file."),
+        FileNotFoundException => (ExitCode.Failed, $"{fault.Message} Specify an existing file."),
         IOException => (ExitCode.Failed, fault.Message),
         _ => (ExitCode.Failed, $"unexpected: {fault.Message}{Environment.NewLine}{fault}"),
     };

@@ -80,7 +80,7 @@ public sealed class LineInput : TextReader
         }
 
         await refusals.WriteLineAsync(
-            $"{count} lines came at once, so none of them was run. Paste one line at a time.");
+            $"{count} lines arrived at once, so none of them was run. Paste one line at a time.");
         return string.Empty;
     }
 

@@ -57,7 +57,7 @@ public static class Verb
         }
 
         Setting<LogLevel> level = new(
-            "--log-level", "Least level that is logged: trace, debug, info, warning, error or none.", "LEVEL", "info",
+            "--log-level", "Minimum log level: trace, debug, info, warning, error or none.", "LEVEL", "info",
             Level);
         command.Options.Add(level.Option);
         command.SetAction(async (parsed, _) =>
@@ -91,6 +91,6 @@ public static class Verb
         "error" => LogLevel.Error,
         "critical" or "fatal" => LogLevel.Critical,
         "none" or "off" => LogLevel.None,
-        _ => throw new FormatException("a log level is trace, debug, info, warning, error or none"),
+        _ => throw new FormatException("expected trace, debug, info, warning, error or none"),
     };
 }

@@ -46,17 +46,17 @@ public sealed partial class PostgresAddress
         {
             string problem = fault is ArgumentException { ParamName: { Length: > 0 } name }
                 ? $"'{name}' is unknown or has a wrong value"
-                : "it is no list of NAME=VALUE";
-            throw new FormatException($"{problem}. Write it like Host=db1;Database=ledger;Username=bank", fault);
+                : "expected a list of NAME=VALUE";
+            throw new FormatException($"{problem}. Example: Host=db1;Database=ledger;Username=bank", fault);
         }
 
         string? wrong = read switch
         {
-            { Host: null or "" } => "it names no server. Write it like Host=db1;Database=ledger;Username=bank",
-            { Password: not null } => "others can read a password there. Put it into the variable PGPASSWORD, or "
-                + "into a file that PGPASSFILE names",
+            { Host: null or "" } => "Host is missing. Example: Host=db1;Database=ledger;Username=bank",
+            { Password: not null } =>
+                "other users could read a password given here. Use PGPASSWORD or PGPASSFILE instead",
             { SearchPath: { Length: > 0 } schema } when !SchemaName().IsMatch(schema) =>
-                "Search Path names one ledger, in small letters, digits and '_'",
+                "Search Path must be one schema name of lower-case letters, digits and '_'",
             _ => null,
         };
         return wrong is null ? new PostgresAddress(read) : throw new FormatException(wrong);
@@ -69,7 +69,7 @@ public sealed partial class PostgresAddress
 
     /// <summary>Says in words what went wrong with a server.</summary>
     internal StoreFaultException Explain(Exception fault) => new(
-        $"{this}: {fault.GetBaseException().Message.TrimEnd('.')}. Look after it, then start again.", fault);
+        $"{this}: {fault.GetBaseException().Message.TrimEnd('.')}. Check the database server, then try again.", fault);
 
     /// <summary>Connections to whichever of the servers takes writes at the time.</summary>
     /// <param name="purpose">What the server calls them.</param>

@@ -71,7 +71,7 @@ public sealed class PostgresLedger : ILedgerReader
         $"SELECT id, name, public_key, balance FROM {_address.Schema}.accounts ORDER BY id",
         static row => PublicKey.TryRead(row.GetFieldValue<byte[]>(2), out PublicKey key)
             ? new StoredAccount(row.GetInt32(0), row.GetString(1), key, new Money(row.GetInt64(3)))
-            : throw new IntegrityException(-1, $"the row of account {row.GetInt32(0)} is no account"));
+            : throw new IntegrityException(-1, $"the row of account {row.GetInt32(0)} is malformed"));
 
     /// <inheritdoc/>
     public Checkpoint? ReadCheckpoint() =>
@@ -87,7 +87,7 @@ public sealed class PostgresLedger : ILedgerReader
     public string? FindFault(long count)
     {
         long written = Query($"SELECT blocks FROM {_address.Schema}.writer", static row => row.GetInt64(0))[0];
-        return written == count ? null : $"{written} blocks were written, and {count} are there";
+        return written == count ? null : $"{written} blocks were written, but {count} are present";
     }
 
     /// <inheritdoc/>
@@ -146,7 +146,7 @@ public sealed class PostgresLedger : ILedgerReader
         }
         catch (PostgresException absent) when (absent.SqlState is UndefinedTable or UndefinedSchema)
         {
-            throw new StoreFaultException($"{_address}: there is no ledger. A bank with --store makes one.", absent);
+            throw new StoreFaultException($"{_address}: there is no ledger. A bank with --store creates one.", absent);
         }
         catch (NpgsqlException fault)
         {
@@ -172,7 +172,7 @@ public sealed class PostgresLedger : ILedgerReader
         {
             throw new StoreFaultException(
                 $"{_address} has format {format}, and this version of the program reads format {Format}. Use the "
-                    + "version that wrote it, or name another ledger with Search Path.");
+                    + "version that wrote it, or specify another ledger with Search Path.");
         }
     }
 }

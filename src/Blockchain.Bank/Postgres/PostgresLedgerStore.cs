@@ -76,7 +76,7 @@ public sealed class PostgresLedgerStore : ILedgerStore
         TimeSpan silence = Stopwatch.GetElapsedTime(Volatile.Read(ref _heldSince));
         return silence < Patience
             ? silence < Valid
-            : throw new StoreFaultException($"{_address} does not answer. Look after it, then start again.");
+            : throw new StoreFaultException($"{_address} does not answer. Check the database server, then try again.");
     }
 
     /// <inheritdoc/>

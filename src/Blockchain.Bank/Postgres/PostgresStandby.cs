@@ -152,8 +152,9 @@ public sealed class PostgresStandby(
         answers.Read();
         if (answers.GetBoolean(0))
         {
-            Tell("may lose settled payments when another server takes over, since PostgreSQL does not wait for its "
-                + "copies. Set synchronous_standby_names");
+            Tell(
+                "may lose settled transfers on failover, because PostgreSQL does not wait for its replicas. Set "
+                    + "synchronous_standby_names");
         }
     }
 

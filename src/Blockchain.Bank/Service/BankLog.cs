@@ -50,7 +50,7 @@ internal sealed partial class BankLog(ILogger logger)
         }
     }
 
-    [LoggerMessage(1001, LogLevel.Debug, "request {Token} is ordered from block {Index} on: {Count} transfers")]
+    [LoggerMessage(1001, LogLevel.Debug, "request {Token} was applied at block {Index}: {Count} transfers")]
     private partial void RequestOrdered(Token token, long index, int count);
 
     [LoggerMessage(1002, LogLevel.Debug, "blocks up to {Index} are on disk, hash {Hash}")]

@@ -76,4 +76,4 @@ public sealed class BankReplay
 public sealed record JoinResult(JoinAccepted? Accepted, JoinRefusal? Refusal);
 
 /// <summary>The bank stops, or has more to do than it can take: ask again later.</summary>
-public sealed class BankBusyException() : Exception("the bank stops or is overloaded; ask again later");
+public sealed class BankBusyException() : Exception("the bank is stopping or overloaded; try again later");

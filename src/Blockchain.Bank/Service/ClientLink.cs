@@ -36,7 +36,7 @@ internal sealed class ClientLink(
     {
         if (!service.TryAttach(client, this))
         {
-            throw new LinkFaultException("the bank stops or is overloaded");
+            throw new LinkFaultException("the bank is stopping or overloaded");
         }
 
         try
@@ -69,7 +69,7 @@ internal sealed class ClientLink(
             && _signatures.Verify(key, request.Digest(service.LedgerId), request.Signature);
         if (!service.TryReceive(new BankInput.Received(client, message, holds)))
         {
-            throw new LinkFaultException("the bank stops or is overloaded");
+            throw new LinkFaultException("the bank is stopping or overloaded");
         }
 
         if (++_received % MessagesAhead == 0)

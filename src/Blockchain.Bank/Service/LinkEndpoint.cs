@@ -26,7 +26,7 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
     {
         if (!context.WebSockets.IsWebSocketRequest)
         {
-            await Problems.BadRequest("links are WebSockets; open one here.").ExecuteAsync(context);
+            await Problems.BadRequest("this endpoint requires a WebSocket connection.").ExecuteAsync(context);
             return;
         }
 

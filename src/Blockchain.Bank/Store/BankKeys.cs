@@ -58,13 +58,13 @@ internal static class BankKeys
         if (ledger.Count > 0 && ledger.BankKey != keys.PublicKey)
         {
             throw !File.Exists(folder.Key) ? Missing(folder) : new StoreFaultException(
-                $"{folder.Key} is not the key of the ledger. Put the right one back from a backup, or copy it from the "
+                $"{folder.Key} is not the key of the ledger. Restore the right one from a backup, or copy it from the "
                     + "other bank of this ledger.");
         }
     }
 
     private static StoreFaultException Missing(LedgerFolder folder) => new(
-        $"{folder.Key} is missing, and the ledger is bound to it. Put it back from a backup, or copy it from the other "
+        $"{folder.Key} is missing, and the ledger is bound to it. Restore it from a backup, or copy it from the other "
             + "bank of this ledger.");
 
     private static KeyPair Load(string path)
@@ -75,7 +75,7 @@ internal static class BankKeys
         }
         catch (FormatFaultException fault)
         {
-            throw new StoreFaultException($"{path} holds no P-256 key. Put it back from a backup.", fault);
+            throw new StoreFaultException($"{path} holds no P-256 key. Restore it from a backup.", fault);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -92,7 +92,7 @@ public sealed class SqliteLedger : ILedgerReader
             long id = row.GetInt64(0);
             if (!PublicKey.TryRead(row.GetFieldValue<byte[]>(2), out PublicKey key) || id is < 1 or > int.MaxValue)
             {
-                throw new IntegrityException(-1, $"the row of account {accounts.Count + 1} is no account");
+                throw new IntegrityException(-1, $"the row of account {accounts.Count + 1} is malformed");
             }
 
             accounts.Add(new StoredAccount((int)id, row.GetString(1), key, new Money(row.GetInt64(3))));
@@ -111,8 +111,8 @@ public sealed class SqliteLedger : ILedgerReader
     public string? FindFault(long count) =>
         count == 0 && File.Exists(_folder.Key) ? _folder.Loss
         : File.Exists(_folder.Seal) ? LedgerSeal.FindFault(_folder)
-        : !File.Exists(_folder.Log) ? "blocks may be missing at the end: a ledger has ledger.seal or ledger.db-wal "
-            + "beside it, and both are gone. Copy the whole folder of the bank"
+        : !File.Exists(_folder.Log) ? "blocks may be missing at the end: neither ledger.seal nor ledger.db-wal is "
+            + "present. Copy the whole folder of the bank"
         : FindStructureFault() ?? LegacyMark.FindLoss(_folder, this);
 
     /// <summary>What SQLite finds wrong with tables, trees and indexes, in words; null for nothing.</summary>
@@ -121,7 +121,7 @@ public sealed class SqliteLedger : ILedgerReader
         try
         {
             string? found = Scalar("PRAGMA integrity_check(1)") as string;
-            return found == "ok" ? null : $"ledger.db does not hold together: {found?.ReplaceLineEndings(" ")}";
+            return found == "ok" ? null : $"ledger.db failed its integrity check: {found?.ReplaceLineEndings(" ")}";
         }
         catch (IntegrityException broken)
         {
@@ -197,7 +197,7 @@ public sealed class SqliteLedger : ILedgerReader
             and not ObjectDisposedException)
         {
             // A value that is not of its column's kind: no program wrote that.
-            throw new IntegrityException(index, $"a value in ledger.db is not of its kind: {fault.Message}");
+            throw new IntegrityException(index, $"a value in ledger.db has the wrong type: {fault.Message}");
         }
     }
 
@@ -215,7 +215,7 @@ public sealed class SqliteLedger : ILedgerReader
         object? format = ReadMeta("format");
         if (format is not (long and > 0))
         {
-            throw new IntegrityException(-1, "the format that ledger.db states is none");
+            throw new IntegrityException(-1, "ledger.db has an invalid format version");
         }
 
         if (format is > MixedFormat)

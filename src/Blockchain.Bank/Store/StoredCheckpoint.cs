@@ -20,7 +20,7 @@ internal static class StoredCheckpoint
         }
         catch (FormatFaultException fault)
         {
-            throw new IntegrityException(-1, $"the stored checkpoint is none: {fault.Message}");
+            throw new IntegrityException(-1, $"the stored checkpoint is malformed: {fault.Message}");
         }
     }
 

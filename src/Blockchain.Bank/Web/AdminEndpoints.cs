@@ -28,19 +28,28 @@ internal static class AdminEndpoints
         });
 
         BankAdmin admin = new(service);
-        routes.MapGet(AdminRoutes.Status, admin.GetStatusAsync)
+        routes.MapGet(AdminRoutes.Status, admin.GetStatusAsync).WithName("getStatus")
             .WithSummary("Members, their versions, the lock holder and the awaited accounts.");
-        routes.MapPost(AdminRoutes.Evict, admin.EvictAsync).WithSummary("Removes a member from the view.");
-        routes.MapPost(AdminRoutes.Suspension, admin.SetSuspendedAsync).WithSummary("Suspends or resumes an account.");
-        routes.MapPost(AdminRoutes.Admission, admin.SetAdmissionAsync).WithSummary("Allows or refuses new accounts.");
-        routes.MapPost(AdminRoutes.Release, admin.ReleaseAsync).WithSummary("Ends the wait after a restore.");
-        routes.MapGet(AdminRoutes.Snapshot, admin.GetSnapshotAsync).WithSummary("Where a backup taken now ends.");
+        routes.MapPost(AdminRoutes.Evict, admin.EvictAsync).WithName("evictMember")
+            .WithSummary("Removes a member from the view.");
+        routes.MapPost(AdminRoutes.Suspension, admin.SetSuspendedAsync).WithName("setSuspension")
+            .WithSummary("Suspends or resumes an account.");
+        routes.MapPost(AdminRoutes.Admission, admin.SetAdmissionAsync).WithName("setAdmission")
+            .WithSummary("Allows or refuses new accounts.");
+        routes.MapPost(AdminRoutes.Release, admin.ReleaseAsync).WithName("releaseWait")
+            .WithSummary("Ends the wait after a restore.");
+        routes.MapGet(AdminRoutes.Snapshot, admin.GetSnapshotAsync).WithName("getSnapshot")
+            .WithSummary("Where a backup taken now ends.");
         routes.MapPost(AdminRoutes.Deposit, (DepositBody body, HttpRequest request, CancellationToken cancel) =>
-            admin.DepositAsync(WithKeyInBody(body, request), cancel)).WithSummary("Credits an account.");
-        routes.MapPost(AdminRoutes.Limit, admin.SetLimitAsync).WithSummary("Sets an account's credit limit.");
-        routes.MapPost(AdminRoutes.Close, admin.CloseAsync).WithSummary("Closes an account whose balance is zero.");
-        routes.MapPost(AdminRoutes.Upgrade, admin.UpgradeAsync).WithSummary("Moves the ledger to format 3.");
-        app.MapPost(BankRoutes.Upgrade, UpgradeForClientAsync).AddEndpointFilter(RunAsync)
+            admin.DepositAsync(WithKeyInBody(body, request), cancel)).WithName("createDeposit")
+            .WithSummary("Credits an account.");
+        routes.MapPost(AdminRoutes.Limit, admin.SetLimitAsync).WithName("setCreditLimit")
+            .WithSummary("Sets an account's credit limit.");
+        routes.MapPost(AdminRoutes.Close, admin.CloseAsync).WithName("closeAccount")
+            .WithSummary("Closes an account whose balance is zero.");
+        routes.MapPost(AdminRoutes.Upgrade, admin.UpgradeAsync).WithName("upgradeLedger")
+            .WithSummary("Moves the ledger to format 3.");
+        app.MapPost(BankRoutes.Upgrade, UpgradeForClientAsync).AddEndpointFilter(RunAsync).WithName("requestUpgrade")
             .WithSummary("Moves the ledger to format 3, unless that would lock out older clients.")
             .Produces(204).ProducesProblem(403).ProducesProblem(409).ProducesProblem(503);
     }
@@ -82,7 +91,7 @@ internal static class AdminEndpoints
     {
         service.Log.AdminDenied(context.Connection.RemoteIpAddress?.ToString());
         return Problems.Of(
-            StatusCodes.Status403Forbidden, ProblemTypes.Prefix + "forbidden", "This is not allowed",
+            StatusCodes.Status403Forbidden, ProblemTypes.Prefix + "forbidden", "Forbidden",
             "this route needs the token from admin.json in the running bank's folder.");
     }
 }

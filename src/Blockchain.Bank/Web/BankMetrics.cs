@@ -14,7 +14,7 @@ internal sealed class BankMetrics
     {
         Meter meter = meters.Create(Meter);
         meter.CreateObservableCounter(
-            "blockchain_requests_ordered", () => service.Ordered, description: "Requests that were ordered.");
+            "blockchain_requests_ordered", () => service.Ordered, description: "Requests applied to the ledger.");
         meter.CreateObservableCounter(
             "blockchain_commits", () => service.Commits, description: "Database transactions that were committed.");
         meter.CreateObservableCounter(
@@ -22,6 +22,6 @@ internal sealed class BankMetrics
         meter.CreateObservableGauge(
             "blockchain_blocks", () => store.Count, description: "Durable blocks of the ledger.");
         meter.CreateObservableGauge(
-            "blockchain_standby_banks", () => store.Standbys, description: "Banks that wait to take over.");
+            "blockchain_standby_banks", () => store.Standbys, description: "Standby banks.");
     }
 }

@@ -15,15 +15,15 @@ internal static class BankProblems
         Problems.NotFound($"there is no account {account}. GET {BankRoutes.Accounts} lists them.");
 
     public static ProblemHttpResult BadSignature(string detail) => Problems.Of(
-        StatusCodes.Status403Forbidden, ProblemTypes.BadSignature, "The signature does not fit", detail);
+        StatusCodes.Status403Forbidden, ProblemTypes.BadSignature, "Invalid signature", detail);
 
     public static ProblemHttpResult Refused(JoinRefusal reason) => Problems.Of(
-        ProblemTypes.StatusOf(reason), ProblemTypes.Of(reason), "The bank does not let this client join",
+        ProblemTypes.StatusOf(reason), ProblemTypes.Of(reason), "The bank refused the join",
         Wording.Of(reason));
 
     public static ProblemHttpResult TooManyAccounts() => Problems.Of(
         StatusCodes.Status429TooManyRequests, ProblemTypes.Prefix + "too-many-accounts",
-        "No more accounts are opened now", "too many accounts were opened lately. Try again in a minute.");
+        "Account creation is rate limited", "too many accounts were opened recently. Try again in a minute.");
 
     /// <summary>The page for an exception of the bank's; null for those of others.</summary>
     public static IResult? Of(Exception? fault) => fault switch
@@ -32,7 +32,7 @@ internal static class BankProblems
 
         // The store is closed before the listener is, and after a fault of the disk the bank stops.
         ObjectDisposedException or StoreFaultException =>
-            Problems.Unavailable("the bank stops. Ask again when it runs."),
+            Problems.Unavailable("the bank is stopping. Try again after it restarts."),
         _ => null,
     };
 

@@ -20,9 +20,11 @@ internal static class EventEndpoints
     /// <summary>Adds the routes.</summary>
     public static void MapEvents(this IEndpointRouteBuilder app)
     {
-        app.MapGet(SharedRoutes.Events, Events).WithSummary("What happens, as server-sent events.")
+        app.MapGet(SharedRoutes.Events, Events).WithName("streamEvents")
+            .WithSummary("Streams events as server-sent events.")
             .Produces(200, contentType: "text/event-stream").ProducesProblem(503);
-        app.MapGet(SharedRoutes.Steps, Steps).WithSummary("Each step of the algorithm, as server-sent events.")
+        app.MapGet(SharedRoutes.Steps, Steps).WithName("streamSteps")
+            .WithSummary("Streams each protocol step as server-sent events.")
             .Produces(200, contentType: "text/event-stream").ProducesProblem(503);
     }
 
@@ -43,7 +45,9 @@ internal static class EventEndpoints
     private static IResult Events(BankService service, CancellationToken cancel) =>
         service.Events.Subscribe() is { } listener
         ? TypedResults.ServerSentEvents(ReadAsync(service, listener, cancel))
-        : Problems.Unavailable($"{Broadcast<BankEvent>.MaxListeners} listen already. Try again when one has gone.");
+        : Problems.Unavailable(
+            $"{Broadcast<BankEvent>.MaxListeners} subscribers are already connected, which is the limit. Try again "
+                + "later.");
 
     // The first event comes at once, so that a listener knows from which block on it hears everything.
     private static async IAsyncEnumerable<SseItem<string>> ReadAsync(

@@ -18,7 +18,8 @@ internal static class KeyEndpoints
 
     /// <summary>Adds the route.</summary>
     public static void MapKeys(this IEndpointRouteBuilder app) =>
-        app.MapPost(BankRoutes.Keys, ChangeKeyAsync).WithSummary("Gives an account another key.")
+        app.MapPost(BankRoutes.Keys, ChangeKeyAsync).WithName("rotateKey")
+            .WithSummary("Rotates an account's key.")
             .ProducesProblem(400).ProducesProblem(403).ProducesProblem(404).ProducesProblem(413)
             .ProducesProblem(503);
 
@@ -48,7 +49,7 @@ internal static class KeyEndpoints
 
         if (await service.ReadAsync(bank => bank.Ledger.HasKey(key.PublicKey), cancel))
         {
-            return Problems.BadRequest("an account has or had the new key. Make another one.");
+            return Problems.BadRequest("the new key has already been used by an account. Generate another one.");
         }
 
         EcdsaP256 signatures = new();
@@ -75,6 +76,6 @@ internal static class KeyEndpoints
             return Busy();
         }
 
-        static ProblemHttpResult Busy() => Problems.Unavailable("the bank stops or is overloaded. Ask again later.");
+        static ProblemHttpResult Busy() => Problems.Unavailable("the bank is stopping or overloaded. Try again later.");
     }
 }

@@ -21,20 +21,24 @@ internal static class LedgerEndpoints
     /// <summary>Adds the routes.</summary>
     public static void MapLedger(this IEndpointRouteBuilder app)
     {
-        app.MapGet(BankRoutes.Accounts, AccountsAsync).WithSummary("Every account with its balance.");
-        app.MapGet(BankRoutes.Account, AccountAsync).WithSummary("One account with its balance.")
+        app.MapGet(BankRoutes.Accounts, AccountsAsync).WithName("listAccounts")
+            .WithSummary("Every account with its balance.");
+        app.MapGet(BankRoutes.Account, AccountAsync).WithName("getAccount")
+            .WithSummary("One account with its balance.")
             .ProducesProblem(404);
-        app.MapGet(BankRoutes.History, HistoryAsync)
-            .WithSummary("What moved on an account, in the order of the ledger.")
+        app.MapGet(BankRoutes.History, HistoryAsync).WithName("getHistory")
+            .WithSummary("An account's entries, in ledger order.")
             .ProducesProblem(400).ProducesProblem(404);
-        app.MapGet(BankRoutes.Ledger, Ledger)
+        app.MapGet(BankRoutes.Ledger, Ledger).WithName("getLedger")
             .WithSummary($"Blocks of the ledger: JSON, or canonical bytes when {BlockStream.ContentType} is accepted.")
             .Produces<LedgerPageDto>().ProducesProblem(400);
-        app.MapGet(BankRoutes.Members, MembersAsync).WithSummary("The current view.").ProducesProblem(503);
-        app.MapGet(BankRoutes.Checkpoint, CheckpointAsync)
+        app.MapGet(BankRoutes.Members, MembersAsync).WithName("getMembers")
+            .WithSummary("The current view.").ProducesProblem(503);
+        app.MapGet(BankRoutes.Checkpoint, CheckpointAsync).WithName("getCheckpoint")
             .WithSummary("The latest checkpoint that the bank has signed, or with 'index' one for that block.")
             .ProducesProblem(404).ProducesProblem(503);
-        app.MapGet(BankRoutes.Transfer, TransferAsync).WithSummary("The block of a transfer.")
+        app.MapGet(BankRoutes.Transfer, TransferAsync).WithName("getTransfer")
+            .WithSummary("The block of a transfer.")
             .ProducesProblem(400).ProducesProblem(404);
     }
 
@@ -112,7 +116,7 @@ internal static class LedgerEndpoints
         BankService service, CancellationToken cancel) =>
         await service.ReadAsync(static bank => bank.StandingView, cancel) is { } view
             ? TypedResults.Ok(WireConvert.ToDto(view))
-            : Problems.Unavailable("no view is durable yet. Ask again in a moment.");
+            : Problems.Unavailable("no view is durable yet. Try again in a moment.");
 
     private static async Task<Results<Ok<LedgerCheckpointDto>, ProblemHttpResult>> CheckpointAsync(
         BankService service, ILedgerStore store, CancellationToken cancel, [FromQuery] long? index = null)
@@ -127,7 +131,7 @@ internal static class LedgerEndpoints
             : await service.ReadAsync(static bank => bank.Checkpoint, cancel);
         return checkpoint is not null
             ? TypedResults.Ok(WireConvert.ToDto(checkpoint, service.LedgerId, service.BankKey))
-            : Problems.Unavailable("no checkpoint is signed yet. Ask again in a moment.");
+            : Problems.Unavailable("no checkpoint is signed yet. Try again in a moment.");
     }
 
     private static async Task<Results<Ok<BlockDto>, ProblemHttpResult>> TransferAsync(
@@ -166,11 +170,11 @@ internal static class LedgerEndpoints
     {
         if (from < 0)
         {
-            return Problems.BadRequest("'from' is the index of a block, from 0.");
+            return Problems.BadRequest("'from' must be a non-negative block index.");
         }
 
         return limit is < 1 or > Limits.FetchBlocks
-            ? Problems.BadRequest($"'limit' is between 1 and {Limits.FetchBlocks}.")
+            ? Problems.BadRequest($"'limit' must be between 1 and {Limits.FetchBlocks}.")
             : null;
     }
 }

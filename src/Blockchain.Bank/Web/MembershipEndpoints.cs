@@ -23,10 +23,12 @@ internal static class MembershipEndpoints
     /// <summary>Adds the routes.</summary>
     public static void MapMembership(this IEndpointRouteBuilder app)
     {
-        app.MapPost(BankRoutes.Join, JoinAsync).WithSummary("Makes a client a member of the next view.")
+        app.MapPost(BankRoutes.Join, JoinAsync).WithName("join")
+            .WithSummary("Makes a client a member of the next view.")
             .ProducesProblem(400).ProducesProblem(403).ProducesProblem(409).ProducesProblem(413).ProducesProblem(429)
             .ProducesProblem(503);
-        app.MapPost(BankRoutes.Leave, LeaveAsync).WithSummary("Takes a client out of the view.")
+        app.MapPost(BankRoutes.Leave, LeaveAsync).WithName("leave")
+            .WithSummary("Removes a client from the view.")
             .ProducesProblem(400).ProducesProblem(403).ProducesProblem(404).ProducesProblem(413).ProducesProblem(503);
     }
 
@@ -144,6 +146,6 @@ internal static class MembershipEndpoints
             || service.TryReceive(new BankInput.Received(body.Client, new ToBank.Leave()));
         return taken
             ? TypedResults.NoContent()
-            : Problems.Unavailable("the bank stops or is overloaded. Ask again later.");
+            : Problems.Unavailable("the bank is stopping or overloaded. Try again later.");
     }
 }

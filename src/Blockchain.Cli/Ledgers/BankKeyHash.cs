@@ -25,6 +25,6 @@ internal static class BankKeyHash
         string part = text[(text.LastIndexOf('#') + 1)..];
         return part.Length >= Length && Base64Url.IsValid(part)
             ? part[..Length]
-            : throw new FormatException("the hash of a bank's key has 43 letters, digits, - or _");
+            : throw new FormatException("expected a bank key hash of 43 letters, digits, - or _");
     }
 }

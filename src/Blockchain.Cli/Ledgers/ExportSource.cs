@@ -93,7 +93,7 @@ public sealed class ExportSource(string title, ExportFile file) : LedgerSource(t
         if (report.Fault is { Kind: AuditFaultKind.WrongCheckpoint or AuditFaultKind.UnsignedCheckpoint } fault)
         {
             // It stands in the last line, whatever block it is for.
-            string explanation = $"the bank's checkpoint for block {fault.Index} does not fit: {fault.Explanation}";
+            string explanation = $"the bank's checkpoint for block {fault.Index} does not match: {fault.Explanation}";
             return report with { Fault = fault with { Index = report.Count, Explanation = explanation } };
         }
 
@@ -122,7 +122,7 @@ public sealed class ExportSource(string title, ExportFile file) : LedgerSource(t
         try
         {
             BlockDto dto = JsonSerializer.Deserialize(line, WireJson.Default.BlockDto)
-                ?? throw new JsonException("there is nothing");
+                ?? throw new JsonException("it is empty");
             Block block = BlockJson.ToBlock(isLegacy ? dto with { Format = 1 } : dto);
             Hash hash = block.HashAfter(previous);
             RawBlock raw = new(dto.Index, block.Canonical, Hash.TryParse(dto.Hash, out Hash stated) ? stated : null);
@@ -137,12 +137,12 @@ public sealed class ExportSource(string title, ExportFile file) : LedgerSource(t
         }
         catch (JsonException)
         {
-            return (default, "it is no block as 'export' writes it");
+            return (default, "it is not a block in the format of 'export'");
         }
         catch (Exception fault)
             when (fault is (FormatFaultException and not NewerFormatException) or InvariantException)
         {
-            return (default, $"it is no block: {fault.Message}");
+            return (default, $"it is not a valid block: {fault.Message}");
         }
     }
 
@@ -162,14 +162,14 @@ public sealed class ExportSource(string title, ExportFile file) : LedgerSource(t
         }
         catch (Exception fault) when (fault is JsonException or FormatFaultException)
         {
-            return $"it is no end of a ledger: {fault.Message}";
+            return $"it is not a valid end record: {fault.Message}";
         }
 
         if (JsonValues.FindDifference(line, LedgerExport.Bytes(blocks, head, _checkpoint)) is { } difference)
         {
-            return $"it does not fit the {blocks} blocks before it, which end with hash {head}: {difference}";
+            return $"it does not match the {blocks} blocks before it, which end with hash {head}: {difference}";
         }
 
-        return file.ReadEnd() ? null : "something follows it, and it is the end";
+        return file.ReadEnd() ? null : "unexpected data follows the end record";
     }
 }

@@ -18,7 +18,7 @@ public static class LedgerCopy
         if (source.Count == 0)
         {
             throw new CliException(
-                ExitCode.Failed, "the source holds no blocks. Name the store of a bank that has run.");
+                ExitCode.Failed, "the source holds no blocks. Specify the store of a bank that has run.");
         }
     }
 
@@ -35,7 +35,7 @@ public static class LedgerCopy
         if (target.Count > 0)
         {
             throw new CliException(
-                ExitCode.Failed, $"the target holds {target.Count} blocks already. Name an empty one.");
+                ExitCode.Failed, $"the target already holds {target.Count} blocks. Specify an empty one.");
         }
 
         StoredPolicy.Save(target, StoredPolicy.Parse(source.ReadPolicy()));
@@ -58,6 +58,7 @@ public static class LedgerCopy
         LedgerState copy = LedgerReplay.Run(target);
         return copy.Count == ledger.Count && copy.Head == ledger.Head
             ? copy
-            : throw new IntegrityException(copy.Count, "the copy is not what was written. Check the target's disk");
+            : throw new IntegrityException(copy.Count,
+                "the copy differs from what was written. Check the target's disk");
     }
 }

@@ -95,12 +95,12 @@ public static class LedgerExport
         Hash hash = Hash.Link(previous, raw.Canonical.Span);
         if (raw.Index != expected)
         {
-            throw new IntegrityException(expected, $"block {raw.Index} stands in its place");
+            throw new IntegrityException(expected, $"found block {raw.Index} in its place");
         }
 
         return raw.Hash is { } stored && stored != hash
             ? throw new IntegrityException(
-                expected, $"its stored hash is {stored.Beside(hash)} and its content gives {hash.Beside(stored)}")
+                expected, $"its stored hash is {stored.Beside(hash)} but its content hashes to {hash.Beside(stored)}")
             : hash;
     }
 
@@ -113,7 +113,7 @@ public static class LedgerExport
         }
         catch (FormatFaultException fault) when (fault is not NewerFormatException)
         {
-            throw new IntegrityException(raw.Index, $"its bytes are no block: {fault.Message}");
+            throw new IntegrityException(raw.Index, $"its bytes are not a valid block: {fault.Message}");
         }
     }
 

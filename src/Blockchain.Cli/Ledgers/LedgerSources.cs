@@ -66,8 +66,8 @@ public static partial class LedgerSources
         throw new CliException(
             ExitCode.Usage,
             Directory.Exists(text)
-                ? $"{text} holds no ledger. Name a folder with {Database}, {Chain} or node.db in it, or the data "
-                    + "folder above."
+                ? $"{text} holds no ledger. Specify a folder that contains {Database}, {Chain} or node.db, or its "
+                    + "parent data folder."
                 : $"there is no folder, client, node or address '{text}'. Clients are looked for in "
                     + $"{folders.Clients}.");
     }
@@ -84,7 +84,7 @@ public static partial class LedgerSources
         }
         catch (FormatException fault)
         {
-            throw new CliException(ExitCode.Usage, $"the server is wrong: {fault.Message}.", fault);
+            throw new CliException(ExitCode.Usage, $"invalid connection string: {fault.Message}.", fault);
         }
     }
 
@@ -104,7 +104,7 @@ public static partial class LedgerSources
         [var one] => one,
         var several => throw new CliException(
             ExitCode.Usage,
-            $"{text} holds {several.Count} ledgers. Name one: "
+            $"{text} holds {several.Count} ledgers. Specify one: "
                 + $"{string.Join(", ", several.Select(each => each.Title))}."),
     };
 

@@ -28,7 +28,8 @@ internal sealed class NodeSource(string title, ChainSource chain, ExportFile? fi
     public override IAsyncEnumerable<RawBlock> ReadAsync(Action<AuditFault> fault, CancellationToken cancellation) =>
         throw new CliException(
             ExitCode.Usage,
-            $"{Title} is of the open network, which has no receipts. 'blockchain wallet history' proves its payments.");
+            $"{Title} belongs to the open network, which has no receipts. 'blockchain wallet history' verifies its "
+                + "transfers.");
 
     /// <inheritdoc/>
     public override Task<Checkpoint?> ReadCheckpointAsync(long? block, CancellationToken cancellation) =>

@@ -144,7 +144,7 @@ internal sealed record Receipt(
 
         if (!Checkpoint.IsSignedBy(BankKey, Ledger, signatures))
         {
-            return "the place of the payment was not signed with the bank's key";
+            return "the transfer's position was not signed with the bank's key";
         }
 
         if (Payment is OperatorBlock deposit)
@@ -163,7 +163,7 @@ internal sealed record Receipt(
             : place < Request.Count && Request[place] == Transfer.Digest();
         return isPart && Transfer.From == token.Client && signatures.Verify(PayerKey, signed, Signature)
             ? null
-            : "the payment was not signed with the payer's key";
+            : "the transfer was not signed with the payer's key";
     }
 
     private Receipt Complete(List<Block.Payment> request)
@@ -203,9 +203,9 @@ internal sealed record Receipt(
     }
 
     private static string NotSigned(long index) =>
-        $"the bank has not signed for block {index} yet. Ask again in a moment.";
+        $"the bank has not signed for block {index} yet. Try again in a moment.";
 
-    private static FormatFaultException Broken() => new("it is no receipt, or a part of it was changed");
+    private static FormatFaultException Broken() => new("it is not a receipt, or it was modified");
 
     private static Hash ReadHash(string text) => Hash.TryParse(text, out Hash hash) ? hash : throw Broken();
 

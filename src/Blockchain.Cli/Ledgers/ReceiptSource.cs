@@ -16,7 +16,7 @@ internal sealed class ReceiptSource(string title, ExportFile file) : LedgerSourc
 
     /// <inheritdoc/>
     public override IAsyncEnumerable<RawBlock> ReadAsync(Action<AuditFault> fault, CancellationToken cancellation) =>
-        throw new CliException(ExitCode.Usage, $"{Title} is a receipt: it holds one payment, and no ledger.");
+        throw new CliException(ExitCode.Usage, $"{Title} is a receipt for one transfer, not a ledger.");
 
     /// <inheritdoc/>
     public override Task<Checkpoint?> ReadCheckpointAsync(long? block, CancellationToken cancellation) =>

@@ -18,8 +18,8 @@ public sealed class StoredLedgerSource(string title, Func<ILedgerReader> open, F
         () => SqliteLedger.OpenStopped(folder),
         () => File.Exists(folder.Seal)
             ? null
-            : "the bank was not stopped cleanly, and a power loss or a damaged ledger.db-wal may have taken what it "
-                + "wrote last. To see whether blocks are missing at the end, verify it together with a client");
+            : "the bank was not stopped cleanly, and a power loss or a damaged ledger.db-wal may have destroyed its "
+                + "latest writes. To see whether blocks are missing at the end, verify it together with a client");
 
     /// <inheritdoc/>
     public override string Kind => "bank";

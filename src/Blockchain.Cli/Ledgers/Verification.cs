@@ -70,7 +70,9 @@ public static class Verification
                 {
                     Fault = new AuditFault(
                         VerificationText.NoBlock, AuditFaultKind.WrongCheckpoint,
-                        hash is null ? "it is of no bank" : $"it is of another bank: the hash of its key is {hash}"),
+                        hash is null ? "it does not belong to a "
+                            + "bank" : "it belongs to another bank: the hash of its key is "
+                            + $"{hash}"),
                 };
             }
 

@@ -32,7 +32,7 @@ public static class VerificationText
             text.AppendLine(parting is null ? Agreement(results) : Describe(parting));
             if (parting?.Index > 0 && results.Any(result => result.Kind == "node"))
             {
-                text.AppendLine("Running nodes may differ in their last blocks for a moment. Then ask again.");
+                text.AppendLine("Running nodes may briefly differ in their latest blocks. Try again.");
             }
         }
 

@@ -3,7 +3,7 @@ using Blockchain.Open.Applications.Verbs;
 
 namespace Blockchain.Cli.Verbs;
 
-/// <summary>The verbs, in the order in which --help lists them.</summary>
+/// <summary>The subcommands. A new one also needs an entry in the top-level help, in HelpPages.</summary>
 public static class All
 {
     /// <summary>Makes them.</summary>
@@ -14,6 +14,7 @@ public static class All
         BankVerb.Create(),
         AdminVerb.Create(),
         InviteVerb.Create(),
+        TokenVerb.Create(),
         ClientVerb.Create(),
         StatementVerb.Create(),
         ExportVerb.Create(),

@@ -28,7 +28,7 @@ public static class ClientVerb
         Setting<bool> jsonLog = CommonSettings.JsonLog();
         Command client = Verb.Create(
             "client",
-            "Runs a client: at a terminal with a prompt, else with the commands of -c or of standard input.",
+            "Runs a client: an interactive prompt at a terminal, otherwise the commands from -c or standard input.",
             Examples,
             [.. settings.Symbols, jsonLog.Option],
             context => RunAsync(context with { IsLogJson = context.Settings.Read(jsonLog) }, settings));

@@ -48,7 +48,7 @@ public static class CompletionVerb
         Argument<string> shell = new("SHELL") { Description = $"One of {string.Join(", ", Scripts.Keys)}." };
         return Verb.Create(
             "completion",
-            "Prints a script that has a shell complete the verbs and options of the installed program.",
+            "Prints a shell completion script for the installed program.",
             "eval \"$(blockchain completion bash)\"\nblockchain completion fish | source",
             [shell],
             context =>
@@ -56,7 +56,7 @@ public static class CompletionVerb
                 string wanted = context.Parsed.GetRequiredValue(shell);
                 Console.Out.WriteLine(Scripts.GetValueOrDefault(wanted) ?? throw new CliException(
                     ExitCode.Usage,
-                    $"there is no script for '{wanted}'. There is for {string.Join(", ", Scripts.Keys)}."));
+                    $"there is no script for '{wanted}'. Supported shells: {string.Join(", ", Scripts.Keys)}."));
                 return Task.FromResult(ExitCode.Done);
             });
     }

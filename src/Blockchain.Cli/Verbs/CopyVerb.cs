@@ -20,11 +20,11 @@ public static class CopyVerb
     {
         Argument<string> source = new("SOURCE")
         {
-            Description = "The folder of a stopped bank, or PostgreSQL as bank --store names it.",
+            Description = "A stopped bank's folder, or a PostgreSQL connection string.",
         };
         Argument<string> target = new("STORE")
         {
-            Description = "Where the ledger goes: the same, with no ledger there yet.",
+            Description = "Destination folder or connection string. It must not contain a ledger.",
         };
         return Verb.Create(
             "copy",
@@ -80,7 +80,7 @@ public static class CopyVerb
         {
             throw new CliException(
                 ExitCode.Failed,
-                $"there is a ledger in {folder.Path}. Move its ledger.db away, or name another folder.");
+                $"there is already a ledger in {folder.Path}. Move its ledger.db away, or specify another folder.");
         }
 
         return SqliteLedgerStore.Open(folder, mayBegin: isTarget);

@@ -16,15 +16,16 @@ public static class ExportVerb
     {
         Argument<string> source = new("SOURCE")
         {
-            Description = "A folder of a stopped bank or node, or of a client, the name of a client or node in the "
-                + "data folder, the address of a running bank, client or node, or PostgreSQL as bank --store names it.",
+            Description =
+                "The folder of a client or of a stopped bank or node, a client or node name, the address of a running "
+                    + "process, or a PostgreSQL connection string.",
         };
         Setting<string> data = CommonSettings.Data();
         Setting<string?> output = OutputFile.Setting();
         return Verb.Create(
             "export",
-            "Prints the settled blocks of a ledger as JSON, one block a line, and the bank's signature, or the chain "
-                + "of a node of the open network. 'verify' checks such a file.",
+            "Exports a ledger's settled blocks and the bank's signature, or a node's chain, as JSON Lines. 'verify' "
+                + "checks the result.",
             "blockchain export http://127.0.0.1:8000 --output ledger.jsonl\nblockchain export alice\n"
                 + "blockchain export http://127.0.0.1:8100 > chain.jsonl",
             [source, output.Option, data.Option],

@@ -16,7 +16,7 @@ public static class FreshVerb
         Setting<string> data = CommonSettings.Data();
         return Verb.Create(
             "fresh",
-            "Puts the bank and all clients of this machine aside, so that they begin anew. Nothing is deleted.",
+            "Moves the local bank and clients aside so that you can start over. Nothing is deleted.",
             "blockchain fresh",
             [data.Option],
             context =>
@@ -24,8 +24,8 @@ public static class FreshVerb
                 DataFolders folders = DataFolders.Find(context.Settings.Read(data));
                 context.Settings.ThrowIfFaulty();
                 Console.Out.WriteLine(PutAside(folders, TimeProvider.System) is { } place
-                    ? $"The bank and the clients are in {place} now. The next ones begin anew."
-                    : $"There is neither a bank nor a client in {folders.Root}: you can begin.");
+                    ? $"The bank and the clients are in {place} now. The next start creates a new ledger."
+                    : $"There is no bank or client in {folders.Root}, so nothing was moved.");
                 return Task.FromResult(ExitCode.Done);
             });
     }

@@ -10,7 +10,7 @@ namespace Blockchain.Cli.Verbs;
 public static class InviteVerb
 {
     /// <summary>Where the line is, for those who must not print it.</summary>
-    public const string Hint = "'blockchain invite' prints the line with which others join.";
+    public const string Hint = "'blockchain invite' prints the command that others use to join.";
 
     /// <summary>Makes the command.</summary>
     public static Command Create()
@@ -18,11 +18,11 @@ public static class InviteVerb
         Setting<string> data = CommonSettings.Data();
         Option<bool> isNew = new("--new")
         {
-            Description = "Make a new one. Earlier invitations are good no longer; who has an account needs none.",
+            Description = "Replace the invitation and revoke earlier ones. Existing accounts are not affected.",
         };
         return Verb.Create(
             "invite",
-            "Prints the line with which others join the bank that runs here.",
+            "Prints the command that other machines use to join the local bank.",
             "blockchain invite\nblockchain invite --new",
             [isNew, data.Option],
             context =>

@@ -26,10 +26,7 @@ internal sealed class LabSettings(string defaultLevel)
         "--seeds", "Seeds of the random schedules that follow the exhaustive search.", "SEEDS", "1..1000", ParseSeeds);
 
     private readonly Setting<TimeSpan> _timeout = new(
-        "--patience", "Timeout for one response, including startup.", "DURATION", "10s", Texts.PositiveDuration)
-    {
-        Option = { Aliases = { "--timeout" } },
-    };
+        "--patience", "Timeout for one response, including startup.", "DURATION", "10s", Texts.PositiveDuration);
 
     private readonly Setting<TimeSpan> _timeLimit = new(
         "--time-limit", "Time limit for each level. By default, 3m per 1,000 seeds.", "DURATION", null,

@@ -13,11 +13,11 @@ public static class NewKeyVerb
     public static Command Create()
     {
         Setting<Uri> bank = ClientSettings.Bank();
-        Setting<string> name = new("--name", "Name of the client. It must not run.", "NAME", null, Texts.Name);
+        Setting<string> name = new("--name", "Name of the client, which must be stopped.", "NAME", null, Texts.Name);
         Setting<string> data = CommonSettings.Data();
         return Verb.Create(
             "client new-key",
-            "Gives the account of a client another key, for a key that others may have read.",
+            "Rotates the key of a client's account, for example after it was exposed.",
             "blockchain client new-key --name alice",
             [bank.Option, name.Option, data.Option],
             async context =>
@@ -27,12 +27,12 @@ public static class NewKeyVerb
                 string? client = context.Settings.Read(name);
                 if (client is null)
                 {
-                    context.Settings.Fault("--name is missing. Say whose key is to be replaced.");
+                    context.Settings.Fault("--name is missing. Specify the client whose key to rotate.");
                 }
 
                 context.Settings.ThrowIfFaulty();
                 await KeyReplacement.RunAsync(root, client!, address, context.Stopping);
-                Console.Out.WriteLine($"{client} has a new key. The one before pays nothing any more.");
+                Console.Out.WriteLine($"{client} has a new key. The old key is no longer valid.");
                 return ExitCode.Done;
             });
     }

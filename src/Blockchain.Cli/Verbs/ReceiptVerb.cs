@@ -21,7 +21,7 @@ public static class ReceiptVerb
         Setting<string?> output = OutputFile.Setting();
         return Verb.Create(
             "receipt",
-            "Prints a receipt for one payment, which 'verify' checks without the ledger and without a network.",
+            "Prints a receipt for one transfer, which 'verify' can check offline without the ledger.",
             "blockchain receipt 01a2134a882a71018e6e96dd9137edb3 http://127.0.0.1:8000 --output r.json\n"
                 + "blockchain verify r.json",
             [txid, source, output.Option, data.Option],

@@ -85,7 +85,7 @@ internal static class SoakRecordings
             File.WriteAllLines(trace, recording.Events.Select(StepText.Of));
         }
 
-        Console.Out.WriteLine(Invocation.Here($"its picture: blockchain ui --open '{address}'"));
+        Console.Out.WriteLine(Invocation.Here($"view it with: blockchain ui --open '{address}'"));
         return recording.Violation is null ? ExitCode.Done : ExitCode.Integrity;
     }
 
@@ -94,7 +94,8 @@ internal static class SoakRecordings
         if (IsSteps(trace))
         {
             throw new CliException(
-                ExitCode.Usage, "--trace: a .jsonl file has a world of the bank network; take another file for text");
+                ExitCode.Usage,
+                "--trace: .jsonl traces are for the bank ledger only; use another extension for a text trace");
         }
 
         string[] lines =
@@ -108,7 +109,7 @@ internal static class SoakRecordings
             File.WriteAllLines(trace, lines);
         }
 
-        Console.Out.WriteLine(Invocation.Here($"its picture: blockchain ui --open '{address}'"));
+        Console.Out.WriteLine(Invocation.Here($"view it with: blockchain ui --open '{address}'"));
         return violation is null ? ExitCode.Done : ExitCode.Integrity;
     }
 
@@ -141,7 +142,7 @@ internal static class SoakRecordings
         {
             string lessons = string.Join(", ", Lesson.All.Select(lesson => lesson.Name));
             throw new CliException(
-                ExitCode.Usage, $"--play '{file}': {fault.Message} Name a file that is there, or a lesson: {lessons}.");
+                ExitCode.Usage, $"--play '{file}': {fault.Message} Specify an existing file, or a lesson: {lessons}.");
         }
     }
 }

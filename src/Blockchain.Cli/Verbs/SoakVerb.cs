@@ -22,18 +22,20 @@ internal static class SoakVerb
     private const long ProgressEveryMs = 5_000;
 
     private static readonly Setting<(ulong First, ulong Last)> Seeds = new(
-        "--seeds", "Seeds of the worlds: one, or first..last.", "SEEDS", "1..1000", ParseSeeds);
+        "--seeds", "Simulation seeds: one number, or first..last.", "SEEDS", "1..1000", ParseSeeds);
 
     private static readonly Setting<int> Clients = new(
-        "--clients", "Clients that a world begins with, 1 to 16.", "N", "3", ParseClients);
+        "--clients", "Initial number of clients, 1 to 16.", "N", "3", ParseClients);
 
     private static readonly Setting<Fault> FaultList = new(
-        "--faults", $"all, none, or some of {string.Join(',', Faults.Each.Select(fault => fault.Word()))}.", "LIST",
+        "--faults",
+        "Faults to inject: all, none, or any of "
+            + $"{string.Join(',', Faults.Each.Select(fault => fault.Word()))}.", "LIST",
         "all", ParseFaults);
 
     private static readonly Setting<string> Without = new(
         "--without",
-        "Takes rules of the protocol out, to show that the checks notice: "
+        "Protocol rules to disable, to show that the checks then fail: "
             + $"{string.Join(", ", RuleWords.Each(ProtocolRules.All))}; with --network open "
             + $"{string.Join(", ", RuleWords.Each(OpenRules.All))}.",
         "RULES",
@@ -41,28 +43,27 @@ internal static class SoakVerb
         text => text);
 
     private static readonly Setting<bool> IsOpen = new(
-        "--network", "bank, or open: full nodes with proof of work, as many as --clients.", "NETWORK", "bank",
+        "--network", "Network to simulate: bank, or open (--clients sets the number of nodes).", "NETWORK", "bank",
         ParseNetwork);
 
     private static readonly Setting<string?> Trace = new(
-        "--trace", "Writes every step to this file: as text, or as JSON for a picture if it ends in .jsonl.",
+        "--trace", "Write every step to this file: as text, or for the web UI if it ends in .jsonl.",
         "FILE", null, text => text);
 
     private static readonly Setting<string?> Play = new(
         "--play",
-        "Plays the script in this file instead, or a lesson: "
-            + $"{string.Join(", ", Lesson.All.Select(lesson => lesson.Name))}.",
+        $"Run a scenario file, or a lesson: {string.Join(", ", Lesson.All.Select(lesson => lesson.Name))}.",
         "FILE", null, text => text);
 
     private static readonly Option<bool> Shortest = new("--shortest")
     {
-        Description = "Looks through all seeds and shows the world that breaks an invariant after the fewest steps.",
+        Description = "Search all seeds for the shortest run that violates an invariant.",
     };
 
     /// <summary>Makes the verb.</summary>
     public static Command Create() => Verb.Create(
         "soak",
-        "Runs the protocol in simulated worlds with faults and checks every invariant after every step.",
+        "Runs deterministic simulations with fault injection, checking every invariant after every step.",
         "blockchain soak --seeds 1..1000\nblockchain soak --seeds 17 --faults loss,crash --trace steps.txt\n"
         + "blockchain soak --without fence,dedup\nblockchain soak --network open --clients 5\n"
         + "blockchain soak --shortest --without fifo\nblockchain soak --play overtaken",
@@ -115,21 +116,20 @@ internal static class SoakVerb
         if (settings.IsGiven(Play) && isWorldGiven)
         {
             settings.Fault(
-                "--play: the script says how its world is; leave out --seeds, --clients, --faults, --without and "
-                    + "--shortest");
+                "--play: the scenario defines the run; omit --seeds, --clients, --faults, --without and --shortest");
         }
 
         if (isOpen && isRecording)
         {
             settings.Fault(
-                "--network open: only worlds of the bank network can be played, or searched with --shortest");
+                "--network open: --play and --shortest support only the bank ledger");
         }
 
         if (SoakRecordings.IsSteps(settings.Read(Trace)) && !isRecording && (isOpen || options.Count > 1))
         {
             settings.Fault(
-                "--trace: a .jsonl file has one world of the bank network; name one with --seeds, or take another file "
-                    + "for text");
+                "--trace: a .jsonl file holds one run of the bank ledger; select it with --seeds, or use another "
+                    + "extension for a text trace");
         }
     }
 
@@ -190,13 +190,13 @@ internal static class SoakVerb
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int clients)
             && clients is >= 1 and <= SoakOptions.MaxClients
             ? clients
-            : throw new FormatException($"a world begins with 1 to {SoakOptions.MaxClients} clients");
+            : throw new FormatException($"expected 1 to {SoakOptions.MaxClients} clients");
 
     private static Fault ParseFaults(string text) => Faults.TryParse(text, out Fault faults, out string unknown)
         ? faults
         : throw new FormatException(
-            $"'{unknown}' is no fault; the faults are {string.Join(", ", Faults.Each.Select(fault => fault.Word()))}, "
-                + "all and none");
+            $"'{unknown}' is not a known fault; the faults are "
+                + $"{string.Join(", ", Faults.Each.Select(fault => fault.Word()))}, all and none");
 
     private static T ParseWithout<T>(SettingsReader settings, string text, T all)
         where T : struct, Enum
@@ -213,7 +213,7 @@ internal static class SoakVerb
     {
         "bank" => false,
         "open" => true,
-        _ => throw new FormatException("a network is bank or open"),
+        _ => throw new FormatException("expected bank or open"),
     };
 
     /// <summary>Says on standard error how far a long run is.</summary>

@@ -27,12 +27,12 @@ public static class VerifyVerb
         };
         Setting<string> data = CommonSettings.Data();
         Setting<string> bankKey = new(
-            "--bank-key", "Hash of the key that the bank must have, as the bank tells it.", "HASH", null,
+            "--bank-key", "Expected hash of the bank's public key, obtained from its operator.", "HASH", null,
             BankKeyHash.Parse);
         Option<bool> json = CommonSettings.Json();
         return Verb.Create(
             "verify",
-            "Checks links, hashes, order, replay, signatures and transfer ids of ledgers, and whether they agree.",
+            "Audits ledgers (hash links, order, balances, signatures and transfer ids) and checks that they agree.",
             Examples,
             [sources, data.Option, bankKey.Option, json],
             context =>

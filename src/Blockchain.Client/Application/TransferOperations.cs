@@ -115,7 +115,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
 
         return new TransferResult.Rejected(await FindAsync(id) switch
         {
-            null => new(RejectionCode.NotFound, $"this client knows no transfer {id}."),
+            null => new(RejectionCode.NotFound, $"this client has no record of transfer {id}."),
             TransferResult.Recorded recorded => new(
                 RejectionCode.TooLate, $"it is too late to cancel {id}: it settled in block {recorded.Index}."),
             _ => new(RejectionCode.TooLate, $"it is too late to cancel {id}: the bank may already have received it."),

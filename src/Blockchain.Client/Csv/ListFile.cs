@@ -18,7 +18,7 @@ internal static class ListFile
 
         if (Directory.Exists(path))
         {
-            throw new InvalidDataException("it is a folder. Name a file.");
+            throw new InvalidDataException("it is a folder. Specify a file.");
         }
 
         if (path is "-" or "/dev/stdin" && !Console.IsInputRedirected)

@@ -110,7 +110,7 @@ public sealed class ChainFile : IDisposable
             int start = (int)(offsets[i] - offsets[0]);
             int end = (int)(offsets[i + 1] - offsets[0]);
             blocks[i] = end <= got ? Decode(from + i, bytes.AsSpan(start, end - start))
-                : throw new IntegrityException(from + i, $"block {from + i} of {_file.Path} is cut off");
+                : throw new IntegrityException(from + i, $"block {from + i} of {_file.Path} is truncated");
         }
 
         return blocks;

@@ -41,7 +41,7 @@ public static class ChainFormat
         ledger = default;
         if (!header[..Magic.Length].SequenceEqual(Magic))
         {
-            return "its header does not say that it is a chain";
+            return "it does not have a chain file header";
         }
 
         int version = BinaryPrimitives.ReadInt32BigEndian(header[Magic.Length..]);

@@ -41,8 +41,8 @@ internal sealed class ChainReplay(string path, long required)
             bad = fault is null && tailFault is not null ? Ledger.Count : bad;
             throw new IntegrityException(
                 bad,
-                $"block {bad} of {path} is not as it was written: {fault ?? tailFault ?? "it is missing"}. "
-                    + "Move this file and the checkpoint beside it away: the client then fetches its chain again.");
+                $"block {bad} of {path} is damaged: {fault ?? tailFault ?? "it is missing"}. Move this file and the "
+                    + "checkpoint beside it away: the client then fetches its chain again.");
         }
     }
 
@@ -57,7 +57,7 @@ internal sealed class ChainReplay(string path, long required)
 
         if (stored != Hash.Link(_group.Count > 0 ? _group[^1].Hash : Ledger.Head, reader.Canonical))
         {
-            return "its hash does not fit its content";
+            return "its hash does not match its content";
         }
 
         Block block;
@@ -113,6 +113,6 @@ internal sealed class ChainReplay(string path, long required)
         }
 
         _group.Clear();
-        return fault == LedgerFault.None ? null : $"it cannot stand at its place: {fault.Describe()}";
+        return fault == LedgerFault.None ? null : $"it is not allowed at this position: {fault.Describe()}";
     }
 }

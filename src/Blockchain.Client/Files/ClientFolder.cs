@@ -18,7 +18,7 @@ public sealed class ClientFolder : IDisposable
     private const string IdentityName = "identity.json";
     private const string KeyName = "key.pem";
     private const string NextKeyName = "key.next.pem";
-    private const string TokenName = "token";
+    internal const string TokenName = "token";
     private const int TokenBytes = 32;
     private const string IncarnationName = "incarnation";
     private readonly FolderLock _lock;
@@ -92,7 +92,7 @@ public sealed class ClientFolder : IDisposable
         if (!Directory.Exists(path) && !ClientName.IsFree(name))
         {
             // The bank would refuse it, and Windows the folder. Whoever is there already keeps the name.
-            throw new CliException(ExitCode.Usage, $"no new client can be called {name}: {ClientName.Rule}.");
+            throw new CliException(ExitCode.Usage, $"{name} is not a valid name for a new client: {ClientName.Rule}.");
         }
 
         ClientFolder folder = new(path, FolderLock.Take(path));
@@ -141,7 +141,7 @@ public sealed class ClientFolder : IDisposable
             return folder;
         }
 
-        throw new StoreFaultException($"{dataDirectory} has {Most} clients. Name one with --name.");
+        throw new StoreFaultException($"{dataDirectory} has {Most} clients. Specify one with --name.");
     }
 
     /// <summary>Notes what the bank said about itself at the first join, or that it moved.</summary>
@@ -242,7 +242,7 @@ public sealed class ClientFolder : IDisposable
             && (known != ledger.LedgerId || Identity.BankKey != ledger.BankKey))
         {
             throw new IntegrityException(0,
-                $"block 0 of {ChainPath(Path)} begins another ledger than the one this client joined");
+                $"block 0 of {ChainPath(Path)} belongs to a different ledger from the one this client joined");
         }
 
         Intents = IntentLog.Open(File("intents.log"), out IReadOnlyList<Transfer> open);
@@ -259,7 +259,7 @@ public sealed class ClientFolder : IDisposable
 
         IsNew = !isKnown;
         return isKnown
-            ? throw new StoreFaultException($"{path} is missing. Restore it: the account cannot be used without.")
+            ? throw new StoreFaultException($"{path} is missing. Restore it: the account cannot be used without it.")
             : MakeKeys(path);
     }
 
@@ -296,7 +296,7 @@ public sealed class ClientFolder : IDisposable
         catch (Exception fault) when (fault is FormatFaultException or CryptographicException)
         {
             throw new StoreFaultException(
-                $"{path} holds no key of this program. Restore it: the account cannot be used without.", fault);
+                $"{path} does not contain a valid key. Restore it: the account cannot be used without it.", fault);
         }
 
     }
@@ -321,7 +321,7 @@ public sealed class ClientFolder : IDisposable
                     out before))
             {
                 throw new StoreFaultException(
-                    $"{path} does not hold a number. Write a number above that of all starts so far.");
+                    $"{path} does not hold a number. Write an incarnation number higher than any used so far.");
             }
 
             long now = Math.Max(checked(before + 1), unixMs);

@@ -58,8 +58,8 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
             fault is FormatException or JsonException or KeyNotFoundException or InvalidOperationException)
         {
             throw new StoreFaultException(
-                $"{path} does not name a client: {fault.Message.TrimEnd('.')}. Restore it, or start a client of "
-                    + "another name.", fault);
+                $"{path} is not a valid client identity: {fault.Message.TrimEnd('.')}. Restore it, or start a client "
+                    + "with another name.", fault);
         }
     }
 

@@ -217,7 +217,8 @@ public sealed class IntentLog : IDisposable
         if (isFollowed)
         {
             throw new IntegrityException(
-                -1, $"{path} was changed: a transfer that was accepted cannot be read. Move the file away to go on "
+                -1,
+                $"{path} was changed: a transfer that was accepted cannot be read. Move the file away to continue "
                     + "without it");
         }
     }

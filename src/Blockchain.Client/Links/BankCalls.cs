@@ -85,7 +85,7 @@ internal sealed class BankCalls : IDisposable
 
     /// <summary>Says that another ledger is served where the client knows its bank, and what to do.</summary>
     public static string OtherLedger(Uri address) => Invocation.Here(
-        $"{address.Authority} now serves another ledger. Start the old bank there again, or begin anew with "
+        $"{address.Authority} now serves another ledger. Start the old bank there again, or start over with "
             + "'blockchain fresh'");
 
     /// <summary>Blocks from the bank's ledger or from a member's chain.</summary>
@@ -140,6 +140,6 @@ internal sealed class BankCalls : IDisposable
         LedgerPageDto page = await _bank.GetLedgerAsync(0, 1, cancellationToken).ConfigureAwait(false);
         return page.Blocks is [{ Hash: var first }] && Hash.TryParse(first, out Hash ledger)
             ? ledger
-            : throw new HttpRequestException("the bank has not begun its ledger yet");
+            : throw new HttpRequestException("the bank has not initialized its ledger yet");
     }
 }

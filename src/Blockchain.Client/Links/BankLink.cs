@@ -107,7 +107,7 @@ internal sealed partial class BankLink(
         }
         catch (WebSocketException fault) when (fault.WebSocketErrorCode == WebSocketError.NotAWebSocket)
         {
-            Trouble = $"it answers, but opens no link: {fault.Message} A proxy in between must let WebSockets through";
+            Trouble = $"it responds, but the WebSocket upgrade failed: {fault.Message} Any proxy must allow WebSockets";
             return Trouble;
         }
         catch (Exception fault) when (Dialing.IsExpected(fault))

@@ -81,7 +81,7 @@ public static class CommandParser
         }
 
         return arguments.Count > spec.MaxArguments
-            ? new ParseFault($"{spec.Name}: too many words. Usage: {spec.Usage}")
+            ? new ParseFault($"{spec.Name}: too many arguments. Usage: {spec.Usage}")
             : spec.Read(arguments);
     }
 }

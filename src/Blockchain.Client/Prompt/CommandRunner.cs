@@ -61,7 +61,7 @@ public sealed class CommandRunner
         catch (IntegrityException e)
         {
             return Reply.Error(
-                ExitCode.Integrity, "integrity", $"the stored chain is damaged: {e.Message} 'verify' tells more.");
+                ExitCode.Integrity, "integrity", $"the stored chain is damaged: {e.Message} Run 'verify' for details.");
         }
         catch (Exception e) when (e is StoreFaultException or IOException)
         {

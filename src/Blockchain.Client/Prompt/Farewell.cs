@@ -66,9 +66,10 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
 
         if (kept.Count > 0)
         {
-            (string what, string them) = kept.Count == 1 ? ("This payment is", "it") : ("These payments are", "them");
-            tell($"{what} not finished yet, but kept: the next start of {wording.Client(kept[0].From)} finishes "
-                + $"{them}, and says what came of {them}.");
+            (string what, string them) = kept.Count == 1 ? ("This transfer is", "it") : ("These transfers are", "them");
+            tell(
+                $"{what} still pending and saved: the next start of {wording.Client(kept[0].From)} finishes {them} and "
+                    + $"reports on {them}.");
         }
     }
 }

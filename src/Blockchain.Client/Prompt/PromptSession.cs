@@ -160,7 +160,7 @@ public sealed class PromptSession : IDisposable
             && !cancellationToken.IsCancellationRequested)
         {
             _watch.Listed = [];
-            _editor.Notice("  no longer waited for; what was accepted goes on");
+            _editor.Notice("  stopped waiting; accepted transfers remain pending");
             return false;
         }
         finally

@@ -168,7 +168,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 return null;
             case ClientEvent.Accepted { Transfer: var transfer }:
                 _accepted.Add(transfer.Id);
-                string remark = session.BankReachable ? string.Empty : "; it is paid when the bank is there";
+                string remark = session.BankReachable ? string.Empty : "; it will be paid when the bank is reachable";
                 return _tokens.ContainsKey(transfer.Id) ? null : $"{Wording.Of(transfer)}: accepted{remark}";
             case ClientEvent.Settled { Block.Transfer: { Id: var id } transfer }:
                 _tokens.Remove(id);
@@ -194,7 +194,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
             _tokens[transfer.Id] = requested.Token;
         }
 
-        return before == default ? string.Empty : $", asked for again; before as {before}";
+        return before == default ? string.Empty : $", retried; previously {before}";
     }
 
     private async Task<string> DescribePlaceAsync(Token own)
@@ -255,7 +255,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         string? trouble = isReachable ? null : session.BankTrouble;
         if (isReachable != _bankWasReachable)
         {
-            Notice(isReachable ? "the bank is there" : Wording.Of(new ClientEvent.BankUnreachable()));
+            Notice(isReachable ? "connected to the bank" : Wording.Of(new ClientEvent.BankUnreachable()));
         }
 
         if (trouble is not null && trouble != _trouble)
@@ -314,7 +314,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
 
             if (_more.Count > 0)
             {
-                Notice($"{_more.Count} more payments came in, {new Money(_more.Minor)} in all");
+                Notice($"{_more.Count} more transfers received, {new Money(_more.Minor)} in total");
             }
 
             _received.Clear();

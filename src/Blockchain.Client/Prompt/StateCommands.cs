@@ -139,7 +139,7 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
 
         if (waiting.Length > 0)
         {
-            table.Add("next", Describe(waiting, isOwn: true, wording), string.Empty, "own, not asked for yet");
+            table.Add("next", Describe(waiting, isOwn: true, wording), string.Empty, "own, not yet requested");
         }
 
         return [.. table.Lines()];

@@ -22,7 +22,7 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
         if (arguments.Fault is not null || arguments.Values.Count > 1)
         {
             return arguments.Fault
-                ?? new ParseFault($"balance: too many words. Usage: {CommandTable.Find("balance")!.Usage}");
+                ?? new ParseFault($"balance: too many arguments. Usage: {CommandTable.Find("balance")!.Usage}");
         }
 
         ReadResult current = readCurrent([.. arguments.Values.Select(word => word.Text)]);
@@ -72,7 +72,7 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
         Arguments arguments = new("statement", words, ["--from", "--to", "--format"], []);
         if (arguments.Fault is not null || arguments.Values.Count > 1)
         {
-            return arguments.Fault ?? new ParseFault($"statement: too many words. Usage: {Spec.Usage}");
+            return arguments.Fault ?? new ParseFault($"statement: too many arguments. Usage: {Spec.Usage}");
         }
 
         string? account = arguments.Values is [var word] ? word.Text : null;

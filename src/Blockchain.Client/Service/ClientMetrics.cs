@@ -14,12 +14,12 @@ internal sealed class ClientMetrics
     public ClientMetrics(Meter meter)
     {
         _sections = meter.CreateCounter<long>(
-            "blockchain_sections", description: "Critical sections that were left.");
+            "blockchain_sections", description: "Critical sections completed.");
         meter.CreateObservableCounter(
-            "blockchain_transfers_settled", () => SettledTransfers, description: "Own transfers that have settled.");
+            "blockchain_transfers_settled", () => SettledTransfers, description: "This client's settled transfers.");
         meter.CreateObservableCounter(
             "blockchain_links_hashed", () => Volatile.Read(ref _linksHashed),
-            description: "Links of the chain that were hashed.");
+            description: "Block hashes computed.");
         meter.CreateObservableGauge(
             "blockchain_blocks", () => Volatile.Read(ref _blocks), description: "Settled blocks of the chain.");
     }

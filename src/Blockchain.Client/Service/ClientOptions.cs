@@ -60,13 +60,13 @@ public sealed record ClientOptions : ICheckedOptions
     {
         if (Bank is { IsAbsoluteUri: false } or { Scheme: not ("http" or "https") })
         {
-            yield return $"--bank {Bank} is no address of a bank. Write it like http://127.0.0.1:8000.";
+            yield return $"--bank {Bank} is not a valid bank address. Example: http://127.0.0.1:8000.";
         }
         else if (Bank is { Scheme: "http" }
             && new BankAddresses(Bank).All.FirstOrDefault(static bank => !bank.IsLoopback) is { } remote)
         {
-            yield return $"--bank {remote} is on another machine, and http is for this one only. Give the invitation "
-                + "that 'blockchain invite' prints there.";
+            yield return $"--bank {remote} is on another machine, and plain http is allowed only on loopback. Use the "
+                + "invitation that 'blockchain invite' prints there.";
         }
 
         if (Name is not null && !ClientName.IsValid(Name))
@@ -76,27 +76,27 @@ public sealed record ClientOptions : ICheckedOptions
 
         if (DataDirectory.Length == 0)
         {
-            yield return "--data is empty. Name a folder.";
+            yield return "--data is empty. Specify a folder.";
         }
 
         if (Delay < TimeSpan.Zero || Delay > LongestDelay)
         {
-            yield return $"--delay is from 0s to {LongestDelay.TotalSeconds:0}s.";
+            yield return $"--delay must be from 0s to {LongestDelay.TotalSeconds:0}s.";
         }
 
         if (Hold < TimeSpan.Zero || Hold > LongestDelay)
         {
-            yield return $"--hold is from 0s to {LongestDelay.TotalSeconds:0}s.";
+            yield return $"--hold must be from 0s to {LongestDelay.TotalSeconds:0}s.";
         }
 
         if (!AllowRemote && !IPAddress.IsLoopback(Listen.Address))
         {
-            yield return $"--listen {Listen} can be reached by other machines. Say --allow-remote if that is meant.";
+            yield return $"--listen {Listen} can be reached by other machines. Add --allow-remote if you intend that.";
         }
 
         if (MaxBatch is < 1 or > Limits.RequestTransfers)
         {
-            yield return $"the most transfers in a request is from 1 to {Limits.RequestTransfers}.";
+            yield return $"the batch size must be from 1 to {Limits.RequestTransfers}.";
         }
     }
 }

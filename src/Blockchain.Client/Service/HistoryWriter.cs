@@ -168,7 +168,8 @@ internal sealed class HistoryWriter : IDisposable
             if (!(isWhole ? TryTake(line) : IsBeginning(line)))
             {
                 throw new StoreFaultException(
-                    $"line {number} of {_path} is no operation of client {_process}. Name another file for --history.");
+                    $"line {number} of {_path} is not an operation of client {_process}. Specify another file for "
+                        + "--history.");
             }
         }
 

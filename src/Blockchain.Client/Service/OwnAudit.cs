@@ -72,7 +72,7 @@ internal static class OwnAudit
         if (word.Ledger != ledger || !word.Checkpoint.IsSignedBy(own.Ledger.BankKey, ledger, new EcdsaP256()))
         {
             return ("not the bank's",
-                new VerifyFault(0, "the bank's checkpoint is of another ledger or not signed by its bank"));
+                new VerifyFault(0, "the bank's checkpoint belongs to another ledger or is not signed by its bank"));
         }
 
         return own.Ledger.HashAt(index) == hash

@@ -30,9 +30,9 @@ internal static class ClientEndpoints
         routes.MapGet(ClientRoutes.Checkpoint, CheckpointAsync).WithName("getCheckpoint")
             .WithSummary("The latest checkpoint of the bank that this client has.");
         routes.MapGet(SharedRoutes.Events, Events).WithName("streamEvents")
-            .WithSummary("What happens, as server-sent events.");
+            .WithSummary("Streams events as server-sent events.");
         routes.MapGet(SharedRoutes.Steps, Steps).WithName("streamSteps")
-            .WithSummary("Each step of the algorithm, as server-sent events.");
+            .WithSummary("Streams each protocol step as server-sent events.");
         routes.MapTransfers();
         routes.MapAccount();
         routes.Map(ClientRoutes.Link, LinkAsync).ExcludeFromDescription();
@@ -43,7 +43,7 @@ internal static class ClientEndpoints
     {
         if (from < 0 || limit < 0)
         {
-            return Problems.BadRequest("from and limit are not negative numbers.");
+            return Problems.BadRequest("'from' and 'limit' must not be negative.");
         }
 
         StoredBlock[] blocks = await app.Session.ReadBlocksAsync(from, limit).ConfigureAwait(false);
@@ -90,7 +90,8 @@ internal static class ClientEndpoints
         app.Session.Events.Subscribe() is { } listener
             ? TypedResults.ServerSentEvents(EventsAsync(app, listener, cancellationToken))
             : Problems.Unavailable(
-                $"{Broadcast<ClientEvent>.MaxListeners} listen already. Try again when one has gone.");
+                $"{Broadcast<ClientEvent>.MaxListeners} subscribers are already connected, which is the limit. Try "
+                    + "again later.");
 
     private static async IAsyncEnumerable<SseItem<string>> EventsAsync(
         ClientApplication app, Broadcast<ClientEvent>.Listener listener,
@@ -113,7 +114,7 @@ internal static class ClientEndpoints
     {
         if (!context.WebSockets.IsWebSocketRequest)
         {
-            return Problems.BadRequest("this route takes WebSockets only.");
+            return Problems.BadRequest("this endpoint requires a WebSocket connection.");
         }
 
         using WebSocket socket = await context.WebSockets.AcceptWebSocketAsync().ConfigureAwait(false);

@@ -22,16 +22,11 @@ internal static class ClientOpenApi
     {
         if (!context.Description.ActionDescriptor.EndpointMetadata.OfType<OwnerAccess.OwnerOnly>().Any())
         {
+            operation.Security = [BearerSchemes.RequireInvitation(context)];
             return Task.CompletedTask;
         }
 
-        context.Document!.AddComponent<IOpenApiSecurityScheme>(Scheme, new OpenApiSecurityScheme
-        {
-            Type = SecuritySchemeType.Http,
-            Scheme = "bearer",
-            Description = "The contents of the file 'token' in the client's data folder.",
-        });
-        operation.Security = [new() { [new OpenApiSecuritySchemeReference(Scheme, context.Document)] = [] }];
+        operation.Security = [BearerSchemes.Require(context, Scheme, "The output of 'blockchain token --name NAME'.")];
         if (context.Description.HttpMethod == "POST")
         {
             OpenApiParameter[] keys =

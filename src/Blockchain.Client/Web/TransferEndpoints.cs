@@ -165,7 +165,7 @@ internal static partial class TransferEndpoints
     private static async Task<IResult> FindAsync(string txid, ClientApplication app) =>
         !TransferId.TryParse(txid, out TransferId id) ? Problems.BadRequest(BadId)
         : await app.Transfers.FindAsync(id) is { } found ? TypedResults.Ok(found.ToPayment())
-        : Problems.NotFound($"this client knows no transfer {id}.");
+        : Problems.NotFound($"this client has no record of transfer {id}.");
 
     private static async Task<IResult> CancelAsync(string txid, ClientApplication app) =>
         !TransferId.TryParse(txid, out TransferId id)

@@ -37,7 +37,7 @@ internal static class TransferResponses
             StatusCodes.Status409Conflict, ProblemTypes.Prefix + rejection.Kind, "The transfer has changed state",
             rejection.Message),
         _ => Problems.Of(
-            StatusCodes.Status422UnprocessableEntity, ProblemTypes.Prefix + rejection.Kind, "The payment is refused",
+            StatusCodes.Status422UnprocessableEntity, ProblemTypes.Prefix + rejection.Kind, "The transfer was refused",
             rejection.Message),
     };
 

@@ -44,7 +44,7 @@ public sealed class ExportFile(string path) : IDisposable
     /// <summary>Reads the next object as UTF-8.</summary>
     /// <exception cref="FormatFaultException">It is missing, malformed or too long.</exception>
     public byte[] Read(int maxLength) =>
-        ReadOrEnd(maxLength) ?? throw new FormatFaultException("the file breaks off here");
+        ReadOrEnd(maxLength) ?? throw new FormatFaultException("the file is truncated here");
 
     /// <summary>Reads the next object as UTF-8; null at the end of the file.</summary>
     /// <exception cref="FormatFaultException">It is malformed or too long.</exception>

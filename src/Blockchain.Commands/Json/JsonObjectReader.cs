@@ -71,7 +71,7 @@ public sealed class JsonObjectReader(TextReader text) : IDisposable
         {
             if (_next == End || (inString && _next is '\r' or '\n'))
             {
-                throw new FormatFaultException(_next == End ? "the file breaks off here" : "a string is not closed");
+                throw new FormatFaultException(_next == End ? "the file is truncated here" : "a string is not closed");
             }
 
             if (_object.Length == maxLength)

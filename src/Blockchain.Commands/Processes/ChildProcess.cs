@@ -37,7 +37,7 @@ public sealed class ChildProcess : IAsyncDisposable
     {
         string self = Environment.ProcessPath
             ?? throw new CliException(
-                ExitCode.Failed, "the path of this executable is not known, so that no other can be started.");
+                ExitCode.Failed, "cannot start a child process: the path of this executable is unknown.");
         bool isRuntime = Path.GetFileNameWithoutExtension(self) == "dotnet";
         return StartFile(
             title, self, isRuntime ? arguments.Prepend(Assembly.GetEntryAssembly()!.Location) : arguments);
@@ -59,7 +59,7 @@ public sealed class ChildProcess : IAsyncDisposable
             CreateNoWindow = true,
         });
         return process is null
-            ? throw new CliException(ExitCode.Failed, $"the process of {title} cannot be started.")
+            ? throw new CliException(ExitCode.Failed, $"cannot start the process for {title}.")
             : new ChildProcess(process, title);
     }
 
@@ -143,8 +143,8 @@ public sealed class ChildProcess : IAsyncDisposable
         {
             throw new CliException(
                 ExitCode.Unreachable,
-                $"{_title} has not answered for {patience.TotalSeconds:0} s. Other programs may keep this computer "
-                    + $"busy: close some, and try again.{Said()}");
+                $"{_title} has not answered for {patience.TotalSeconds:0} s. The machine may be overloaded; close "
+                    + $"other programs and try again.{Said()}");
         }
     }
 

@@ -52,7 +52,7 @@ public static class FollowedOutput
             catch (IOException fault)
             {
                 throw new CliException(
-                    ExitCode.Failed, "nobody reads the output any more.", fault);
+                    ExitCode.Failed, "standard output was closed.", fault);
             }
         }
 

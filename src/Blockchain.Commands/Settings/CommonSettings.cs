@@ -8,7 +8,7 @@ public static class CommonSettings
     /// <summary>The data folder.</summary>
     public static Setting<string> Data() => new(
         "--data",
-        $"Folder for data; else what {DataFolders.Variable} names, else the user's data folder.",
+        $"Data folder. Defaults to {DataFolders.Variable}, then to the user's data folder.",
         "DIR",
         null,
         Texts.Path);
@@ -26,13 +26,13 @@ public static class CommonSettings
     /// <summary>Output for programs.</summary>
     public static Option<bool> Json() => new("--json")
     {
-        Description = "Print JSON on standard output, one object a line.",
+        Description = "Print JSON on standard output, one object per line.",
     };
 
     /// <summary>Addresses other than this machine's own.</summary>
     public static Option<bool> AllowRemote() => new("--allow-remote")
     {
-        Description = "Let other machines connect; without it only loopback addresses are taken.",
+        Description = "Accept connections from other machines. Otherwise only loopback addresses are allowed.",
     };
 
     /// <summary>Additional names that are accepted in the Host header.</summary>
@@ -43,7 +43,7 @@ public static class CommonSettings
     /// <summary>TLS where nobody needs it: to try it, and to measure it.</summary>
     public static Option<bool> Tls() => new("--tls")
     {
-        Description = "Speak https on loopback addresses, too. Beyond them it is always spoken.",
+        Description = "Use HTTPS on loopback too. Other addresses always use it.",
     };
 
     /// <summary>For processes that another one starts and that must not outlive it.</summary>

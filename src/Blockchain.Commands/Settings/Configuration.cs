@@ -38,7 +38,7 @@ public static class Configuration
             if (WorkingDirectory() is not { } folder)
             {
                 throw new CliException(
-                    ExitCode.Failed, "the working directory is gone. Go to one that is there, and start again.");
+                    ExitCode.Failed, "the working directory no longer exists. Change to another one and try again.");
             }
 
             if (new FileInfo(FileName) is { Exists: true, Length: > MaxBytes })
@@ -58,7 +58,7 @@ public static class Configuration
             string cause = fault.GetBaseException().Message;
             throw new CliException(
                 ExitCode.Usage,
-                $"{FileName} in the working directory cannot be read: {cause} Mend it or move it away.",
+                $"{FileName} in the working directory cannot be read: {cause} Fix or remove it.",
                 fault);
         }
     }

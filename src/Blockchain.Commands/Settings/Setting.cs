@@ -22,7 +22,11 @@ public sealed class Setting<T>
         _parse = parse;
         Fallback = fallback;
         string shown = fallback is null or "" ? string.Empty : $" [default: {fallback}]";
-        Option = new Option<string?>(name) { Description = description + shown, HelpName = value };
+        Option = new Option<string?>(name, OptionNames.AliasesOf(name))
+        {
+            Description = description + shown,
+            HelpName = value,
+        };
     }
 
     /// <summary>The option, to be added to a command.</summary>

@@ -15,7 +15,7 @@ public sealed class SettingsReader(ParseResult parsed, IConfigurationSection sec
     /// <summary>The value of a setting; the default of its type when its text is faulty or there is none.</summary>
     public T? Read<T>(Setting<T> setting)
     {
-        (string? text, string origin) = Find(setting.Option, setting.Key);
+        (string? text, string origin) = Find(setting.Option);
         text ??= setting.Fallback;
         if (text is null)
         {
@@ -39,7 +39,7 @@ public sealed class SettingsReader(ParseResult parsed, IConfigurationSection sec
     public T? ReadGiven<T>(Setting<T> setting) => IsGiven(setting) ? Read(setting) : default;
 
     /// <summary>Whether the setting was given anywhere, so that its default does not count.</summary>
-    public bool IsGiven<T>(Setting<T> setting) => Find(setting.Option, setting.Key).Text is not null;
+    public bool IsGiven<T>(Setting<T> setting) => Find(setting.Option).Text is not null;
 
     /// <summary>Whether a flag is set.</summary>
     public bool Read(Option<bool> flag)
@@ -56,7 +56,7 @@ public sealed class SettingsReader(ParseResult parsed, IConfigurationSection sec
             return text is not null && bool.Parse(text);
         }
 
-        Fault($"{section.Path}:{key} '{text}': it is true or false");
+        Fault($"{section.Path}:{key} '{text}': expected true or false");
         return value;
     }
 
@@ -95,15 +95,26 @@ public sealed class SettingsReader(ParseResult parsed, IConfigurationSection sec
         }
     }
 
-    private static string KeyOf(Option option) => option.Name.Replace("-", string.Empty, StringComparison.Ordinal);
+    private string KeyOf(Option option)
+    {
+        string[] keys = [.. OptionNames.Of(option).Select(name => name.Replace("-", null, StringComparison.Ordinal))];
+        string[] given = [.. keys.Where(key => section.GetSection(key).Exists())];
+        if (given.Length > 1)
+        {
+            Fault($"{section.Path}:{given[0]} and {section.Path}:{given[1]} are the same setting. Remove one of them");
+        }
 
-    private (string? Text, string Origin) Find(Option<string?> option, string key)
+        return given.FirstOrDefault(keys[0]);
+    }
+
+    private (string? Text, string Origin) Find(Option<string?> option)
     {
         if (parsed.GetResult(option) is { Implicit: false })
         {
             return (parsed.GetValue(option) ?? string.Empty, option.Name);
         }
 
+        string key = KeyOf(option);
         return section[key] is { } text ? (text, $"{section.Path}:{key}") : (null, option.Name);
     }
 }

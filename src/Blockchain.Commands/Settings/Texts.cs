@@ -18,7 +18,7 @@ public static class Texts
         if (colon < 0 || !TryPort(text[(colon + 1)..], out int port))
         {
             throw new FormatException(
-                "an address is HOST:PORT with a port from 0 to 65535, for example 127.0.0.1:8000");
+                "expected HOST:PORT with a port from 0 to 65535, for example 127.0.0.1:8000");
         }
 
         string host = text[..colon];
@@ -29,18 +29,18 @@ public static class Texts
 
         return IPAddress.TryParse(host.Trim('[', ']'), out IPAddress? address)
             ? new IPEndPoint(address, port)
-            : throw new FormatException("the host to listen on is an IP address or localhost");
+            : throw new FormatException("the host to listen on must be an IP address or localhost");
     }
 
     /// <summary>A host name or an IP address, without a port.</summary>
     public static string Host(string text) => Uri.CheckHostName(text) != UriHostNameType.Unknown
         ? text
-        : throw new FormatException("it is a host name or an IP address, without a port");
+        : throw new FormatException("expected a host name or an IP address, without a port");
 
     /// <summary>A port.</summary>
     public static int Port(string text) => TryPort(text, out int port)
         ? port
-        : throw new FormatException("a port is a number from 0 to 65535");
+        : throw new FormatException("expected a port from 0 to 65535");
 
     /// <summary>"http://127.0.0.1:8000"; the scheme may be left out.</summary>
     public static Uri Url(string text)
@@ -49,12 +49,12 @@ public static class Texts
         if (!Uri.TryCreate(full, UriKind.Absolute, out Uri? url) || url.Scheme is not ("http" or "https")
             || url.PathAndQuery != "/")
         {
-            throw new FormatException("an address of a bank is http://HOST:PORT, for example http://127.0.0.1:8000");
+            throw new FormatException("expected a bank address as http://HOST:PORT, for example http://127.0.0.1:8000");
         }
 
         return url.Fragment.Length == 0 || Pin.Of(url) is not null
             ? url
-            : throw new FormatException("a part of the invitation is missing. Copy the whole line");
+            : throw new FormatException("the invitation is incomplete. Copy the whole line");
     }
 
     /// <summary>A file with an invitation in it.</summary>
@@ -73,7 +73,8 @@ public static class Texts
     /// <summary>"500ms", "2s", "1.5s", "3m" or a plain number of seconds; not negative, at most a day.</summary>
     public static TimeSpan Duration(string text)
     {
-        const string Rule = "a duration is a number of seconds, or with ms, s or m: 500ms, 2s, 1.5s; at most a day";
+        const string Rule =
+            "expected a duration of at most a day, in seconds or with a unit (ms, s, m): 500ms, 2s, 1.5s";
         (string number, double unit) = text switch
         {
             _ when text.EndsWith("ms", StringComparison.OrdinalIgnoreCase) => (text[..^2], 1),
@@ -102,7 +103,7 @@ public static class Texts
         bool isNegative = text.TrimStart().StartsWith('-');
         return fault == AmountFault.None || (fault == AmountFault.NotPositive && !isNegative)
             ? amount
-            : throw new FormatException(isNegative ? "a deposit is 0.00 or more" : Money.Describe(fault));
+            : throw new FormatException(isNegative ? "the deposit must be 0.00 or more" : Money.Describe(fault));
     }
 
     /// <summary>A name of a client.</summary>
@@ -115,7 +116,7 @@ public static class Texts
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int value)
             && value >= from && value <= to
             ? value
-            : throw new FormatException($"it is a whole number from {from} to {to}");
+            : throw new FormatException($"expected a whole number from {from} to {to}");
 
     /// <summary>Any text that is not empty.</summary>
     public static string Text(string text) => text.Length > 0 ? text : throw new FormatException("it is empty");
@@ -123,7 +124,7 @@ public static class Texts
     /// <summary>A file or folder, which need not exist.</summary>
     /// <exception cref="FormatException">No file system takes such a name.</exception>
     public static string Path(string text) => Text(text).Contains('\0', StringComparison.Ordinal)
-        ? throw new FormatException("a path has no character 0")
+        ? throw new FormatException("a path cannot contain a NUL character")
         : text;
 
     private static bool TryPort(string text, out int port) =>

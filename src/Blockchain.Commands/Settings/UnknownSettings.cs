@@ -17,8 +17,9 @@ internal sealed class UnknownSettings(Command root, string subcommand)
         .Where(command => command.Name == subcommand)
         .SelectMany(command => command.Subcommands.Prepend(command))
         .SelectMany(command => command.Options)
-        .DistinctBy(option => option.Name)
-        .ToDictionary(option => PascalCase(option.Name), StringComparer.OrdinalIgnoreCase);
+        .SelectMany(OptionNames.Of, (option, name) => KeyValuePair.Create(PascalCase(name), option))
+        .DistinctBy(entry => entry.Key)
+        .ToDictionary(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>One warning for each ignored setting.</summary>
     public IEnumerable<string> Warnings(IConfiguration configuration) =>

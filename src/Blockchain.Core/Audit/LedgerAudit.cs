@@ -90,8 +90,8 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
             int client = _request[0].Key.Token.Client;
             Fail(start, AuditFaultKind.UnfinishedRequest, _request[0].Format == 1
                 ? $"the last request is truncated, or client {client} did not sign it"
-                : $"client {client} signed {_request[0].Owner!.Value.Transfers} transfers as one "
-                    + $"request, and only {unfinished} of them stand here");
+                : $"client {client} signed {_request[0].Owner!.Value.Transfers} transfers as one request, but only "
+                    + $"{unfinished} are present");
             unfinished = 0;
         }
 
@@ -130,13 +130,13 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
         {
             Fail(
                 expected, AuditFaultKind.WrongIndex,
-                $"block {expected} should stand here and block {record.Index} does");
+                $"expected block {expected} but found block {record.Index}");
         }
         else if (record.Hash is { } hash && hash != _head)
         {
             Fail(
                 expected, AuditFaultKind.WrongHash,
-                $"its stored hash is {hash.Beside(_head)} and its content gives {_head.Beside(hash)}");
+                $"its stored hash is {hash.Beside(_head)} but its content hashes to {_head.Beside(hash)}");
         }
         else if (Decode(record) is { } block)
         {
@@ -160,7 +160,7 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
         }
         catch (Exception fault) when (fault is FormatFaultException or InvariantException)
         {
-            Fail(record.Index, AuditFaultKind.NotABlock, $"its bytes are no block: {fault.Message}");
+            Fail(record.Index, AuditFaultKind.NotABlock, $"its bytes are not a valid block: {fault.Message}");
             return null;
         }
     }
@@ -175,7 +175,7 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
         if (block is not Block.Payment && BlockGroup.Check([block], Ledger, signatures) != LedgerFault.None)
         {
             Fail(index, AuditFaultKind.BadSignature, block is Block.KeyChange change
-                ? $"the holder of the key before did not sign the new key of account {change.Account}"
+                ? $"the new key of account {change.Account} is not signed with the previous key"
                 : $"the signature of this {block.Kind} block is invalid");
             return;
         }
@@ -183,7 +183,7 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
         LedgerFault fault = Ledger.TryAppend(block, _head);
         if (fault != LedgerFault.None)
         {
-            Fail(index, AuditFaultKind.WrongPlace, $"{block.Kind} {block.Key} cannot stand here: {fault.Describe()}");
+            Fail(index, AuditFaultKind.WrongPlace, $"{block.Kind} {block.Key} is not allowed here: {fault.Describe()}");
             return;
         }
 

@@ -66,11 +66,11 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> bytes)
             string text = StrictUtf8.GetString(utf8);
             return Characters.Count(text) is var count && count <= maxLength
                 ? text
-                : throw new FormatFaultException($"a text has {count} characters; {maxLength} is the most");
+                : throw new FormatFaultException($"a string has {count} characters; {maxLength} is the maximum");
         }
         catch (ArgumentException)
         {
-            throw new FormatFaultException("a text is not UTF-8");
+            throw new FormatFaultException("a string is not UTF-8");
         }
     }
 
@@ -86,7 +86,7 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> bytes)
     {
         if (Remaining != 0)
         {
-            throw new FormatFaultException($"{Remaining} bytes follow where nothing may");
+            throw new FormatFaultException($"{Remaining} unexpected trailing bytes");
         }
     }
 

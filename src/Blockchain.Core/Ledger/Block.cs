@@ -105,7 +105,7 @@ public abstract class Block
             KeyChange.Code when version > 1 => KeyChange.Read(ref reader, epoch, key),
             _ when version >= BookkeepingFormat && OperatorOrder.IsKind(kind) =>
                 new OperatorBlock(epoch, key, reader.U64(), OperatorOrder.Read(ref reader, kind), reader.Signature()),
-            _ => throw new FormatFaultException($"{kind} is no kind of block"),
+            _ => throw new FormatFaultException($"{kind} is not a known kind of block"),
         };
         reader.End();
         block._format = version;
@@ -221,7 +221,7 @@ public abstract class Block
             int count = reader.U16();
             if (count > Limits.Members)
             {
-                throw new FormatFaultException($"a view has {count} members; {Limits.Members} is the most");
+                throw new FormatFaultException($"a view has {count} members; {Limits.Members} is the maximum");
             }
 
             int[] members = new int[count];

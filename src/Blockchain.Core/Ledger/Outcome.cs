@@ -90,6 +90,6 @@ public static class Outcomes
         byte code = reader.U8();
         return code <= (byte)Outcome.RefundExceeded
             ? (Outcome)code
-            : throw new FormatFaultException($"{code} is no outcome of a transfer");
+            : throw new FormatFaultException($"{code} is not a valid transfer outcome");
     }
 }

@@ -76,7 +76,8 @@ public sealed record SignedRequest(int Epoch, Token Token, IReadOnlyList<Transfe
         if (count is 0 or > Limits.RequestTransfers || count * Transfer.FixedBytes > reader.Remaining)
         {
             throw new FormatFaultException(
-                $"a request says it has {count} transfers; 1 to {Limits.RequestTransfers}, all there, are allowed");
+                $"a request says it has {count} transfers; 1 to {Limits.RequestTransfers} are allowed, and all must be "
+                    + "present");
         }
 
         Transfer[] transfers = new Transfer[count];

@@ -86,7 +86,7 @@ internal static class FromBankCodec
             RelayedKind => new FromBank.Relayed(PeerCodec.Read(ref reader)),
             GetBlocksKind => new FromBank.GetBlocks(reader.U64(), reader.U64()),
             GetLockStateKind => new FromBank.GetLockState(reader.U64()),
-            _ => throw new FormatFaultException($"{kind} is no kind of message from the bank"),
+            _ => throw new FormatFaultException($"{kind} is not a known kind of message from the bank"),
         };
     }
 
@@ -95,6 +95,6 @@ internal static class FromBankCodec
         byte code = reader.U8();
         return code is >= (byte)Refusal.Epoch and <= (byte)Refusal.Malformed
             ? (Refusal)code
-            : throw new FormatFaultException($"{code} is no reason to refuse a request");
+            : throw new FormatFaultException($"{code} is not a known refusal reason");
     }
 }

@@ -100,7 +100,7 @@ public static class MessageCodec
     {
         if (bytes.Length > Limits.FrameBytes)
         {
-            throw new FormatFaultException($"a message has {bytes.Length} bytes; {Limits.FrameBytes} is the most");
+            throw new FormatFaultException($"a message has {bytes.Length} bytes; {Limits.FrameBytes} is the maximum");
         }
 
         CanonicalReader reader = new(bytes);

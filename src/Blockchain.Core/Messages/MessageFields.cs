@@ -33,7 +33,8 @@ internal static class MessageFields
         if (count is 0 or > Limits.RequestTransfers || count > reader.Remaining)
         {
             throw new FormatFaultException(
-                $"a request says it has {count} outcomes; 1 to {Limits.RequestTransfers}, all there, are allowed");
+                $"a request says it has {count} outcomes; 1 to {Limits.RequestTransfers} are allowed, and all must be "
+                    + "present");
         }
 
         Outcome[] outcomes = new Outcome[count];
@@ -87,7 +88,7 @@ internal static class MessageFields
         if (count > Limits.Members || count * MinMemberBytes > reader.Remaining)
         {
             throw new FormatFaultException(
-                $"a view says it has {count} members; up to {Limits.Members} that are all there are allowed");
+                $"a view says it has {count} members; up to {Limits.Members} are allowed, and all must be present");
         }
 
         MemberInfo[] members = new MemberInfo[count];
@@ -96,7 +97,7 @@ internal static class MessageFields
             members[i] = new MemberInfo(reader.U32(), reader.Text(Limits.EndpointCharacters));
             if (members[i].Id <= (i == 0 ? Limits.Bank : members[i - 1].Id))
             {
-                throw new FormatFaultException("the members of a view do not rise from 1");
+                throw new FormatFaultException("the member ids of a view must be positive and ascending");
             }
         }
 

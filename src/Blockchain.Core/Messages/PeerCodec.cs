@@ -83,7 +83,7 @@ internal static class PeerCodec
         BookedReleaseKind => new PeerMessage.Release(MessageFields.ReadToken(ref reader), ReadBooked(ref reader)),
         HeadKind => new PeerMessage.Head(Checkpoint.Read(ref reader)),
         AckKind => PeerMessage.Ack.Instance,
-        _ => throw new FormatFaultException($"{kind} is no kind of message between members"),
+        _ => throw new FormatFaultException($"{kind} is not a known kind of message between members"),
     };
 
     private static void WriteApplied(CanonicalWriter writer, Applied? applied)

@@ -84,7 +84,7 @@ internal static class ToBankCodec
             LockStateKind => new ToBank.LockState(
                 reader.U64(), MessageFields.ReadFlag(ref reader), reader.U32(),
                 ReadList(ref reader, Limits.Members, static (ref at) => at.U32())),
-            _ => throw new FormatFaultException($"{kind} is no kind of message to the bank"),
+            _ => throw new FormatFaultException($"{kind} is not a known kind of message to the bank"),
         };
     }
 

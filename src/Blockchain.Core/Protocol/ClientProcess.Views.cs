@@ -227,7 +227,7 @@ public sealed partial class ClientProcess
         {
             Alarm(
                 view.Index, Ledger.HashAt(view.Index), view.Hash, _checkpoint,
-                $"the bank's view {view.Epoch} stands on another ledger than the one settled here");
+                $"the bank's view {view.Epoch} is based on a different ledger from the one settled here");
             return;
         }
 

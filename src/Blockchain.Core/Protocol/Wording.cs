@@ -57,7 +57,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         ClientEvent.Refused refused => $"request {refused.Token} is refused by the bank: {Of(refused.Reason)}",
         ClientEvent.Installed installed => Of(installed.View, installed.Cause),
         ClientEvent.Evicted evicted => $"view {evicted.Epoch} is without this client",
-        ClientEvent.JoinRefused refused => $"the bank does not let this client join: {Of(refused.Reason)}",
+        ClientEvent.JoinRefused refused => $"the bank refused to let this client join: {Of(refused.Reason)}",
         ClientEvent.BankUnreachable => "the bank cannot be reached; still trying. Accepted transfers are kept.",
         ClientEvent.Reordered { Rehashed: [var next, ..] } late =>
             $"block {late.Index} {late.Token} arrived late and was inserted in order; rehashed block {next.Index} "
@@ -66,7 +66,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         ClientEvent.PeerFault fault => $"{Client(fault.Peer)} breaks the protocol: {fault.Explanation}",
         ClientEvent.Alarm { Evidence: var evidence } =>
             $"ALARM at block {evidence.Index}: {evidence.Explanation}. The client has stopped. Run verify on the bank "
-            + "and on this client's folder: it says where they part.",
+                + "and on this client's folder to find where they diverge.",
         _ => throw new InvariantException("the events of a client are closed"),
     };
 
@@ -120,15 +120,15 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     public static string Of(SubmitFault fault) => fault switch
     {
         SubmitFault.NoAccount => "this client has no account yet. It gets one when the bank is reached.",
-        SubmitFault.SelfTransfer => "a client cannot pay itself. Name another client.",
+        SubmitFault.SelfTransfer => "a client cannot pay itself. Specify another client.",
         SubmitFault.UnknownAccount =>
             "there is no such client. 'balance all' shows the clients.",
-        SubmitFault.InvalidAmount => $"an amount is from 0.01 to {new Money(Limits.AmountMinor)}.",
+        SubmitFault.InvalidAmount => $"an amount must be from 0.01 to {new Money(Limits.AmountMinor)}.",
         SubmitFault.InvalidMemo =>
-            $"a memo is plain text of at most {Limits.MemoCharacters} characters, a payment key of at most "
+            $"a memo is plain text of at most {Limits.MemoCharacters} characters, an idempotency key of at most "
                 + $"{Limits.PaymentKeyCharacters}.",
         SubmitFault.TooManyPending =>
-            $"{Limits.PendingTransfers} transfers are waiting already. Wait until some have settled.",
+            $"{Limits.PendingTransfers} transfers are already pending. Wait until some have settled.",
         SubmitFault.DuplicateId => "the id of the transfer was used before. Try again.",
         SubmitFault.OldFormat => "the ledger has not moved to format 3, which this operation needs.",
         SubmitFault.InvalidBatch => $"an atomic batch has 1 to {Limits.AtomicTransfers} transfers.",
@@ -142,12 +142,13 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     {
         JoinRefusal.NameTaken => "another client has this name. Choose another with --name.",
         JoinRefusal.InvalidName => $"{ClientName.Rule}.",
-        JoinRefusal.InvalidKey => "the public key is no point of the curve P-256, or was given up for another.",
+        JoinRefusal.InvalidKey => "the public key is not a valid P-256 point, or has been rotated out.",
         JoinRefusal.Full => $"there are {Limits.Members} members already. Try again when one has left.",
         JoinRefusal.Superseded =>
-            "a later start of the same client has joined. End one of the two; is a copy of the folder in use?",
-        JoinRefusal.Repeated => "this join was heard before. Join again.",
-        JoinRefusal.Recovering => "the bank waits to take back what it lost. Try again in a moment.",
+            "a newer instance of this client has joined. Stop one of them, and check whether a copy of its folder is "
+                + "in use.",
+        JoinRefusal.Repeated => "this join request is a duplicate. Join again.",
+        JoinRefusal.Recovering => "the bank is recovering missing blocks. Try again in a moment.",
         JoinRefusal.Forked =>
             "a client holds a checkpoint that contradicts the bank's ledger, so the bank has stopped. Its prompt says "
                 + "what to do.",
@@ -158,8 +159,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         JoinRefusal.Suspended => "the operator has suspended this account. Start the client again after it is resumed.",
         JoinRefusal.AdmissionClosed => "the bank is not opening new accounts. Check --name, or ask its operator.",
         JoinRefusal.Uninvited =>
-            "a new client needs an invitation that is good. Ask whoever runs the bank for the line of "
-                + "'blockchain invite', and give it with --bank.",
+            "a new client needs a valid invitation. Ask the bank's operator for the output of 'blockchain invite', and "
+                + "give it with --bank.",
         _ => throw new InvariantException($"{reason} has no words"),
     };
 
@@ -167,12 +168,12 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     public static string Of(Refusal reason) => reason switch
     {
         Refusal.Epoch => "it was made in an earlier view",
-        Refusal.NotMember => "its client is no member",
-        Refusal.BadSignature => "its signature does not hold",
+        Refusal.NotMember => "its client is not a member",
+        Refusal.BadSignature => "its signature is invalid",
         Refusal.Stale => "a later request was applied before it",
-        Refusal.Conflict => "the ledger has one of its transfers with another content",
-        Refusal.PartlyKnown => "the ledger has a part of its transfers",
-        Refusal.Recovering => "the bank takes back lost blocks first",
+        Refusal.Conflict => "the ledger has one of its transfers with different content",
+        Refusal.PartlyKnown => "the ledger has only some of its transfers",
+        Refusal.Recovering => "the bank is recovering missing blocks",
         Refusal.Malformed => "it has an incomplete atomic batch, or needs a newer ledger format",
         Refusal.ClockTooFar => "its clock is impossibly far ahead",
         _ => throw new InvariantException($"{reason} has no words"),

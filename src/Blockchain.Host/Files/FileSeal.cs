@@ -26,7 +26,7 @@ public static class FileSeal
     /// <summary>What is wrong with a sealed file, in words; null when it is as it was closed.</summary>
     public static string? FindFault(string file, string seal) => File.ReadAllText(seal) == Digest(file)
         ? null
-        : $"{Path.GetFileName(file)} is not the file that was closed: its SHA-256 is not the one in "
+        : $"{Path.GetFileName(file)} has changed since it was closed: its SHA-256 does not match "
             + Path.GetFileName(seal);
 
     private static string Digest(string file)

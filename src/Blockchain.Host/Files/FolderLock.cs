@@ -30,7 +30,7 @@ public sealed class FolderLock : IDisposable
         {
             throw new StoreFaultException(
                 $"{Path.GetFileName(folder)} is already open{Holder(folder)}: the data folder {folder} is in use by "
-                    + "another process. End that one, or name another folder.",
+                    + "another process. Stop that process, or specify another folder.",
                 fault);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)

@@ -12,13 +12,13 @@ public static class SqliteFaults
         fault.SqliteErrorCode switch
     {
         raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB or raw.SQLITE_FORMAT => new IntegrityException(
-            index, $"{Path.GetFileName(database)} cannot be read here: SQLite finds its pages malformed"),
+            index, $"{Path.GetFileName(database)} cannot be read: SQLite reports malformed pages"),
 
         // A table or column that is not there, or holds what it cannot hold, in a file that only this program writes.
         raw.SQLITE_ERROR or raw.SQLITE_MISMATCH or raw.SQLITE_CONSTRAINT or raw.SQLITE_RANGE => new IntegrityException(
-            index, $"{Path.GetFileName(database)} does not have the tables that it must have: {Reason(fault)}"),
+            index, $"{Path.GetFileName(database)} is missing required tables: {Reason(fault)}"),
         raw.SQLITE_FULL => new StoreFaultException(
-            $"{database} cannot be written: the disk is full. Make room and start again.", fault),
+            $"{database} cannot be written: the disk is full. Free some space and start again.", fault),
         raw.SQLITE_READONLY or raw.SQLITE_PERM or raw.SQLITE_AUTH => ReadOnly(database, fault),
 
         // SQLite opens such a file all the same, and then it cannot lock it.
@@ -26,13 +26,12 @@ public static class SqliteFaults
             && File.Exists(database) && File.GetAttributes(database).HasFlag(FileAttributes.ReadOnly) =>
             ReadOnly(database, fault),
         raw.SQLITE_BUSY or raw.SQLITE_LOCKED => new StoreFaultException(
-            $"{database} is in use by another process. End that one and start again.", fault),
+            $"{database} is in use by another process. Stop that process and start again.", fault),
         raw.SQLITE_CANTOPEN => new StoreFaultException(
             $"{database} cannot be opened: {Reason(fault)}. Check the folder and its permissions.", fault),
         raw.SQLITE_IOERR when fault.SqliteExtendedErrorCode is raw.SQLITE_IOERR_FSYNC or raw.SQLITE_IOERR_DIR_FSYNC =>
             new StoreFaultException(
-                $"{database}: flushing failed. What was written last may be lost; check the disk, then start "
-                    + "again.",
+                $"{database}: flushing failed. The latest writes may be lost; check the disk, then start again.",
                 fault),
         _ => new StoreFaultException(
             $"{database} cannot be read or written: {Reason(fault)} (SQLite {fault.SqliteExtendedErrorCode}). "
@@ -41,7 +40,7 @@ public static class SqliteFaults
     };
 
     private static StoreFaultException ReadOnly(string database, SqliteException fault) => new(
-        $"{database} cannot be written: it is read-only. Allow writing it and start again.", fault);
+        $"{database} cannot be written: it is read-only. Make it writable and start again.", fault);
 
     private static string Reason(SqliteException fault)
     {

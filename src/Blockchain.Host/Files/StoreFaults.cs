@@ -21,11 +21,11 @@ public static class StoreFaults
         string cause = fault switch
         {
             UnauthorizedAccessException =>
-                $"{path} cannot be written: access is denied. Allow writing there, or name another data folder.",
+                $"{path} cannot be written: access is denied. Fix the permissions, or specify another data folder.",
             { HResult: DiskFullWindows or NoSpace or QuotaExceeded } =>
-                $"{path} cannot be written: the disk is full. Make room and start again.",
+                $"{path} cannot be written: the disk is full. Free some space and start again.",
             { HResult: ReadOnlyFileSystem } =>
-                $"{path} cannot be written: its file system is read-only. Name another data folder.",
+                $"{path} cannot be written: its file system is read-only. Specify another data folder.",
             _ => $"{path} cannot be read or written: {fault.Message.TrimEnd('.')}. Check the disk, then start again.",
         };
         return new StoreFaultException(cause, fault);
@@ -35,9 +35,9 @@ public static class StoreFaults
     public static StoreFaultException From(string call, string path, int error) => error switch
     {
         NoSpace or QuotaExceeded =>
-            new StoreFaultException($"{path}: {call} failed: the disk is full. Make room and start again."),
+            new StoreFaultException($"{path}: {call} failed: the disk is full. Free some space and start again."),
         _ => new StoreFaultException(
-            $"{path}: {call} failed with error {error}. What was written last may be lost; check the disk, then "
-                + "start again."),
+            $"{path}: {call} failed with error {error}. The latest writes may be lost; check the disk, then start "
+                + "again."),
     };
 }

@@ -162,7 +162,7 @@ public static class BlockJson
 
         if (dto.Signature is not null != (key.Seq == 0))
         {
-            throw new FormatFaultException("the first block of a request carries its signature, and no other");
+            throw new FormatFaultException("only the first block of a request must carry a signature");
         }
 
         Transfer transfer = new(

@@ -34,7 +34,7 @@ public static class BlockStream
         {
             if (blocks.Count == Limits.FetchBlocks)
             {
-                throw new FormatFaultException($"an answer has more than {Limits.FetchBlocks} blocks");
+                throw new FormatFaultException($"a response has more than {Limits.FetchBlocks} blocks");
             }
 
             blocks.Add(Block.Decode(reader.Prefixed()));

@@ -34,11 +34,11 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
         {
             throw new WrongKeyException(
                 Pin.Of(address) is null
-                    ? $"{address.Authority} has a key that nobody vouches for, and was sent nothing. Give the "
-                        + "invitation whole, as the bank printed it: https://HOST:PORT/#..."
-                    : $"whoever answers at {address.Authority} does not hold the key that belongs there, and was sent "
-                        + "nothing. Somebody stands in between, or another process has the address now. Check the "
-                        + "address, or ask whoever runs the bank for a new invitation.",
+                    ? $"{address.Authority} presented an untrusted key, so nothing was sent. Use the complete "
+                        + "invitation, as the bank printed it: https://HOST:PORT/#..."
+                    : $"the server at {address.Authority} does not hold the pinned key, so nothing was sent. This may "
+                        + "be a man-in-the-middle attack, or another process now has the address. Check the address, "
+                        + "or ask the bank's operator for a new invitation.",
                 fault);
         }
         catch (HttpRequestException fault) when (Explain(fault.HttpRequestError) is { } cause)
@@ -76,10 +76,10 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
     private string? Explain(HttpRequestError fault) => (fault, address.Scheme) switch
     {
         (HttpRequestError.ResponseEnded, "http" or "ws") =>
-            "ended the connection without an answer. A bank that other machines can reach speaks https only: give the "
+            "closed the connection without a response. A bank that accepts remote connections requires https: use the "
                 + "invitation that 'blockchain invite' prints there",
         (HttpRequestError.SecureConnectionError, _) =>
-            "does not speak https. If only its own machine can reach it, its address begins with http",
+            "does not support https. If it listens on loopback only, use an http address",
         _ => null,
     };
 

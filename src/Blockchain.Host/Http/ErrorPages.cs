@@ -34,10 +34,10 @@ public static partial class ErrorPages
             BadHttpRequestException { StatusCode: StatusCodes.Status415UnsupportedMediaType } => Problems.NotJson(),
             BadHttpRequestException bad => Problems.BadRequest(Reason(bad, context.Request, expected)),
             TimeoutException or OperationCanceledException =>
-                Problems.Unavailable("there was no answer in time. Ask again later."),
+                Problems.Unavailable("the request timed out. Try again later."),
             _ => Problems.Of(
-                500, ProblemTypes.Prefix + "defect", "The process failed",
-                "this is a defect of the program; its log tells more."),
+                500, ProblemTypes.Prefix + "defect", "Internal error",
+                "this is a bug; see the server's log."),
         };
         if (page is IStatusCodeHttpResult { StatusCode: 500 } && fault is not null)
         {
@@ -50,17 +50,17 @@ public static partial class ErrorPages
     private static IResult ForStatus(HttpContext context) => context.Response.StatusCode switch
     {
         StatusCodes.Status404NotFound => Problems.NotFound(
-            $"{context.Request.Path} is not served. GET /openapi/v1.json lists what is."),
+            $"{context.Request.Path} was not found. GET /openapi/v1.json lists the routes."),
         StatusCodes.Status405MethodNotAllowed => Problems.Of(
             405,
             ProblemTypes.Prefix + "wrong-method",
-            "The route takes another method",
-            $"{context.Request.Path} does not take {context.Request.Method}."),
+            "Method not allowed",
+            $"{context.Request.Path} does not support {context.Request.Method}."),
         StatusCodes.Status413PayloadTooLarge => TooLarge(context),
         StatusCodes.Status415UnsupportedMediaType => Problems.NotJson(),
         StatusCodes.Status400BadRequest => Problems.BadRequest("the request cannot be read."),
         int status => Problems.Of(
-            status, ProblemTypes.Prefix + "http", "The request was not served", $"the status is {status}."),
+            status, ProblemTypes.Prefix + "http", "The request failed", $"the status is {status}."),
     };
 
     // Each process has its own limit, so the request is asked.
@@ -74,8 +74,8 @@ public static partial class ErrorPages
         bad.InnerException switch
         {
             System.Text.Json.JsonException { Path: { } path } json =>
-                $"the body is not the JSON wanted here, at {path} (line {json.LineNumber + 1}).",
-            System.Text.Json.JsonException => "the body is not the JSON wanted here.",
+                $"the body is not the expected JSON, at {path} (line {json.LineNumber + 1}).",
+            System.Text.Json.JsonException => "the body is not the expected JSON.",
             FormatFaultException fault => fault.Message + ".",
 
             // The platform's own message speaks of parameters of methods, so this says instead what the route takes.

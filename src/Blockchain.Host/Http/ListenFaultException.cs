@@ -4,5 +4,5 @@ namespace Blockchain.Host.Http;
 public sealed class ListenFaultException(string message, Exception inner) : Exception(message, inner)
 {
     /// <summary>Ends the message when another process has the address.</summary>
-    public const string InUse = "is in use by another process. End that one, or choose another port with";
+    public const string InUse = "is in use by another process. Stop that process, or choose another port with";
 }

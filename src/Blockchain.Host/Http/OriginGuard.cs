@@ -35,7 +35,7 @@ public static class OriginGuard
         if (request.Host.HasValue && !IsOwn(request.Host.Host, context.Connection.LocalIpAddress, hosts))
         {
             return Problems.Of(
-                StatusCodes.Status421MisdirectedRequest, ProblemTypes.Prefix + "wrong-host", "This is another host",
+                StatusCodes.Status421MisdirectedRequest, ProblemTypes.Prefix + "wrong-host", "Unknown host",
                 $"nothing is served here as '{request.Host.Host}'. Use the IP address, or start the process with "
                     + "--allow-host or --advertise and this name.");
         }
@@ -44,8 +44,8 @@ public static class OriginGuard
         return origin is null || origin == $"{request.Scheme}://{request.Host}"
             ? null
             : Problems.Of(
-                StatusCodes.Status403Forbidden, ProblemTypes.Prefix + "forbidden", "This is not allowed",
-                "pages of other origins may neither read nor act here.");
+                StatusCodes.Status403Forbidden, ProblemTypes.Prefix + "forbidden", "Forbidden",
+                "cross-origin requests are not allowed.");
     }
 
     // The port does not matter: a page cannot choose it freely, and a tunnel has a port of its own. Nor can the name of

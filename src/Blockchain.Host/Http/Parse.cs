@@ -7,7 +7,7 @@ namespace Blockchain.Host.Http;
 internal static class Parse
 {
     public static FormatFaultException Fault(string field) =>
-        new($"the field '{field}' is missing or is not what its name says");
+        new($"the field '{field}' is missing or invalid");
 
     public static int Number(int? value, string field) => value is >= 0 ? value.Value : throw Fault(field);
 

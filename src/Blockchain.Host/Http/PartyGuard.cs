@@ -44,6 +44,9 @@ public static class PartyGuard
         });
     }
 
+    /// <summary>Whether unauthenticated callers may use a route.</summary>
+    public static bool IsOpen(string? path) => Open.Contains(path);
+
     /// <summary>The right that a request brings; null for none.</summary>
     public static string? RightOf(HttpContext context) =>
         context.Request.Headers.Authorization.ToString() is { } given
@@ -61,16 +64,16 @@ public static class PartyGuard
         {
             return Problems.Of(
                 StatusCodes.Status429TooManyRequests, ProblemTypes.Prefix + "too-many-requests", "Too many requests",
-                "too many requests came from this address. Try again in a minute.");
+                "too many requests from this address. Try again in a minute.");
         }
 
-        return Open.Contains(context.Request.Path.Value)
+        return IsOpen(context.Request.Path.Value)
             ? null
             : Problems.Of(
                 StatusCodes.Status403Forbidden, ProblemTypes.Of(Core.Messages.JoinRefusal.Uninvited),
-                "Only parties may read here",
-                "the ledger is for those who have an account or an invitation. Ask whoever runs the bank for the line "
-                    + "of 'blockchain invite'.");
+                "Authentication required",
+                "reading the ledger requires an account or an invitation. Ask the bank's operator for the output of "
+                    + "'blockchain invite'.");
     }
 
     // TLS has checked that the caller holds it.

@@ -14,15 +14,15 @@ public static class Problems
 
     /// <summary>A part of the request is not what it should be.</summary>
     public static ProblemHttpResult BadRequest(string detail) => Of(
-        StatusCodes.Status400BadRequest, ProblemTypes.BadRequest, "The request is not well formed", detail);
+        StatusCodes.Status400BadRequest, ProblemTypes.BadRequest, "Malformed request", detail);
 
     /// <summary>There is no such thing or route.</summary>
     public static ProblemHttpResult NotFound(string detail) =>
-        Of(StatusCodes.Status404NotFound, ProblemTypes.NotFound, "There is no such thing", detail);
+        Of(StatusCodes.Status404NotFound, ProblemTypes.NotFound, "Not found", detail);
 
     /// <summary>The process cannot do its work now.</summary>
     public static ProblemHttpResult Unavailable(string detail) => Of(
-        StatusCodes.Status503ServiceUnavailable, ProblemTypes.Unavailable, "The process cannot answer now", detail);
+        StatusCodes.Status503ServiceUnavailable, ProblemTypes.Unavailable, "Service unavailable", detail);
 
     /// <summary>The body is longer than any that is taken.</summary>
     /// <param name="mostBytes">How long a body may be; null when that is not known.</param>
@@ -31,7 +31,7 @@ public static class Problems
         ProblemTypes.Prefix + "too-large",
         "The body is too large",
         mostBytes is { } most
-            ? string.Create(CultureInfo.InvariantCulture, $"a body has at most {most:N0} bytes.")
+            ? string.Create(CultureInfo.InvariantCulture, $"the body is limited to {most:N0} bytes.")
             : "send a shorter body.");
 
     /// <summary>The body is of another type.</summary>

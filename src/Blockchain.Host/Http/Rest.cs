@@ -36,9 +36,9 @@ public static class Rest
         {
             ExceptionFactory = static async answer => answer.IsSuccessStatusCode ? null : await RefusedAsync(answer),
             DeserializationExceptionFactory = static (answer, _) => new(new ApiException(
-                200, ProblemTypes.InvalidAnswer, "the answer is not understood",
-                $"the answer to {answer.RequestMessage?.RequestUri?.PathAndQuery} is not understood; another program, "
-                    + "or another version of this one, may answer there")),
+                200, ProblemTypes.InvalidAnswer, "invalid response",
+                $"the response to {answer.RequestMessage?.RequestUri?.PathAndQuery} is invalid; the server may be "
+                    + "another program or another version")),
             TransportExceptionFactory = (_, fault, _) => fault.InnerException is TimeoutException
                 ? new HttpRequestException(
                     $"{http.BaseAddress} did not answer within {http.Timeout.TotalSeconds:0} s", fault)

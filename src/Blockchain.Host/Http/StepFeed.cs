@@ -49,7 +49,8 @@ public sealed class StepFeed(TimeProvider time)
         _steps.Subscribe() is { } listener
             ? TypedResults.ServerSentEvents(ReadAsync(listener, describe, cancel))
             : Problems.Unavailable(
-                $"{Broadcast<TraceEvent>.MaxListeners} listen already. Try again when one has gone.");
+                $"{Broadcast<TraceEvent>.MaxListeners} subscribers are already connected, which is the limit. Try "
+                    + "again later.");
 
     private void Publish(ProcessStep? step)
     {

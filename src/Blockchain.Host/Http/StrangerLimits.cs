@@ -22,7 +22,7 @@ internal sealed class StrangerLimits : IDisposable
     {
         if (!_handshakes.Allows((connection.RemoteEndPoint as IPEndPoint)?.Address))
         {
-            throw new IOException("too many connections come from this address");
+            throw new IOException("too many connections from this address");
         }
     }
 

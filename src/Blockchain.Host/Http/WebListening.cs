@@ -71,7 +71,7 @@ public static class WebListening
     public static ListenFaultException Explain(Exception fault, bool isInUse, string listen, string option) => new(
         isInUse
             ? $"{listen} {ListenFaultException.InUse} {option}."
-            : $"{listen} cannot be listened on: {fault.Message.TrimEnd('.')}. Choose another with {option}.",
+            : $"cannot listen on {listen}: {fault.Message.TrimEnd('.')}. Choose another address with {option}.",
         fault);
 
     /// <summary>The address to listen on, when it is one. The name localhost stands for 127.0.0.1.</summary>
@@ -100,7 +100,8 @@ public static class WebListening
     {
         if (!TryParse(listen, out IPEndPoint? endPoint))
         {
-            return $"'{listen}' is no address to listen on. Give an IP address and a port, such as 127.0.0.1:8000.";
+            return $"'{listen}' is not a valid address to listen on. Give an IP address and a port, such as "
+                + "127.0.0.1:8000.";
         }
 
         return allowRemote || IPAddress.IsLoopback(endPoint.Address)

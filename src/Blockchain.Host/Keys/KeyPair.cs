@@ -51,7 +51,7 @@ public sealed class KeyPair : IDisposable
         }
 
         ecdsa.Dispose();
-        throw new FormatFaultException("the text is no private P-256 key in PEM form");
+        throw new FormatFaultException("the text is not a P-256 private key in PEM format");
     }
 
     /// <summary>The private key in PEM form (PKCS #8, not encrypted): whoever reads it can pay from the

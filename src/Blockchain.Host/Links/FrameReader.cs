@@ -28,7 +28,7 @@ internal sealed class FrameReader(WebSocket socket)
 
             if (received.MessageType != WebSocketMessageType.Binary)
             {
-                throw new LinkFaultException("a message is text; frames are binary");
+                throw new LinkFaultException("received a text message; frames must be binary");
             }
 
             if (!received.EndOfMessage)
@@ -49,7 +49,7 @@ internal sealed class FrameReader(WebSocket socket)
     {
         if (message.Length < LinkLimits.PrefixBytes)
         {
-            throw new LinkFaultException("a frame is truncated: its length is not whole");
+            throw new LinkFaultException("a frame is truncated: its length is incomplete");
         }
 
         int length = BinaryPrimitives.ReadInt32BigEndian(message.Span);
@@ -62,7 +62,7 @@ internal sealed class FrameReader(WebSocket socket)
 
         if (length > message.Length)
         {
-            throw new LinkFaultException($"a frame is truncated: {message.Length} of {length} bytes are there");
+            throw new LinkFaultException($"a frame is truncated: {message.Length} of {length} bytes were received");
         }
 
         ReadOnlyMemory<byte> frame = message[..length];

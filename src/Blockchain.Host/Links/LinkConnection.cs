@@ -51,7 +51,7 @@ public sealed class LinkConnection(
             head.Length + body.Length is > 0 and <= Limits.FrameBytes, "a frame has 1 to 1,048,576 bytes");
         if (Volatile.Read(ref _goodbye) is null && !_outbox.TryAdd(head, body))
         {
-            Cut($"the other side does not read: more than {outboxBytes} bytes wait for it");
+            Cut($"the other side is not reading: more than {outboxBytes} bytes are queued");
         }
     }
 

@@ -38,7 +38,7 @@ public static class LinkDial
             // Who should take the link is not there, or not ready.
             int status = (int)socket.HttpStatusCode;
             socket.Dispose();
-            throw new WebSocketException(WebSocketError.Faulted, $"the answer was {status}", fault);
+            throw new WebSocketException(WebSocketError.Faulted, $"the response status was {status}", fault);
         }
         catch
         {

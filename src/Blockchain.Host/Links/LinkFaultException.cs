@@ -14,6 +14,6 @@ public sealed class LinkFaultException(string message, Exception? inner = null) 
     /// <summary>Why a connection ended: a breach of RFC 6455 is named, everything else is a loss.</summary>
     internal static string Explain(Exception end, string lost) =>
         end is WebSocketException { WebSocketErrorCode: WebSocketError.Faulted }
-            ? "the other side breaks the WebSocket protocol: " + end.Message
+            ? "the other side violated the WebSocket protocol: " + end.Message
             : lost;
 }

@@ -55,7 +55,7 @@ public static class CommandTokenizer
             }
             else
             {
-                commands.Add(new CommandWords([], new ParseFault("a quote is opened and not closed."))
+                commands.Add(new CommandWords([], new ParseFault("a closing quote is missing."))
                 {
                     Raw = [.. raw, line[start..]],
                 });

@@ -202,8 +202,10 @@ public sealed class LineEditor
 
         if (_pasted.Count > 0)
         {
-            string more = _pasted.Count == 1 ? "1 more pasted line waits" : $"{_pasted.Count} more pasted lines wait";
-            Notice($"  {more}: each Enter takes one line, Ctrl-C drops them all");
+            string more = _pasted.Count == 1 ? "1 more pasted line is "
+                + "waiting" : $"{_pasted.Count} more pasted lines are "
+                + "waiting";
+            Notice($"  {more}: each Enter runs one line, Ctrl-C discards them all");
         }
     }
 

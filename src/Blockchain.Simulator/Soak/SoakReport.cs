@@ -59,6 +59,6 @@ public sealed record SoakReport(
 
         text.Append(CultureInfo.InvariantCulture, $"to see it again: blockchain soak --seeds {failure.Seed} ");
         text.Append(Options.Words).Append(" --trace FILE\n");
-        text.Append("its picture: blockchain ui --open '").Append(Options.AddressOf(failure.Seed)).Append("'\n");
+        text.Append("view it with: blockchain ui --open '").Append(Options.AddressOf(failure.Seed)).Append("'\n");
     }
 }

@@ -57,7 +57,7 @@ public sealed record NodeOptions : ICheckedOptions
     {
         if (string.IsNullOrWhiteSpace(Folder))
         {
-            yield return "a data folder is needed. Name one with --data.";
+            yield return "a data folder is required. Specify one with --data.";
         }
 
         if (WebListening.FaultOf(Listen, AllowRemote) is { } fault)
@@ -73,34 +73,34 @@ public sealed record NodeOptions : ICheckedOptions
 
         if (Threads is < 1 or > NodeLimits.MinerThreads)
         {
-            yield return $"{Threads} threads are not between 1 and {NodeLimits.MinerThreads}. Choose another number.";
+            yield return $"the thread count {Threads} is not between 1 and {NodeLimits.MinerThreads}.";
         }
 
         if (Mines && Reward is null)
         {
-            yield return "somebody must be paid for the blocks. Name an address with --reward.";
+            yield return "mining requires a reward address. Specify one with --reward.";
         }
 
         if (Trackers.Count > 0 && Advertise is null && WebListening.TryParse(Listen, out IPEndPoint? endPoint)
             && (endPoint.Address.Equals(IPAddress.Any) || endPoint.Address.Equals(IPAddress.IPv6Any)))
         {
-            yield return $"{Listen} is no address at which others reach this node. Name one for them with --advertise.";
+            yield return $"peers cannot connect to {Listen}. Specify a reachable host with --advertise.";
         }
 
         if (Target.FromCompact(Parameters.LimitBits, out Target limit) != CompactFault.None)
         {
-            yield return $"{Parameters.LimitBits} is the compact form of no target. Choose another limit.";
+            yield return $"{Parameters.LimitBits} is not a valid compact target. Choose another limit.";
         }
         else if (Target.FromCompact(Parameters.StartBits, out Target first) != CompactFault.None
             || first.CompareTo(limit) > 0)
         {
-            yield return $"{Parameters.StartBits} is the compact form of no target up to that of "
+            yield return $"{Parameters.StartBits} is not a valid compact target within the limit "
                 + $"{Parameters.LimitBits}. Choose another with --start-bits.";
         }
 
         foreach (Uri uri in Trackers.Concat(Peers).Where(uri => !NodeAddress.TryParse(uri.ToString(), out _)))
         {
-            yield return $"{uri} is no address of a tracker or node. Give http://HOST:PORT.";
+            yield return $"{uri} is not a valid tracker or node address. Use http://HOST:PORT.";
         }
     }
 

@@ -31,7 +31,7 @@ public sealed class TrackerOptions : ICheckedOptions
 
         if (Silence < NodeLimits.ShortestSilence || Silence > NodeLimits.LongestSilence)
         {
-            yield return $"a silence of {Silence.TotalSeconds} s is not between "
+            yield return $"a timeout of {Silence.TotalSeconds} s is not between "
                 + $"{NodeLimits.ShortestSilence.TotalSeconds} and {NodeLimits.LongestSilence.TotalSeconds} s. Choose "
                 + "another.";
         }

@@ -185,7 +185,7 @@ public sealed class ClientVerbTests : IAsyncLifetime
         RunResult renamed = await RunAsync("thief", "b");
         RunResult ledger = await InProcess.RunAsync(_data, "verify", Address);
 
-        renamed.Errors.Should().Contain("given up for another");
+        renamed.Errors.Should().Contain("rotated out");
         replaced.ExitCode.Should().Be(0, replaced.ToString());
         paid.ExitCode.Should().Be(0, paid.ToString());
         paid.Output.Should().Contain("balance 9.00 -> 7.00").And.Contain("new key");

@@ -60,7 +60,7 @@ public sealed class InvitationTests : IAsyncLifetime
         invited.Output.Should().StartWith($"{address}/: good: ").And.NotContain(Pin.RightOf(_bank.Invitation)!);
         known.Output.Should().StartWith($"{address}: good: ");
         stranger.ExitCode.Should().Be(3);
-        stranger.Output.Should().Contain("Give the invitation whole");
+        stranger.Output.Should().Contain("Use the complete invitation");
     }
 
     [Fact]

@@ -27,56 +27,58 @@ public sealed class UsageTests
     }
 
     [Theory]
-    [InlineData("", "a verb is missing. 'blockchain --help' tells more.")]
-    [InlineData("frobnicate", "no such verb: frobnicate. 'blockchain --help' tells more.")]
-    [InlineData("help frobnicate", "no such verb: frobnicate. 'blockchain --help' tells more.")]
-    [InlineData("bnak", "no such verb: bnak. Did you mean bank? 'blockchain --help' tells more.")]
+    [InlineData("", "a subcommand is missing. See 'blockchain --help'.")]
+    [InlineData("frobnicate", "no such subcommand: frobnicate. See 'blockchain --help'.")]
+    [InlineData("help frobnicate", "no such subcommand: frobnicate. See 'blockchain --help'.")]
+    [InlineData("bnak", "no such subcommand: bnak. Did you mean bank? See 'blockchain --help'.")]
     [InlineData(
         "bank --lisen :0",
-        "no such option: --lisen. Did you mean --listen? 'blockchain bank --help' tells more.")]
+        "no such option: --lisen. Did you mean --listen? See 'blockchain bank --help'.")]
     [InlineData(
         "client now",
-        "one argument too many: now. 'blockchain client --help' tells more.")]
+        "unexpected argument: now. See 'blockchain client --help'.")]
     [InlineData(
         "client --nmae a",
-        "no such option: --nmae. Did you mean --name? 'blockchain client --help' tells more.")]
+        "no such option: --nmae. Did you mean --name? See 'blockchain client --help'.")]
     [InlineData(
-        "client --name a --name b", "--name was given twice. 'blockchain client --help' tells more.")]
+        "client --name a --name b", "--name was given twice. See 'blockchain client --help'.")]
     [InlineData(
         "demo --client 3",
-        "no such option: --client. Did you mean --clients? 'blockchain demo --help' tells more.")]
+        "no such option: --client. Did you mean --clients? See 'blockchain demo --help'.")]
     [InlineData(
         "soak --seeds 5..1",
         "--seeds '5..1': a seed is a number of digits, and two of them are written 1..1000, the lower first")]
-    [InlineData("wallet", "a verb is missing. 'blockchain wallet --help' tells more.")]
+    [InlineData("wallet", "a subcommand is missing. See 'blockchain wallet --help'.")]
     [InlineData(
         "wallet send bob",
-        "AMOUNT is missing. 'blockchain wallet send --help' tells more.")]
+        "AMOUNT is missing. See 'blockchain wallet send --help'.")]
     [InlineData(
         "wallet new --plian",
-        "no such option: --plian. Did you mean --plain? 'blockchain wallet new --help' tells more.")]
-    [InlineData("wallet list --name a", "no such option: --name. 'blockchain wallet list --help' tells more.")]
+        "no such option: --plian. Did you mean --plain? See 'blockchain wallet new --help'.")]
+    [InlineData("wallet list --name a", "no such option: --name. See 'blockchain wallet list --help'.")]
     [InlineData(
         "lab --node x --junit no-such-folder/lab.xml",
-        "no-such-folder/lab.xml cannot be written: its folder does not exist. Make it first.")]
-    [InlineData("vote key", "VOTER is missing. 'blockchain vote key --help' tells more.")]
+        "cannot write no-such-folder/lab.xml: its folder does not exist.")]
+    [InlineData("vote key", "VOTER is missing. See 'blockchain vote key --help'.")]
     [InlineData(
         "vote --electoin a",
-        "no such option: --electoin. Did you mean --election? 'blockchain vote --help' tells more.")]
-    [InlineData("vote open --election e --choices ,", "--choices names nothing: give one at least, or leave it out")]
-    [InlineData("oracle --wallets", "--wallets needs a value. 'blockchain oracle --help' tells more.")]
-    [InlineData("oracle --wallets 1", "--wallets '1': it is a whole number from 2 to 64")]
-    [InlineData("watch --last 0", "--last '0': it is a whole number from 1 to 1000")]
+        "no such option: --electoin. Did you mean --election? See 'blockchain vote --help'.")]
+    [InlineData("vote open --election e --choices ,", "--choices is empty: give at least one choice, or omit it")]
+    [InlineData("oracle --wallets", "--wallets needs a value. See 'blockchain oracle --help'.")]
+    [InlineData("oracle --wallets 1", "--wallets '1': expected a whole number from 2 to 64")]
+    [InlineData("watch --last 0", "--last '0': expected a whole number from 1 to 1000")]
     [InlineData(
         "open-demo --block 5",
-        "no such option: --block. Did you mean --blocks? 'blockchain open-demo --help' tells more.")]
+        "no such option: --block. Did you mean --blocks? See 'blockchain open-demo --help'.")]
     [InlineData("node --reward 0x12", "--reward '0x12': an address has 50 characters: 0x and 48 hexadecimal digits")]
     [InlineData("node --name a/b", "--name 'a/b': " + ClientName.Rule)]
-    [InlineData("ui --listen 0.0.0.0:0", "0.0.0.0:0 can be reached from other machines. Use 127.0.0.1.")]
+    [InlineData(
+        "ui --listen 0.0.0.0:0",
+        "0.0.0.0:0 is not a loopback address. To share a read-only view, use --allow-remote and --classroom.")]
     [InlineData("tracker --silence 0s", "--silence '0s': the duration must be above 0")]
     [InlineData(
         "bank --log-level loud",
-        "--log-level 'loud': a log level is trace, debug, info, warning, error or none")]
+        "--log-level 'loud': expected trace, debug, info, warning, error or none")]
     public async Task A_wrong_command_line_is_one_line_on_standard_error_and_exit_2(string line, string expected)
     {
         RunResult result = await InProcess.RunAsync(null, line.Split(' ', StringSplitOptions.RemoveEmptyEntries));

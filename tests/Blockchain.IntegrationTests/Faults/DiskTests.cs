@@ -119,8 +119,8 @@ public sealed class DiskTests
                 return network.StartBankAsync();
             });
 
-        client.Errors.Should().Contain("the disk is full").And.Contain("Make room");
-        bank.Errors.Should().Contain("the disk is full").And.Contain("Make room");
+        client.Errors.Should().Contain("the disk is full").And.Contain("Free some space");
+        bank.Errors.Should().Contain("the disk is full").And.Contain("Free some space");
         await CheckAsync(network);
     }
 

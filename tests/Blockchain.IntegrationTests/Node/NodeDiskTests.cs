@@ -44,7 +44,7 @@ public sealed class NodeDiskTests : IDisposable
         await sending;
 
         ended.ExitCode.Should().Be(1, ended.ToString());
-        ended.Errors.Should().Contain("the disk is full").And.Contain("Make room");
+        ended.Errors.Should().Contain("the disk is full").And.Contain("Free some space");
         disk.Empty();
         await CheckAsync(options);
     }

@@ -60,7 +60,7 @@ public sealed class NodeFaultTests : IDisposable
         string[] free = ["--listen", "127.0.0.1:0"];
         (string[] Options, int ExitCode, string[] Says)[] starts =
         [
-            ([.. free, "--name", "first"], 1, ["in use by another process", "name another folder"]),
+            ([.. free, "--name", "first"], 1, ["in use by another process", "specify another folder"]),
             (["--name", "second", "--listen", $"127.0.0.1:{node.Address.Port}"], 1,
                 ["in use by another process", "--listen"]),
             ([.. free, "--name", "third", "--tcp", $"{node.Tcp}"], 1, ["in use by another process", "--tcp"]),

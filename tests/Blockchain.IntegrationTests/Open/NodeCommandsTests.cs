@@ -28,7 +28,7 @@ public sealed class NodeCommandsTests : IDisposable
         RunResult result = await second.Process.WaitForExitAsync();
 
         result.ExitCode.Should().Be(0, result.ToString());
-        result.Errors.Should().Be("no such command: frob. There are cut, join and quit.");
+        result.Errors.Should().Be("no such command: frob. The commands are cut, join and quit.");
     }
 
     private static async Task UntilPeersAsync(NodeProcess first, NodeProcess second, int count)

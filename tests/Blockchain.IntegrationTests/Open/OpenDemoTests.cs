@@ -59,7 +59,7 @@ public sealed partial class OpenDemoTests : IDisposable
         RunResult result = await ProcessRunner.RunAsync(_data, "open-demo", "--data", _data.Path);
 
         result.ExitCode.Should().Be(2, result.ToString());
-        result.Errors.Should().Contain("Name an empty folder, or leave --data out");
+        result.Errors.Should().Contain("Use an empty folder, or omit --data");
     }
 
     [Theory]

@@ -20,7 +20,7 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
         await vote.TypeAsync("red\r");
         await vote.Screen.UntilRowAsync("Vote added: block ");
         await vote.TypeAsync("a\r17\rblue\r");
-        await vote.Screen.UntilRowAsync("2 more pasted lines wait");
+        await vote.Screen.UntilRowAsync("2 more pasted lines are waiting");
         await LineAsync(vote, Option + "a");
         await vote.TypeAsync("\r");
         await LineAsync(vote, "Enter voter id: 17");
@@ -114,7 +114,7 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
         votes.Lines[2].Should().Contain("this voter is not on the roll of the election");
         votes.Output.Should().MatchRegex("yes +1\nno +0\n1 ballot of 2 voters up to block ");
         again.ExitCode.Should().Be(1, again.ToString());
-        again.Errors.Should().Contain("take another name");
+        again.Errors.Should().Contain("choose another name");
     }
 
     [Fact]
@@ -139,7 +139,7 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
         await using PseudoTerminal made = PseudoTerminal.Start(node.Data, "xterm", "wallet", "new", "--name", "hidden");
         await LineAsync(made, "New passphrase of wallet hidden: ");
         await made.TypeAsync("swordfish\r");
-        await LineAsync(made, "The same again: ");
+        await LineAsync(made, "Repeat the passphrase: ");
         await made.TypeAsync("swordfish\r");
 
         (await made.WaitForExitAsync()).Should().Be(0);

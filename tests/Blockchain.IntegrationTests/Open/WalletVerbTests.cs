@@ -23,14 +23,14 @@ public sealed class WalletVerbTests(OpenNodeFixture node) : IClassFixture<OpenNo
         RunResult tooMuch = await node.AskAsync(
             "wallet", "send", "miner", "12.5", "--name", "alice", "--passphrase-file", passphrase);
         tooMuch.ExitCode.Should().Be(1, tooMuch.ToString());
-        tooMuch.Errors.Should().Contain("the wallet can spend 12.50").And.Contain("with the fee");
+        tooMuch.Errors.Should().Contain("the wallet can spend 12.50").And.Contain("including the fee");
 
         string wrong = Path.Combine(node.Data.Path, "wrong");
         await File.WriteAllTextAsync(wrong, "incorrect horse\n");
         RunResult closed = await node.AskAsync(
             "wallet", "send", "miner", "1", "--name", "alice", "--passphrase-file", wrong);
         closed.ExitCode.Should().Be(1, closed.ToString());
-        closed.Errors.Should().Contain("the passphrase does not open");
+        closed.Errors.Should().Contain("wrong passphrase for");
 
         RunResult back = await node.AskAsync(
             "wallet", "send", "miner", "0.00000001", "--name", "alice", "--passphrase-file", passphrase, "--fee", "0",
@@ -58,17 +58,17 @@ public sealed class WalletVerbTests(OpenNodeFixture node) : IClassFixture<OpenNo
     }
 
     [Theory]
-    [InlineData(1, "wallet new --name miner --plain", "there is a wallet 'miner' already")]
+    [InlineData(1, "wallet new --name miner --plain", "a wallet named 'miner' already exists")]
     [InlineData(1, "wallet address --name nobody", "there is no wallet 'nobody'")]
-    [InlineData(2, "wallet new --name sealed", "a passphrase is needed")]
+    [InlineData(2, "wallet new --name sealed", "a passphrase is required")]
     [InlineData(2, "wallet send miner 0", "'0' cannot be sent: an amount must be more than 0")]
     [InlineData(2, "wallet send miner 0.123456789", "an amount has at most eight decimals")]
     [InlineData(2, "wallet send miner twelve", "the amount is not a number")]
     [InlineData(2, "wallet send 0x00 1 --name miner", "an address has 50 characters")]
-    [InlineData(2, "wallet sned", "no such verb: sned. Did you mean send? 'blockchain wallet --help' tells more.")]
-    [InlineData(2, "wallet new --nmae x", "Did you mean --name? 'blockchain wallet new --help' tells more.")]
-    [InlineData(2, "oracle --interval 9s..3s", "an interval is written 3s..10s, the shorter first")]
-    [InlineData(2, "watch --json --chain", "--json and --chain exclude each other")]
+    [InlineData(2, "wallet sned", "no such subcommand: sned. Did you mean send? See 'blockchain wallet --help'.")]
+    [InlineData(2, "wallet new --nmae x", "Did you mean --name? See 'blockchain wallet new --help'.")]
+    [InlineData(2, "oracle --interval 9s..3s", "expected a range such as 3s..10s, shortest first")]
+    [InlineData(2, "watch --json --chain", "--json and --chain cannot be used together")]
     [InlineData(2, "vote", "--election is missing")]
     [InlineData(3, "wallet balance --name miner --node 127.0.0.1:1", "127.0.0.1:1")]
     public async Task What_cannot_be_is_one_clear_line(int exitCode, string line, string expected)
@@ -110,7 +110,7 @@ public sealed class WalletVerbTests(OpenNodeFixture node) : IClassFixture<OpenNo
 
         result.ExitCode.Should().Be(0, result.ToString());
         result.Lines.Should().ContainSingle().Which.Should().StartWith("network test at ");
-        result.Errors.Should().Be("blockchain: nobody reads the output any more.");
+        result.Errors.Should().Be("blockchain: standard output was closed.");
     }
 
     [Fact]

@@ -90,7 +90,7 @@ public sealed class LedgerAuditTests
         AuditReport report = AuditRehashed(blocks);
 
         Fails(report, 7, AuditFaultKind.WrongPlace);
-        report.Fault!.Explanation.Should().Contain("not what the replay");
+        report.Fault!.Explanation.Should().Contain("does not match a replay");
     }
 
     [Fact]

@@ -176,7 +176,7 @@ public sealed class BankHttpTests(HostedBankWithTransfers bank) : IClassFixture<
             BankProblems.Of(fault).Should().BeAssignableTo<IStatusCodeHttpResult>().Which.StatusCode.Should().Be(503);
         }
 
-        BankProblems.Of(new InvalidOperationException()).Should().BeNull("this is a defect");
+        BankProblems.Of(new InvalidOperationException()).Should().BeNull("this is a bug");
     }
 
     [Theory]

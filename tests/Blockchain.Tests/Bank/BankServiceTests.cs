@@ -91,7 +91,7 @@ public sealed class BankServiceTests
         store.Count.Should().Be(receipt.FirstIndex + 1);
         store.Checkpoint!.Index.Should().Be(receipt.FirstIndex, "the last checkpoint covers everything");
         store.IsClosed.Should().BeTrue();
-        clients[0].CloseReason.Should().Be("the bank stops");
+        clients[0].CloseReason.Should().Be("the bank is stopping");
     }
 
     [Fact]

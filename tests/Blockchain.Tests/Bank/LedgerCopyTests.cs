@@ -31,7 +31,7 @@ public sealed class LedgerCopyTests(PostgresFixture server) : IDisposable
             third.Checkpoint.Should().Be(first.Checkpoint);
             third.ReadAccounts().Should().Equal(first.ReadAccounts());
             ((Action)(() => LedgerCopy.Run(first, second, default)))
-                .Should().Throw<CliException>().WithMessage("*holds 11 blocks already*");
+                .Should().Throw<CliException>().WithMessage("*already holds 11 blocks*");
             first.Close();
             third.Close();
         }
@@ -55,7 +55,7 @@ public sealed class LedgerCopyTests(PostgresFixture server) : IDisposable
         }
 
         server.Query($"DELETE FROM {schema}.ledger WHERE idx = 10");
-        (await AuditAsync(text)).Fault!.Explanation.Should().Contain("11 blocks were written, and 10 are there");
+        (await AuditAsync(text)).Fault!.Explanation.Should().Contain("11 blocks were written, but 10 are present");
         server.Query($"UPDATE {schema}.accounts SET balance = balance + 1 WHERE id = 2");
         (await AuditAsync(text)).Fault!.Explanation.Should().Contain("account 2");
         server.Query($"UPDATE {schema}.ledger SET hash = '' WHERE idx = 4");

@@ -19,8 +19,8 @@ public sealed class LedgerDamageTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData("DELETE FROM ledger WHERE idx = 3", 3, "should stand here")]
-    [InlineData("DELETE FROM ledger WHERE idx = 0", 0, "should stand here")]
+    [InlineData("DELETE FROM ledger WHERE idx = 3", 3, "but found block")]
+    [InlineData("DELETE FROM ledger WHERE idx = 0", 0, "but found block")]
     [InlineData("UPDATE ledger SET hash = zeroblob(32) WHERE idx = 6", 6, "stored hash")]
     [InlineData("UPDATE ledger SET hash = x'00' WHERE idx = 6", 6, "row")]
     [InlineData("UPDATE ledger SET block = zeroblob(60) WHERE idx = 5", 5, "stored hash")]

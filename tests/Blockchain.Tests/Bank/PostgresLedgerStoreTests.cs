@@ -150,9 +150,9 @@ public sealed class PostgresLedgerStoreTests(PostgresFixture server) : LedgerSto
     [Theory]
     [InlineData("Host=a;Password=secret", "*PGPASSWORD*")]
     [InlineData("Host=a;Search Path=x; DROP TABLE y", "*Host=db1*")]
-    [InlineData("Host=a;Search Path=\"x y\"", "*small letters*")]
+    [InlineData("Host=a;Search Path=\"x y\"", "*lower-case letters*")]
     [InlineData("Host=a;Nonsense=1", "*Host=db1*")]
-    [InlineData("Host=;Database=x", "*names no server*")]
+    [InlineData("Host=;Database=x", "*Host is missing*")]
     public void A_wrong_server_is_refused_without_repeating_it(string text, string message)
     {
         PostgresAddress.IsMeant(text).Should().BeTrue();

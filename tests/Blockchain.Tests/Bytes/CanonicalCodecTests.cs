@@ -37,7 +37,7 @@ public sealed class CanonicalCodecTests
     [InlineData("key", "04", "65 bytes are needed")]
     [InlineData("signature", "00", "64 bytes are needed")]
     [InlineData("text3", "0003", "3 bytes are needed")]
-    [InlineData("text3", "000461626364", "4 characters; 3 is the most")]
+    [InlineData("text3", "000461626364", "4 characters; 3 is the maximum")]
     [InlineData("text3", "0001ff", "not UTF-8")]
     [InlineData("text3", "0002c080", "not UTF-8")]
     [InlineData("text3", "0003eda080", "not UTF-8")]
@@ -45,7 +45,7 @@ public sealed class CanonicalCodecTests
     [InlineData("prefixed", "7fffffff", "2147483647 bytes are needed at 4, 0 are left")]
     [InlineData("prefixed", "ffffffff", "above 2^31 - 1")]
     [InlineData("raw2", "00", "2 bytes are needed")]
-    [InlineData("end", "00", "1 bytes follow where nothing may")]
+    [InlineData("end", "00", "1 unexpected trailing bytes")]
     public void Bytes_that_are_no_encoding_are_refused_with_the_cause(string what, string hex, string cause)
     {
         byte[] bytes = Convert.FromHexString(hex);

@@ -104,7 +104,7 @@ public sealed class BankLinkTests : IAsyncDisposable
 
         SpinWait.SpinUntil(() => link.Trouble is not null, LinkPair.Patience);
 
-        link.Trouble.Should().StartWith("it answers, but opens no link: ").And.Contain("404");
+        link.Trouble.Should().StartWith("it responds, but the WebSocket upgrade failed: ").And.Contain("404");
     }
 
     private static async Task<T> NextAsync<T>(Channel<T> channel) =>

@@ -166,7 +166,7 @@ public sealed class ChainFileTests : IDisposable
     {
         File.WriteAllText(ChainPath, new string('x', 100));
 
-        Audit()!.Explanation.Should().Contain("does not say that it is a chain");
+        Audit()!.Explanation.Should().Contain("does not have a chain file header");
     }
 
     private static string Hex(Block block) => Convert.ToHexString(block.Canonical.Span);

@@ -62,7 +62,8 @@ public sealed class ClientFolderTests : IDisposable
     public void A_name_that_no_new_client_may_have_makes_no_folder_and_whoever_has_it_keeps_it(string name)
     {
         FluentActions.Invoking(() => ClientFolder.Open(_data.Path, name, Bank))
-            .Should().Throw<CliException>().WithMessage($"no new client can be called {name}: *It is no number*");
+            .Should().Throw<CliException>().WithMessage(
+                $"{name} is not a valid name for a new client: *It cannot be a number*");
         string path = ClientFolder.PathOf(_data.Path, name);
         Directory.Exists(path).Should().BeFalse();
 

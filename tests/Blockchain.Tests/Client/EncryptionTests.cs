@@ -67,7 +67,7 @@ public sealed class EncryptionTests : IAsyncLifetime
             null, default, new StandingTime());
 
         await alice.Completion.WaitAsync(SmallNetwork.Patience).Invoking(task => task).Should()
-            .ThrowAsync<WrongKeyException>().WithMessage("whoever answers at 127.0.0.1:* does not hold the key that*");
+            .ThrowAsync<WrongKeyException>().WithMessage("the server at 127.0.0.1:* does not hold the pinned key*");
         await stop.CancelAsync();
         (await reading).Should().Be(0);
     }
@@ -121,7 +121,7 @@ public sealed class EncryptionTests : IAsyncLifetime
         Task<int> reading = CountAsync(thief, other, stop.Token);
 
         await SmallNetwork.UntilAsync(alice, _ => alice.Session.BankTrouble is { } trouble
-            && trouble.Contains("does not hold the key that belongs there", StringComparison.Ordinal));
+            && trouble.Contains("does not hold the pinned key", StringComparison.Ordinal));
 
         await stop.CancelAsync();
         (await reading).Should().Be(0);
@@ -233,10 +233,10 @@ public sealed class EncryptionTests : IAsyncLifetime
         await using SmallNetwork plain = await SmallNetwork.StartAsync();
         Uri address = _network.Bank.Address;
 
-        (await FaultOfAsync(address)).Should().Match("*a key that nobody vouches for*Give the invitation whole*");
-        (await FaultOfAsync(new Uri($"http://{address.Authority}"))).Should().Match("*speaks https only*");
+        (await FaultOfAsync(address)).Should().Match("*an untrusted key*Use the complete invitation*");
+        (await FaultOfAsync(new Uri($"http://{address.Authority}"))).Should().Match("*requires https*");
         (await FaultOfAsync(new Uri($"https://{plain.Bank.Address.Authority}/{Invitation.Fragment}"))).Should()
-            .Match("*does not speak https*");
+            .Match("*does not support https*");
 
         static async Task<string> FaultOfAsync(Uri address)
         {

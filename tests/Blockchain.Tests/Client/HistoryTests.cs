@@ -77,7 +77,7 @@ public sealed class HistoryTests : IDisposable
         File.WriteAllText(History, line + "\n");
 
         FluentActions.Invoking(() => Live(_ => { })).Should().Throw<StoreFaultException>()
-            .WithMessage("line 1 of *history.jsonl is no operation of client anna. *--history*");
+            .WithMessage("line 1 of *history.jsonl is not an operation of client anna. *--history*");
 
         File.ReadAllText(History).Should().Be(line + "\n");
     }

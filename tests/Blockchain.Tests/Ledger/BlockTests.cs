@@ -79,8 +79,8 @@ public sealed class BlockTests
         byte[] longer = [.. bytes, 0];
 
         Decoding(otherFormat).Should().Throw<FormatFaultException>().WithMessage("*newer version (format 9)*");
-        Decoding(otherKind).Should().Throw<FormatFaultException>().WithMessage("9 is no kind of block");
-        Decoding(longer).Should().Throw<FormatFaultException>().WithMessage("1 bytes follow where nothing may");
+        Decoding(otherKind).Should().Throw<FormatFaultException>().WithMessage("9 is not a known kind of block");
+        Decoding(longer).Should().Throw<FormatFaultException>().WithMessage("1 unexpected trailing bytes");
 
         static Action Decoding(byte[] bytes) => () => Block.Decode(bytes);
     }
@@ -90,7 +90,7 @@ public sealed class BlockTests
     {
         Decoding(Limits.Members).Should().NotThrow();
         Decoding(Limits.Members + 1).Should().Throw<FormatFaultException>()
-            .WithMessage("*257 members; 256 is the most*");
+            .WithMessage("*257 members; 256 is the maximum*");
 
         static Action Decoding(int members) => () => Block.Decode(new Block.View(
             2, new BlockKey(new Token(4, 0), 0), 0, Enumerable.Range(1, members).ToArray(), default).Canonical.Span);
@@ -100,7 +100,7 @@ public sealed class BlockTests
     public void A_name_of_32_characters_is_read_and_one_of_33_is_not()
     {
         Decoding(Limits.NameCharacters).Should().NotThrow();
-        Decoding(Limits.NameCharacters + 1).Should().Throw<FormatFaultException>().WithMessage("*32 is the most*");
+        Decoding(Limits.NameCharacters + 1).Should().Throw<FormatFaultException>().WithMessage("*32 is the maximum*");
 
         static Action Decoding(int characters) => () => Block.Decode(new Block.Open(
             1, new BlockKey(new Token(2, 0), 0), 0, 1, new string('a', characters), new Money(1), default)

@@ -90,7 +90,7 @@ public sealed class TransferTests
             Outcomes.Read(ref reader);
         };
 
-        reading.Should().Throw<FormatFaultException>().WithMessage("11 is no outcome*");
+        reading.Should().Throw<FormatFaultException>().WithMessage("11 is not a valid transfer outcome*");
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class TransferTests
     {
         Read(new string('é', Limits.PaymentKeyCharacters)).Should().NotThrow();
         Read(new string('é', Limits.PaymentKeyCharacters + 1)).Should().Throw<FormatFaultException>()
-            .WithMessage("*65 characters; 64 is the most*");
+            .WithMessage("*65 characters; 64 is the maximum*");
 
         static Action Read(string paymentKey) => () =>
         {
@@ -128,7 +128,7 @@ public sealed class TransferTests
     {
         Read(new string('é', Limits.MemoCharacters)).Should().NotThrow();
         Read(new string('é', Limits.MemoCharacters + 1)).Should().Throw<FormatFaultException>()
-            .WithMessage("*71 characters; 70 is the most*");
+            .WithMessage("*71 characters; 70 is the maximum*");
 
         static Action Read(string memo) => () =>
         {

@@ -79,8 +79,8 @@ public sealed class LinkConnectionTests
     [InlineData("00100001", "a frame says it has 1048577 bytes; 1 to 1048576 are allowed")]
     [InlineData("ffffffff", "a frame says it has 4294967295 bytes; 1 to 1048576 are allowed")]
     [InlineData("00000000", "a frame says it has 0 bytes; 1 to 1048576 are allowed")]
-    [InlineData("0000000501", "a frame is truncated: 1 of 5 bytes are there")]
-    [InlineData("000000", "a frame is truncated: its length is not whole")]
+    [InlineData("0000000501", "a frame is truncated: 1 of 5 bytes were received")]
+    [InlineData("000000", "a frame is truncated: its length is incomplete")]
     public async Task What_is_no_frame_closes_the_link_and_both_sides_know_why(string hex, string cause)
     {
         await using LinkPair pair = await LinkPair.OpenAsync();
@@ -150,7 +150,7 @@ public sealed class LinkConnectionTests
         }
 
         await writing.Invoking(task => task.WaitAsync(LinkPair.Patience)).Should()
-            .ThrowAsync<LinkFaultException>().WithMessage("the other side does not read*");
+            .ThrowAsync<LinkFaultException>().WithMessage("the other side is not reading*");
     }
 
     [Fact]

@@ -87,7 +87,7 @@ public sealed class WireFormTests
         loaded.PublicKey.Should().Be(made.PublicKey);
         new EcdsaP256().Verify(made.PublicKey, Hash.Empty, loaded.Sign(Hash.Empty)).Should().BeTrue();
         ((Action)(() => KeyPair.Load("no key"))).Should().Throw<FormatFaultException>()
-            .WithMessage("*no private P-256 key*");
+            .WithMessage("*not a P-256 private key*");
     }
 
     [Fact]

@@ -73,7 +73,7 @@ public sealed class MessageCodecTests
     {
         Action reading = () => MessageCodec.DecodeFrame(new byte[Limits.FrameBytes + 1]);
 
-        reading.Should().Throw<FormatFaultException>().WithMessage("*1048577 bytes*1048576 is the most*");
+        reading.Should().Throw<FormatFaultException>().WithMessage("*1048577 bytes*1048576 is the maximum*");
     }
 
     [Fact]
@@ -111,9 +111,9 @@ public sealed class MessageCodecTests
         byte[] frame = MessageCodec.Encode(new Frame(1, 1, 2, 0, 0, 1, PeerMessage.Ack.Instance));
 
         ((Action)(() => MessageCodec.DecodeToBank(frame))).Should().Throw<FormatFaultException>()
-            .WithMessage("5 is no kind*");
+            .WithMessage("5 is not a known kind*");
         ((Action)(() => MessageCodec.DecodeFromBank(frame))).Should().Throw<FormatFaultException>()
-            .WithMessage("5 is no kind*");
+            .WithMessage("5 is not a known kind*");
     }
 
     private static byte[] Recode(string kind, byte[] bytes) => kind switch

@@ -99,7 +99,7 @@ public sealed class RecordingTests
 
         report.Failure.Should().NotBeNull();
         report.ToString().Should().EndWith(
-            $"its picture: blockchain ui --open 'worlds?seed={report.Failure!.Seed}&clients=3&without=fifo'\n");
+            $"view it with: blockchain ui --open 'worlds?seed={report.Failure!.Seed}&clients=3&without=fifo'\n");
     }
 
     [Fact]

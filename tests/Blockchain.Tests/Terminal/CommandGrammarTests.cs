@@ -142,8 +142,8 @@ public sealed class CommandGrammarTests
         "pay: name one file, in quotes if it has spaces. Usage: pay FILE.csv [--atomic] "
             + "[--dry-run] [--yes], "
         + "or pay TO AMOUNT [MEMO]")]
-    [InlineData("balance 1 2", "balance: too many words. Usage: balance [CLIENT|all] [--at DATE]")]
-    [InlineData("queue 1", "queue: too many words. Usage: queue")]
+    [InlineData("balance 1 2", "balance: too many arguments. Usage: balance [CLIENT|all] [--at DATE]")]
+    [InlineData("queue 1", "queue: too many arguments. Usage: queue")]
     [InlineData("history 2 5",
         "history: 'last' and a number from 1 up are expected. Usage: history [CLIENT] [last N]")]
     [InlineData("history 2 last 0",
@@ -158,7 +158,7 @@ public sealed class CommandGrammarTests
         "print chain: a number of blocks from 1 up is expected. Usage: print chain [full] [N|last N]")]
     [InlineData("block", "block: an index or the first digits of a hash are needed. Usage: block INDEX|HASH")]
     [InlineData("log 1001", "log: a number from 1 to 1000 is expected. Usage: log [N]")]
-    [InlineData("t 2 1 \"open", "a quote is opened and not closed.")]
+    [InlineData("t 2 1 \"open", "a closing quote is missing.")]
     public void What_does_not_fit_the_grammar_is_answered_with_the_remedy(string line, string message) =>
         Fault(line).Should().Be(new ParseFault(message));
 

@@ -16,7 +16,7 @@ public sealed class LineInputTests
         using LineInput input = new(new StringReader("t 2 1\nt 2 2\nq\n"), _refusals, _time);
         await input.Ended.WaitAsync(Patience);
         (await input.ReadLineAsync(CancellationToken.None)).Should().BeEmpty();
-        _refusals.ToString().Should().StartWith("3 lines came at once, so none of them was run.");
+        _refusals.ToString().Should().StartWith("3 lines arrived at once, so none of them was run.");
         (await input.ReadLineAsync(CancellationToken.None)).Should().BeNull();
     }
 

@@ -47,7 +47,8 @@ public sealed class PasteTests : IDisposable
     {
         Task<string?> first = ReadAsync();
         _terminal.Burst($"{start}one\r\r\ntwo\rthree\r{end}");
-        await Screen.UntilRowAsync("  2 more pasted lines wait: each Enter takes one line, Ctrl-C drops them all");
+        await Screen.UntilRowAsync(
+            "  2 more pasted lines are waiting: each Enter runs one line, Ctrl-C discards them all");
         await Screen.UntilLineAsync("> one|");
         first.IsCompleted.Should().BeFalse();
         _terminal.Type("\r");

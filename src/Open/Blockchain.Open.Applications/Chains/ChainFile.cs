@@ -20,8 +20,8 @@ internal sealed class ChainFile(ExportFile file) : ChainSource
 
     /// <inheritdoc/>
     public override string Note =>
-        "whoever did this work made the file. To see whether the network has the same blocks, verify it together with "
-        + "nodes";
+        "anyone who did this much work could have made the file. To check that the network has the same blocks, verify "
+            + "it together with nodes";
 
     private protected override async IAsyncEnumerable<Block> ReadBlocksAsync(
         [EnumeratorCancellation] CancellationToken cancellation)
@@ -70,12 +70,12 @@ internal sealed class ChainFile(ExportFile file) : ChainSource
         if (JsonValues.FindDifference(line, ChainLine.OfEnd(blocks, tip)) is { } difference)
         {
             throw new IntegrityException(
-                blocks, $"it does not fit the {blocks} blocks before it, which end with {tip}: {difference}");
+                blocks, $"it does not match the {blocks} blocks before it, which end with {tip}: {difference}");
         }
 
         if (!file.ReadEnd())
         {
-            throw new IntegrityException(blocks, "something follows it, and it is the end");
+            throw new IntegrityException(blocks, "unexpected data follows the end record");
         }
     }
 }

@@ -28,7 +28,7 @@ internal sealed class RunningChain(Uri address) : ChainSource
 
         if (Audit.State?.Tip.ToString() != tip)
         {
-            throw new IntegrityException(height, $"the node says that its last block is {tip}, and does not give it");
+            throw new IntegrityException(height, $"the node reports {tip} as its last block but does not return it");
         }
     }
 
@@ -40,7 +40,7 @@ internal sealed class RunningChain(Uri address) : ChainSource
         }
         catch (Exception fault) when (fault is FormatException or FormatFaultException)
         {
-            throw new IntegrityException(height, $"the node gives what is no block: {fault.Message}");
+            throw new IntegrityException(height, $"the node returned an invalid block: {fault.Message}");
         }
     }
 }

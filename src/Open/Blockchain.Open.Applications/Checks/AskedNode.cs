@@ -89,18 +89,18 @@ internal sealed class AskedNode(Uri address, INodeApi api) : IDisposable
         {
             if (!proven.Remove(entry.Txid, out OwnPayment? payment) || payment.Height != entry.Height)
             {
-                return $"shows payment {entry.Txid} in block {entry.Height} and cannot prove it";
+                return $"reports transfer {entry.Txid} in block {entry.Height} but cannot prove it";
             }
 
             if (payment.Received != entry.Received || payment.Sent != entry.Sent)
             {
-                return $"names a wrong amount for payment {entry.Txid}";
+                return $"reports a wrong amount for transfer {entry.Txid}";
             }
         }
 
-        return proven.Values.FirstOrDefault() is { } hidden ? $"hides payment {hidden.Id} in block {hidden.Height}"
+        return proven.Values.FirstOrDefault() is { } hidden ? $"hides transfer {hidden.Id} in block {hidden.Height}"
             : _balance == account.Balance ? null
-            : $"says that the balance is {Amounts.Text(_balance)}, and the payments give "
+            : $"reports a balance of {Amounts.Text(_balance)}, but the transfers add up to "
                 + Amounts.Text(account.Balance);
     }
 
@@ -120,7 +120,7 @@ internal sealed class AskedNode(Uri address, INodeApi api) : IDisposable
             int missing = best.Count - 1 - common;
             Fault = missing <= Recent ? null
                 : common == own.Length - 1 ? $"is {missing} blocks behind the chain with the most work"
-                : $"is not on the chain with the most work since block {common + 1}";
+                : $"diverges from the chain with the most work at block {common + 1}";
         });
 
     /// <inheritdoc/>
@@ -143,7 +143,7 @@ internal sealed class AskedNode(Uri address, INodeApi api) : IDisposable
         }
         catch (ApiException refusal)
         {
-            Fault = $"does not answer as a node does: {refusal.Message.TrimEnd('.')}";
+            Fault = $"returned an invalid response: {refusal.Message.TrimEnd('.')}";
         }
     }
 
@@ -168,7 +168,7 @@ internal sealed class AskedNode(Uri address, INodeApi api) : IDisposable
         while (page.Next == _entries.Count && page.Entries.Length > 0);
         if (tip is null || headers.Find(tip) is not { } last)
         {
-            return "speaks of a block that it does not show";
+            return "refers to a block that it does not return";
         }
 
         Chain = HeaderBook.PathTo(last);

@@ -47,7 +47,7 @@ internal sealed class HeaderBook
             // Said below.
         }
 
-        throw new NodeLieException("does not have the first block of its network");
+        throw new NodeLieException("does not have the genesis block of its network");
     }
 
     /// <summary>The header of this hash; null when nobody has shown it.</summary>
@@ -85,7 +85,7 @@ internal sealed class HeaderBook
             }
         }
 
-        throw new NodeLieException("gives headers that do not follow one another");
+        throw new NodeLieException("returned headers that do not form a chain");
     }
 
     /// <summary>Takes headers that <see cref="ToBytes"/> gave. What breaks a rule was damaged, and ends them.</summary>
@@ -136,7 +136,7 @@ internal sealed class HeaderBook
         {
             Header header = dto.Hex.Length == 2 * Header.Size && dto.Hex.All(char.IsAsciiHexDigit)
                 ? Header.Read(Convert.FromHexString(dto.Hex))
-                : throw new NodeLieException($"gives what is no header for block {at.Height + 1}");
+                : throw new NodeLieException($"returned a malformed header for block {at.Height + 1}");
             if (header.Previous != at.Hash)
             {
                 return null;
@@ -145,7 +145,8 @@ internal sealed class HeaderBook
             BlockFault fault = TryAdd(header, out BlockNode? next);
             at = fault == BlockFault.None
                 ? next!
-                : throw new NodeLieException($"gives a wrong header for block {at.Height + 1}: {fault.Describe()}");
+                : throw new NodeLieException(
+                    $"returned an invalid header for block {at.Height + 1}: {fault.Describe()}");
         }
 
         return at;

@@ -82,7 +82,7 @@ internal sealed class WalletCheck(string folder, Func<Uri, INodeApi> connect, Ti
             ?? throw new CliException(
                 ExitCode.Unreachable,
                 string.Join("; ", nodes.Select(node => $"{node.Name} {node.Fault}"))
-                    + ". Start a node with 'blockchain node', or name another with --node.");
+                    + ". Start a node with 'blockchain node', or specify another with --node.");
         foreach (AskedNode other in Good(nodes).Where(node => node.Info!.NetworkId != network))
         {
             other.Fault = "is on another network";
@@ -138,19 +138,20 @@ internal sealed class WalletCheck(string folder, Func<Uri, INodeApi> connect, Ti
 
         if (Good(nodes).Length == 0)
         {
-            yield return "More work was seen here before than any node shows now. If the network was begun anew, "
-                + $"delete {file}.";
+            yield return "This wallet has seen a chain with more work than any node reports now. If the network was "
+                + $"reset, delete {file}.";
         }
 
         if (account.Orphan is { } orphan)
         {
-            yield return $"Payment {orphan} spends what no node shows, so the balance may be wrong. Ask more nodes.";
+            yield return $"Transfer {orphan} spends an output that no node reports, so the balance may be wrong. Query "
+                + "more nodes.";
         }
     }
 
     private static CliException NoTruth(List<AskedNode> nodes) => new(
         ExitCode.Integrity,
-        string.Join("; ", nodes.Select(node => $"{node.Name} {node.Fault}")) + ". Name other nodes with --node.");
+        string.Join("; ", nodes.Select(node => $"{node.Name} {node.Fault}")) + ". Specify other nodes with --node.");
 
     private void Keep(HeaderBook headers, string file)
     {

@@ -33,7 +33,7 @@ internal sealed class DemoListener(OpenDemoNetwork network, DemoRecord record, D
                 await HearAsync(node, happened, cancellation);
             }
 
-            throw new CliException(ExitCode.Unreachable, $"node {node.Number} no longer tells what happens.");
+            throw new CliException(ExitCode.Unreachable, $"node {node.Number} closed its event stream.");
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {

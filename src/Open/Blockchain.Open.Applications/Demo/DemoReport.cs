@@ -30,14 +30,14 @@ internal sealed class DemoReport(
         }
 
         screen.Tell(string.Empty);
-        screen.Tell("The checks, each asked of all nodes:");
+        screen.Tell("Checks, run against every node:");
         await CheckForksAsync(cancellation);
         Report(
             "payments",
             lost.Length == 0,
             lost.Length == 0
                 ? $"all {record.Payments.Count} that the oracle sent are in a block, the same one on every node"
-                : $"{lost.Length} are in no block: {string.Join(", ", lost)}");
+                : $"{lost.Length} are not in any block: {string.Join(", ", lost)}");
         DemoCheck.Money? money = await _check.CountAsync(cancellation);
         Report(
             "money", money is { Holds: true }, money?.ToString() ?? "the chain changes faster than it can be counted");
@@ -46,7 +46,7 @@ internal sealed class DemoReport(
             "one tip",
             tip is not null,
             tip is null
-                ? "the nodes do not come to one tip"
+                ? "the nodes did not converge on one tip"
                 : $"all {network.Nodes.Count} nodes are at block {tip.Height}, {WatchText.Short(tip.Tip)}");
         return Conclude(await CheckWorkAsync(cancellation));
     }
@@ -101,8 +101,8 @@ internal sealed class DemoReport(
             "forks",
             beside.Count > 0 && reorganizations > 0 && open.Count == 0,
             open.Count == 0
-                ? $"{blocks} stood beside another at height {heights}; {won} of them won; "
-                    + $"all nodes chose alike, after {WatchText.Count(reorganizations, "reorganization")}"
+                ? $"{blocks} competed with another at height {heights}; {won} of them won; all nodes agreed after "
+                    + $"{WatchText.Count(reorganizations, "reorganization")}"
                 : $"the nodes do not agree at height {string.Join(", ", open)}");
     }
 
@@ -114,7 +114,8 @@ internal sealed class DemoReport(
             chain is { Fault: null },
             chain is null
                 ? "the chain changes faster than it can be read"
-                : chain.Fault ?? $"all {chain.Blocks} headers are linked and have their work, checked here");
+                : chain.Fault ?? $"all {chain.Blocks} headers are linked and have valid proof of work, checked "
+                    + "locally");
         return chain;
     }
 

@@ -42,7 +42,7 @@ internal sealed record ForkStory(
             " and ", Enumerable.Range(1, OpenDemoNetwork.NodeCount).Where(number => number != Node));
         string common = Taken.Count > 0 ? WatchText.Short(Taken[0].Header.PreviousHash) : string.Empty;
         TextTable table = new("branch of", "blocks", ">number", ">hashes, about", "outcome");
-        table.Add("all", Text($"up to {CommonHeight}, {common}"), string.Empty, string.Empty, "the last that all had");
+        table.Add("all", Text($"up to {CommonHeight}, {common}"), string.Empty, string.Empty, "last common block");
         table.Add($"node {Node}", Span(Left), Text($"{Left.Count}"), Text($"{Hashes(Left)}"), "left");
         table.Add(
             $"nodes {others}", Span(Taken), Text($"{Taken.Count}"), Text($"{Hashes(Taken)}"),
@@ -52,7 +52,7 @@ internal sealed record ForkStory(
         [
             .. table.Lines(),
             .. Displaced.Select(payment => Describe(payment, places)),
-            $"The rewards of the blocks that were left, {Amounts.Text(rewards)}, are nobody's: they do not count.",
+            $"The rewards of the stale blocks, {Amounts.Text(rewards)}, do not count.",
         ];
     }
 
@@ -60,12 +60,12 @@ internal sealed record ForkStory(
     {
         int was = Left.First(block => block.Transactions!.Any(each => each.Txid == payment.Txid)).Header.Height;
         string now = places.TryGetValue(payment.Txid, out int height)
-            ? Text($"and is in block {height} of all nodes now")
+            ? Text($"and is now in block {height} on all nodes")
             : "and waits for a block";
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"Payment {WatchText.Short(payment.Txid)} ({payment}) was in block {was} of node {Node}, went back to the "
-                + $"pool, {now}.");
+            $"Transfer {WatchText.Short(payment.Txid)} ({payment}) was in block {was} of node {Node}, returned to the "
+                + $"mempool, {now}.");
     }
 
     private static string Span(IReadOnlyList<NodeBlockDto> branch) => branch switch

@@ -150,7 +150,7 @@ internal sealed class OpenDemoNetwork : IAsyncDisposable
         {
             throw new CliException(
                 ExitCode.Unreachable,
-                $"the nodes have not found one another within {Patience.TotalSeconds:0} s. Look for a firewall on "
+                $"the nodes did not find each other within {Patience.TotalSeconds:0} s. Check for a firewall on "
                     + "127.0.0.1.");
         }
     }

@@ -164,7 +164,7 @@ internal sealed class OpenDemonstration(OpenDemoNetwork network, OpenDemoOptions
         {
             throw new CliException(
                 ExitCode.Unreachable,
-                "blocks come too seldom for the demonstration to go on. Give the machine some rest and start again.");
+                "blocks are being mined too slowly to continue the demo. Try again when the machine is less busy.");
         }
     }
 }

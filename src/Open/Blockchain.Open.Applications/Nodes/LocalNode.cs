@@ -52,9 +52,9 @@ internal sealed class LocalNode : IAsyncDisposable
         if (isTracked && !hasTracker)
         {
             tell(Invocation.Here(
-                $"port {TrackerAddress.Port} is used by something that is no tracker, so this node does not find "
-                + "others. Run 'blockchain tracker --listen 127.0.0.1:7001' and start the nodes with "
-                + "--tracker http://127.0.0.1:7001."));
+                $"port {TrackerAddress.Port} is used by something other than a tracker, so this node cannot discover "
+                    + "peers. Run 'blockchain tracker --listen 127.0.0.1:7001' and start the nodes with --tracker "
+                    + "http://127.0.0.1:7001."));
         }
 
         try

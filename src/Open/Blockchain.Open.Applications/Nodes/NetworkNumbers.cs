@@ -46,8 +46,9 @@ internal static class NetworkNumbers
         }
 
         tell(
-            $"the network '{own.Name}' has other numbers at {node!.Authority}, so this node does not join it: "
-                + $"{DifferenceOf(others, own)}. To join, start a node under another --name without these options.");
+            $"the network '{own.Name}' has different consensus parameters at {node!.Authority}, so this node does not "
+                + $"join it: {DifferenceOf(others, own)}. To join, start a node under another --name without these "
+                + "options.");
         return own;
     }
 

@@ -58,14 +58,14 @@ internal sealed class OracleSession(
             catch (Exception fault) when (fault is HttpRequestException or ApiException { Status: >= 500 }
                 && time.GetElapsedTime(heard) < options.Patience)
             {
-                text.Failed(null, $"{fault.Message.TrimEnd('.')}; the node is asked again");
+                text.Failed(null, $"{fault.Message.TrimEnd('.')}; retrying");
                 await Task.Delay(LookAgain, time, cancellation);
             }
 
             if (refused >= RefusalsTaken)
             {
                 throw new CliException(
-                    ExitCode.Failed, $"{RefusalsTaken} payments in a row were not made. Look at the node's log.");
+                    ExitCode.Failed, $"{RefusalsTaken} transfers in a row failed. Check the node's log.");
             }
         }
     }
@@ -94,7 +94,7 @@ internal sealed class OracleSession(
                 await new Confirmation(node, time).WaitAsync(txid, options.Depth, options.Patience, cancellation);
             if (status is null)
             {
-                text.Failed(txid, "another payment took its coins");
+                text.Failed(txid, "another transfer spent its coins");
                 return false;
             }
 

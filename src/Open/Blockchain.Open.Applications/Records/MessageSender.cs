@@ -24,7 +24,7 @@ internal static class MessageSender
         if (TransactionForm.Check(message) is var refusal && refusal != Refusal.None)
         {
             throw new CliException(
-                ExitCode.Usage, $"{refusal.Describe()}. For any other text there is 'blockchain record add'.");
+                ExitCode.Usage, $"{refusal.Describe()}. For other text, use 'blockchain record add'.");
         }
 
         byte[] request = Encoding.UTF8.GetBytes(JsonLine.Of(writer =>
@@ -43,18 +43,18 @@ internal static class MessageSender
         {
             cancellation.ThrowIfCancellationRequested();
             string cause = fault is OperationCanceledException
-                ? $"it is silent for {Patience.TotalSeconds:0} s"
+                ? $"timed out after {Patience.TotalSeconds:0} s"
                 : fault.Message.TrimEnd('.');
             throw new CliException(
                 ExitCode.Unreachable,
-                $"{server.Authority} does not answer: {cause}. See that a server for signed messages runs there.",
+                $"{server.Authority} does not answer: {cause}. Check that a server for signed messages runs there.",
                 fault);
         }
         catch (Exception fault) when (fault is JsonException or InvalidOperationException or KeyNotFoundException)
         {
             throw new CliException(
                 ExitCode.Failed,
-                $"the answer of {server.Authority} is not {{\"response\": true}} or false. See that a server for "
+                $"the answer of {server.Authority} is not {{\"response\": true}} or false. Check that a server for "
                     + "signed messages runs there.",
                 fault);
         }

@@ -45,20 +45,21 @@ internal sealed class RecordCommands(INodeApi node, TextWriter output, bool asJs
         }
         catch (JsonException fault)
         {
-            throw new CliException(ExitCode.Usage, $"{path} is no JSON: see line {fault.LineNumber + 1}.", fault);
+            throw new CliException(ExitCode.Usage,
+                $"{path} is not valid JSON: see line {fault.LineNumber + 1}.", fault);
         }
         catch (DecoderFallbackException fault)
         {
-            throw new CliException(ExitCode.Usage, $"{path} is no text in UTF-8. Save it as one.", fault);
+            throw new CliException(ExitCode.Usage, $"{path} is not UTF-8 text. Save it as UTF-8.", fault);
         }
         catch (Exception fault) when (fault is FileNotFoundException or DirectoryNotFoundException)
         {
-            throw new CliException(ExitCode.Usage, $"there is no file {path}. Name another.", fault);
+            throw new CliException(ExitCode.Usage, $"there is no file {path}. Specify another.", fault);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             throw new CliException(
-                ExitCode.Failed, $"{path} cannot be read: {fault.Message.TrimEnd('.')}. Name another file.", fault);
+                ExitCode.Failed, $"{path} cannot be read: {fault.Message.TrimEnd('.')}. Specify another file.", fault);
         }
     }
 
@@ -132,7 +133,7 @@ internal sealed class RecordCommands(INodeApi node, TextWriter output, bool asJs
         int length = reader.ReadBlock(text);
         return length <= FileBytes
             ? new string(text, 0, length)
-            : throw new CliException(ExitCode.Usage, $"{path} is longer than a record can be. Name another file.");
+            : throw new CliException(ExitCode.Usage, $"{path} exceeds the maximum record size. Specify another file.");
     }
 
     private static void Write(Utf8JsonWriter writer, Record record)

@@ -11,11 +11,11 @@ namespace Blockchain.Open.Applications.Verbs;
 internal static class MessageVerb
 {
     private static readonly Setting<Uri?> To = new(
-        "--to", "Server that takes the message; without it, the node that runs on this machine.", "HOST:PORT", null,
+        "--to", "Server to send the message to. Defaults to the local node.", "HOST:PORT", null,
         text => Uri.TryCreate($"tcp://{text}", UriKind.Absolute, out Uri? server) && server.Port > 0
             && server.Authority == text
             ? server
-            : throw new FormatException("a server is HOST:PORT, for example 127.0.0.1:7777"));
+            : throw new FormatException("expected HOST:PORT, for example 127.0.0.1:7777"));
 
     private static readonly Option<bool> Json = CommonSettings.Json();
 
@@ -27,7 +27,7 @@ internal static class MessageVerb
         Command message = new("message", "Sends signed messages over TCP, to a node or to a server of your own.");
         message.Subcommands.Add(Verb.Create(
             "message send",
-            "Signs a message, sends it, and says whether the server takes it.",
+            "Signs and sends a message, and reports whether the server accepted it.",
             "blockchain message send hello\nblockchain message send hello --to 192.0.2.7:7777",
             [text, To.Option, .. signer.Symbols, Json],
             context => SendAsync(context, signer, context.Parsed.GetRequiredValue(text))));
@@ -45,7 +45,7 @@ internal static class MessageVerb
         {
             throw new CliException(
                 ExitCode.Failed,
-                $"{server.Authority} answers false: it does not take the message. Its terminal says why.");
+                $"{server.Authority} answered false: it rejected the message. See the server's output for the reason.");
         }
 
         await Console.Out.WriteLineAsync(asJson

@@ -44,7 +44,7 @@ internal sealed class NodeCommands(NodeHost host, TextWriter output, TextWriter 
             case "quit" or "exit" or "q":
                 return false;
             default:
-                errors.WriteLine($"no such command: {PlainText.Of(command)}. There are cut, join and quit.");
+                errors.WriteLine($"no such command: {PlainText.Of(command)}. The commands are cut, join and quit.");
                 errors.Flush();
                 break;
         }

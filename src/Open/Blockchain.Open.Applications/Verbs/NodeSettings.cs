@@ -19,77 +19,80 @@ internal sealed class NodeSettings
         Texts.Text);
 
     private readonly Setting<string> _name = new(
-        "--name", "Name of this node's folder below the data folder, when several run here.", "NAME",
+        "--name", "Name of this node's folder in the data folder, for running several nodes.", "NAME",
         NetworkNumbers.UsualNode, Texts.Name);
 
     private readonly Setting<string> _data = CommonSettings.Data();
 
     private readonly Setting<IPEndPoint> _listen = new(
         "--listen",
-        "Address and port for HTTP and other nodes; port 0 takes a free one. Without this option another port is taken "
-            + "when the usual one is in use.",
+        "Address and port for HTTP and peers; port 0 picks a free port. If the default port is busy, another is used.",
         "ADDRESS", RunningNodes.Usual.Authority, Texts.Endpoint);
 
     private readonly Setting<string[]> _allowHost = CommonSettings.AllowHost();
 
     private readonly Setting<string> _advertise = new(
-        "--advertise", "Host that other nodes are told, when it is not that of --listen.", "HOST", null, Texts.Host);
+        "--advertise", "Host name to advertise to peers, if different from --listen.", "HOST", null, Texts.Host);
 
     private readonly Setting<int?> _tcp = new(
-        "--tcp", "Port for clients that send signed messages over TCP; 0 takes a free one.", "PORT", null,
+        "--tcp", "Port for clients that send signed messages over TCP; 0 picks a free port.", "PORT", null,
         static text => Texts.Port(text));
 
     private readonly Option<string[]> _trackers = new("--tracker")
     {
-        Description = "Address of a tracker to join. May be given several times. Without --tracker, --peer and --alone "
-            + "the node joins the tracker of this machine, or becomes it.",
+        Description =
+            "Tracker to join. Repeatable. Without --tracker, --peer or --alone, the node joins or starts the local "
+                + "tracker.",
         HelpName = "URL",
     };
 
     private readonly Option<string[]> _peers = new("--peer")
     {
-        Description = "Address of a node to connect with. May be given several times.",
+        Description = "Address of a peer to connect to. Repeatable.",
         HelpName = "URL",
     };
 
-    private readonly Option<bool> _alone = new("--alone")
+    private readonly Option<bool> _alone = new("--alone", "--no-discovery")
     {
-        Description = "Look for no other node; others may still connect with this one.",
+        Description = "Disable peer discovery. Incoming connections are still accepted.",
     };
 
-    private readonly Option<bool> _mine = new("--mine") { Description = "Look for blocks." };
+    private readonly Option<bool> _mine = new("--mine") { Description = "Mine blocks." };
 
     private readonly Setting<int> _threads = new(
-        "--threads", "Threads that look for blocks.", "N", "1", Texts.Number(1, NodeLimits.MinerThreads));
+        "--threads", "Number of mining threads.", "N", "1", Texts.Number(1, NodeLimits.MinerThreads));
 
     private readonly Setting<Address?> _reward = new(
-        "--reward", "Address that is paid for the blocks found here; without it, the wallet "
-            + $"'{RewardWallet.DefaultName}' is, which is made when there is none.", "ADDRESS", null, ParseAddress);
+        "--reward",
+        $"Address that receives block rewards. Defaults to the wallet '{RewardWallet.DefaultName}', which is created "
+            + "if needed.", "ADDRESS", null, ParseAddress);
 
     private readonly Setting<TimeSpan> _slow = new(
-        "--slow", "Holds every block found here back this long, to show forks.", "DURATION", "0s", Texts.Duration);
+        "--slow", "Delay before announcing each mined block, to demonstrate forks.", "DURATION", "0s", Texts.Duration);
 
     private readonly Setting<int?> _spacing = Number(
-        "--spacing", "Seconds that a block is meant to take. Without this number and the three below, a node takes "
-        + "those that its network has.", "SECONDS", 1, 86_400);
+        "--spacing",
+        "Target block time in seconds. If this and the next three consensus parameters are omitted, the node adopts "
+            + "its network's.", "SECONDS", 1, 86_400);
 
     private readonly Setting<int?> _window = Number(
-        "--window", "Blocks after which the difficulty is set anew; 0 for never.", "BLOCKS", 0, 1_000_000);
+        "--window", "Blocks between difficulty adjustments; 0 disables them.", "BLOCKS", 0, 1_000_000);
 
     private readonly Setting<CompactTarget?> _startBits = new(
-        "--start-bits", "Target of the first blocks in its compact form, 8 hexadecimal digits; 207fffff is the "
-        + "easiest.", "BITS", null, ParseBits);
+        "--start-bits",
+        "Initial target in compact form (8 hexadecimal digits); 207fffff is the easiest.", "BITS", null, ParseBits);
 
     private readonly Setting<int?> _maturity = Number(
-        "--maturity", "Blocks after which a reward may be spent.", "BLOCKS", 1, 1_000_000);
+        "--maturity", "Coinbase maturity: blocks before a reward can be spent.", "BLOCKS", 1, 1_000_000);
 
     private readonly Option<bool> _allowRemote = CommonSettings.AllowRemote();
 
     /// <summary>Commands on standard input.</summary>
     public Option<bool> Commands { get; } = new("--commands")
     {
-        Description = "Take commands on standard input, a line each: 'cut' leaves all other nodes, 'join' comes back, "
-            + "'quit' or the end stops the node.",
+        Description =
+            "Read commands from standard input: 'cut' disconnects all peers, 'join' reconnects, and 'quit' or end of "
+                + "input stops the node.",
     };
 
     /// <summary>Say nothing after the start.</summary>
@@ -181,7 +184,7 @@ internal sealed class NodeSettings
             }
             catch (FormatException)
             {
-                reader.Fault($"{option.Name} '{text}': an address is http://HOST:PORT, such as http://127.0.0.1:8100");
+                reader.Fault($"{option.Name} '{text}': expected http://HOST:PORT, such as http://127.0.0.1:8100");
             }
         }
 

@@ -28,7 +28,7 @@ public static class NodeVerb
         NodeSettings settings = new();
         return Verb.Create(
             "node",
-            "Runs a full node of an open network: it checks and keeps the chain, and mines when it is told to.",
+            "Runs a full node, which validates and stores the chain and can mine.",
             "blockchain node --mine\nblockchain node --name second\n"
             + "blockchain node --mine --reward ADDRESS --tcp 7777 --tracker http://127.0.0.1:7000",
             settings.Symbols,
@@ -60,8 +60,8 @@ public static class NodeVerb
         if (!asJson && wallet is { } made)
         {
             Console.Out.WriteLine(
-                $"rewards go to the wallet '{RewardWallet.DefaultName}': {made.Path}, and whoever reads it can spend "
-                    + "them");
+                $"rewards go to the wallet '{RewardWallet.DefaultName}': {made.Path}, and anyone who can read that "
+                    + "file can spend them");
         }
 
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(context.Stopping);
@@ -106,8 +106,9 @@ public static class NodeVerb
             string? fault = await host.FindFaultAsync(stop);
             if (fault is null && isToJoin && await host.Service.ReadAsync(static node => node.Peers.Count, stop) == 0)
             {
-                fault = "no other node is connected. See that one runs where --peer or --tracker says, and that all "
-                    + "have the same --network and the same numbers.";
+                fault =
+                    "no other node is connected. Check --peer and --tracker, and that all nodes have the same "
+                        + "--network and consensus parameters.";
             }
 
             if (fault is not null && fault != told)

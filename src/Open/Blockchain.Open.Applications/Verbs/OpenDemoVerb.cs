@@ -19,27 +19,27 @@ internal static class OpenDemoVerb
 
     private static readonly Setting<int> Blocks = new(
         "--blocks",
-        $"Ends after so many blocks, {FewestBlocks} to {MostBlocks}, a fork and a few payments; when it is not given, "
-            + "a slow machine may end with fewer than the default.",
+        $"Number of blocks to mine, {FewestBlocks} to {MostBlocks}. If omitted, a slow machine may stop before the "
+            + "default.",
         "N",
         "20",
         Texts.Number(FewestBlocks, MostBlocks));
 
     private static readonly Setting<TimeSpan> Spacing = new(
-        "--spacing", "How far apart blocks come on average, 1s to 1m.", "DURATION", "1s", Texts.PositiveDuration);
+        "--spacing", "Average block time, 1s to 1m.", "DURATION", "1s", Texts.PositiveDuration);
 
     private static readonly Setting<TimeSpan> Slow = new(
-        "--slow", "How long the third node holds its blocks back, 0s to 1m.", "DURATION", "2s", Texts.Duration);
+        "--slow", "How long the third node delays its blocks, 0s to 1m.", "DURATION", "2s", Texts.Duration);
 
     private static readonly Setting<string> Data = new(
-        "--data", "Folder for data, kept afterwards; without it a temporary one that is removed.", "DIR", null,
+        "--data", "Data folder to keep. By default a temporary folder is used and removed.", "DIR", null,
         Texts.Path);
 
     /// <summary>Makes the command.</summary>
     public static Command Create() => Verb.Create(
         "open-demo",
-        "Starts a tracker, three nodes that mine and an oracle as processes, cuts one node off to make a fork, and "
-            + "checks what came out; a terminal gets the voting machine.",
+        "Starts a tracker, three miners and a load generator, partitions one node to cause a fork, and verifies the "
+            + "result. At a terminal, it then opens the voting prompt.",
         "blockchain open-demo\nblockchain open-demo --blocks 40 --slow 4s",
         [Blocks.Option, Spacing.Option, Slow.Option, Data.Option],
         RunAsync);
@@ -53,19 +53,19 @@ internal static class OpenDemoVerb
         if (options.Spacing < TimeSpan.FromSeconds(1) || options.Spacing > TimeSpan.FromMinutes(1)
             || options.Spacing.Milliseconds != 0)
         {
-            settings.Fault("--spacing is a whole number of seconds from 1s to 60s");
+            settings.Fault("--spacing must be a whole number of seconds from 1s to 60s");
         }
 
         if (options.Slow > TimeSpan.FromMinutes(1))
         {
-            settings.Fault("--slow is from 0s to 60s");
+            settings.Fault("--slow must be from 0s to 60s");
         }
 
         if (data is not null && Directory.Exists(Path.Combine(data, "nodes")))
         {
             settings.Fault(
-                $"--data '{data}': it has the blocks of another network, and every demonstration makes one of its own. "
-                    + "Name an empty folder, or leave --data out");
+                $"--data '{data}': it contains the blocks of another network, and each demo creates a new one. Use an "
+                    + "empty folder, or omit --data");
         }
 
         settings.ThrowIfFaulty();
@@ -89,7 +89,7 @@ internal static class OpenDemoVerb
     {
         await using OpenDemoNetwork network = await OpenDemoNetwork.StartAsync(options, context.Stopping);
         Console.Out.WriteLine(
-            $"A tracker at {Authority(network.Tracker)} and {network.Nodes.Count} nodes, each a process of its own:");
+            $"A tracker at {Authority(network.Tracker)} and {network.Nodes.Count} nodes, each in its own process:");
         foreach (DemoNode node in network.Nodes)
         {
             bool isSlow = node == network.Nodes[^1] && options.Slow > TimeSpan.Zero;

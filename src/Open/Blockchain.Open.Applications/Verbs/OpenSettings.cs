@@ -11,7 +11,7 @@ public static class OpenSettings
 {
     /// <summary>The node that is asked.</summary>
     public static Setting<Uri?> Node() => new(
-        "--node", "Address of a node; without it, the one that runs on this machine.", "URL", null, ReadUrl);
+        "--node", "Address of a node. Defaults to the local node.", "URL", null, ReadUrl);
 
     /// <summary>Where that node is.</summary>
     /// <param name="named">What <see cref="Node"/> says.</param>
@@ -23,7 +23,7 @@ public static class OpenSettings
     /// <summary>The nodes that are asked.</summary>
     public static Option<string[]> Nodes() => new("--node")
     {
-        Description = "Address of a node; may be given several times. Without it, those that run on this machine.",
+        Description = "Address of a node. Repeatable. Defaults to all local nodes.",
         HelpName = "URL",
     };
 
@@ -49,21 +49,21 @@ public static class OpenSettings
     /// <summary>Nothing is printed while it runs.</summary>
     public static Option<bool> Quiet() => new("--quiet")
     {
-        Description = "Print nothing after the first line: for a service.",
+        Description = "Print only the first line, for running as a service.",
     };
 
     /// <summary>Confirmations that are waited for.</summary>
     public static Setting<int> Confirmations() => new(
-        "--confirmations", "Blocks that a transaction must be deep to count as confirmed, 1 to 1000.", "N", "1",
+        "--confirmations", "Confirmations to wait for, 1 to 1000.", "N", "1",
         Texts.Number(1, 1_000));
 
     /// <summary>The longest wait for confirmations.</summary>
     public static Setting<TimeSpan> Patience() => new(
-        "--patience", "The longest wait for confirmations.", "DURATION", "10m", Texts.PositiveDuration);
+        "--patience", "Timeout for confirmations.", "DURATION", "10m", Texts.PositiveDuration);
 
     /// <summary>A fee.</summary>
     public static Setting<Coins?> Fee() => new(
-        "--fee", "What the miner gets; without it a small amount for each byte.", "AMOUNT", null,
+        "--fee", "Transaction fee. Defaults to a small amount per byte.", "AMOUNT", null,
         text => ReadFee(text));
 
     /// <summary>"http://127.0.0.1:8100"; the scheme may be left out.</summary>
@@ -75,7 +75,7 @@ public static class OpenSettings
             && url.PathAndQuery == "/"
             ? url
             : throw new FormatException(
-                $"the address of a node is http://HOST:PORT, for example http://{RunningNodes.Usual.Authority}");
+                $"expected a node address as http://HOST:PORT, for example http://{RunningNodes.Usual.Authority}");
     }
 
     /// <summary>An amount that is paid.</summary>
@@ -92,7 +92,7 @@ public static class OpenSettings
         TimeSpan to = Texts.Duration(ends[^1]);
         return from <= to
             ? (from, to)
-            : throw new FormatException("an interval is written 3s..10s, the shorter first");
+            : throw new FormatException("expected a range such as 3s..10s, shortest first");
     }
 
     private static Coins ReadFee(string text)
@@ -103,7 +103,7 @@ public static class OpenSettings
         {
             AmountFault.None => fee,
             AmountFault.NotPositive when isZero => Coins.Zero,
-            AmountFault.NotPositive => throw new FormatException("a fee is 0 or more"),
+            AmountFault.NotPositive => throw new FormatException("the fee must be 0 or more"),
             _ => throw new FormatException(Coins.Describe(fault)),
         };
     }

@@ -19,21 +19,21 @@ internal static class OracleVerb
 
     private static readonly Setting<int> Wallets = new(
         "--wallets",
-        $"How many wallets, {FewestWallets} to {MostWallets}; they are kept in the data folder, without a passphrase.",
+        $"Number of wallets, {FewestWallets} to {MostWallets}. They are stored unencrypted in the data folder.",
         "N",
         "4",
         Texts.Number(FewestWallets, MostWallets));
 
     private static readonly Setting<(TimeSpan From, TimeSpan To)> Interval = new(
-        "--interval", "Pause before each payment, a range or one duration.", "RANGE", "3s..10s",
+        "--interval", "Pause before each transfer: a duration or a range.", "RANGE", "3s..10s",
         OpenSettings.ReadInterval);
 
     private static readonly Setting<int?> Count = new(
-        "--count", "Stop after so many confirmed payments; without it, pay until stopped.", "N", null,
+        "--count", "Stop after this many confirmed transfers. By default, run until interrupted.", "N", null,
         text => Texts.Number(1, int.MaxValue)(text));
 
     private static readonly Setting<int?> Seed = new(
-        "--seed", "Decides who pays whom, how much and when; without it, every run is another.", "N", null,
+        "--seed", "Random seed for payers, payees, amounts and timing. By default, every run differs.", "N", null,
         text => Texts.Number(0, int.MaxValue)(text));
 
     private static readonly Setting<int> Confirmations = OpenSettings.Confirmations();
@@ -45,7 +45,7 @@ internal static class OracleVerb
     /// <summary>Makes the command.</summary>
     public static Command Create() => Verb.Create(
         "oracle",
-        "Pays at random among its own wallets and waits until each payment is confirmed.",
+        "Generates load: makes random transfers between its own wallets and waits for each to be confirmed.",
         "blockchain oracle --wallets 4 --interval 3s..10s\nblockchain oracle --count 10 --seed 7 --interval 0s",
         [
             Node.Option, Wallets.Option, Interval.Option, Count.Option, Seed.Option, Confirmations.Option,

@@ -18,11 +18,11 @@ internal static class RecordVerb
     /// <summary>Makes the verb and those below it.</summary>
     public static Command Create()
     {
-        Command record = new("record", "Keeps texts and JSON on the chain, where nobody can change them.");
+        Command record = new("record", "Stores text and JSON records on the chain.");
         record.Subcommands.Add(Add());
         record.Subcommands.Add(Verb.Create(
             "record list",
-            "Lists the records in the order of the chain.",
+            "Lists the records in chain order.",
             "blockchain record list",
             [Node.Option, Data.Option, Json],
             context => UseAsync(
@@ -35,7 +35,7 @@ internal static class RecordVerb
         Signer signer = new();
         Argument<string> text = new("TEXT")
         {
-            Description = "A text or JSON of at most 10,000 characters, or @FILE for what stands in a file.",
+            Description = "Text or JSON of at most 10,000 characters, or @FILE to read it from a file.",
         };
         return Verb.Create(
             "record add",

@@ -9,7 +9,7 @@ namespace Blockchain.Open.Applications.Verbs;
 internal sealed class Signer
 {
     private readonly Setting<string> _wallet = new(
-        "--name", "Wallet that signs; the default one is made when there is none.", "NAME", RewardWallet.DefaultName,
+        "--name", "Wallet to sign with. The default wallet is created if needed.", "NAME", RewardWallet.DefaultName,
         Texts.Name);
 
     private readonly Setting<string?> _passphrase = PassphraseSource.Option();

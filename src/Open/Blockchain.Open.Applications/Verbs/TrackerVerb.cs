@@ -16,16 +16,16 @@ public static class TrackerVerb
     private const string LogName = "tracker.log";
 
     private static readonly Setting<IPEndPoint> Listen = new(
-        "--listen", "Address and port to listen on; port 0 takes a free one.", "ADDRESS", "127.0.0.1:7000",
+        "--listen", "Address and port to listen on; port 0 picks a free port.", "ADDRESS", "127.0.0.1:7000",
         Texts.Endpoint);
 
     private static readonly Setting<string[]> AllowHost = CommonSettings.AllowHost();
 
     private static readonly Setting<string> Advertise = new(
-        "--advertise", "Host by which nodes reach the tracker, when that is a name.", "HOST", null, Texts.Host);
+        "--advertise", "Host name that nodes use to reach the tracker.", "HOST", null, Texts.Host);
 
     private static readonly Setting<TimeSpan> Silence = new(
-        "--silence", "Silence after which a node is removed.", "DURATION", "10s", Texts.PositiveDuration);
+        "--silence", "Heartbeat timeout after which a node is removed.", "DURATION", "10s", Texts.PositiveDuration);
 
     /// <summary>Makes the command.</summary>
     public static Command Create()
@@ -37,7 +37,7 @@ public static class TrackerVerb
         Option<bool> quiet = OpenSettings.Quiet();
         return Verb.Create(
             "tracker",
-            "Tells the nodes of an open network of one another.",
+            "Runs a tracker, through which nodes discover their peers.",
             "blockchain tracker\nblockchain tracker --listen 127.0.0.1:7001 --silence 5s",
             [
                 Listen.Option, Advertise.Option, AllowHost.Option, Silence.Option, data.Option, allowRemote, quiet,

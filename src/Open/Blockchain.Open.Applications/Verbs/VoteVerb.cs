@@ -28,8 +28,8 @@ internal static class VoteVerb
     private static readonly Setting<int> Confirmations = OpenSettings.Confirmations();
     private static readonly Setting<TimeSpan> Patience = OpenSettings.Patience();
     private static readonly Setting<string?> Passphrase = PassphraseSource.Option(
-        $"File whose first line is the passphrase of the voters' keys; else {PassphraseSource.Variable} is. Without "
-            + "one, new keys are plain.");
+        $"File whose first line is the passphrase for voter keys. Defaults to {PassphraseSource.Variable}. Without "
+            + "either, new keys are unencrypted.");
     private static readonly Setting<string> Data = CommonSettings.Data();
     private static readonly Option<bool> Json = CommonSettings.Json();
 
@@ -38,13 +38,13 @@ internal static class VoteVerb
     {
         Option<string?> commands = new("-c")
         {
-            Description = "Options instead of the dialogue, separated by ';': \"a VOTER CHOICE; d\".",
+            Description = "Commands to run instead of prompting, separated by ';': \"a VOTER CHOICE; d\".",
             HelpName = "COMMANDS",
         };
         Command vote = Verb.Create(
             "vote",
-            "Votes and counts: at a terminal or from a pipe by a dialogue, else with -c. The first ballot of a voter "
-                + "on the best chain counts.",
+            "Casts and tallies ballots, interactively, from a pipe or with -c. Each voter's first ballot on the best "
+                + "chain counts.",
             "blockchain vote --election board\nblockchain vote --election board -c \"a 17 red; d\"",
             [
                 Election.Option, commands, Node.Option, Confirmations.Option, Patience.Option, Passphrase.Option,
@@ -59,14 +59,16 @@ internal static class VoteVerb
     private static Command Open()
     {
         Setting<string[]> choices = new(
-            "--choices", "What can be chosen, separated by commas; without it, anything.", "LIST", string.Empty,
+            "--choices",
+            "Allowed choices, separated by commas. By default, any choice is allowed.", "LIST", string.Empty,
             text => text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
         Setting<string?> roll = new(
-            "--roll", "File with the voters, a line each: id and key; without it, everybody may vote.", "FILE", null,
+            "--roll",
+            "Voter roll: a file with one voter id and key per line. By default, anyone may vote.", "FILE", null,
             text => Texts.Path(text));
         return Verb.Create(
             "vote open",
-            "Opens an election: what can be chosen, and who may vote.",
+            "Opens an election and sets its choices and voter roll.",
             "blockchain vote open --election board --choices red,blue\n"
                 + "blockchain vote key 17 >> roll.txt\nblockchain vote open --election board --roll roll.txt",
             [
@@ -78,7 +80,7 @@ internal static class VoteVerb
                 string[] list = [.. (context.Settings.Read(choices) ?? []).Select(VotingNames.Of)];
                 if (list.Length == 0 && context.Settings.IsGiven(choices))
                 {
-                    context.Settings.Fault("--choices names nothing: give one at least, or leave it out");
+                    context.Settings.Fault("--choices is empty: give at least one choice, or omit it");
                 }
 
                 IReadOnlyList<RollEntry> voters = context.Settings.Read(roll) is { } file ? RollFile.Read(file) : [];
@@ -109,7 +111,7 @@ internal static class VoteVerb
         Argument<string> voter = new("VOTER") { Description = "The voter's id." };
         return Verb.Create(
             "vote key",
-            "Prints the key of a voter as a line of a roll; makes it when there is none yet.",
+            "Prints a voter's line for the roll, creating the key if needed.",
             "blockchain vote key 17 >> roll.txt",
             [voter, Passphrase.Option, Data.Option, Json],
             context =>
@@ -119,7 +121,7 @@ internal static class VoteVerb
                 string id = VotingNames.Of(context.Parsed.GetRequiredValue(voter).Trim());
                 if (id.Length == 0)
                 {
-                    throw new CliException(ExitCode.Usage, "the id of a voter is empty. Give one, for example 17.");
+                    throw new CliException(ExitCode.Usage, "the voter id is empty. Specify one, for example 17.");
                 }
 
                 string key = keys.Of(id).PublicKey.ToString();
@@ -196,8 +198,8 @@ internal static class VoteVerb
             tell,
             cancellation);
         tell(
-            $"No node runs on this machine, so this command starts one at {node.Host.Address.Authority}. It puts votes "
-                + "into blocks until you quit.");
+            $"No node is running on this machine, so this command starts one at {node.Host.Address.Authority}. It "
+                + "mines votes into blocks until you quit.");
         return node;
     }
 

@@ -26,23 +26,23 @@ internal static class WalletVerb
     /// <summary>Makes the verb and those below it.</summary>
     public static Command Create()
     {
-        Command wallet = new("wallet", "Keeps keys of the open network, shows what they own, and pays.");
+        Command wallet = new("wallet", "Manages open network wallets: keys, balances and transfers.");
         wallet.Subcommands.Add(New());
         wallet.Subcommands.Add(Verb.Create(
             "wallet address",
-            "Says where the wallet is paid.",
+            "Prints the wallet's receiving address.",
             "blockchain wallet address --name alice",
             [Wallet.Option, Data.Option, Json],
             context => Task.FromResult(Commands(context).ShowAddress())));
         wallet.Subcommands.Add(Verb.Create(
             "wallet list",
-            "Lists the wallets of this machine.",
+            "Lists the wallets on this machine.",
             "blockchain wallet list",
             [Data.Option, Json],
             context => Task.FromResult(new WalletList(
                 Folder(context), Console.Out, Console.Error, context.Settings.Read(Json)).Show())));
         wallet.Subcommands.Add(Checking(
-            "balance", "Says what the wallet has, and what of it can be spent now.",
+            "balance", "Shows the wallet's total and spendable balance.",
             "blockchain wallet balance\nblockchain wallet balance --node 127.0.0.1:8100 --node HOST:8100", [],
             (context, queries, nodes) => queries.BalanceAsync(nodes, context.Stopping)));
         wallet.Subcommands.Add(Send());
@@ -54,11 +54,11 @@ internal static class WalletVerb
     {
         Option<bool> plain = new("--plain")
         {
-            Description = "Keep the key without a passphrase: whoever can read the file can spend.",
+            Description = "Store the key unencrypted. Anyone who can read the file can spend its coins.",
         };
         return Verb.Create(
             "wallet new",
-            "Makes a wallet: a key in a file, sealed with a passphrase.",
+            "Creates a wallet: a key file encrypted with a passphrase.",
             "blockchain wallet new --name alice\nblockchain wallet new --name test --plain",
             [Wallet.Option, plain, Passphrase.Option, Data.Option, Json],
             context =>
@@ -67,7 +67,7 @@ internal static class WalletVerb
                 PassphraseSource passphrases = PassphraseSource.Of(context.Settings.Read(Passphrase));
                 if (isPlain && context.Settings.IsGiven(Passphrase))
                 {
-                    context.Settings.Fault("--plain and --passphrase-file exclude each other");
+                    context.Settings.Fault("--plain and --passphrase-file cannot be used together");
                 }
 
                 return Task.FromResult(Commands(context).New(isPlain ? null : passphrases));
@@ -100,7 +100,7 @@ internal static class WalletVerb
         IReadOnlyList<Symbol> symbols,
         Func<VerbContext, WalletQueries, IReadOnlyList<Uri>, Task<int>> run) => Verb.Create(
             $"wallet {name}",
-            $"{description} Every payment needs a proof, and several nodes are compared.",
+            $"{description} Verifies a Merkle proof for each transfer, and compares the nodes' responses.",
             examples,
             [.. symbols, Wallet.Option, Nodes, Data.Option, Json],
             async context =>
@@ -131,11 +131,12 @@ internal static class WalletVerb
     private static Command Send()
     {
         Argument<string> to = new("TO") { Description = "An address, or the name of a wallet on this machine." };
-        Argument<string> amount = new("AMOUNT") { Description = "How much arrives, for example 12 or 0.5, or all." };
+        Argument<string> amount = new("AMOUNT") { Description =
+            "Amount the payee receives, such as 12 or 0.5, or 'all'." };
         Setting<Coins?> fee = OpenSettings.Fee();
         Setting<int> confirmations = OpenSettings.Confirmations();
         Setting<TimeSpan> patience = OpenSettings.Patience();
-        Option<bool> wait = new("--wait") { Description = "Wait until the payment is confirmed." };
+        Option<bool> wait = new("--wait") { Description = "Wait until the transfer is confirmed." };
         return Asking(
             "send", "Pays.",
             "blockchain wallet send bob 12.5 --name alice --wait\n"
@@ -172,10 +173,10 @@ internal static class WalletVerb
     private static Command History()
     {
         Setting<int> last = new(
-            "--last", $"At most so many entries, the latest, 1 to {MostEntries}.", "N", "100",
+            "--last", $"Number of recent entries to show, 1 to {MostEntries}.", "N", "100",
             Texts.Number(1, MostEntries));
         return Checking(
-            "history", "Lists what was paid to the wallet and from it.", "blockchain wallet history --last 20",
+            "history", "Lists the wallet's incoming and outgoing transfers.", "blockchain wallet history --last 20",
             [last.Option],
             (context, queries, nodes) =>
             {

@@ -14,16 +14,15 @@ internal static class WatchVerb
     private static readonly Setting<Uri?> Node = OpenSettings.Node();
 
     private static readonly Setting<int?> Blocks = new(
-        "--blocks", "Stop after so many new blocks; without it, watch until stopped.", "N", null,
+        "--blocks", "Stop after this many new blocks. By default, run until interrupted.", "N", null,
         text => Texts.Number(1, int.MaxValue)(text));
 
     private static readonly Setting<int> Last = new(
-        "--last", "Blocks that --chain shows, 1 to 1000.", "N", "3", Texts.Number(1, 1_000));
+        "--last", "Number of blocks that --chain shows, 1 to 1000.", "N", "3", Texts.Number(1, 1_000));
 
     private static readonly Option<bool> Chain = new("--chain")
     {
-        Description = "Show the end of the chain, header by header, whenever it changes; its work and its links are "
-            + "checked here.",
+        Description = "Show the latest headers whenever the chain changes, verifying their links and proof of work.",
     };
 
     private static readonly Setting<string> Data = CommonSettings.Data();
@@ -33,7 +32,7 @@ internal static class WatchVerb
     /// <summary>Makes the command.</summary>
     public static Command Create() => Verb.Create(
         "watch",
-        "Shows blocks, transactions, forks and reorganizations while they happen.",
+        "Shows blocks, transactions, forks and reorganizations as they happen.",
         "blockchain watch\nblockchain watch --node http://127.0.0.1:8101 --chain",
         [Node.Option, Blocks.Option, Chain, Last.Option, Data.Option, Json, WithParent],
         RunAsync);
@@ -50,7 +49,7 @@ internal static class WatchVerb
         string? data = settings.Read(Data);
         if (asJson && asChain)
         {
-            settings.Fault("--json and --chain exclude each other");
+            settings.Fault("--json and --chain cannot be used together");
         }
 
         settings.ThrowIfFaulty();

@@ -107,7 +107,7 @@ internal sealed class CastBallot(Transaction.Ballot ballot, BlockHash network)
 
         if (await node.GetNetworkAsync(cancellation) != network)
         {
-            Refuse("its node has ended, and the one that answers now is on another network");
+            Refuse("its node has stopped, and the current node is on another network");
             return false;
         }
 

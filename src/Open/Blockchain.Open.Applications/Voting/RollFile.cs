@@ -35,7 +35,8 @@ internal static partial class RollFile
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             throw new CliException(
-                ExitCode.Failed, $"the roll {path} cannot be read: {fault.Message.TrimEnd('.')}. Name another.", fault);
+                ExitCode.Failed,
+                $"the roll {path} cannot be read: {fault.Message.TrimEnd('.')}. Specify another.", fault);
         }
     }
 
@@ -64,7 +65,7 @@ internal static partial class RollFile
             Match row = Row().Match(text);
             if (!Ed25519Key.TryParse(row.Groups["key"].ValueSpan, out Ed25519Key key))
             {
-                throw Wrong(name, number, "it is not a voter's id, a blank and a key of 64 hexadecimal digits");
+                throw Wrong(name, number, "expected a voter id, a space and a key of 64 hexadecimal digits");
             }
 
             string voter = VotingNames.Of(row.Groups["quoted"] is { Success: true } quoted
@@ -77,7 +78,7 @@ internal static partial class RollFile
 
             if (!voters.Add(voter))
             {
-                throw Wrong(name, number, $"voter '{voter}' stands on the roll already");
+                throw Wrong(name, number, $"voter '{voter}' is already on the roll");
             }
 
             if (roll.Count == OpenLimits.Roll)
@@ -91,7 +92,7 @@ internal static partial class RollFile
         return roll.Count > 0
             ? roll
             : throw new CliException(
-                ExitCode.Usage, $"the roll {name} has no voter. Leave --roll out to let everybody vote.");
+                ExitCode.Usage, $"the roll {name} has no voters. Omit --roll to let anyone vote.");
     }
 
     // An election cannot be amended, so an id that its voter cannot type would exclude that voter for good.

@@ -104,7 +104,7 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
 
         if (!waited)
         {
-            console.Tell("no longer waited for; a vote that was sent goes on");
+            console.Tell("stopped waiting; a vote that was already sent remains pending");
             return;
         }
 
@@ -203,7 +203,7 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
         }
         catch (Exception fault) when (fault is HttpRequestException or ApiException)
         {
-            Fail(ExitCode.Unreachable, $"where the ballots are is not known: {fault.Message}");
+            Fail(ExitCode.Unreachable, $"cannot get the status of the ballots: {fault.Message}");
         }
     }
 }

@@ -34,7 +34,7 @@ internal sealed class VoteSession(INodeApi node, VoterKeys keys, VoteOptions opt
     {
         if (PlainText.IsDamaged(voter + choice))
         {
-            return VoteOutcome.Refused("a name has lost characters: what was given is not UTF-8. Convert it");
+            return VoteOutcome.Refused("a name is not UTF-8, so characters were lost. Convert it to UTF-8");
         }
 
         Transaction.Ballot unsigned = new(options.Election, voter, choice, default, default);
@@ -94,7 +94,7 @@ internal sealed class VoteSession(INodeApi node, VoterKeys keys, VoteOptions opt
         TransactionStatusDto status =
             await new Confirmation(node, time).WaitAsync(txid, options.Depth, options.Patience, cancellation)
             ?? throw new CliException(
-                ExitCode.Failed, $"another election or ballot of the name '{options.Election}' was first.");
+                ExitCode.Failed, $"an election or ballot named '{options.Election}' already exists.");
         return status.Height ?? 0;
     }
 

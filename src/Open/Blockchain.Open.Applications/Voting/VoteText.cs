@@ -99,11 +99,10 @@ internal static class VoteText
         BallotState.Counted => string.Create(
             CultureInfo.InvariantCulture, $"the ballot of {ballot.Voter} is in block {ballot.Height} now"),
         BallotState.Waiting when ballot.IsSentAgain =>
-            $"the node that answers now did not have the ballot of {ballot.Voter}, so it was sent again and waits "
-                + "for a block",
+            $"the current node did not have the ballot of {ballot.Voter}, so it was sent again and waits for a block",
         BallotState.Waiting =>
-            $"the block with the ballot of {ballot.Voter} was left for a better chain; the ballot waits for a block "
-                + "again",
+            $"the block with the ballot of {ballot.Voter} was removed by a reorganization; the ballot waits for a "
+                + "block again",
         _ => $"the ballot of {ballot.Voter} does not count: {ballot.Reason}",
     });
 

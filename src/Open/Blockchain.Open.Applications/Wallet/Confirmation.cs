@@ -47,8 +47,8 @@ internal sealed class Confirmation(INodeApi node, TimeProvider time)
                 if (time.GetElapsedTime(heard) > LongestSilence)
                 {
                     throw new TimeoutException(
-                        $"the node no longer answers ({fault.Message.TrimEnd('.')}). Transaction {txid} was taken and "
-                            + "goes on; ask later.",
+                        $"the node no longer answers ({fault.Message.TrimEnd('.')}). Transaction {txid} was accepted "
+                            + "and is still pending; check again later.",
                         fault);
                 }
 
@@ -71,8 +71,8 @@ internal sealed class Confirmation(INodeApi node, TimeProvider time)
             if (time.GetElapsedTime(start) > patience)
             {
                 throw new TimeoutException(
-                    $"transaction {txid} has not got {depth} confirmation{(depth == 1 ? string.Empty : "s")} within "
-                        + $"{patience.TotalSeconds:0} s. It goes on; ask later.");
+                    $"transaction {txid} did not reach {depth} confirmation{(depth == 1 ? string.Empty : "s")} within "
+                        + $"{patience.TotalSeconds:0} s. It is still pending; check again later.");
             }
 
             await Task.Delay(LookAgain, time, cancellation);

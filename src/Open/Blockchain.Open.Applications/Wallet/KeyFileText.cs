@@ -88,7 +88,7 @@ internal static class KeyFileText
         };
         bool isKnown = !isSealed || (kdf.GetString() == Kdf && root.GetProperty("cipher").GetString() == Cipher
             && file.Rounds is >= KeyFile.Iterations and <= KeyFile.MaxIterations);
-        return isKnown ? file : throw new FormatException("the protection is not known");
+        return isKnown ? file : throw new FormatException("unknown encryption method");
     }
 
     private static byte[] Hex(JsonElement root, string name) =>
@@ -96,5 +96,5 @@ internal static class KeyFileText
 
     private static byte[] Sized(byte[] bytes, int size) => bytes.Length == size
         ? bytes
-        : throw new FormatException("a field has another length");
+        : throw new FormatException("a field has the wrong length");
 }

@@ -94,16 +94,17 @@ internal sealed class KeyFolder(string folder, string kind)
     public static CliException Explain(KeyFileFault fault, string path) => fault switch
     {
         KeyFileFault.NotAKeyFile => new CliException(
-            ExitCode.Failed, $"{path} is not a key file of this program. Put the right one there from a backup."),
+            ExitCode.Failed, $"{path} is not a key file of this program. Restore it from a backup."),
         KeyFileFault.NewerVersion => new CliException(
-            ExitCode.Failed, $"{path} was written by a newer version of this program. Use that one."),
+            ExitCode.Failed, $"{path} was written by a newer version of this program. Upgrade to open it."),
         KeyFileFault.Damaged => new CliException(
-            ExitCode.Integrity, $"{path} is damaged: its checksum does not fit. Put it back from a backup."),
+            ExitCode.Integrity, $"{path} is damaged: its checksum does not match. Restore it from a backup."),
         KeyFileFault.PassphraseNeeded => new CliException(
             ExitCode.Usage,
-            $"{path} is sealed with a passphrase. Give it with --passphrase-file or in {PassphraseSource.Variable}."),
+            $"{path} is encrypted with a passphrase. Provide it with --passphrase-file or in "
+                + $"{PassphraseSource.Variable}."),
         KeyFileFault.WrongPassphrase => new CliException(
-            ExitCode.Failed, $"the passphrase does not open {path}. Try again with the right one."),
+            ExitCode.Failed, $"wrong passphrase for {path}. Try again."),
         _ => throw new ArgumentOutOfRangeException(nameof(fault), fault, "nothing is wrong"),
     };
 
@@ -132,5 +133,5 @@ internal sealed class KeyFolder(string folder, string kind)
 
     private CliException Exists(string name) => new(
         ExitCode.Failed,
-        $"there is a {kind} '{name}' already: {PathOf(name)}. Choose another name; a key is never overwritten.");
+        $"a {kind} named '{name}' already exists: {PathOf(name)}. Choose another name; a key is never overwritten.");
 }

@@ -26,7 +26,7 @@ internal sealed class MinerSearch(INodeApi node, TimeProvider time)
 
         if (info.Peers == 0)
         {
-            return Text("the node does not mine, and no other is connected");
+            return Text("the node is not mining and has no peers");
         }
 
         HeadersDto tip = await node.GetHeadersAsync(info.Height, 1, cancellation);
@@ -42,7 +42,7 @@ internal sealed class MinerSearch(INodeApi node, TimeProvider time)
         }
 
         string last = info.Height == 0 ? "there is no block yet" : $"the last block is {Text(silence)} old";
-        return Text($"no node that is known here mines, and {last}");
+        return Text($"no known node is mining, and {last}");
     }
 
     private async Task<bool> IsMinedByPeersAsync(CancellationToken cancellation)
@@ -75,7 +75,7 @@ internal sealed class MinerSearch(INodeApi node, TimeProvider time)
     }
 
     private static string Text(string cause) =>
-        Invocation.Here($"{cause}. Start one that does: 'blockchain node --mine --name miner'");
+        Invocation.Here($"{cause}. Start a miner: 'blockchain node --mine --name miner'");
 
     private static string Text(TimeSpan silence) => silence.TotalHours >= 2
         ? $"{(long)silence.TotalHours} hours"

@@ -42,7 +42,8 @@ internal static class NodeAccess
         catch (ApiException fault) when (fault.Status == 404)
         {
             throw new CliException(
-                ExitCode.Failed, "what answers there is no node of an open network. Name one with --node.", fault);
+                ExitCode.Failed,
+                "the server at that address is not an open network node. Specify one with --node.", fault);
         }
     }
 
@@ -63,7 +64,7 @@ internal static class NodeAccess
             throw new CliException(
                 ExitCode.Unreachable,
                 $"no node answers at {address.GetLeftPart(UriPartial.Authority)}: {fault.Message.TrimEnd('.')}. Start "
-                    + "one with 'blockchain node', or name another with --node.",
+                    + "one with 'blockchain node', or specify another with --node.",
                 fault);
         }
         catch (ApiException fault) when (fault.Status == 404)
@@ -136,5 +137,5 @@ internal static class NodeAccess
         : throw Nonsense($"the transaction {output.Txid}");
 
     private static CliException Nonsense(string what) =>
-        new(ExitCode.Integrity, $"the node answers with {what}, which cannot be. Use another node.");
+        new(ExitCode.Integrity, $"the node returned {what}, which is invalid. Use another node.");
 }

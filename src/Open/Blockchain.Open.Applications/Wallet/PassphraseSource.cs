@@ -23,7 +23,7 @@ internal sealed class PassphraseSource(string? file, Func<string, string>? typed
     /// <param name="description">What it does; null for that of a verb that asks at the terminal.</param>
     public static Setting<string?> Option(string? description = null) => new(
         "--passphrase-file",
-        description ?? $"File whose first line is the passphrase; else {Variable} is, else the terminal asks for it.",
+        description ?? $"File whose first line is the passphrase. Defaults to {Variable}, then to a prompt.",
         "FILE",
         null,
         text => Texts.Path(text));
@@ -54,7 +54,7 @@ internal sealed class PassphraseSource(string? file, Func<string, string>? typed
         }
 
         string first = Checked(typed($"New passphrase of {what}: "));
-        return typed("The same again: ") == first
+        return typed("Repeat the passphrase: ") == first
             ? first
             : throw new CliException(ExitCode.Usage, "the two passphrases differ, so nothing was written.");
     }
@@ -83,14 +83,14 @@ internal sealed class PassphraseSource(string? file, Func<string, string>? typed
         {
             string cause = fault is DecoderFallbackException ? "it is not UTF-8" : fault.Message.TrimEnd('.');
             throw new CliException(
-                ExitCode.Failed, $"the passphrase file {path} cannot be read: {cause}. Name another.", fault);
+                ExitCode.Failed, $"the passphrase file {path} cannot be read: {cause}. Specify another.", fault);
         }
     }
 
     private static string Checked(string passphrase) => passphrase.Length switch
     {
         0 => throw new CliException(
-            ExitCode.Usage, "the passphrase is empty. Give one, or make the key with --plain to have none."),
+            ExitCode.Usage, "the passphrase is empty. Enter one, or use --plain for an unencrypted key."),
         > MaxLength => throw new CliException(
             ExitCode.Usage, $"the passphrase is longer than {MaxLength} characters. Choose a shorter one."),
         _ => passphrase,
@@ -98,7 +98,7 @@ internal sealed class PassphraseSource(string? file, Func<string, string>? typed
 
     private static CliException Missing() => new(
         ExitCode.Usage,
-        $"a passphrase is needed, and nobody is at a terminal to type it. Give it with --passphrase-file or in "
+        "a passphrase is required, and there is no terminal to prompt on. Provide it with --passphrase-file or in "
             + $"{Variable}.");
 
     private static string AskAtTerminal(string prompt)

@@ -51,7 +51,7 @@ internal static class SecretPrompt
         }
 
         output.WriteLine();
-        throw new CliException(ExitCode.Usage, "the terminal has gone before the passphrase was typed.");
+        throw new CliException(ExitCode.Usage, "the terminal closed before the passphrase was entered.");
     }
 
     private static void AppendPaste(StringBuilder typed, TerminalInput given)

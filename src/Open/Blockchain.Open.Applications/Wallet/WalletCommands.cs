@@ -80,7 +80,7 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
                 $"sent {Text(selection.Amount)} to {to}",
                 $"  fee {Text(selection.Fee)}, change {Text(selection.Change)}, transaction {txid}",
                 .. order.Amount is null && selection.Coins.Count < coins.Count
-                    ? [$"  one payment spends at most {OpenLimits.Inputs} coins: give the command again for the rest"]
+                    ? [$"  one transfer spends at most {OpenLimits.Inputs} coins: repeat the command for the rest"]
                     : Array.Empty<string>(),
                 .. lonely is not null ? [$"  it waits: {lonely}"] : Array.Empty<string>(),
             ]);
@@ -113,7 +113,7 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
             await confirmation.WaitAsync(txid, order.Depth, order.Patience, cancellation)
             ?? throw new CliException(
                 ExitCode.Failed,
-                $"the node has dropped transaction {txid}: another payment spent the same coins. Look at the balance.");
+                $"the node has dropped transaction {txid}: another transfer spent the same coins. Check the balance.");
         Answer(
             writer =>
             {
@@ -135,7 +135,7 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
         {
             return new CliException(
                 ExitCode.Failed,
-                $"one payment spends at most {OpenLimits.Inputs} coins, and the wallet has {coins.Count} small ones. "
+                $"one transfer spends at most {OpenLimits.Inputs} coins, and the wallet has {coins.Count} small ones. "
                     + "Send a smaller amount, for example to its own address first.");
         }
 
@@ -143,11 +143,12 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
         Coins spendable = coins.Aggregate(Coins.Zero, (sum, coin) => sum + coin.Value);
         Coins balance = NodeAccess.ToCoins(all.Balance);
         string rest = balance > spendable
-            ? $" {Text(balance - spendable)} more cannot be spent yet: rewards ripen, and payments wait for a block."
-            : " Send less, or wait for a payment.";
+            ? $" {Text(balance - spendable)} more cannot be spent yet: it is in immature rewards or unconfirmed "
+                + "transfers."
+            : " Send less, or wait for an incoming transfer.";
         return new CliException(
             ExitCode.Failed,
-            $"the wallet can spend {Text(spendable)}, and {Text(needed)} are needed with the fee.{rest}");
+            $"the wallet can spend {Text(spendable)}, but needs {Text(needed)} including the fee.{rest}");
     }
 
     private Address ReceiverOf(string text)
@@ -158,13 +159,13 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
             return AddressOf(text);
         }
 
-        string unknown = isName ? "no wallet of this machine has this name, and " : string.Empty;
+        string unknown = isName ? "no local wallet has this name, and " : string.Empty;
         AddressFault fault = Address.Parse(text, out Address address);
         return fault == AddressFault.None
             ? address
             : throw new CliException(
                 ExitCode.Usage,
-                $"'{PlainText.Of(text)}' is no receiver: {unknown}{Address.Describe(fault)}.");
+                $"'{PlainText.Of(text)}' is not a valid payee: {unknown}{Address.Describe(fault)}.");
     }
 
     private Address AddressOf(string wallet) => Address.Of(new Ed25519Key(folder.Read(wallet).PublicKey));

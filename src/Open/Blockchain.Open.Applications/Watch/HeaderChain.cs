@@ -84,7 +84,7 @@ internal sealed class HeaderChain(INodeApi node)
     {
         if (TryRead(dto) is not { } header)
         {
-            return $"header {dto.Height} is no header";
+            return $"header {dto.Height} is malformed";
         }
 
         BlockHash hash = header.ComputeHash();
@@ -92,14 +92,14 @@ internal sealed class HeaderChain(INodeApi node)
         bool isLinked = dto.Height == _hashes.Count && header.Previous == (isFirst ? BlockHash.Zero : _hashes[^1]);
         if (hash.ToString() != dto.Hash || !isLinked)
         {
-            return $"header {dto.Height} does not follow the one before";
+            return $"header {dto.Height} does not link to the previous header";
         }
 
         // Nobody worked for the first block: everybody knows it.
         bool isWorked = isFirst
             || (Target.FromCompact(header.Bits, out Target target) == CompactFault.None && target.IsMetBy(hash));
         _hashes.Add(hash);
-        return isWorked ? null : $"header {dto.Height} lacks its work";
+        return isWorked ? null : $"header {dto.Height} has insufficient proof of work";
     }
 
     private static Header? TryRead(HeaderDto dto) =>
@@ -112,7 +112,7 @@ internal sealed class HeaderChain(INodeApi node)
         // What the node says of the header here must be the header that was checked.
         if (TryRead(block.Header) is not { } header || header.ComputeHash() != _hashes[block.Header.Height])
         {
-            return $"block {block.Header.Height} has another header than the chain";
+            return $"the header of block {block.Header.Height} does not match the chain";
         }
 
         Hash[] leaves = new Hash[block.Transactions?.Length ?? 0];
@@ -129,6 +129,6 @@ internal sealed class HeaderChain(INodeApi node)
         Hash root = MerkleTree.Root(leaves, out bool mutated);
         return !mutated && root == header.MerkleRoot
             ? null
-            : $"the transactions of block {block.Header.Height} are not those of its header";
+            : $"the transactions of block {block.Header.Height} do not match its header";
     }
 }

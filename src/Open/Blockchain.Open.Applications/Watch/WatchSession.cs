@@ -74,8 +74,7 @@ internal sealed class WatchSession(
             }
 
             await errors.WriteLineAsync(
-                $"{time.GetLocalNow():HH:mm:ss}  the node does not answer; it is asked again in "
-                    + $"{pause.TotalSeconds:0.##} s");
+                $"{time.GetLocalNow():HH:mm:ss}  the node does not answer; retrying in {pause.TotalSeconds:0.##} s");
             await Task.Delay(pause, time, cancellation);
             pause = pause * 2 < LongestPause ? pause * 2 : LongestPause;
         }

@@ -10,7 +10,7 @@ internal static class WatchText
 {
     private const int HashDigits = 16;
     private const int MostCharacters = 70;
-    private const string Unreached = "a node that cannot be dialled";
+    private const string Unreached = "a node without a reachable address";
 
     /// <summary>The names of the columns.</summary>
     public const string Heading = "time      event           height  hash              what";

@@ -58,7 +58,7 @@ public sealed class Block
         int count = reader.U32();
         if ((long)count * MinTransactionBytes > reader.Remaining)
         {
-            throw new FormatFaultException($"a block says it has {count} transactions; they are not there");
+            throw new FormatFaultException($"a block declares {count} transactions but is truncated");
         }
 
         Transaction[] transactions = new Transaction[count];

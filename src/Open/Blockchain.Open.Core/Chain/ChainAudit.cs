@@ -29,7 +29,7 @@ public sealed class ChainAudit(IEd25519 signatures, long nowUnixMs)
 
         if (block.Header.Previous != state.Tip)
         {
-            return "it does not name the block before it";
+            return "it does not link to the previous block";
         }
 
         BlockRefusal refusal = new(_tree!.TryAdd(block.Header, nowUnixMs, out _));
@@ -45,7 +45,7 @@ public sealed class ChainAudit(IEd25519 signatures, long nowUnixMs)
     {
         if (Genesis.Read(block) is not { } parameters)
         {
-            return "it is the first block of no network";
+            return "it is not a valid genesis block";
         }
 
         _parameters = parameters;

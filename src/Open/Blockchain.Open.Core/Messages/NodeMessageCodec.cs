@@ -45,7 +45,8 @@ public static class NodeMessageCodec
     {
         if (bytes.Length > OpenLimits.FrameBytes)
         {
-            throw new FormatFaultException($"a message has {bytes.Length} bytes; {OpenLimits.FrameBytes} is the most");
+            throw new FormatFaultException(
+                $"a message has {bytes.Length} bytes; {OpenLimits.FrameBytes} is the maximum");
         }
 
         CanonicalReader reader = new(bytes);
@@ -158,7 +159,7 @@ public static class NodeMessageCodec
         PeersAreKind => new NodeMessage.PeersAre(ReadAddresses(ref reader)),
         PingKind => new NodeMessage.Ping(reader.U64()),
         PongKind => new NodeMessage.Pong(reader.U64()),
-        var other => throw new FormatFaultException($"{other} is no kind of message between nodes"),
+        var other => throw new FormatFaultException($"{other} is not a known kind of message between nodes"),
     };
 
     private static void WriteHello(CanonicalWriter writer, NodeMessage.Hello hello)

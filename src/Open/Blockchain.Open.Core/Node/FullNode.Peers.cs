@@ -49,7 +49,7 @@ public sealed partial class FullNode
         }
         else
         {
-            Drop(peer, DropCause.NoHello, "does not say hello first", OpenLimits.BanMs);
+            Drop(peer, DropCause.NoHello, "did not send hello first", OpenLimits.BanMs);
         }
     }
 
@@ -97,7 +97,7 @@ public sealed partial class FullNode
     {
         if (peer.IsReady)
         {
-            Drop(peer, DropCause.SecondHello, "says hello twice", OpenLimits.BanMs);
+            Drop(peer, DropCause.SecondHello, "sent hello twice", OpenLimits.BanMs);
             return;
         }
 
@@ -114,7 +114,7 @@ public sealed partial class FullNode
         if (hello.Network != NetworkId)
         {
             // No lie: a machine may run nodes of several networks, and those of this one must not suffer for it.
-            Drop(peer, DropCause.OtherNetwork, $"is of another network, {hello.Network.Short}", banMs: 0);
+            Drop(peer, DropCause.OtherNetwork, $"is on another network, {hello.Network.Short}", banMs: 0);
             return;
         }
 

@@ -75,7 +75,7 @@ public sealed partial class FullNode
         {
             if (last is not null && header.Previous != last.Hash)
             {
-                Drop(peer, DropCause.BrokenHeaders, "sends headers that are no chain", OpenLimits.BanMs);
+                Drop(peer, DropCause.BrokenHeaders, "sent headers that do not form a chain", OpenLimits.BanMs);
                 return;
             }
 

@@ -116,8 +116,8 @@ public readonly record struct Address : IComparable<Address>
     {
         AddressFault.NoPrefix => "an address starts with 0x",
         AddressFault.WrongLength => $"an address has {TextLength} characters: 0x and 48 hexadecimal digits",
-        AddressFault.NotHexadecimal => "an address has only hexadecimal digits behind 0x",
-        AddressFault.WrongChecksum => "the address has a typing error: its last eight digits do not fit the others",
+        AddressFault.NotHexadecimal => "an address has only hexadecimal digits after 0x",
+        AddressFault.WrongChecksum => "the address has a typing error: its checksum does not match",
         _ => "the address is fine",
     };
 

@@ -104,7 +104,7 @@ public abstract partial class Transaction
             Message message = new(sender, text, nonce, reader.Ed25519Signature(), upperCase);
             return message.HasOneCase
                 ? message
-                : throw new FormatFaultException("a digit of a message's sender is said to be in upper case");
+                : throw new FormatFaultException("the sender's case mask marks a numeral as upper case");
         }
 
         private protected override void WriteBody(CanonicalWriter writer)

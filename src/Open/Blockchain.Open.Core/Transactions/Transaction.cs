@@ -51,7 +51,7 @@ public abstract partial class Transaction : IEquatable<Transaction>
         if (bytes.Length > OpenLimits.TransactionBytes)
         {
             throw new FormatFaultException(
-                $"a transaction has {bytes.Length} bytes; {OpenLimits.TransactionBytes} is the most");
+                $"a transaction has {bytes.Length} bytes; {OpenLimits.TransactionBytes} is the maximum");
         }
 
         CanonicalReader reader = new(bytes);
@@ -65,7 +65,7 @@ public abstract partial class Transaction : IEquatable<Transaction>
             Ballot.KindCode => Ballot.Read(ref reader),
             Record.KindCode => Record.Read(ref reader),
             _ => throw new FormatFaultException(
-                $"{code} is no kind of transaction. If a newer version wrote it, upgrade this program"),
+                $"{code} is not a known kind of transaction. If a newer version wrote it, upgrade this program"),
         };
         reader.End();
         transaction._canonical = bytes.ToArray();

@@ -52,7 +52,7 @@ internal static class TransactionFields
         return count <= most && (long)count * bytesEach <= reader.Remaining
             ? count
             : throw new FormatFaultException(
-                $"{count} {what} are said to follow; at most {most}, all there, are allowed");
+                $"{count} {what} are declared; at most {most} are allowed, and all must be present");
     }
 
     public static void Write(this CanonicalWriter writer, IReadOnlyList<TransactionOutput> outputs)

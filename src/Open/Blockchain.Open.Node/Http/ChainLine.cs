@@ -42,12 +42,12 @@ public static class ChainLine
         try
         {
             ChainLineDto dto = JsonSerializer.Deserialize(line, Json.ChainLineDto)
-                ?? throw new JsonException("there is nothing");
+                ?? throw new JsonException("it is empty");
             return Block.Decode(Convert.FromHexString(dto.Hex));
         }
         catch (Exception fault) when (fault is JsonException or FormatException)
         {
-            throw new FormatFaultException($"it is not the line of a block: {fault.Message}");
+            throw new FormatFaultException($"it is not a valid block record: {fault.Message}");
         }
     }
 }

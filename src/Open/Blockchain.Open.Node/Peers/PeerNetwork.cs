@@ -101,7 +101,7 @@ internal sealed partial class PeerNetwork(
         if (_bans.Contains(from))
         {
             service.Counters.Count(NodeCounters.PeersRefused, "banned");
-            return "nodes from this address broke the rules and are not let in for a while.";
+            return "this address is temporarily banned for protocol violations.";
         }
 
         lock (_gate)
@@ -116,7 +116,7 @@ internal sealed partial class PeerNetwork(
                 || (fromThere >= NodeLimits.IncomingPeersPerAddress && !IPAddress.IsLoopback(from)))
             {
                 service.Counters.Count(NodeCounters.PeersRefused, "full");
-                return "this node has as many peers as it takes. Try another.";
+                return "this node has reached its peer limit. Try another.";
             }
 
             _incoming[from] = fromThere + 1;
@@ -262,7 +262,7 @@ internal sealed partial class PeerNetwork(
         or FormatFaultException or IOException or HttpRequestException or OperationCanceledException
         or NodeBusyException;
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "{Address} is not reached: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Debug, Message = "Cannot reach {Address}: {Reason}")]
     private partial void LogNotReached(string address, string reason);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The connection with {Address} ended: {Reason}")]

@@ -234,19 +234,21 @@ public sealed partial class NodeService
         : refusal.Fault.ToString();
 
     [LoggerMessage(Level = LogLevel.Warning,
-        Message = "A block from {Peer} is more than {Hours} hours ahead of the clock of this machine. One of the two "
-            + "clocks is wrong; until it is set right the node does not take the block.")]
+        Message =
+            "A block from {Peer} is more than {Hours} hours ahead of the local clock. One of the two clocks is wrong; "
+                + "the block is rejected until that is corrected.")]
     private partial void LogClock(PeerId? peer, int hours);
 
     [LoggerMessage(Level = LogLevel.Warning,
-        Message = "The clock of this machine is more than {Hours} hours ahead of a block that {Peer} has just found. "
-            + "One of the two clocks is wrong. If it is this one, nobody takes the blocks that are found here.")]
+        Message =
+            "The local clock is more than {Hours} hours ahead of a block that {Peer} just mined. If the local clock is "
+                + "wrong, peers will reject blocks mined here.")]
     private partial void LogOldBlock(PeerId peer, int hours);
 
     [LoggerMessage(Level = LogLevel.Warning,
-        Message = "The next block would be more than {Hours} hours ahead of the clock of this machine, and nobody "
-            + "would take it. Either blocks come too fast, or the clock is wrong or was. The node mines again when "
-            + "the clock shows {Until:u}.")]
+        Message =
+            "The next block would be more than {Hours} hours ahead of the local clock, and peers would reject it. "
+                + "Blocks are coming too fast, or the clock is or was wrong. Mining resumes at {Until:u}.")]
     private partial void LogMinerWaits(int hours, DateTimeOffset until);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Restored the chain up to {Height} from {Count} blocks")]
@@ -256,22 +258,23 @@ public sealed partial class NodeService
     private partial void LogTip(BlockPlace tip);
 
     [LoggerMessage(Level = LogLevel.Information,
-        Message = "Reorganization from {Old} to {New}: {Disconnected} blocks off, {Connected} on")]
+        Message = "Reorganization from {Old} to {New}: {Disconnected} blocks disconnected, {Connected} connected")]
     private partial void LogReorganization(BlockPlace old, BlockPlace @new, int disconnected, int connected);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Block {Hash} from {Peer} is refused: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Block {Hash} from {Peer} was rejected: {Reason}")]
     private partial void LogBlockRefused(BlockHash hash, PeerId? peer, string reason);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Transaction {Id} from {Peer} is refused: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Transaction {Id} from {Peer} was rejected: {Reason}")]
     private partial void LogTransactionRefused(TransactionId id, PeerId? peer, Refusal reason);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Count} transactions of lost blocks wait again")]
+    [LoggerMessage(Level = LogLevel.Information, Message =
+        "{Count} transactions from stale blocks returned to the mempool")]
     private partial void LogReturned(int count);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Fork: {Block} stands beside {Tip}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Fork: {Block} competes with {Tip}")]
     private partial void LogFork(BlockPlace block, BlockPlace tip);
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "Block {Hash} waits for {Previous}")]
+    [LoggerMessage(Level = LogLevel.Debug, Message = "Block {Hash} is waiting for its parent {Previous}")]
     private partial void LogOrphan(BlockHash hash, BlockHash previous);
 
     [LoggerMessage(Level = LogLevel.Information,

@@ -123,7 +123,7 @@ public sealed partial class NodeService
             _miner?.Dispose();
             foreach (IPeerLink link in _links.Values)
             {
-                link.Close("the node stops", TimeSpan.Zero);
+                link.Close("the node is stopping", TimeSpan.Zero);
             }
 
             Events.Complete();

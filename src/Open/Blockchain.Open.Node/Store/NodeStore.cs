@@ -196,8 +196,8 @@ public sealed class NodeStore : INodeStore
         return explained is IntegrityException
             ? new IntegrityException(
                 -1,
-                $"{path} is damaged: {explained.Message}. Move it away, with {FileName}-wal if that is there, and "
-                    + "start again: the node fetches the chain anew. What no other node has is lost.")
+                $"{path} is damaged: {explained.Message}. Move it away, along with {FileName}-wal if present, and "
+                    + "restart to download the chain again. Data that no other node has will be lost.")
             : explained;
     }
 
@@ -208,8 +208,8 @@ public sealed class NodeStore : INodeStore
         if (stored?.AsSpan().SequenceEqual(network) == false)
         {
             throw new StoreFaultException(
-                $"{folder} holds the blocks of another network{DescribeStored(first)}. Name that network and the "
-                + "numbers that it was made with, or another folder with --name or --data.");
+                $"{folder} holds the blocks of another network{DescribeStored(first)}. Specify that network and its "
+                    + "consensus parameters, or another folder with --name or --data.");
         }
 
         Explain(_path, () =>

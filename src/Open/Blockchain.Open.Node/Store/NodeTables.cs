@@ -89,7 +89,7 @@ internal sealed class NodeTables : IDisposable
             if (header.Length != Header.Size || Header.Read(header).ComputeHash() != ReadHash(reader, 1))
             {
                 throw new IntegrityException(
-                    -1, $"the header that is stored for block {ReadHash(reader, 1)} is another one");
+                    -1, $"the stored header of block {ReadHash(reader, 1)} does not match its hash");
             }
 
             blocks.Add(new StoredBlock(Header.Read(header), arrival, reader.GetInt32(2) == 1));
@@ -119,7 +119,7 @@ internal sealed class NodeTables : IDisposable
             }
             catch (FormatFaultException fault)
             {
-                throw new IntegrityException(-1, $"a waiting transaction is stored as what is none: {fault.Message}");
+                throw new IntegrityException(-1, $"cannot decode a stored mempool transaction: {fault.Message}");
             }
         }
 
@@ -174,11 +174,11 @@ internal sealed class NodeTables : IDisposable
             Block block = Block.Decode(body);
             return block.Hash == hash && block.ComputeMerkleRoot(out _) == block.Header.MerkleRoot
                 ? block
-                : throw new IntegrityException(-1, $"block {hash} is stored with what is not its content");
+                : throw new IntegrityException(-1, $"the stored content of block {hash} does not match its hash");
         }
         catch (FormatFaultException fault)
         {
-            throw new IntegrityException(-1, $"block {hash} is stored as what is no block: {fault.Message}");
+            throw new IntegrityException(-1, $"cannot decode stored block {hash}: {fault.Message}");
         }
     }
 
@@ -187,7 +187,7 @@ internal sealed class NodeTables : IDisposable
         byte[] hash = reader.GetFieldValue<byte[]>(column);
         return hash.Length == Bytes32.Size
             ? new BlockHash(new Bytes32(hash))
-            : throw new IntegrityException(-1, "the hash of a stored block does not have its length");
+            : throw new IntegrityException(-1, "a stored block hash has the wrong length");
     }
 
     /// <summary>A hash as a value.</summary>

@@ -95,7 +95,7 @@ public sealed class StoppedNode : IDisposable
         {
             yield return Guard(
                 () => _tables.Find(hashes[height])
-                    ?? throw new IntegrityException(height, $"its header is in {_path}, and the block itself is not"),
+                    ?? throw new IntegrityException(height, $"its header is in {_path}, but its body is missing"),
                 height);
         }
     }
@@ -106,7 +106,7 @@ public sealed class StoppedNode : IDisposable
         string seal = NodeStore.SealOf(_path);
         return File.Exists(seal) ? FileSeal.FindFault(_path, seal)
             : Guard(() => Scalar("PRAGMA integrity_check(1)") as string) is var found and not "ok"
-                ? $"{NodeStore.FileName} does not hold together: {found?.ReplaceLineEndings(" ")}"
+                ? $"{NodeStore.FileName} failed its integrity check: {found?.ReplaceLineEndings(" ")}"
             : null;
     }
 
@@ -126,7 +126,7 @@ public sealed class StoppedNode : IDisposable
         }
         catch (FormatFaultException fault)
         {
-            throw new IntegrityException(0, $"the first block is stored as what is no block: {fault.Message}");
+            throw new IntegrityException(0, $"cannot decode the stored genesis block: {fault.Message}");
         }
     }
 
@@ -146,7 +146,7 @@ public sealed class StoppedNode : IDisposable
     private BlockNode FindTip(Block first)
     {
         NetworkParameters parameters = Genesis.Read(first)
-            ?? throw new IntegrityException(0, "the first block is that of no network");
+            ?? throw new IntegrityException(0, "the first block is not a valid genesis block");
         BlockTree tree = new(parameters);
         ILookup<BlockHash, Header> children =
             _tables.ReadChain().Blocks.ToLookup(block => block.Header.Previous, block => block.Header);
@@ -186,7 +186,7 @@ public sealed class StoppedNode : IDisposable
             and not ObjectDisposedException)
         {
             // A value that is not of its column's kind: no program wrote that.
-            throw new IntegrityException(height, $"a value in {_path} is not of its kind: {fault.Message}");
+            throw new IntegrityException(height, $"a value in {_path} has the wrong type: {fault.Message}");
         }
     }
 }

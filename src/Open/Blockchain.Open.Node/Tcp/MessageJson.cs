@@ -37,12 +37,12 @@ public static class MessageFaults
     /// <summary>What a person reads who looks for the mistake in a client.</summary>
     public static string Describe(this MessageFault fault) => fault switch
     {
-        MessageFault.NotJson => "it is no JSON in UTF-8",
-        MessageFault.NotAnObject => "its JSON is no object",
-        MessageFault.RepeatedMember => "a name stands in it twice",
+        MessageFault.NotJson => "it is not valid JSON in UTF-8",
+        MessageFault.NotAnObject => "it is not a JSON object",
+        MessageFault.RepeatedMember => "it has a duplicate member name",
         MessageFault.InvalidSender => "'sender' is not 64 hexadecimal digits",
-        MessageFault.InvalidMessage => "'message' is no text",
-        MessageFault.InvalidNonce => "'nonce' is no whole number from 0",
+        MessageFault.InvalidMessage => "'message' is not a string",
+        MessageFault.InvalidNonce => "'nonce' is not a non-negative integer",
         MessageFault.InvalidSignature => "'signature' is not 128 hexadecimal digits",
         _ => "nothing is wrong with it",
     };

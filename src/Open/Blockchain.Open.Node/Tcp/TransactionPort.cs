@@ -303,10 +303,10 @@ public sealed partial class TransactionPort : IAsyncDisposable
         socket.Dispose();
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "A transaction of a TCP client is refused: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Rejected a transaction from a TCP client: {Reason}")]
     private partial void LogRefused(string reason);
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "A TCP connection is closed: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Debug, Message = "Closed a TCP connection: {Reason}")]
     private partial void LogClosed(string reason);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "A TCP connection could not be accepted: {Error}")]

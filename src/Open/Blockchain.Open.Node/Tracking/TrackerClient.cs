@@ -73,7 +73,7 @@ internal sealed partial class TrackerClient(
             if (stop.IsCancellationRequested)
             {
                 await link.SendAsync(new TrackerMessage(TrackerMessage.Leave), CancellationToken.None);
-                await link.CloseAsync("the node stops");
+                await link.CloseAsync("the node is stopping");
             }
             else
             {
@@ -127,7 +127,7 @@ internal sealed partial class TrackerClient(
     [LoggerMessage(Level = LogLevel.Information, Message = "Joined the tracker {Tracker}")]
     private partial void LogJoined(Uri tracker);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The tracker {Tracker} is away: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "The tracker {Tracker} is unreachable: {Reason}")]
     private partial void LogLost(Uri tracker, string reason);
 
     private sealed class Heartbeat

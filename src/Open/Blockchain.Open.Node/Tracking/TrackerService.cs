@@ -90,9 +90,9 @@ internal sealed partial class TrackerService(TimeSpan silence, TimeProvider time
         {
             string reason = result switch
             {
-                JoinResult.Full => "the tracker has as many members as it takes",
-                JoinResult.OthersAddress => "another node has joined from the address that this one names",
-                _ => "the tracker has as many members from this address as it takes",
+                JoinResult.Full => "the tracker has reached its member limit",
+                JoinResult.OthersAddress => "another node has already joined with this address",
+                _ => "the tracker has reached its member limit for this address",
             };
             await link.SendAsync(new TrackerMessage(TrackerMessage.Refused) { Reason = reason }, stop);
             await link.CloseAsync(reason);
@@ -134,8 +134,8 @@ internal sealed partial class TrackerService(TimeSpan silence, TimeProvider time
             && NodeAddress.TryParse(join.Address, out string? address)
             ? join with { Address = address }
             : throw new LinkFaultException(
-                "a member first says join, its network in 64 lower-case hexadecimal digits, and its address as "
-                + "http://HOST:PORT");
+                "the first message must be join, with the network as 64 lower-case hexadecimal digits and the address "
+                    + "as http://HOST:PORT");
     }
 
     private async Task<string> ListenAsync(TrackerSocket link, Member member, CancellationToken ended)
@@ -150,7 +150,7 @@ internal sealed partial class TrackerService(TimeSpan silence, TimeProvider time
                 case TrackerMessage.Leave:
                     return "it left";
                 default:
-                    throw new LinkFaultException("a member says heartbeat or leave");
+                    throw new LinkFaultException("expected heartbeat or leave");
             }
         }
 
@@ -204,7 +204,7 @@ internal sealed partial class TrackerService(TimeSpan silence, TimeProvider time
     [LoggerMessage(Level = LogLevel.Information, Message = "{Address} is removed: {Reason}")]
     private partial void LogLeft(string address, string reason);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Count} members were silent for too long")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Count} members timed out")]
     private partial void LogSilent(int count);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "A connection ended: {Reason}")]

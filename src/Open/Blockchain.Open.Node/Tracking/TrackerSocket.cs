@@ -89,7 +89,7 @@ internal sealed class TrackerSocket(WebSocket socket) : IDisposable
         }
         catch (JsonException fault)
         {
-            throw new LinkFaultException("a message is not the JSON wanted here", fault);
+            throw new LinkFaultException("a message is not the expected JSON", fault);
         }
     }
 }

@@ -20,20 +20,20 @@ internal sealed class BlockEndpoints(NodeService service)
     /// <summary>Adds the routes.</summary>
     public void Map(WebApplication app)
     {
-        Get(app, NodeRoutes.Blocks, BlocksAsync, "Blocks by height; with ?transactions=true all of them whole.");
+        Get(app, NodeRoutes.Blocks, BlocksAsync, "Blocks by height; ?transactions=true includes their transactions.");
         Get(app, NodeRoutes.LastBlock, LastAsync, "The tip.");
         Get(app, NodeRoutes.Block, BlockAsync, "A block.");
         Get(app, NodeRoutes.BlockTransactions, TransactionsAsync, "The transactions of a block.");
         Get(app, NodeRoutes.BlockTransaction, TransactionAsync, "A transaction of a block.");
-        Get(app, NodeRoutes.Inputs, InputsAsync, "What a transaction of a block spends.");
-        Get(app, NodeRoutes.Input, InputAsync, "One input of a transaction, and what it held.");
-        Get(app, NodeRoutes.Outputs, OutputsAsync, "What a transaction of a block pays.");
+        Get(app, NodeRoutes.Inputs, InputsAsync, "The inputs of a transaction.");
+        Get(app, NodeRoutes.Input, InputAsync, "One input of a transaction, with its value.");
+        Get(app, NodeRoutes.Outputs, OutputsAsync, "The outputs of a transaction.");
         Get(app, NodeRoutes.Output, OutputAsync, "One output of a transaction.");
-        Get(app, NodeRoutes.Proof, ProofAsync, "Proves that a transaction is in a block, by its header alone.");
-        Get(app, NodeRoutes.Proofs, ProofsAsync, "Proves of several transactions that they are in blocks.");
-        Get(app, NodeRoutes.Chain, ChainAsync, "Whole blocks up to the one that is named, as they are hashed.");
+        Get(app, NodeRoutes.Proof, ProofAsync, "A Merkle proof that a transaction is in a block.");
+        Get(app, NodeRoutes.Proofs, ProofsAsync, "Merkle proofs for several transactions.");
+        Get(app, NodeRoutes.Chain, ChainAsync, "Blocks up to the given one, in canonical bytes.");
         Get(app, NodeRoutes.Headers, HeadersAsync, "Headers, by height.");
-        Get(app, NodeRoutes.Forks, ForksAsync, "Headers of the latest blocks beside the best chain.");
+        Get(app, NodeRoutes.Forks, ForksAsync, "Headers of recent blocks on side branches.");
     }
 
     private static void Get(WebApplication app, string route, Delegate answer, string summary) =>
@@ -142,7 +142,7 @@ internal sealed class BlockEndpoints(NodeService service)
         int index = block.Transactions.ToList().FindIndex(transaction => transaction.Id == id);
         if (index < 0)
         {
-            throw new NodeRequestException(Problems.NotFound($"the block does not hold transaction {id}."));
+            throw new NodeRequestException(Problems.NotFound($"the block does not contain transaction {id}."));
         }
 
         return TypedResults.Ok(Prove(block, height, index));

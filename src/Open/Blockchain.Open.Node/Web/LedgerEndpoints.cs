@@ -22,14 +22,14 @@ internal sealed class LedgerEndpoints(NodeService service)
     public void Map(WebApplication app)
     {
         Get(app, NodeRoutes.Info, InfoAsync, "The network as this node knows it, with the rich list.");
-        Get(app, NodeRoutes.Transactions, PendingAsync, "The transactions that wait for a block.");
-        Get(app, NodeRoutes.Transaction, TransactionAsync, "Where a transaction stands.");
-        Get(app, NodeRoutes.Utxo, UtxoAsync, "What an address can spend.");
+        Get(app, NodeRoutes.Transactions, PendingAsync, "The transactions in the mempool.");
+        Get(app, NodeRoutes.Transaction, TransactionAsync, "The status of a transaction.");
+        Get(app, NodeRoutes.Utxo, UtxoAsync, "The unspent outputs (UTXOs) of an address.");
         Get(app, NodeRoutes.Address, AddressAsync, "Balance and history of an address.");
-        Get(app, NodeRoutes.Election, ElectionAsync, "An election and its count.");
+        Get(app, NodeRoutes.Election, ElectionAsync, "An election and its tally.");
         Get(app, NodeRoutes.Ballot, BallotAsync, "The ballot of a voter.");
         app.MapPost(NodeRoutes.Transactions, SubmitAsync)
-            .WithSummary("Hands a transaction in, as JSON or as bytes; answered when it is on disk.")
+            .WithSummary("Submits a transaction as JSON or bytes, and responds once it is on disk.")
             .ProducesProblem(400).ProducesProblem(413).ProducesProblem(415).ProducesProblem(503);
     }
 
@@ -86,7 +86,7 @@ internal sealed class LedgerEndpoints(NodeService service)
         return where is { } found
             ? TypedResults.Ok(Describe(id, found))
             : throw new NodeRequestException(Problems.NotFound(
-                $"transaction {id} neither waits here nor is on the best chain."));
+                $"transaction {id} is not in the mempool or on the best chain."));
     }
 
     private async Task<Ok<UtxoDto>> UtxoAsync(
@@ -126,7 +126,7 @@ internal sealed class LedgerEndpoints(NodeService service)
         name = VotingNames.Of(RouteText.Decode(context, name, ^1));
         return TypedResults.Ok(await service.ReadAsync(node => Election(node, name), cancel)
             ?? throw new NodeRequestException(Problems.NotFound(
-                "there is neither an election nor a ballot of this name.")));
+                "there is no election or ballot with this name.")));
     }
 
     private async Task<Ok<BallotDto>> BallotAsync(

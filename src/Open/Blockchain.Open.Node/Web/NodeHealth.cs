@@ -19,15 +19,15 @@ internal sealed class NodeHealth(NodeService service) : IHealthCheck
     /// <summary>Why a node cannot be relied on, and what to do; null when nothing is wrong.</summary>
     private string? FaultOf(FullNode node) =>
         node.IsSyncing
-            ? $"the node is at height {node.Chain.Height} of {node.Tree.BestHeader.Height}. Ask again later."
+            ? $"the node is at height {node.Chain.Height} of {node.Tree.BestHeader.Height}. Try again later."
         : LastingFaultOf(service, node);
 
     /// <summary>The same without the wait for blocks, which ends by itself.</summary>
     public static string? LastingFaultOf(NodeService service, FullNode node) =>
         node.Peers.Count == 0 && service.Reward is null
-            ? "no other node is connected, and this one does not mine. Name a node with --peer or a tracker with "
-                + "--tracker, and see that all have the same --network and the same numbers."
+            ? "no other node is connected, and this one does not mine. Specify a node with --peer or a tracker with "
+                + "--tracker, and check that all have the same --network and the same consensus parameters."
         : service.HasWrongClock
-            ? "the clock of this machine differs by hours from that of the others. Set it right."
+            ? "the local clock differs from the peers' clocks by hours. Correct it."
         : null;
 }

@@ -12,11 +12,11 @@ internal static class NodeMetrics
         service.Counters.Publish(meter);
         Add("blockchain_height", "Height of the tip.", static size => size.Height);
         Add("blockchain_headers", "Height of the best header.", static size => size.Headers);
-        Add("blockchain_pending", "Transactions that wait.", static size => size.Pending);
+        Add("blockchain_pending", "Transactions in the mempool.", static size => size.Pending);
         Add("blockchain_peers", "Nodes connected.", static size => size.Peers);
         Add("blockchain_transactions", "Transactions on the best chain.", static size => size.Transactions);
         meter.CreateObservableGauge(
-            "blockchain_addresses_known", () => service.Book.Count, description: "Addresses of nodes remembered.");
+            "blockchain_addresses_known", () => service.Book.Count, description: "Known peer addresses.");
 
         void Add(string name, string help, Func<NodeSize, int> read) =>
             meter.CreateObservableGauge(name, () => read(service.Size), description: help);

@@ -42,7 +42,7 @@ internal static class NodeProblems
     public static string? Expected(HttpRequest request) =>
         !HttpMethods.IsPost(request.Method) ? null
         : request.Path.Value?.TrimEnd('/') == NodeRoutes.Records
-            ? "the body must be a JSON object with 'data': a text, an object or a list"
+            ? "the body must be a JSON object with 'data': a string, an object or an array"
         : request.Path.Value?.TrimEnd('/') == NodeRoutes.Transactions
             ? "the body must be a JSON object: a transaction, or 'hex' with its bytes in hexadecimal digits"
         : null;
@@ -52,7 +52,7 @@ internal static class NodeProblems
     public static int Number(string? text, string what) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int number)
             ? number
-            : throw new NodeRequestException(Problems.BadRequest($"{what} is a whole number from 0."));
+            : throw new NodeRequestException(Problems.BadRequest($"{what} must be a non-negative integer."));
 
     /// <summary>The page that a question asks for.</summary>
     /// <param name="from">Where it begins, as asked; null for the start.</param>
@@ -64,7 +64,7 @@ internal static class NodeProblems
         int first = from is null ? 0 : Number(from, "'from'");
         int count = limit is null ? NodeLimits.DefaultPage : Number(limit, "'limit'");
         return count == 0 || count > most
-            ? throw new NodeRequestException(Problems.BadRequest($"'limit' is between 1 and {most}."))
+            ? throw new NodeRequestException(Problems.BadRequest($"'limit' must be between 1 and {most}."))
             : (first, count);
     }
 

@@ -75,7 +75,7 @@ internal static class NodeWeb
 
             await Problems.Of(
                 StatusCodes.Status429TooManyRequests, ProblemTypes.Prefix + "too-many-requests", "Too many requests",
-                "too many requests came from this address. Try again in a minute.").ExecuteAsync(context);
+                "too many requests from this address. Try again in a minute.").ExecuteAsync(context);
         });
     }
 }

@@ -20,11 +20,11 @@ internal sealed class OperationEndpoints(NodeService service, PeerNetwork peers)
     /// <summary>Adds the routes.</summary>
     public void Map(WebApplication app)
     {
-        app.MapGet(SharedRoutes.Events, Events).WithSummary("What happens, as server-sent events.")
+        app.MapGet(SharedRoutes.Events, Events).WithSummary("Streams events as server-sent events.")
             .Produces(200, contentType: "text/event-stream").ProducesProblem(503);
         app.MapGet(NodeRoutes.Nodes, () => TypedResults.Ok(new NodesDto(service.Book.List())))
-            .WithSummary("Nodes that this one knows of.");
-        app.MapGet(NodeRoutes.Peers, PeersAsync).WithSummary("Nodes that this one is connected with.");
+            .WithSummary("Known peer addresses.");
+        app.MapGet(NodeRoutes.Peers, PeersAsync).WithSummary("Connected peers.");
         app.Map(NodeRoutes.Peer, context => ServePeerAsync(context, app.Lifetime.ApplicationStopping))
             .ExcludeFromDescription();
     }
@@ -42,7 +42,7 @@ internal sealed class OperationEndpoints(NodeService service, PeerNetwork peers)
     {
         if (!context.WebSockets.IsWebSocketRequest)
         {
-            await Problems.BadRequest("peers are WebSockets; open one here.").ExecuteAsync(context);
+            await Problems.BadRequest("this endpoint requires a WebSocket connection.").ExecuteAsync(context);
             return;
         }
 
@@ -63,7 +63,8 @@ internal sealed class OperationEndpoints(NodeService service, PeerNetwork peers)
     private IResult Events(HttpContext context) => service.Events.Subscribe() is { } listener
         ? TypedResults.ServerSentEvents(ReadAsync(listener, context.RequestAborted))
         : Problems.Unavailable(
-            $"{Broadcast<NodeEventDto>.MaxListeners} listen already. Try again when one has gone.");
+            $"{Broadcast<NodeEventDto>.MaxListeners} subscribers are already connected, which is the limit. Try again "
+                + "later.");
 
     // The first event comes at once, so that a listener knows from which block on it hears everything.
     private async IAsyncEnumerable<SseItem<string>> ReadAsync(

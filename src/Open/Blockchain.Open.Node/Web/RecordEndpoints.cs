@@ -20,10 +20,10 @@ internal sealed class RecordEndpoints(NodeService service)
     /// <summary>Adds the routes.</summary>
     public void Map(WebApplication app)
     {
-        app.MapGet(NodeRoutes.Records, ListAsync).WithSummary("The records of applications, in the order of the chain.")
+        app.MapGet(NodeRoutes.Records, ListAsync).WithSummary("Application records, in chain order.")
             .ProducesProblem(400).ProducesProblem(503);
         app.MapPost(NodeRoutes.Records, AddAsync)
-            .WithSummary("Hands a record in, signed with a key that is used once; answered when it is on disk.")
+            .WithSummary("Submits a record, signed with a single-use key, and responds once it is on disk.")
             .ProducesProblem(400).ProducesProblem(413).ProducesProblem(415).ProducesProblem(503);
     }
 
@@ -54,7 +54,7 @@ internal sealed class RecordEndpoints(NodeService service)
     {
         if (RecordText.Write(body.Data) is not { } text)
         {
-            return Problems.BadRequest("'data' is a text, an object or a list.");
+            return Problems.BadRequest("'data' must be a string, an object or an array.");
         }
 
         byte[] seed = RandomNumberGenerator.GetBytes(Ed25519.SeedBytes);

@@ -27,10 +27,11 @@ public sealed class TrackerHost : IAsyncDisposable
         _app = app;
         ILoggerFactory loggers = app.Services.GetRequiredService<ILoggerFactory>();
         _service = new TrackerService(options.Silence, time, loggers.CreateLogger("Blockchain.Tracker"));
-        app.MapGet(TrackerRoutes.Nodes, Nodes).WithSummary("The members of a network.").ProducesProblem(400);
+        app.MapGet(TrackerRoutes.Nodes, Nodes).WithSummary("The members of the network given as ?network=ID.")
+            .Produces(200, contentType: "application/json").ProducesProblem(400);
         app.Map(TrackerRoutes.Track, ServeAsync).ExcludeFromDescription();
         app.Services.GetRequiredService<IMeterFactory>().Create(NodeWeb.Meter).CreateObservableGauge(
-            "blockchain_tracker_members", () => _service.Count, description: "Members now.");
+            "blockchain_tracker_members", () => _service.Count, description: "Registered nodes.");
     }
 
     /// <summary>Where the tracker listens, once it does.</summary>
@@ -80,13 +81,13 @@ public sealed class TrackerHost : IAsyncDisposable
             ? TypedResults.Ok(new NodesDto(_service.List(network)))
         : request.Query["name"].ToString() is { Length: > 0 } name
             ? TypedResults.Ok(new NodesDto(_service.ListNamed(name)))
-        : Problems.BadRequest("name a network by its id: /nodes?network=ID.");
+        : Problems.BadRequest("specify a network by its id: /nodes?network=ID.");
 
     private async Task ServeAsync(HttpContext context)
     {
         if (!context.WebSockets.IsWebSocketRequest)
         {
-            await Problems.BadRequest("members are WebSockets; open one here.").ExecuteAsync(context);
+            await Problems.BadRequest("this endpoint requires a WebSocket connection.").ExecuteAsync(context);
             return;
         }
 

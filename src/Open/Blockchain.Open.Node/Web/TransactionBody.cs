@@ -35,7 +35,7 @@ internal sealed class TransactionBody(BlockHash network)
             "payment" => Of(ReadPayment(root), each => each.SignedBytes(network)),
             "ballot" => Of(ReadBallot(root), each => each.SignedBytes(network)),
             "record" => Of(ReadRecord(root), each => each.SignedBytes(network)),
-            _ => throw root["kind"].Wrong("is payment, ballot or record; hand others in as 'hex'"),
+            _ => throw root["kind"].Wrong("must be payment, ballot or record; submit other kinds as 'hex'"),
         };
         if (_unsigned is not null && TransactionForm.Check(transaction) == Refusal.None)
         {
@@ -62,7 +62,7 @@ internal sealed class TransactionBody(BlockHash network)
         }
         catch (FormatFaultException fault)
         {
-            throw hex.Wrong($"is no transaction: {fault.Message}");
+            throw hex.Wrong($"is not a valid transaction: {fault.Message}");
         }
     }
 
@@ -135,11 +135,12 @@ internal sealed class TransactionBody(BlockHash network)
             {
                 try
                 {
-                    return value.ValueKind == JsonValueKind.String ? value.GetString()! : throw Wrong("is no text");
+                    return value.ValueKind == JsonValueKind.String ? value.GetString()! : throw Wrong(
+                        "is not a string");
                 }
                 catch (InvalidOperationException)
                 {
-                    throw Wrong("has half a surrogate pair");
+                    throw Wrong("contains an unpaired surrogate");
                 }
             }
         }
@@ -149,7 +150,8 @@ internal sealed class TransactionBody(BlockHash network)
             get
             {
                 AddressFault fault = Address.Parse(Text, out Address address);
-                return fault == AddressFault.None ? address : throw Wrong($"is no address: {Address.Describe(fault)}");
+                return fault == AddressFault.None ? address : throw Wrong(
+                    $"is not a valid address: {Address.Describe(fault)}");
             }
         }
 
@@ -159,7 +161,7 @@ internal sealed class TransactionBody(BlockHash network)
             {
                 AmountFault fault = value.ValueKind == JsonValueKind.Number
                     ? Coins.Parse(WithoutExponent(value.GetRawText()), out Coins coins)
-                    : throw Wrong("is no number");
+                    : throw Wrong("is not a number");
                 return fault is AmountFault.None or AmountFault.NotPositive && value.GetRawText()[0] != '-'
                     ? coins
                     : throw Wrong($"cannot be: {Coins.Describe(fault)}");
@@ -167,7 +169,7 @@ internal sealed class TransactionBody(BlockHash network)
         }
 
         public Member? Find(string name) =>
-            value.ValueKind != JsonValueKind.Object ? throw Wrong("is no object")
+            value.ValueKind != JsonValueKind.Object ? throw Wrong("is not an object")
             : value.TryGetProperty(name, out JsonElement found) && found.ValueKind != JsonValueKind.Null
                 ? new Member(found, PathOf(name))
             : null;
@@ -176,7 +178,7 @@ internal sealed class TransactionBody(BlockHash network)
             value.ValueKind == JsonValueKind.Number && value.TryGetInt64(out long number) && number >= 0
             && number <= most
                 ? number
-                : throw Wrong($"is no whole number from 0 to {most}");
+                : throw Wrong($"is not an integer from 0 to {most}");
 
         public T Parse<T>(TryParse<T> parse, string form) =>
             parse(Text, out T result) ? result : throw Wrong($"is not {form}");
@@ -185,7 +187,7 @@ internal sealed class TransactionBody(BlockHash network)
         {
             if (value.ValueKind != JsonValueKind.Array || value.GetArrayLength() > most)
             {
-                throw Wrong($"is no list of at most {most}");
+                throw Wrong($"is not an array of at most {most} items");
             }
 
             string name = path;

@@ -230,7 +230,7 @@ public sealed class NodeHostTests : IDisposable
             async () =>
             {
                 using HttpResponseMessage answer = await http.GetAsync("/health/ready");
-                return (await answer.Content.ReadAsStringAsync()).Contains("the clock of this machine differs");
+                return (await answer.Content.ReadAsStringAsync()).Contains("the local clock differs");
             },
             "the wrong clock is told");
     }
@@ -254,7 +254,7 @@ public sealed class NodeHostTests : IDisposable
         {
             await wrong.StartAsync(CancellationToken.None);
             await HostedNode.UntilAsync(
-                async () => (await ReadyAsync()).Contains("the clock of this machine differs"), "one of two is wrong");
+                async () => (await ReadyAsync()).Contains("the local clock differs"), "one of two is wrong");
         }
 
         await HostedNode.UntilAsync(async () => await ReadyAsync() == "Healthy", "the wrong clock has gone");
@@ -401,7 +401,7 @@ public sealed class NodeHostTests : IDisposable
 
     [Theory]
     [InlineData("0.0.0.0:0", "--allow-remote")]
-    [InlineData("nowhere", "no address")]
+    [InlineData("nowhere", "not a valid address")]
     public void Options_that_cannot_be_are_refused(string listen, string says)
     {
         Action build = () => NodeHost.Build(new NodeOptions

@@ -31,7 +31,7 @@ public sealed class RecordTests : IDisposable
         (await votes.ReadAsync()).Should().ContainSingle().Which.Txid.Should().Be(first.Record.Txid);
         (await all.ReadAsync()).Select(static record => record.Height).Should().HaveCount(3).And.BeInAscendingOrder();
         (await all.AddAsync(new string('x', 10_001))).Reason.Should().Contain("a record has 1 to 10,000 characters");
-        (await all.AddAsync(17)).Reason.Should().Contain("'data' is a text, an object or a list");
+        (await all.AddAsync(17)).Reason.Should().Contain("'data' must be a string, an object or an array");
     }
 
     [Fact]

@@ -82,25 +82,26 @@ public sealed class TransactionBodyTests
     }
 
     [Theory]
-    [InlineData("[]", "the body is no object.")]
+    [InlineData("[]", "the body is not an object.")]
     [InlineData("{}", "'kind' is missing.")]
     [InlineData("{\"hex\":\"0g\"}", "'hex' is not pairs of hexadecimal digits.")]
     [InlineData(
         "{\"hex\":\"09\"}",
-        "'hex' is no transaction: 9 is no kind of transaction. If a newer version wrote it, upgrade this program.")]
-    [InlineData("{\"kind\":\"coinbase\"}", "'kind' is payment, ballot or record; hand others in as 'hex'.")]
+        "'hex' is not a valid transaction: 9 is not a known kind of transaction. If a newer version wrote it, upgrade "
+            + "this program.")]
+    [InlineData("{\"kind\":\"coinbase\"}", "'kind' must be payment, ballot or record; submit other kinds as 'hex'.")]
     [InlineData("{\"kind\":\"payment\"}", "'inputs' is missing.")]
-    [InlineData("{\"kind\":\"payment\",\"inputs\":7}", "'inputs' is no list of at most 512.")]
+    [InlineData("{\"kind\":\"payment\",\"inputs\":7}", "'inputs' is not an array of at most 512 items.")]
     [InlineData(
         "{\"kind\":\"payment\",\"inputs\":[{\"txid\":\"00\"}]}", "'inputs[0].txid' is not 64 hexadecimal digits.")]
     [InlineData(
         "{\"kind\":\"payment\",\"inputs\":[INPUT],\"outputs\":[{\"address\":\"0x00\"}]}",
-        "'outputs[0].address' is no address: an address has 50 characters*")]
+        "'outputs[0].address' is not a valid address: an address has 50 characters*")]
     [InlineData(
         "{\"kind\":\"payment\",\"inputs\":[INPUT],\"outputs\":[],\"fee\":-1}",
         "'fee' cannot be: an amount must be more than 0.")]
     [InlineData(
-        "{\"kind\":\"payment\",\"inputs\":[INPUT],\"outputs\":[],\"fee\":\"1\"}", "'fee' is no number.")]
+        "{\"kind\":\"payment\",\"inputs\":[INPUT],\"outputs\":[],\"fee\":\"1\"}", "'fee' is not a number.")]
     public void An_error_names_the_member(string json, string expected)
     {
         string input = Input.Replace("KEY", Key.ToString(), StringComparison.Ordinal)

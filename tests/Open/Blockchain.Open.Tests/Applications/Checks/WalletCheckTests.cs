@@ -20,10 +20,10 @@ public sealed class WalletCheckTests(WalletCheckTests.Nodes nodes) : IClassFixtu
     private static readonly Dictionary<string, (string Expected, Action<Liar> Lie)> Lies = new()
     {
         ["a wrong balance"] = (
-            "says that the balance is *, and the payments give *",
+            "reports a balance of *, but the transfers add up to *",
             liar => liar.Say<AddressDto>(answer => answer with { Balance = answer.Balance + 1 })),
         ["a payment that nobody made"] = (
-            "shows payment 1111* in block 2 and cannot prove it",
+            "reports transfer 1111* in block 2 but cannot prove it",
             liar => liar.Say<AddressDto>(answer => answer with
             {
                 Entries = [.. answer.Entries, new AddressEntryDto(new string('1', 64), 2, 7, 0)],
@@ -34,19 +34,19 @@ public sealed class WalletCheckTests(WalletCheckTests.Nodes nodes) : IClassFixtu
             liar => liar.Say<ProofsDto>(answer => new ProofsDto(
                 [.. answer.Proofs.Select(each => each with { Hex = each.Hex.Replace("00", "01") })]))),
         ["another amount"] = (
-            "names a wrong amount for payment *",
+            "reports a wrong amount for transfer *",
             liar => liar.Say<AddressDto>(answer => answer with
             {
                 Entries = [answer.Entries[0] with { Received = 5_000 }, .. answer.Entries[1..]],
             })),
         ["a block without work"] = (
-            "gives a wrong header for block *: its hash does not meet its target",
+            "returned an invalid header for block *: its hash does not meet its target",
             liar => liar.Say<HeadersDto>(answer => answer with
             {
                 Headers = [.. answer.Headers.Select(each => each with { Hash = "", Hex = Unworked(each.Hex) })],
             })),
         ["another first block"] = (
-            "does not have the first block of its network",
+            "does not have the genesis block of its network",
             liar => liar.Say<ChainDto>(answer => answer with { Blocks = [answer.Blocks[0].Replace("00", "01")] })),
     };
 
@@ -88,8 +88,8 @@ public sealed class WalletCheckTests(WalletCheckTests.Nodes nodes) : IClassFixtu
         CheckedAccount behind = await AskAsync(Honest(nodes.Long), Hiding());
 
         alone.Account.Balance.Should().Be(50 * (nodes.Height - 1), "nobody contradicts it");
-        before.Warnings.Should().ContainSingle().Which.Should().Match("http://first:1 hides payment * in block 1.");
-        behind.Warnings.Should().ContainSingle().Which.Should().Match("http://second:2 hides payment * in block 1.");
+        before.Warnings.Should().ContainSingle().Which.Should().Match("http://first:1 hides transfer * in block 1.");
+        behind.Warnings.Should().ContainSingle().Which.Should().Match("http://second:2 hides transfer * in block 1.");
         before.Account.Balance.Should().Be(50 * nodes.Height);
     }
 
@@ -99,11 +99,11 @@ public sealed class WalletCheckTests(WalletCheckTests.Nodes nodes) : IClassFixtu
         CheckedAccount both = await AskAsync(Honest(nodes.Short), Honest(nodes.Long));
         CheckedAccount alone = await AskAsync(Honest(nodes.Short));
 
-        const string Expected = "http://first:1 is not on the chain with the most work since block 1.";
+        const string Expected = "http://first:1 diverges from the chain with the most work at block 1.";
         both.Warnings.Should().Equal(Expected);
         both.Account.Balance.Should().Be(50 * nodes.Height);
         alone.Warnings[0].Should().Be(Expected);
-        alone.Warnings[1].Should().StartWith("More work was seen here before").And.Contain(_headers.Path);
+        alone.Warnings[1].Should().StartWith("This wallet has seen a chain with more work").And.Contain(_headers.Path);
         alone.Nodes[0].IsLying.Should().BeFalse("a node may be behind");
     }
 

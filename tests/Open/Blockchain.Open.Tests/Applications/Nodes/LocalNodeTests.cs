@@ -68,7 +68,7 @@ public sealed class LocalNodeTests : IDisposable
         {
             second.Host.Service.Parameters.Should().Be(slow);
             stubborn.Host.Service.Parameters.Should().Be(usual);
-            errors.ToString().Should().Contain("has other numbers at " + first.Host.Address.Authority)
+            errors.ToString().Should().Contain("has different consensus parameters at " + first.Host.Address.Authority)
                 .And.Contain(
                     ": --spacing is 77 there and 10 here, --window is 0 there and 20 here, --maturity is 3 there and "
                         + "10 here. To join");

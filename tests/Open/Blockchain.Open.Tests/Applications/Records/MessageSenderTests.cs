@@ -63,7 +63,7 @@ public sealed class MessageSenderTests
 
         Action read = () => RecordCommands.TextOf("@" + file);
 
-        read.Should().Throw<CliException>().WithMessage("*lamp.json is no JSON: see line 2.");
+        read.Should().Throw<CliException>().WithMessage("*lamp.json is not valid JSON: see line 2.");
     }
 
     private Task<bool> SendAsync(int port, string text) =>

@@ -186,7 +186,7 @@ public sealed class VoteDialogueTests : IDisposable
         Func<Task> wait = () =>
             new Confirmation(node, time).WaitAsync(txid, 1, TimeSpan.FromHours(1), CancellationToken.None);
 
-        (await wait.Should().ThrowAsync<TimeoutException>()).WithMessage("*does not mine*blockchain node --mine*");
+        (await wait.Should().ThrowAsync<TimeoutException>()).WithMessage("*is not mining*blockchain node --mine*");
         time.GetElapsedTime(0).Should().BeLessThan(TimeSpan.FromMinutes(1));
     }
 
@@ -203,7 +203,7 @@ public sealed class VoteDialogueTests : IDisposable
         Func<Task> wait = () =>
             new Confirmation(node, time).WaitAsync(txid, 1, TimeSpan.FromHours(1), CancellationToken.None);
 
-        (await wait.Should().ThrowAsync<TimeoutException>()).WithMessage("*no node that is known here mines*--mine*");
+        (await wait.Should().ThrowAsync<TimeoutException>()).WithMessage("*no known node is mining*--mine*");
         time.GetElapsedTime(0).Should().BeLessThan(TimeSpan.FromMinutes(1));
     }
 
@@ -267,7 +267,7 @@ public sealed class VoteDialogueTests : IDisposable
         _node.Refuse = _ => FakeNode.Refusal(Refusal.PoolFull);
 
         (await RunAsync("a 17 red\n")).Should().Be(3);
-        _output.ToString().Should().StartWith("Retry: too many transactions wait");
+        _output.ToString().Should().StartWith("Retry: the mempool is full");
     }
 
     [Fact]
@@ -330,10 +330,10 @@ public sealed class VoteDialogueTests : IDisposable
     }
 
     [Theory]
-    [InlineData("17", "line 1: it is not a voter's id")]
+    [InlineData("17", "line 1: expected a voter id")]
     [InlineData("# nobody\n\n", "has no voter")]
     [InlineData("J\ufffdrg 00", "line 1: it is not UTF-8")]
-    [InlineData("17 00", "line 1: it is not a voter's id")]
+    [InlineData("17 00", "line 1: expected a voter id")]
     public void A_roll_that_is_not_one_is_refused_with_the_line(string text, string expected)
     {
         Action parse = () => RollFile.Parse(text.Split('\n'), "roll.txt");
@@ -353,7 +353,7 @@ public sealed class VoteDialogueTests : IDisposable
         Action twice = () => RollFile.Parse([$"17 {key}", $"17 {key}"], "roll");
         Action tooMany = () => RollFile.Parse(
             Enumerable.Range(0, OpenLimits.Roll + 1).Select(number => $"{number} {key}"), "roll");
-        twice.Should().Throw<CliException>().WithMessage("*line 2*stands on the roll already*");
+        twice.Should().Throw<CliException>().WithMessage("*line 2*is already on the roll*");
         tooMany.Should().Throw<CliException>().WithMessage("*at most*");
     }
 

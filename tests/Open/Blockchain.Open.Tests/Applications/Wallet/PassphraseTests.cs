@@ -37,7 +37,7 @@ public sealed class PassphraseTests : IDisposable
         Action hangUp = () => SecretPrompt.Ask("? ", Keys("se"), TextWriter.Null);
 
         interrupt.Should().Throw<CliException>().Which.ExitCode.Should().Be(130);
-        hangUp.Should().Throw<CliException>().WithMessage("*terminal has gone*");
+        hangUp.Should().Throw<CliException>().WithMessage("*terminal closed*");
     }
 
     [Theory]

@@ -58,14 +58,14 @@ public sealed class WalletCommandsTests : IDisposable
         Func<Task> send = () => SendAsync("bob", "5");
 
         (await send.Should().ThrowAsync<CliException>()).WithMessage(
-            "the wallet can spend 5.00, and 5.000* are needed with the fee. 2.00 more cannot be spent yet*")
+            "the wallet can spend 5.00, but needs 5.000* including the fee. 2.00 more cannot be spent yet*")
             .Which.ExitCode.Should().Be(1);
         _node.Pending.Should().BeEmpty();
     }
 
     [Theory]
     [InlineData("0x12", "*48 hexadecimal digits*")]
-    [InlineData("carol", "*no wallet of this machine has this name, and an address starts with 0x*")]
+    [InlineData("carol", "*no local wallet has this name, and an address starts with 0x*")]
     [InlineData("", "*starts with 0x*")]
     public async Task A_receiver_that_is_none_is_refused(string to, string expected)
     {
@@ -132,7 +132,7 @@ public sealed class WalletCommandsTests : IDisposable
 
         await SendAsync("bob", "6");
 
-        _output.ToString().Should().Contain("it waits: the node does not mine");
+        _output.ToString().Should().Contain("it waits: the node is not mining");
     }
 
     [Fact]

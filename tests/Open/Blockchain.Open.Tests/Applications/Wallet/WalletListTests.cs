@@ -37,7 +37,7 @@ public sealed class WalletListTests : IDisposable
         List(Folder()).Should().Be(0);
 
         _output.ToString().Should().BeEmpty();
-        _errors.ToString().Should().Contain("'blockchain wallet new' makes one");
+        _errors.ToString().Should().Contain("'blockchain wallet new' creates one");
     }
 
     private KeyFolder Folder() => new(_data.File("wallets"), "wallet");

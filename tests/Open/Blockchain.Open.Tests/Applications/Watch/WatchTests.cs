@@ -152,13 +152,13 @@ public sealed class WatchTests : IDisposable
         Header header = Header.Read(Convert.FromHexString(good.Header.Hex));
 
         _node.Chain[3] = FakeNode.BlockOf(header with { Previous = BlockHash.Zero }, 3, good.Transactions!);
-        (await FaultAsync()).Should().Be("header 3 does not follow the one before");
+        (await FaultAsync()).Should().Be("header 3 does not link to the previous header");
         _node.Chain[3] = FakeNode.BlockOf(header with { Bits = new CompactTarget(0x1d00_ffff) }, 3, good.Transactions!);
-        (await FaultAsync()).Should().Be("header 3 lacks its work");
+        (await FaultAsync()).Should().Be("header 3 has insufficient proof of work");
         _node.Chain[3] = good with { Header = good.Header with { Hex = "00" } };
-        (await FaultAsync()).Should().Be("header 3 is no header");
+        (await FaultAsync()).Should().Be("header 3 is malformed");
         _node.Chain[3] = good with { Transactions = [new TransactionDto(new string('c', 64), "coinbase", 1)] };
-        (await FaultAsync()).Should().Be("the transactions of block 3 are not those of its header");
+        (await FaultAsync()).Should().Be("the transactions of block 3 do not match its header");
         _node.Chain[3] = good;
         (await FaultAsync()).Should().BeNull();
     }
@@ -172,7 +172,7 @@ public sealed class WatchTests : IDisposable
         _node.Extend(5);
         _node.Tamper = block => block with { Header = block.Header with { Hex = hex ?? _node.Chain[0].Header.Hex } };
 
-        (await FaultAsync()).Should().Be("block 2 has another header than the chain");
+        (await FaultAsync()).Should().Be("the header of block 2 does not match the chain");
     }
 
     private async Task<string?> FaultAsync() =>

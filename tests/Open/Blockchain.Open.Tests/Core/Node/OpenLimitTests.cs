@@ -113,7 +113,7 @@ public sealed class OpenLimitTests
         TransactionForm.Check(large).Should().Be(Refusal.TooLarge);
         Reads(large.Canonical).Should().BeFalse();
         FluentActions.Invoking(() => Transaction.Decode(new byte[OpenLimits.TransactionBytes + 1]))
-            .Should().Throw<FormatFaultException>().WithMessage("*is the most");
+            .Should().Throw<FormatFaultException>().WithMessage("*is the maximum");
     }
 
     [Fact]
@@ -146,7 +146,7 @@ public sealed class OpenLimitTests
     [Fact]
     public void A_message_between_nodes_has_so_many_bytes() => FluentActions
         .Invoking(() => NodeMessageCodec.Decode(new byte[OpenLimits.FrameBytes + 1]))
-        .Should().Throw<FormatFaultException>().WithMessage("*is the most");
+        .Should().Throw<FormatFaultException>().WithMessage("*is the maximum");
 
     [Fact]
     public void Every_list_in_a_message_has_so_many_members()

@@ -100,9 +100,9 @@ public sealed class TransactionPortTests : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData("{", "it is no JSON in UTF-8")]
+    [InlineData("{", "it is not valid JSON in UTF-8")]
     [InlineData("{}", "'sender' is not 64 hexadecimal digits")]
-    [InlineData(null, "a signature is not by its key*")]
+    [InlineData(null, "a signature is not valid for this key*")]
     public async Task Every_no_has_its_reason_told(string? request, string reason)
     {
         string forged = Sample.Write(Sample.Sender, "other", 0, Sample.Signature);

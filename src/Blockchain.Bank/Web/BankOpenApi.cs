@@ -1,0 +1,29 @@
+using Blockchain.Host.Http;
+using Microsoft.AspNetCore.OpenApi;
+
+namespace Blockchain.Bank.Web;
+
+/// <summary>Adds the security schemes to the bank's OpenAPI document.</summary>
+internal static class BankOpenApi
+{
+    public static void Describe(OpenApiOptions options) => options.AddOperationTransformer((operation, context, _) =>
+    {
+        string path = $"/{context.Description.RelativePath}";
+        if (path.StartsWith("/admin/", StringComparison.Ordinal))
+        {
+            operation.Security =
+                [BearerSchemes.Require(context, "adminToken", "The output of 'blockchain token --admin'.")];
+        }
+        else if (path == BankRoutes.Join)
+        {
+            // Only a join that opens an account needs the invitation.
+            operation.Security = [BearerSchemes.RequireInvitation(context), []];
+        }
+        else if (!PartyGuard.IsOpen(path))
+        {
+            operation.Security = [BearerSchemes.RequireInvitation(context)];
+        }
+
+        return Task.CompletedTask;
+    });
+}
