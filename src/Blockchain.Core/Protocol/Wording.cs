@@ -57,7 +57,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         ClientEvent.Refused refused => $"request {refused.Token} is refused by the bank: {Of(refused.Reason)}",
         ClientEvent.Installed installed => Of(installed.View, installed.Cause),
         ClientEvent.Evicted evicted => $"view {evicted.Epoch} is without this client",
-        ClientEvent.JoinRefused refused => $"the bank refused to let this client join: {Of(refused.Reason)}",
+        ClientEvent.JoinRefused refused => $"the bank refused the join: {Of(refused.Reason)}",
         ClientEvent.BankUnreachable => "the bank cannot be reached; still trying. Accepted transfers are kept.",
         ClientEvent.Reordered { Rehashed: [var next, ..] } late =>
             $"block {late.Index} {late.Token} arrived late and was inserted in order; rehashed block {next.Index} "
