@@ -105,7 +105,7 @@ public sealed class LessonTests
     [InlineData(
         "changed", "checks the copy of client 2: all 12 blocks are good.",
         "changes block 10 in the copy that it shows to others: 5.00 becomes 5.01.",
-        "checks the copy of client 2: block 10 is bad, its stored hash is * and its content gives *.")]
+        "checks the copy of client 2: block 10 is bad, its stored hash is * but its content hashes to *.")]
     public void What_a_client_finds_out_is_told(string name, params string[] texts)
     {
         string[] told = [.. Recorder.Play(Find(name)).Events.OfType<TraceEvent.Noted>().Select(noted => noted.Text)];

@@ -25,7 +25,7 @@ public sealed class TamperingTests
     }
 
     [Theory]
-    [InlineData(TamperPower.Field, "BAD at block 5: its stored hash is * and its content gives *")]
+    [InlineData(TamperPower.Field, "BAD at block 5: its stored hash is * but its content hashes to *")]
     [InlineData(TamperPower.Hashes, "BAD at block 5: client 2 did not sign request (6,2) as this block records it")]
     public void A_changed_payment_is_found_by_the_verifier(TamperPower power, string expected)
     {

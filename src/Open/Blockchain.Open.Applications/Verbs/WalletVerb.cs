@@ -138,7 +138,7 @@ internal static class WalletVerb
         Setting<TimeSpan> patience = OpenSettings.Patience();
         Option<bool> wait = new("--wait") { Description = "Wait until the transfer is confirmed." };
         return Asking(
-            "send", "Pays.",
+            "send", "Sends coins to an address or a local wallet.",
             "blockchain wallet send bob 12.5 --name alice --wait\n"
             + "blockchain wallet send 0x20265f3730fb458df663f8d37a9d3878a3c9833f7f5a9174 0.5",
             [to, amount, wait, fee.Option, confirmations.Option, patience.Option, Passphrase.Option],

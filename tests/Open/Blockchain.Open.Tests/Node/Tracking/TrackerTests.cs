@@ -225,7 +225,7 @@ public sealed class TrackerTests : IAsyncLifetime
         Action build = () => TrackerHost.Build(new TrackerOptions { Silence = TimeSpan.FromMilliseconds(1) });
 
         build.Should().Throw<OptionsValidationException>().Which.Failures.Should().ContainSingle()
-            .Which.Should().Contain("silence");
+            .Which.Should().Contain("a timeout of");
     }
 
     private async Task<ClientWebSocket> ConnectAsync()
