@@ -175,7 +175,7 @@ public sealed class PromptTests : IAsyncLifetime
         await LineAsync(bank, "bank> |");
         await bank.TypeAsync("prnt\r");
         await bank.Screen.UntilRowAsync("no such command: prnt. Did you mean print?");
-        await bank.TypeAsync("cl\t");
+        await bank.TypeAsync("cli\t");
         await LineAsync(bank, "bank> clients |");
         await bank.TypeAsync("\r");
         await bank.Screen.UntilRowAsync("client_id");

@@ -133,7 +133,7 @@ internal sealed class RecordCommands(INodeApi node, TextWriter output, bool asJs
         int length = reader.ReadBlock(text);
         return length <= FileBytes
             ? new string(text, 0, length)
-            : throw new CliException(ExitCode.Usage, $"{path} exceeds the maximum record size. Specify another file.");
+            : throw new CliException(ExitCode.Usage, $"{path} is longer than the maximum record size.");
     }
 
     private static void Write(Utf8JsonWriter writer, Record record)
