@@ -39,8 +39,8 @@ internal sealed class Inbox
         }
     }
 
-    /// <summary>Adds an input if there is room now.</summary>
-    public void TryPost(ClientInput input) => _items.Writer.TryWrite(_ => input);
+    /// <summary>Adds an item if there is room now.</summary>
+    public bool TryPost(InboxItem item) => _items.Writer.TryWrite(item);
 
     /// <summary>Reads the process when the loop has come to here.</summary>
     /// <param name="look">Takes a snapshot: short, changes nothing, keeps no reference to live state.</param>

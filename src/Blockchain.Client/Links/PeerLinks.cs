@@ -36,6 +36,7 @@ internal sealed partial class PeerLinks
     private readonly Dictionary<int, LinkConnection> _connections = [];
     private readonly Dictionary<int, (string Endpoint, CancellationTokenSource Stop)> _dials = [];
     private readonly HashSet<LinkConnection> _unwritten = [];
+    private readonly Pacing _pacing = Pacing.ForDials();
     private PeerMessage? _message;
     private byte[] _body = [];
 
@@ -128,7 +129,8 @@ internal sealed partial class PeerLinks
 
         foreach (int peer in wanted.Keys.Where(peer => peer < self && !_dials.ContainsKey(peer)))
         {
-            Dial(peer, wanted[peer], ledger.Find(peer)!.PublicKey);
+            long waitMs = _pacing.Reserve(peers.Count + 1, (long)_time.GetElapsedTime(0).TotalMilliseconds);
+            Dial(peer, wanted[peer], ledger.Find(peer)!.PublicKey, TimeSpan.FromMilliseconds(waitMs));
         }
 
         foreach (int peer in _connections.Keys.Where(peer => !wanted.ContainsKey(peer)))
@@ -171,23 +173,25 @@ internal sealed partial class PeerLinks
         ? await _inbox.AskAsync(process => process.Ledger.Find(peer)?.PublicKey).ConfigureAwait(false)
         : null;
 
-    private void Dial(int peer, string endpoint, PublicKey key)
+    private void Dial(int peer, string endpoint, PublicKey key, TimeSpan wait)
     {
         CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(_stop);
         _dials.Add(peer, (endpoint, stop));
         if (Pin.Member(endpoint, key) is { } address)
         {
             _ = Task.Run(
-                () => DialAsync(peer, Dialing.LinkAddress(address), key, stop.Token), CancellationToken.None);
+                () => DialAsync(peer, Dialing.LinkAddress(address), key, wait, stop.Token), CancellationToken.None);
         }
     }
 
-    private async Task DialAsync(int peer, Uri address, PublicKey key, CancellationToken cancellationToken)
+    private async Task DialAsync(
+        int peer, Uri address, PublicKey key, TimeSpan wait, CancellationToken cancellationToken)
     {
         Backoff backoff = new(_time);
         string? lastTrouble = null;
         try
         {
+            await Task.Delay(wait, _time, cancellationToken).ConfigureAwait(false);
             while (!cancellationToken.IsCancellationRequested)
             {
                 string? trouble = await DialOnceAsync(peer, address, key, backoff, cancellationToken)

@@ -103,12 +103,26 @@ internal sealed partial class ClientService(
         return new ClientProcess(state, _signatures);
     }
 
+    // At most one tick waits in the inbox. A backlog of ticks would expire timeouts before any answer could arrive.
     private ITimer StartTicks()
     {
         long startedAt = time.GetTimestamp();
-        return time.CreateTimer(
-            _ => inbox.TryPost(new ClientInput.Tick((long)time.GetElapsedTime(startedAt).TotalMilliseconds)),
-            null, TimeSpan.Zero, TickEvery);
+        bool isWaiting = false;
+        return time.CreateTimer(Post, null, TimeSpan.Zero, TickEvery);
+
+        void Post(object? state)
+        {
+            if (!Interlocked.Exchange(ref isWaiting, true) && !inbox.TryPost(Tick))
+            {
+                Volatile.Write(ref isWaiting, false);
+            }
+        }
+
+        ClientInput Tick(ClientProcess process)
+        {
+            Volatile.Write(ref isWaiting, false);
+            return new ClientInput.Tick((long)time.GetElapsedTime(startedAt).TotalMilliseconds);
+        }
     }
 
     private async Task RunAsync(CancellationToken stoppingToken)

@@ -47,7 +47,8 @@ public sealed partial class BankProcess
         {
             Presence presence = Of(account.Id);
             presence.Asked = (join.Request.Incarnation, join.Request.Attempt);
-            presence.LastHeardMs = _nowMs;
+            _detector.Renew(account.Id);
+            _coalescer.Arrived(account.Id);
             presence.AskedMs =
                 _waitingJoins.Exists(other => other.Request.PublicKey == account.PublicKey) ? presence.AskedMs : _nowMs;
             HearJoiner(join.Request);
@@ -127,7 +128,7 @@ public sealed partial class BankProcess
         if (account is not null && request.Incarnation < Of(account.Id).Incarnation)
         {
             // If the later incarnation is gone, this one may try again after its hello.
-            bool isLaterRunning = Of(account.Id) is { IsConnected: true, IsSoleNewLink: false };
+            bool isLaterRunning = IsConnected(account.Id) && !Of(account.Id).IsSoleNewLink;
             return isLaterRunning ? JoinRefusal.Superseded : JoinRefusal.Repeated;
         }
 

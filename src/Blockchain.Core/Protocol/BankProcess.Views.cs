@@ -7,9 +7,7 @@ namespace Blockchain.Core.Protocol;
 /// <content>Members and views: rules 9 and 12.</content>
 public sealed partial class BankProcess
 {
-    /// <summary>How long a broken link may take to come back. Clients try several times within it.</summary>
-    private const long ReturnMs = 1_000;
-
+    private readonly JoinCoalescer _coalescer = new();
     private readonly List<BankInput.Join> _waitingJoins = [];
     private readonly List<BankInput.Join> _undurableJoins = [];
     private readonly Dictionary<int, string> _leavers = [];
@@ -18,6 +16,7 @@ public sealed partial class BankProcess
     private long _gatherUntilMs;
     private long _linksBackMs;
     private bool _viewWanted;
+    private bool _isViewUrgent;
     private bool _hasOperatorAsked;
     private OperatorBlock? _order;
     private string _cause = string.Empty;
@@ -50,11 +49,10 @@ public sealed partial class BankProcess
     {
         Phase = BankPhase.Gathering;
         _gatherUntilMs = Ledger.Members.Count + _toHear.Count > 0 ? _nowMs + _state.LeaseMs : long.MaxValue;
-        _linksBackMs = _nowMs + ReturnMs;
+        _linksBackMs = _nowMs + FailureDetector.ReconnectMs;
         foreach (int member in Ledger.Members)
         {
-            Of(member).LastHeardMs = _nowMs;
-            Of(member).LostMs = _nowMs;
+            _detector.Reset(member);
             _toHear.Add(member);
         }
 
@@ -152,14 +150,9 @@ public sealed partial class BankProcess
 
         foreach (int member in Ledger.Members)
         {
-            Presence presence = Of(member);
-            if (!presence.IsConnected && _nowMs - presence.LostMs >= ReturnMs)
+            if (_detector.Suspect(member) is { } cause)
             {
-                RemoveMember(member, "has no link");
-            }
-            else if (_nowMs - presence.LastHeardMs > _state.LeaseMs)
-            {
-                RemoveMember(member, "silent for a lease");
+                RemoveMember(member, cause);
             }
         }
 
@@ -178,7 +171,7 @@ public sealed partial class BankProcess
         foreach (BankInput.Join join in _waitingJoins.FindAll(join => !IsAdmissible(join)))
         {
             int id = Ledger.FindOwner(join.Request.PublicKey)!.Id;
-            if (!Ledger.IsMember(id) && _nowMs - Of(id).AskedMs >= ReturnMs)
+            if (!Ledger.IsMember(id) && _nowMs - Of(id).AskedMs >= FailureDetector.ReconnectMs)
             {
                 _waitingJoins.Remove(join);
                 Answer(join, id, view);
@@ -274,13 +267,17 @@ public sealed partial class BankProcess
 
     private void WantView(BankInput.Join join)
     {
-        string what = Ledger.FindOwner(join.Request.PublicKey) is not { } account ? "opened an account"
-            : Ledger.IsMember(account.Id) ? "started again" : "joined";
-        WantView($"{join.Request.Name} {what}");
+        Account? account = Ledger.FindOwner(join.Request.PublicKey);
+        bool isMember = account is not null && Ledger.IsMember(account.Id);
+        string what = account is null ? "opened an account" : isMember ? "started again" : "joined";
+
+        // A member that has restarted blocks the others until the next view. A newcomer blocks nobody.
+        WantView($"{join.Request.Name} {what}", isUrgent: isMember);
     }
 
-    private void WantView(string cause)
+    private void WantView(string cause, bool isUrgent = true)
     {
+        _isViewUrgent |= isUrgent;
         string causes = _viewWanted ? $"{_cause}; {cause}" : cause;
         _cause = causes.Length <= Limits.CauseCharacters ? causes : _cause;
         _viewWanted = true;
@@ -294,7 +291,13 @@ public sealed partial class BankProcess
             return;
         }
 
-        _viewWanted = false;
+        if (!_isViewUrgent
+            && !_coalescer.TryAdmit(Ledger.Members.Count, _waitingJoins.Count, _nowMs, _detector.GraceMs))
+        {
+            return;
+        }
+
+        _viewWanted = _isViewUrgent = false;
         RefuseOutdatedJoins();
         List<NewAccount> opened = [];
         SortedSet<int> members = [.. Ledger.Members.Where(member => !_leavers.ContainsKey(member))];
@@ -306,7 +309,7 @@ public sealed partial class BankProcess
             if (Ledger.FindOwner(request.PublicKey) is { } account)
             {
                 members.Add(account.Id);
-                Welcome(Of(account.Id), request);
+                Welcome(account.Id, request);
             }
             else if (!opened.Exists(other => other.PublicKey == request.PublicKey))
             {
@@ -335,8 +338,9 @@ public sealed partial class BankProcess
         }
     }
 
-    private void Welcome(Presence presence, JoinRequest request)
+    private void Welcome(int client, JoinRequest request)
     {
+        Presence presence = Of(client);
         if (request.Incarnation < presence.Incarnation)
         {
             return;
@@ -345,7 +349,7 @@ public sealed partial class BankProcess
         presence.Incarnation = request.Incarnation;
         presence.Endpoint = request.Endpoint;
         presence.JoinedIncarnation = request.Incarnation;
-        presence.LastHeardMs = _nowMs;
+        _detector.Renew(client);
     }
 
     private void MakeView(
@@ -379,6 +383,11 @@ public sealed partial class BankProcess
                 continue;
             }
 
+            if (!Ledger.IsMember(id))
+            {
+                _coalescer.Expect(id, _nowMs);
+            }
+
             Answer(join, id, View!);
         }
 
@@ -392,9 +401,9 @@ public sealed partial class BankProcess
     private void Announce(ViewInfo view)
     {
         View = view;
-        foreach ((int client, Presence presence) in _clients)
+        foreach (int client in _clients.Keys)
         {
-            if (presence.IsConnected)
+            if (IsConnected(client))
             {
                 SendView(client, view);
             }

@@ -60,6 +60,7 @@ public sealed partial class BankProcess
     private readonly ISignatureScheme _signatures;
     private readonly BankLedger _rules;
     private readonly LedgerRecovery _recovery;
+    private readonly FailureDetector _detector;
     private readonly List<BankOutput> _outputs = [];
     private readonly Queue<Block> _undurable = new();
     private readonly Dictionary<int, Presence> _clients = [];
@@ -77,6 +78,7 @@ public sealed partial class BankProcess
     {
         _state = state;
         _signatures = signatures;
+        _detector = new FailureDetector(state.LeaseMs);
         _rules = new BankLedger(state.Ledger, ReadAny, rules);
         DurableCount = state.Ledger.Count;
         _balances = new DurableBalances(state.Ledger.Accounts);
@@ -125,7 +127,7 @@ public sealed partial class BankProcess
     public int DurableAccounts => _balances.Count;
 
     /// <summary>Whether a client's link is up.</summary>
-    public bool IsConnected(int client) => _clients.TryGetValue(client, out Presence? presence) && presence.IsConnected;
+    public bool IsConnected(int client) => _detector.IsConnected(client);
 
     /// <summary>Handles one input. The list is valid until the next step. The first input is a tick.</summary>
     public IReadOnlyList<BankOutput> Step(BankInput input)
@@ -148,7 +150,7 @@ public sealed partial class BankProcess
                 OnConnected(connected.Client);
                 break;
             case BankInput.Disconnected disconnected:
-                OnDisconnected(disconnected.Client);
+                _detector.Disconnected(disconnected.Client);
                 break;
             case BankInput.Received received:
                 OnReceived(received);
@@ -188,6 +190,7 @@ public sealed partial class BankProcess
     private void OnTick(BankInput.Tick tick)
     {
         _nowMs = Math.Max(_nowMs, tick.NowMs);
+        _detector.Tick(_nowMs);
         _rules.UnixMs = _recovery.UnixMs = Math.Max(0, tick.UnixMs);
         if (!_started)
         {
@@ -214,10 +217,9 @@ public sealed partial class BankProcess
     private void OnConnected(int client)
     {
         Presence presence = Of(client);
-        presence.IsSoleNewLink = !presence.IsConnected;
+        presence.IsSoleNewLink = !IsConnected(client);
         presence.Progress.Restart();
-        presence.IsConnected = true;
-        presence.LastHeardMs = _nowMs;
+        _detector.Connected(client);
         if (View is { } view)
         {
             SendView(client, view);
@@ -225,13 +227,6 @@ public sealed partial class BankProcess
 
         SendHead(client);
         AdmitIfWaiting(client);
-    }
-
-    private void OnDisconnected(int client)
-    {
-        Presence presence = Of(client);
-        presence.IsConnected = false;
-        presence.LostMs = _nowMs;
     }
 
     private void SendHead(int client)
@@ -254,7 +249,7 @@ public sealed partial class BankProcess
     private void OnReceived(BankInput.Received received)
     {
         int client = received.Client;
-        Of(client).LastHeardMs = _nowMs;
+        _detector.Heard(client);
         switch (received.Message)
         {
             case ToBank.Apply apply:
@@ -305,7 +300,7 @@ public sealed partial class BankProcess
         InstallProgress progress = Of(client).Progress;
         bool wasStalled = progress.IsStalled;
         bool mustInstall = Phase == BankPhase.Serving && Ledger.IsMember(client) && !_leavers.ContainsKey(client);
-        progress.Observe(heartbeat, mustInstall ? View : null, _nowMs, _state.LeaseMs);
+        progress.Observe(heartbeat, mustInstall ? View : null, _nowMs, _state.LeaseMs, _detector.GraceMs);
         if (progress.IsUnchanged && heartbeat.Settled > 0 && heartbeat.Settled < DurableCount)
         {
             // A client on a fork cannot catch up. The hash at the end of its own chain lets it find that out.
@@ -396,9 +391,9 @@ public sealed partial class BankProcess
         }
 
         FromBank.Durable durable = new(index, Ledger.HashAt(index));
-        foreach ((int client, Presence presence) in _clients)
+        foreach (int client in _clients.Keys)
         {
-            if (presence.IsConnected)
+            if (IsConnected(client))
             {
                 // Only clients that have paid wait for this. To the others it can go with the next message.
                 Emit(new BankOutput.Send(client, durable, CanWait: _payers.Count > 0 && !_payers.Contains(client)));
@@ -413,9 +408,9 @@ public sealed partial class BankProcess
     {
         _signing = false;
         Checkpoint = checkpoint;
-        foreach ((int client, Presence presence) in _clients)
+        foreach (int client in _clients.Keys)
         {
-            if (presence.IsConnected)
+            if (IsConnected(client))
             {
                 Send(client, new FromBank.Signed(checkpoint));
             }
@@ -430,7 +425,7 @@ public sealed partial class BankProcess
     {
         if (!_clients.TryGetValue(client, out Presence? presence))
         {
-            presence = new Presence { LastHeardMs = _nowMs, LostMs = _nowMs };
+            presence = new Presence();
             _clients[client] = presence;
         }
 

@@ -62,8 +62,10 @@ public sealed partial class ClientProcess
             _earlyBytes += weight;
         }
 
-        if (_bankUp && _target is null)
+        // Once per view: every member may send such a frame, and the bank answers each heartbeat with the whole view.
+        if (_bank.IsUp && _target is null && frame.Epoch > _askedEpoch)
         {
+            _askedEpoch = frame.Epoch;
             SendHeartbeat();
         }
     }

@@ -188,7 +188,7 @@ public sealed partial class ClientProcess
             _intents.WaitAgain(own.Transfers);
             Leave(own, null);
         }
-        else if (_bankUp)
+        else if (_bank.IsUp)
         {
             _intents.MarkSent(own.Transfers);
             SendToBank(new ToBank.Apply(own.Signed()));

@@ -31,10 +31,7 @@ public sealed partial class ClientProcess
         }
 
         Id = answer.Id;
-        _leaseMs = answer.LeaseMs;
-
-        // If the link came up before this answer, the next heartbeat was planned by the default lease.
-        _nextHeartbeatMs = Math.Min(_nextHeartbeatMs, _nowMs + HeartbeatMs);
+        _bank.SetLease(answer.LeaseMs);
         if (!answer.View.Members.Any(member => member.Id == Id))
         {
             // The account is open. Its number lets this client open its link, and only a client with a link becomes a
@@ -75,7 +72,7 @@ public sealed partial class ClientProcess
 
     private void OnBankMessage(FromBank message)
     {
-        _unanswered = 0;
+        _bank.Heard();
         switch (message)
         {
             case FromBank.NewView view:

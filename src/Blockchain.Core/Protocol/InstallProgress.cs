@@ -20,13 +20,13 @@ internal sealed class InstallProgress
 
     /// <summary>Records a heartbeat.</summary>
     /// <param name="view">The view that the client should have installed; null if it is not a member.</param>
-    public void Observe(ToBank.Heartbeat heartbeat, ViewInfo? view, long nowMs, int leaseMs)
+    public void Observe(ToBank.Heartbeat heartbeat, ViewInfo? view, long nowMs, int leaseMs, long graceMs)
     {
         IsUnchanged = heartbeat == _last;
         _last = heartbeat;
         _mustSettle = IsStalled ? _mustSettle : 0;
         _behindSinceMs = IsUnchanged && heartbeat.Epoch < view?.Epoch ? _behindSinceMs ?? nowMs : null;
-        HasTimedOut = nowMs - _behindSinceMs >= Math.Max(MinTimeoutMs, leaseMs);
+        HasTimedOut = nowMs - _behindSinceMs >= Math.Max(MinTimeoutMs, leaseMs) + graceMs;
         if (HasTimedOut)
         {
             _mustSettle = view!.Index + 1;

@@ -16,6 +16,7 @@ public sealed class LinkSet
     private const long FirstResendMs = 1_000;
     private const long MaxResendMs = 8_000;
     private const int ResendFrames = 64;
+    private const int GossipFanout = 4;
 
     private readonly Dictionary<int, Peer> _peers = [];
     private readonly Action<ClientOutput> _emit;
@@ -68,6 +69,22 @@ public sealed class LinkSet
     public void BroadcastUnsequenced(long clock, PeerMessage message)
     {
         foreach (Peer peer in _peers.Values)
+        {
+            Emit(peer, peer.Link.SendUnsequenced(clock, message));
+        }
+    }
+
+    /// <summary>Sends an unsequenced message to a few members. Consecutive rounds cover all of them.</summary>
+    internal void Gossip(long clock, PeerMessage message, long round)
+    {
+        if (_peers.Count <= GossipFanout)
+        {
+            BroadcastUnsequenced(clock, message);
+            return;
+        }
+
+        int first = (int)(round * GossipFanout % _peers.Count);
+        foreach (Peer peer in _peers.Values.Concat(_peers.Values).Skip(first).Take(GossipFanout))
         {
             Emit(peer, peer.Link.SendUnsequenced(clock, message));
         }
@@ -130,11 +147,15 @@ public sealed class LinkSet
 
     /// <summary>Sends acknowledgements that no message has carried, and again what has stayed unacknowledged for
     /// long.</summary>
-    public void Tick(long clock, long nowMs)
+    public void Tick(long clock, long nowMs) => Tick(clock, nowMs, graceMs: 0);
+
+    /// <summary>The same on a slow system, where retransmissions would only add to the load.</summary>
+    internal void Tick(long clock, long nowMs, long graceMs)
     {
+        long extraMs = (2L * _patienceMs) + graceMs;
         foreach (Peer peer in _peers.Values)
         {
-            if (peer.Link.Unacknowledged.Count > 0 && nowMs - peer.SentMs >= peer.ResendMs + (2L * _patienceMs))
+            if (peer.Link.Unacknowledged.Count > 0 && nowMs - peer.SentMs >= peer.ResendMs + extraMs)
             {
                 peer.ResendMs = Math.Min(2 * peer.ResendMs, MaxResendMs);
                 Resend(peer, nowMs, ResendFrames);

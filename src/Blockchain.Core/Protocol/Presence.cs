@@ -3,15 +3,8 @@ namespace Blockchain.Core.Protocol;
 /// <summary>What the bank knows of a client beside its account; gone when the bank restarts.</summary>
 internal sealed class Presence
 {
-    public bool IsConnected { get; set; }
-
     /// <summary>What it declared on its latest link; null before the first.</summary>
     public ProgramVersion? Version { get; set; }
-
-    public long LastHeardMs { get; set; }
-
-    /// <summary>Since when it has had no link, while it has none.</summary>
-    public long LostMs { get; set; }
 
     /// <summary>Since when it waits to join.</summary>
     public long AskedMs { get; set; }

@@ -1,7 +1,7 @@
 namespace Blockchain.Host.Links;
 
 /// <summary>How long to wait before dialling again: 100 ms, doubling to 2 s, and from the start after a
-/// success.</summary>
+/// success. Each wait is shortened by up to half at random, so that clients do not retry in step.</summary>
 /// <param name="longest">The longest wait, when that is not 2 s.</param>
 public sealed class Backoff(TimeProvider time, TimeSpan? longest = null)
 {
@@ -17,6 +17,6 @@ public sealed class Backoff(TimeProvider time, TimeSpan? longest = null)
     {
         TimeSpan now = _next;
         _next = now * 2 < _longest ? now * 2 : _longest;
-        return Task.Delay(now, time, cancellationToken);
+        return Task.Delay(now * (1 - (Random.Shared.NextDouble() / 2)), time, cancellationToken);
     }
 }

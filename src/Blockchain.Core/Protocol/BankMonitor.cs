@@ -1,0 +1,79 @@
+namespace Blockchain.Core.Protocol;
+
+/// <summary>Schedules a client's heartbeats and decides when the bank is silent (rule 16): a bank that hangs or loses
+/// power does not close its links.</summary>
+internal sealed class BankMonitor
+{
+    private const int DefaultLeaseMs = 3_000;
+    private const int HeartbeatsPerLease = 4;
+    private const int MaxPeriodMs = 500;
+    private const int MinUnanswered = 2;
+
+    // A gap between ticks may be a suspended laptop, and a timeout a real failure, so they count only up to this.
+    private const int MaxInferredMs = 1_000;
+
+    private readonly DelayEstimate _delay = new();
+    private int _leaseMs = DefaultLeaseMs;
+    private int _unanswered;
+    private long? _askedMs;
+    private long? _tickMs;
+    private long _nextMs;
+
+    public bool IsUp { get; private set; }
+
+    public bool IsHeartbeatDue => IsUp && NowMs >= _nextMs;
+
+    /// <summary>Counts heartbeats instead of time, so that a pause of this client is not blamed on the bank.</summary>
+    public bool IsSilent => _unanswered >= Math.Max(MinUnanswered, ((_leaseMs / 3) + GraceMs) / PeriodMs);
+
+    /// <summary>The time to add to a timeout, given late answers and late ticks; zero on a quiet system.</summary>
+    public long GraceMs => _delay.GraceMs(NowMs);
+
+    private long NowMs => _tickMs ?? 0;
+
+    private int PeriodMs => HeartbeatPeriodMs(_leaseMs);
+
+    public static int HeartbeatPeriodMs(int leaseMs) => Math.Clamp(leaseMs / HeartbeatsPerLease, 1, MaxPeriodMs);
+
+    public void Tick(long nowMs)
+    {
+        _delay.Observe(Math.Min(nowMs - (_tickMs ?? nowMs), MaxInferredMs), nowMs);
+        _tickMs = nowMs;
+    }
+
+    public void SetLease(int leaseMs)
+    {
+        _leaseMs = leaseMs;
+
+        // If the link came up first, the next heartbeat was scheduled by the default lease.
+        _nextMs = Math.Min(_nextMs, NowMs + PeriodMs);
+    }
+
+    public void Connected() => (IsUp, _unanswered, _askedMs, _nextMs) = (true, 0, null, NowMs);
+
+    public void Disconnected() => IsUp = false;
+
+    /// <summary>Gives up on the link. The next one gets longer, in case the bank was only slow.</summary>
+    public void TimedOut()
+    {
+        _delay.Observe(Math.Min(_unanswered * PeriodMs / 3, MaxInferredMs), NowMs);
+        (IsUp, _askedMs) = (false, null);
+    }
+
+    /// <summary>Records a heartbeat. One that is sent ahead of schedule does not bring the timeout closer.</summary>
+    public void Sent()
+    {
+        _askedMs ??= NowMs;
+        if (IsHeartbeatDue)
+        {
+            _unanswered++;
+            _nextMs = NowMs + PeriodMs;
+        }
+    }
+
+    public void Heard()
+    {
+        _delay.Observe(NowMs - (_askedMs ?? NowMs), NowMs);
+        (_unanswered, _askedMs) = (0, null);
+    }
+}

@@ -1,0 +1,109 @@
+using Blockchain.Core;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
+using Blockchain.Simulator.Worlds;
+
+namespace Blockchain.Simulator.Overload;
+
+/// <summary>Hosts a <see cref="BankProcess"/> on a shared machine, with a reliable disk and network.</summary>
+internal sealed class ClassBank
+{
+    private const int LeaseMs = 3_000;
+    private const int TickMs = 50;
+    private const int MaxTickStepMs = 250;
+    private const int FlushMs = 2;
+
+    private readonly PublicKey _key = SimulatedSignatures.KeyOf("the bank");
+    private readonly List<Block> _blocks = [];
+    private readonly List<Action<ClientInput>> _calls = [];
+    private readonly Dictionary<int, Action<FromBank>> _links = [];
+    private readonly Machine _machine;
+    private int[] _members = [];
+    private long _clockMs;
+    private long _tickedMs;
+
+    public ClassBank(Machine machine)
+    {
+        _machine = machine;
+        Process = new BankProcess(
+            new BankState(new LedgerState(), _key, new Money(1_000), LeaseMs, index => _blocks[(int)index]),
+            SimulatedSignatures.Instance);
+        Loop = new Machine.EventLoop(machine);
+        Loop.Repeat(TickMs, Costs.Tick, Tick);
+    }
+
+    public BankProcess Process { get; }
+
+    public Machine.EventLoop Loop { get; }
+
+    public int Evictions { get; private set; }
+
+    public void Join(JoinRequest request, Action<ClientInput> reply) => Loop.Post(Costs.HttpCall, () =>
+    {
+        _calls.Add(reply);
+        Step(new BankInput.Join(_calls.Count - 1, request));
+    });
+
+    public void Fetch(long from, Action<ClientInput> reply) => Loop.Post(Costs.HttpCall, () => reply(
+        new ClientInput.Fetched(
+            from, [.. _blocks.Take((int)Process.DurableCount).Skip((int)from).Take(Limits.FetchBlocks)])));
+
+    public void Connect(int client, Action accepted, Action<FromBank> receive) => Loop.Post(Costs.Handshake, () =>
+    {
+        _links[client] = receive;
+        accepted();
+        Step(new BankInput.Connected(client));
+    });
+
+    public void Disconnect(int client) => Loop.Post(Costs.Message, () =>
+    {
+        _links.Remove(client);
+        Step(new BankInput.Disconnected(client));
+    });
+
+    public void Receive(int client, ToBank message) => Loop.Post(
+        message is ToBank.Apply ? Costs.Signature : Costs.Message,
+        () => Step(new BankInput.Received(client, message, SignatureHolds: true)));
+
+    // As in the real host, time during which the bank did not run is not counted against leases.
+    private void Tick()
+    {
+        _clockMs += Math.Min(_machine.NowMs - _tickedMs, MaxTickStepMs);
+        _tickedMs = _machine.NowMs;
+        Step(new BankInput.Tick(_clockMs, _tickedMs));
+    }
+
+    private void Step(BankInput input)
+    {
+        foreach (BankOutput output in Process.Step(input))
+        {
+            switch (output)
+            {
+                case BankOutput.Send send:
+                    _links.GetValueOrDefault(send.Client)?.Invoke(send.Message);
+                    break;
+                case BankOutput.Persist persist:
+                    _blocks.AddRange(persist.Blocks);
+                    BankInput.Persisted persisted = new(_blocks.Count - 1);
+                    _machine.After(FlushMs, () => Loop.Post(Costs.Message, () => Step(persisted)));
+                    break;
+                case BankOutput.SignCheckpoint sign:
+                    Checkpoint checkpoint = new(sign.Index, sign.Hash, SimulatedSignatures.Sign(_key, sign.Digest));
+                    Loop.Post(Costs.Signature, () => Step(new BankInput.CheckpointSigned(checkpoint)));
+                    break;
+                case BankOutput.AnswerJoin answer:
+                    _calls[(int)answer.Call](new ClientInput.Joined(answer.Answer));
+                    break;
+                case BankOutput.RefuseJoin refusal:
+                    _calls[(int)refusal.Call](new ClientInput.JoinFailed(refusal.Reason));
+                    break;
+                case BankOutput.Tell { Event: BankEvent.ViewMade }:
+                    Evictions += _members.Count(member => !Process.Ledger.IsMember(member));
+                    _members = [.. Process.Ledger.Members];
+                    break;
+            }
+        }
+    }
+}

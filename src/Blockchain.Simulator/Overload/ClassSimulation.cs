@@ -1,0 +1,59 @@
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Simulator.Worlds;
+
+namespace Blockchain.Simulator.Overload;
+
+/// <summary>The outcome of a simulated class. Times are virtual.</summary>
+/// <param name="Agreeing">Clients whose chain ends with the bank's last block.</param>
+/// <param name="Evictions">Members that the bank removed, although none had failed.</param>
+public sealed record ClassOutcome(int Paid, int Agreeing, int Views, int Evictions, long JoinMs, long PayMs);
+
+/// <summary>Simulates overload: many clients start together on one machine, and then all pay at once. Nothing fails,
+/// but all work competes for a few processors.</summary>
+public static class ClassSimulation
+{
+    private const int PhaseTimeoutMs = 600_000;
+    private const int PollMs = 100;
+
+    /// <summary>Runs the scenario, deterministically for a seed.</summary>
+    /// <param name="slowdown">Multiplies the processor time of all work.</param>
+    public static ClassOutcome Run(ulong seed, int clients, int cores, int slowdown = 1)
+    {
+        Prng random = new(seed);
+        Machine machine = new(cores, slowdown);
+        ClassBank bank = new(machine);
+        Dictionary<string, ClassClient> directory = [];
+        for (int i = 1; i <= clients; i++)
+        {
+            string name = FormattableString.Invariant($"client-{i}");
+            directory[name] = new ClassClient(name, machine, bank, directory);
+            directory[name].Start(random.Between(Costs.Startup / 2, Costs.Startup));
+        }
+
+        ClassClient[] all = [.. directory.Values];
+        long joinMs = RunUntilAll(client => client.Process.Phase == ClientPhase.Member && Agrees(client));
+        for (int i = 0; i < clients; i++)
+        {
+            all[i].Pay(new TransferId((UInt128)(i + 1)), (all[i].Process.Id % clients) + 1);
+        }
+
+        long payMs = RunUntilAll(client => client.HasPaid && Agrees(client));
+        return new ClassOutcome(
+            all.Count(client => client.HasPaid), all.Count(Agrees), bank.Process.Ledger.Epoch, bank.Evictions, joinMs,
+            payMs);
+
+        bool Agrees(ClassClient client) => client.Process.Ledger.Head == bank.Process.Ledger.Head;
+
+        long RunUntilAll(Func<ClassClient, bool> isDone)
+        {
+            long startMs = machine.NowMs;
+            while (!all.All(isDone) && machine.NowMs - startMs < PhaseTimeoutMs)
+            {
+                machine.RunFor(PollMs);
+            }
+
+            return machine.NowMs - startMs;
+        }
+    }
+}

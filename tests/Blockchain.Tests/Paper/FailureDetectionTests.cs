@@ -1,0 +1,105 @@
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
+using Blockchain.Tests.Network;
+
+namespace Blockchain.Tests.Paper;
+
+/// <summary>Rules 12 and 16 on a slow system.</summary>
+public sealed class FailureDetectionTests
+{
+    [Theory]
+    [InlineData(3, 0, true)]
+    [InlineData(2, 0, false)]
+    [InlineData(3, 20_000, false)]
+    public void The_lease_grows_only_while_several_members_are_late(int late, int quietMs, bool survives)
+    {
+        TestNetwork network = ViewRuleTests.Members(4);
+        network.RunFor(1_300, hold: envelope => envelope.To == 0 && envelope.From <= late);
+        network.RunFor(100);
+        Enumerable.Range(1, late).ToList().ForEach(network.ConnectBank);
+        network.RunFor(quietMs);
+
+        network.Paused.Add(1);
+        network.RunFor(2_600);
+        network.Bank.Ledger.IsMember(1).Should().Be(survives);
+
+        network.RunFor(10_000);
+        network.Bank.Ledger.Members.Should().Equal(2, 3, 4);
+    }
+
+    [Fact]
+    public void A_burst_of_frames_from_a_later_view_causes_one_heartbeat_and_no_redial()
+    {
+        TestNetwork network = ViewRuleTests.Members(2);
+        for (int i = 0; i < 50; i++)
+        {
+            network.Feed(1, new ClientInput.FromPeer(
+                new Frame(network[1].View!.Epoch + 1, 2, 1, 0, 0, 1, PeerMessage.Ack.Instance)));
+        }
+
+        network.Wire.Should().ContainSingle(envelope => envelope.Message is ToBank.Heartbeat);
+        network.RunFor(600, hold: envelope => envelope.From == 0);
+        network.Clients[0].Redials.Should().Be(0);
+    }
+
+    [Theory]
+    [InlineData(3_000, 1_000)]
+    [InlineData(60_000, 20_000)]
+    public void A_client_waits_for_the_bank_for_a_third_of_the_lease(int leaseMs, long expectedMs)
+    {
+        BankMonitor monitor = new();
+        monitor.SetLease(leaseMs);
+        TimeOut(monitor, 0).Should().Be(expectedMs);
+    }
+
+    [Fact]
+    public void A_client_waits_longer_after_each_timeout()
+    {
+        BankMonitor monitor = new();
+        long first = TimeOut(monitor, 0);
+        long second = TimeOut(monitor, first);
+        long third = TimeOut(monitor, first + second);
+
+        (first, second, third).Should().Be((1_000, 1_500, 2_500));
+    }
+
+    [Theory]
+    [InlineData(10, 0)]
+    [InlineData(60, 600)]
+    public void Only_large_groups_space_their_dials(int members, long intervalMs)
+    {
+        Pacing pacing = Pacing.ForDials();
+        Enumerable.Range(0, 3).Select(_ => pacing.Reserve(members, 5_000)).ToArray()
+            .Should().Equal(0, intervalMs, 2 * intervalMs);
+    }
+
+    [Fact]
+    public void Heads_reach_every_member_of_a_large_group_a_few_at_a_time()
+    {
+        TestNetwork network = ViewRuleTests.Members(9);
+        network.RunFor(5_000);
+        HashSet<int> reached = [];
+        for (int round = 1; round <= 2; round++)
+        {
+            network.RunFor(5_000, lose: envelope =>
+                envelope is { From: 1, Message: Frame { Message: PeerMessage.Head } } && reached.Add(envelope.To));
+            reached.Should().HaveCount(4 * round);
+        }
+    }
+
+    private static long TimeOut(BankMonitor monitor, long startMs)
+    {
+        monitor.Connected();
+        for (long nowMs = startMs; ; nowMs += 100)
+        {
+            monitor.Tick(nowMs);
+            if (monitor.IsHeartbeatDue && monitor.IsSilent)
+            {
+                monitor.TimedOut();
+                return nowMs - startMs;
+            }
+
+            monitor.Sent();
+        }
+    }
+}
