@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using System.Globalization;
 using Blockchain.Benchmarks.Backups;
+using Blockchain.Benchmarks.Classes;
 using Blockchain.Benchmarks.Growth;
 using Blockchain.Benchmarks.Mining;
 using Blockchain.Benchmarks.Network;
@@ -10,6 +11,7 @@ using Blockchain.Benchmarks.Recovery;
 using Blockchain.Benchmarks.Strangers;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
+using Blockchain.Core;
 using Blockchain.Host;
 using Microsoft.Extensions.Logging;
 
@@ -84,6 +86,19 @@ internal static class BenchCommand
         "--backup", "Measures instead how much a live backup of this many blocks delays transfers.", "BLOCKS", null,
         Texts.Number(GrowthRun.FewestBlocks, GrowthRun.MostBlocks));
 
+    private static readonly Setting<int> Class = new(
+        "--class", "Measures instead a class of this many clients that start together and then pay at once.", "N", null,
+        Texts.Number(FewestClients, Limits.Members));
+
+    private static readonly Setting<int> Simulate = new(
+        "--simulate", "With --class: uses the simulator, with two processors slowed down by this factor.", "FACTOR",
+        null, Texts.Number(1, 1_000));
+
+    private static readonly Option<bool> Upgraded = new("--upgraded")
+    {
+        Description = "Compares plain transfers on a format 3 ledger with those on a format 2 ledger.",
+    };
+
     private static readonly Option<bool> Json = CommonSettings.Json();
 
     /// <summary>Makes the command.</summary>
@@ -99,6 +114,9 @@ internal static class BenchCommand
             scripts/bench --clients 10 --peers postgres
             scripts/bench --clients 3 --against ../older
             scripts/bench --clients 3 --tls
+            scripts/bench --clients 3 --upgraded
+            scripts/bench --class 30 --against ../older
+            scripts/bench --class 256 --simulate 1
             scripts/bench --stranger
             scripts/bench --growth --blocks 1000,100000
             scripts/bench --pow
@@ -109,7 +127,7 @@ internal static class BenchCommand
             [
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option,
-                Json,
+                Class.Option, Simulate.Option, Upgraded, Json,
             ],
             RunAsync);
         command.Options.Add(new HelpOption());
@@ -121,14 +139,13 @@ internal static class BenchCommand
         SettingsReader settings = context.Settings;
         int[] clients = settings.Read(Clients) ?? [];
         string data = settings.Read(Data) ?? Path.GetTempPath();
-        LogLevel level = context.IsLogLevelGiven
-            ? context.LogLevel
-            : LogLevel.Warning;
+        LogLevel level = context.IsLogLevelGiven ? context.LogLevel : LogLevel.Warning;
         bool isTls = settings.Read(Tls);
         bool isStranger = settings.Read(Stranger);
         int connections = settings.Read(Connections);
         BenchOptions options = new(
-            data, settings.Read(Seconds), settings.Read(Rounds), settings.Read(Peers) is not null, level, isTls);
+            data, settings.Read(Seconds), settings.Read(Rounds), settings.Read(Peers) is not null, level, isTls,
+            settings.Read(Upgraded));
         bool isGrowth = settings.Read(Growth);
         int[] blocks = settings.Read(Blocks) ?? [];
         if (settings.IsGiven(Blocks) && !isGrowth)
@@ -136,16 +153,19 @@ internal static class BenchCommand
             settings.Fault("--blocks: lengths of ledgers are measured with --growth only");
         }
 
-        Checkout? other = settings.Read(Against) is { } folder ? Checkout.At(folder) : isTls ? Checkout.Own : null;
+        Checkout? other = settings.Read(Against) is { } folder ? Checkout.At(folder)
+            : isTls || options.Upgraded ? Checkout.Own : null;
         bool asJson = settings.Read(Json);
         bool isPow = settings.Read(Pow);
         bool isRecovery = settings.Read(Recovery);
         int backup = settings.Read(Backup);
-        bool[] kinds = [isPow, isGrowth, isTls, isStranger, isRecovery, backup > 0, settings.IsGiven(Against)];
+        (int members, int slowdown) = ReadClass(settings);
+        bool isClassOrAgainst = members > 0 || settings.IsGiven(Against);
+        bool[] kinds = [isPow, isGrowth, isTls, isStranger, isRecovery, backup > 0, options.Upgraded, isClassOrAgainst];
         if (kinds.Count(static isWanted => isWanted) > 1)
         {
             settings.Fault(
-                "--pow, --growth, --tls, --stranger, --recovery, --backup and --against: "
+                "--pow, --growth, --tls, --stranger, --recovery, --backup, --upgraded, --class and --against: "
                     + "one thing is measured at a time");
         }
 
@@ -162,6 +182,8 @@ internal static class BenchCommand
         {
             options = options with { Data = scratch.FullName };
             return isGrowth ? await GrowAsync(options, blocks, asJson, context.Stopping)
+                : slowdown > 0 ? ClassCommand.Simulate(members, slowdown, asJson)
+                : members > 0 ? await ClassCommand.RunAsync(options, members, other, asJson, context.Stopping)
                 : isStranger ? await BotherAsync(options, connections, asJson, context.Stopping)
                 : backup > 0 ? await BackUpAsync(options, backup, asJson, context.Stopping)
                 : isRecovery ? await RecoverAsync(options, asJson, context.Stopping)
@@ -201,6 +223,7 @@ internal static class BenchCommand
         {
             ComparisonResult result = await new Comparison(options, number, other, Tell).RunAsync(cancellation);
             foreach (string line in asJson ? [result.ToJson()]
+                : options.Upgraded ? result.Lines("format 3", "format 2")
                 : options.Tls ? result.Lines("TLS", "plain") : result.Lines("here", "there"))
             {
                 Console.Out.WriteLine(line);
@@ -253,6 +276,16 @@ internal static class BenchCommand
         }
 
         return ExitCode.Done;
+    }
+
+    private static (int Members, int Slowdown) ReadClass(SettingsReader settings)
+    {
+        if (settings.IsGiven(Simulate) && (!settings.IsGiven(Class) || settings.IsGiven(Against)))
+        {
+            settings.Fault("--simulate: needs --class, and cannot be combined with --against");
+        }
+
+        return (settings.Read(Class), settings.Read(Simulate));
     }
 
     private static int RunPow(BenchOptions options, bool asJson, CancellationToken cancellation)

@@ -80,6 +80,13 @@ internal sealed class BenchNetwork : IAsyncDisposable
         try
         {
             await network.StartBankAsync(cancellation);
+            if (options.Upgraded)
+            {
+                await using ChildProcess admin =
+                    checkout.Start("the upgrade", "admin", "--data", options.Data, "upgrade", "--yes");
+                await admin.ReadAsync(Patience, cancellation);
+            }
+
             foreach (string[] names in Share(clients))
             {
                 network._loads.Add(network.StartLoad(names, batch));

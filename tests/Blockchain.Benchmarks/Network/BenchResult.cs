@@ -61,6 +61,9 @@ internal sealed record BenchResult
     /// <summary>What the processes used, one transfer per critical section.</summary>
     public required IReadOnlyList<ProcessUse> Processes { get; init; }
 
+    /// <summary>An uncontended transfer in PostgreSQL, in microseconds, if that was measured.</summary>
+    public (double P50, double P99) PostgresLatency { get; init; }
+
     /// <summary>Whether all chains are right and equal the bank's.</summary>
     public required bool ChainsEqual { get; init; }
 
@@ -90,6 +93,10 @@ internal sealed record BenchResult
             if (Postgres is { } postgres)
             {
                 Write(json, "postgres", "advisoryLock", postgres);
+                json.WriteStartObject("postgresLatency");
+                json.WriteNumber("p50_us", Math.Round(PostgresLatency.P50, 1));
+                json.WriteNumber("p99_us", Math.Round(PostgresLatency.P99, 1));
+                json.WriteEndObject();
             }
 
             json.WriteEndObject();

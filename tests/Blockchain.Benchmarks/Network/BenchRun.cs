@@ -19,6 +19,7 @@ internal sealed class BenchRun(BenchOptions options, int clients, PostgresPeer? 
     private readonly List<(double, double)> _unbatched = [];
     private readonly List<(double, double)> _batched = [];
     private readonly List<(double, double)> _postgres = [];
+    private readonly List<(double P50, double P99)> _postgresLatencies = [];
     private readonly List<Latency> _latencies = [];
     private readonly List<SectionCost> _busy = [];
     private readonly List<SectionCost> _alone = [];
@@ -46,6 +47,7 @@ internal sealed class BenchRun(BenchOptions options, int clients, PostgresPeer? 
                 if (postgres is not null)
                 {
                     _postgres.Add((rate, await postgres.MeasureAsync(options.Seconds, cancellation)));
+                    _postgresLatencies.Add(await postgres.MeasureLatencyAsync(options.Seconds / 5, cancellation));
                 }
             }
         }, cancellation);
@@ -123,6 +125,9 @@ internal sealed class BenchRun(BenchOptions options, int clients, PostgresPeer? 
         Unbatched = Compared.Of(_unbatched),
         Batched = Compared.Of(_batched),
         Postgres = postgres is null ? null : Compared.Of(_postgres),
+        PostgresLatency = (
+            Stats.Median(_postgresLatencies.Select(latency => latency.P50)),
+            Stats.Median(_postgresLatencies.Select(latency => latency.P99))),
         Latency = new Latency(
             Of(latency => latency.P50), Of(latency => latency.P99), Of(latency => latency.TripUs),
             Of(latency => latency.CommitUs), Of(latency => latency.FloorUs), Of(latency => latency.Ratio)),

@@ -22,6 +22,11 @@ internal static class BenchText
             $"  one transfer alone: p50 {latency.P50:0} us, p99 {latency.P99:0} us; floor {latency.FloorUs:0} us ")
             + Text($"(2 round trips of {latency.TripUs:0} us, 1 commit of {latency.CommitUs:0} us), ")
             + Text($"p50 is {latency.Ratio:0.00} times that");
+        if (result is { Postgres: not null, PostgresLatency: var (p50, p99) })
+        {
+            yield return Text($"  one transfer alone in PostgreSQL: p50 {p50:0} us, p99 {p99:0} us");
+        }
+
         yield return result.ChainsEqual
             ? Text($"  verified: all chains equal the bank's and are good; {result.Blocks:N0} blocks in two ledgers")
             : "  WRONG: the chains are not all good and equal to the bank's";

@@ -27,6 +27,13 @@ internal sealed class Checkout
     {
         string name = Path.GetFileName(typeof(Checkout).Assembly.Location);
         string benchmarks = Path.Combine(folder, "tests", "Blockchain.Benchmarks", Output);
+        string precompiled = Path.Combine(folder, "artifacts", "bench");
+        if (File.GetLastWriteTimeUtc(Path.Combine(precompiled, name))
+            > File.GetLastWriteTimeUtc(Path.Combine(benchmarks, name)))
+        {
+            benchmarks = precompiled;
+        }
+
         if (File.Exists(Path.Combine(benchmarks, Program)))
         {
             return Beside(Path.Combine(benchmarks, name));

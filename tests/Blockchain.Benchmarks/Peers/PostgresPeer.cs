@@ -67,9 +67,16 @@ internal sealed class PostgresPeer : IAsyncDisposable
     public async Task<double> MeasureAsync(TimeSpan duration, CancellationToken cancellation)
     {
         Stopwatch watch = Stopwatch.StartNew();
-        long[] done = await Task.WhenAll(Enumerable.Range(1, Contenders).Select(
+        List<long>[] done = await Task.WhenAll(Enumerable.Range(1, Contenders).Select(
             contender => Task.Run(() => ContendAsync(contender, watch, duration, cancellation), cancellation)));
-        return done.Sum() / watch.Elapsed.TotalSeconds;
+        return done.Sum(times => times.Count) / watch.Elapsed.TotalSeconds;
+    }
+
+    /// <summary>Latency of an uncontended transfer, in microseconds.</summary>
+    public async Task<(double P50, double P99)> MeasureLatencyAsync(TimeSpan duration, CancellationToken cancellation)
+    {
+        List<long> times = await ContendAsync(1, Stopwatch.StartNew(), duration, cancellation);
+        return (Stats.Percentile(times, 0.5), Stats.Percentile(times, 0.99));
     }
 
     /// <inheritdoc/>
@@ -79,7 +86,7 @@ internal sealed class PostgresPeer : IAsyncDisposable
         await _server.DisposeAsync();
     }
 
-    private async Task<long> ContendAsync(
+    private async Task<List<long>> ContendAsync(
         int contender, Stopwatch watch, TimeSpan duration, CancellationToken cancellation)
     {
         await using NpgsqlConnection connection = await _source.OpenConnectionAsync(cancellation);
@@ -89,11 +96,12 @@ internal sealed class PostgresPeer : IAsyncDisposable
         pay.Parameters.Add(new NpgsqlParameter<long> { TypedValue = 1 });
         pay.Parameters.Add(new NpgsqlParameter<byte[]> { TypedValue = new byte[RecordBytes] });
         await pay.PrepareAsync(cancellation);
-        long done = 0;
-        while (watch.Elapsed < duration)
+        List<long> done = [];
+        while (done.Count == 0 || watch.Elapsed < duration)
         {
+            long start = watch.ElapsedTicks;
             await pay.ExecuteScalarAsync(cancellation);
-            done++;
+            done.Add(watch.ElapsedTicks - start);
         }
 
         return done;

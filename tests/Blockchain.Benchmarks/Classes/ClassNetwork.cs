@@ -1,0 +1,101 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using Blockchain.Benchmarks.Network;
+using Blockchain.Client.Files;
+using Blockchain.Commands.Processes;
+using Blockchain.Host;
+
+namespace Blockchain.Benchmarks.Classes;
+
+/// <summary>A bank and its clients with default options, each in a process of its own.</summary>
+internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDisposable
+{
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(180);
+
+    private readonly HttpClient _http =
+        new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(40) };
+
+    private readonly List<ChildProcess> _processes = [];
+    private string[] _addresses = [];
+    private string _bank = string.Empty;
+
+    public double ProcessorSeconds => _processes.Sum(process => process.Usage().Processor.TotalSeconds);
+
+    public double ClientMiB => Stats.Median(_processes.Skip(1).Select(one => one.Usage().MemoryBytes / 1_048_576.0));
+
+    public async Task StartBankAsync(CancellationToken cancel) =>
+        _bank = await ReadAddressAsync(Start("the bank", "bank", "--with-parent", "--listen", "127.0.0.1:0"), cancel);
+
+    /// <summary>Starts all clients at once, and waits until each has installed a view with all of them.</summary>
+    public async Task JoinAsync(int clients, CancellationToken cancel) => _addresses = await Task.WhenAll(
+        Enumerable.Range(0, clients).Select(async number =>
+        {
+            ChildProcess client = Start(NameOf(number), "client", "--stay", "--bank", _bank, "--name", NameOf(number));
+            string address = await ReadAddressAsync(client, cancel);
+            while ((await ReadAsync(client, cancel)).GetProperty("members").GetArrayLength() < clients)
+            {
+            }
+
+            return address;
+        })).WaitAsync(StartTimeout, cancel);
+
+    /// <returns>Whether the transfer succeeded in time.</returns>
+    public async Task<bool> PayAsync(int client, CancellationToken cancel)
+    {
+        string token = File.ReadAllText(Path.Combine(ClientFolder.PathOf(data, NameOf(client)), "token"));
+        using HttpRequestMessage request = new(HttpMethod.Post, $"{_addresses[client]}/transfers")
+        {
+            Content = JsonContent.Create(new { to = NameOf((client + 1) % _addresses.Length), amount = "0.01" }),
+            Headers = { Authorization = new("Bearer", token.Trim()) },
+        };
+        try
+        {
+            using HttpResponseMessage response = await _http.SendAsync(request, cancel);
+            JsonElement body = await response.Content.ReadFromJsonAsync<JsonElement>(cancel);
+            return body.GetProperty("status").ToString() == "SUCCESS";
+        }
+        catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Runs <c>client -c</c> for one transfer, until the process exits.</summary>
+    public async Task PayOnceAsync(CancellationToken cancel)
+    {
+        await using ChildProcess script = checkout.Start(
+            "the script", "client", "--data", data, "--bank", _bank, "--name", "script", "-c", $"t {NameOf(0)} 0.01");
+        string line = await script.ReadAsync(StartTimeout, cancel);
+        if (!line.Contains("SUCCESS", StringComparison.Ordinal))
+        {
+            throw new CliException(ExitCode.Failed, $"the transfer failed: {line}");
+        }
+    }
+
+    public async Task<int> CountViewsAsync(CancellationToken cancel) =>
+        (await _http.GetFromJsonAsync<JsonElement>($"{_addresses[0]}/queue", cancel)).GetProperty("epoch").GetInt32();
+
+    public async ValueTask DisposeAsync()
+    {
+        _http.Dispose();
+        await Task.WhenAll(_processes.Select(async process =>
+        {
+            await process.KillAsync();
+            await process.DisposeAsync();
+        }));
+    }
+
+    private static string NameOf(int client) => FormattableString.Invariant($"student{client}");
+
+    private static async Task<JsonElement> ReadAsync(ChildProcess process, CancellationToken cancel) =>
+        JsonElement.Parse(await process.ReadAsync(StartTimeout, cancel));
+
+    private static async Task<string> ReadAddressAsync(ChildProcess process, CancellationToken cancel) =>
+        (await ReadAsync(process, cancel)).GetProperty("address").ToString();
+
+    private ChildProcess Start(string title, params string[] arguments)
+    {
+        _processes.Add(checkout.Start(title, [.. arguments, "--json", "--data", data]));
+        return _processes[^1];
+    }
+}
