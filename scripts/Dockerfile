@@ -2,7 +2,7 @@
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
 COPY . .
-RUN dotnet publish src/Blockchain.Cli -c Release -o /app
+RUN dotnet publish src/Blockchain.Cli -c Release --use-current-runtime -p:Precompile=true -o /app
 
 FROM mcr.microsoft.com/dotnet/aspnet:10.0
 COPY --from=build /app /app

@@ -1,6 +1,7 @@
 # Sourced by the scripts beside it: finds the checkout, checks for the SDK, builds.
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
-cli="$root/src/Blockchain.Cli/bin/Release/net10.0/blockchain.dll"
+precompiled="$root/artifacts/program"
+cli="$precompiled/blockchain.dll"
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_SKIP_FIRST_TIME_EXPERIENCE=1
 
 fail() {
@@ -51,6 +52,25 @@ build() {
         cat "$log" >&2
         fail "the build failed; what the compiler said stands above."
     fi
+}
+
+# Publishes the program to $precompiled, with native code for a fast start. Where the ReadyToRun compiler cannot be
+# restored or run, this falls back to a plain build.
+precompile() {
+    next="$precompiled.next"
+    rm -rf "$next"
+    [ ! -t 2 ] || echo "${0##*/}: building, which takes a minute or two the first time" >&2
+    if ! DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x4000000 dotnet publish "$root/src/Blockchain.Cli" -c Release \
+        --use-current-runtime -p:Precompile=true -o "$next" -v quiet --nologo \
+        >"$root/artifacts/precompile.log" 2>&1 </dev/null; then
+        build "$root/src/Blockchain.Cli"
+        echo "${0##*/}: precompilation failed, so commands start more slowly. See artifacts/precompile.log." >&2
+        rm -rf "$next"
+        cp -R "$root/src/Blockchain.Cli/bin/Release/net10.0" "$next"
+    fi
+    # Running processes have the old files mapped, so those must be replaced rather than overwritten.
+    rm -rf "$precompiled"
+    mv "$next" "$precompiled"
 }
 
 # Reads lines of "PROGRAM DEBIAN_PACKAGE..." and installs the packages of the programs that are missing. Installing

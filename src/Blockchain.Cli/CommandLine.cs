@@ -23,7 +23,7 @@ public static class CommandLine
                 $"'{damaged}' is not UTF-8, so characters were lost. Convert it to UTF-8.");
         }
 
-        RootCommand root = Create();
+        RootCommand root = Create(arguments.FirstOrDefault());
         arguments = arguments is ["help", .. string[] verb] ? [.. verb, "--help"] : arguments;
 
         // '@FILE' is for the verb. The parser would put the words of the file in its place.
@@ -92,10 +92,10 @@ public static class CommandLine
         _ => "failed",
     };
 
-    private static RootCommand Create()
+    private static RootCommand Create(string? subcommand)
     {
         RootCommand root = new();
-        foreach (Command verb in All.Verbs())
+        foreach (Command verb in All.For(subcommand))
         {
             root.Subcommands.Add(verb);
         }

@@ -30,4 +30,13 @@ public static class All
         FreshVerb.Create(),
         CompletionVerb.Create(),
     ];
+
+    /// <summary>The subcommands needed to parse a command line that starts with this word. Creating all of them loads
+    /// the simulator, the lab and the open network, which a bank or client never uses.</summary>
+    internal static IEnumerable<Command> For(string? subcommand) => subcommand switch
+    {
+        "bank" => [BankVerb.Create()],
+        "client" => [ClientVerb.Create()],
+        _ => Verbs(),
+    };
 }

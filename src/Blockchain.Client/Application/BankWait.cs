@@ -88,7 +88,8 @@ internal sealed class BankWait(
                 refusal = Report(reason is null ? null : $"the bank is not accepting transfers: {reason}", refusal);
             }
 
-            await Task.Delay(LookAgain, time, cancellationToken);
+            // A join normally takes a few round trips, and a one-shot command waits for it.
+            await Task.Delay(waited < Doubt ? LookAgain / 10 : LookAgain, time, cancellationToken);
         }
 
         return null;

@@ -35,8 +35,13 @@ internal static class ClientEndpoints
             .WithSummary("Streams each protocol step as server-sent events.");
         routes.MapTransfers();
         routes.MapAccount();
-        routes.Map(ClientRoutes.Link, LinkAsync).ExcludeFromDescription();
     }
+
+    /// <summary>Accepts peer links. This goes before routing, which compiles every handler on its first request: most
+    /// clients never serve anything else.</summary>
+    public static void UsePeerLinks(this IApplicationBuilder app, PeerLinks peers) => app.MapWhen(
+        context => context.Request.Path == ClientRoutes.Link || context.Request.Path == $"{ClientRoutes.Link}/",
+        link => link.Run(async context => await (await LinkAsync(context, peers)).ExecuteAsync(context)));
 
     private static async Task<IResult> ChainAsync(
         HttpRequest request, ClientApplication app, long from = 0, int limit = DefaultLimit)
