@@ -23,8 +23,9 @@ internal sealed class BankMonitor
 
     public bool IsHeartbeatDue => IsUp && NowMs >= _nextMs;
 
-    /// <summary>Counts heartbeats instead of time, so that a pause of this client is not blamed on the bank.</summary>
-    public bool IsSilent => _unanswered >= Math.Max(MinUnanswered, ((_leaseMs / 3) + GraceMs) / PeriodMs);
+    /// <summary>Counts heartbeats instead of time, so that a pause of this client is not blamed on the bank. A long
+    /// lease does not extend it: a standby that takes over expects the members within a second.</summary>
+    public bool IsSilent => _unanswered >= MinUnanswered + (GraceMs / PeriodMs);
 
     /// <summary>The time to add to a timeout, given late answers and late ticks; zero on a quiet system.</summary>
     public long GraceMs => _delay.GraceMs(NowMs);

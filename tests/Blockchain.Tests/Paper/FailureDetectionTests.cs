@@ -44,8 +44,8 @@ public sealed class FailureDetectionTests
 
     [Theory]
     [InlineData(3_000, 1_000)]
-    [InlineData(60_000, 20_000)]
-    public void A_client_waits_for_the_bank_for_a_third_of_the_lease(int leaseMs, long expectedMs)
+    [InlineData(60_000, 1_000)]
+    public void A_long_lease_does_not_delay_failover(int leaseMs, long expectedMs)
     {
         BankMonitor monitor = new();
         monitor.SetLease(leaseMs);
