@@ -51,7 +51,7 @@ internal sealed partial class PeerLinks
         _logger = logger;
         _stop = lifetime.ApplicationStopping;
         _messages = meter.CreateCounter<long>(
-            "blockchain_messages_sent", description: "Messages of mutual exclusion sent to other members, by kind.");
+            "blockchain_messages_sent", description: "Mutual exclusion messages sent to peers, by kind.");
         _controlMessages = meter.CreateCounter<long>(
             "blockchain_control_messages_sent", description: "Acknowledgements and heads sent to other members.");
         meter.CreateObservableCounter(

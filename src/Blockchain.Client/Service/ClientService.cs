@@ -190,9 +190,8 @@ internal sealed partial class ClientService(
         if (isOther || input is ClientInput.JoinFailed { Reason: JoinRefusal.OtherLedger })
         {
             throw new StoreFaultException(
-                $"the data folder {folder.Path} belongs to another ledger than that of the bank at {BankAddress}. "
-                + "Give the address of its own bank, or another --name. To begin anew, 'blockchain fresh' puts "
-                + "everything aside.");
+                $"the data folder {folder.Path} belongs to another ledger, not to the bank at {BankAddress}. Use the "
+                    + "address of its own bank, or another --name. To start over, run 'blockchain fresh'.");
         }
 
         if (answer is null)
@@ -206,8 +205,9 @@ internal sealed partial class ClientService(
     }
 
     [LoggerMessage(EventId = 2026, EventName = "ClientStarted", Level = LogLevel.Information,
-        Message = "client {Name} starts, life {Incarnation}, {Blocks} blocks stored, {Intents} transfers unfinished, "
-            + "listens at {Endpoint}, bank {Bank}")]
+        Message =
+            "client {Name} starting, incarnation {Incarnation}, {Blocks} blocks stored, {Intents} transfers pending, "
+                + "listening at {Endpoint}, bank {Bank}")]
     private partial void LogStarts(
         string name, long incarnation, long blocks, int intents, string endpoint, string bank);
 

@@ -76,7 +76,7 @@ public sealed partial class ClientProcess
         {
             case PeerMessage.Request request when request.Token.Client != from || request.Token.Clock > messageClock:
             case PeerMessage.Release release when release.Token.Client != from:
-                Mute(from, $"it speaks for another: {message.Name}");
+                Mute(from, $"it sent a message on behalf of another client: {message.Name}");
                 break;
             case PeerMessage.Request request:
                 OnRequest(from, messageClock, request);
@@ -89,7 +89,7 @@ public sealed partial class ClientProcess
                 OnRelease(from, release);
                 break;
             default:
-                Mute(from, $"{message.Name} has no place on the link");
+                Mute(from, $"{message.Name} is not allowed on this link");
                 break;
         }
     }

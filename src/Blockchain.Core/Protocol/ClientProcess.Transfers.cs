@@ -254,7 +254,7 @@ public sealed partial class ClientProcess
                 Tell(new ClientEvent.Refused(own.Token, refused.Reason));
                 Alarm(
                     Chain.SettledCount, Ledger.Head, default, null,
-                    $"the bank refused request {own.Token} for good: {refused.Reason}");
+                    $"the bank permanently refused request {own.Token}: {refused.Reason}");
                 return;
         }
     }
