@@ -8,18 +8,28 @@ namespace Blockchain.Cli.Ledgers;
 /// and never changes the encoding.</summary>
 internal static class OutputFile
 {
+    private static readonly string[] DataFiles = ["bank.key", "ledger.db", "chain.log", "node.db"];
+
     /// <summary>Creates the option. Its value is null for standard output.</summary>
     public static Setting<string?> Setting() => new(
         "--output", "Write to this file instead of standard output. It is replaced only on success.", "FILE", null,
         text => text == "-" ? null : Texts.Path(text));
 
     /// <summary>Writes to a temporary file, then puts the complete result at <paramref name="path"/>.</summary>
-    public static async Task WriteAsync(string path, Func<Stream, Task> write)
+    /// <param name="source">What is being read, which must not be replaced.</param>
+    public static async Task WriteAsync(string path, string source, Func<Stream, Task> write)
     {
         FileInfo target = new(path);
         if (Directory.Exists(path) || target.Directory is not { Exists: true })
         {
             throw new CliException(ExitCode.Usage, $"--output '{path}': name a file in an existing directory.");
+        }
+
+        string real = RealPath(path);
+        if (File.Exists(real) && (real == RealPath(source) || IsDataFolder(Path.GetDirectoryName(real)!)))
+        {
+            throw new CliException(
+                ExitCode.Usage, $"--output '{path}' would replace the source or a file in a data folder.");
         }
 
         // Renaming over a link, a device or a pipe would replace it. The last two look like empty files.
@@ -54,4 +64,10 @@ internal static class OutputFile
             File.Delete(temporary);
         }
     }
+
+    private static string RealPath(string path) =>
+        (File.Exists(path) ? File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName : null)
+            ?? Path.GetFullPath(path);
+
+    private static bool IsDataFolder(string folder) => DataFiles.Any(name => File.Exists(Path.Combine(folder, name)));
 }

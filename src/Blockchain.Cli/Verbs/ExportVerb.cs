@@ -45,7 +45,7 @@ public static class ExportVerb
         LedgerSource source = await LedgerSources.FindOne(text, folders).ResolveAsync(cancellation);
         if (path is not null)
         {
-            await OutputFile.WriteAsync(path, file => source.ExportAsync(file, cancellation));
+            await OutputFile.WriteAsync(path, text, file => source.ExportAsync(file, cancellation));
             return ExitCode.Done;
         }
 

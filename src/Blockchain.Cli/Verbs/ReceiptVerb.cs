@@ -41,7 +41,8 @@ public static class ReceiptVerb
                 byte[] line = [.. receipt.ToBytes(), (byte)'\n'];
                 await (path is null
                     ? Console.Out.WriteAsync(Encoding.ASCII.GetString(line))
-                    : OutputFile.WriteAsync(path, file => file.WriteAsync(line).AsTask()));
+                    : OutputFile.WriteAsync(
+                        path, context.Parsed.GetRequiredValue(source), file => file.WriteAsync(line).AsTask()));
                 return ExitCode.Done;
             });
     }

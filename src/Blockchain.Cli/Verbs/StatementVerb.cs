@@ -46,7 +46,8 @@ internal sealed class StatementVerb
             .FindOne(context.Parsed.GetRequiredValue(_source), DataFolders.Find(data)).ResolveAsync(context.Stopping);
         StatementBuilder statement = await VerifiedStatement.ReadAsync(
             source, context.Parsed.GetRequiredValue(_name), period, context.Stopping);
-        foreach (string note in new[] { source.Note, statement.Caveat }.OfType<string>())
+        foreach (string note in new[] { source.Note, period.To is null ? statement.Extent : statement.Caveat }
+            .OfType<string>())
         {
             await Console.Error.WriteLineAsync(note);
         }
@@ -54,7 +55,8 @@ internal sealed class StatementVerb
         string text = format.Render(statement.Build());
         await (path is null
             ? Console.Out.WriteAsync(text)
-            : OutputFile.WriteAsync(path, file => file.WriteAsync(Encoding.UTF8.GetBytes(text)).AsTask()));
+            : OutputFile.WriteAsync(
+                path, source.Title, file => file.WriteAsync(Encoding.UTF8.GetBytes(text)).AsTask()));
         return ExitCode.Done;
     }
 

@@ -24,14 +24,19 @@ public sealed class StatementBuilder
         _names = [.. ledger.Accounts.Select(each => each.Name)];
         (Ranges, Money earlier) = ledger.Bookings.Find(account, count, period.FromMs, period.UntilMs);
         _opening = earlier.Minor;
+        string latest = "the bank's latest time in this copy of the ledger is "
+            + $"{Period.TimeOf(ledger.Bookings.LatestMs):yyyy-MM-dd HH:mm} UTC";
+        Extent = $"up to block {count - 1}: {latest}.";
         Caveat = period.To is null || ledger.Bookings.LatestMs >= period.UntilMs
             ? null
-            : $"not final: the bank's latest time in this copy of the ledger is "
-                + $"{Period.TimeOf(ledger.Bookings.LatestMs):yyyy-MM-dd HH:mm} UTC, before the end of {period.To:O}.";
+            : $"not final: {latest}, before the end of {period.To:O}.";
     }
 
     /// <summary>The blocks to add, in ascending order.</summary>
     public IReadOnlyList<(long From, int Count)> Ranges { get; }
+
+    /// <summary>Says how far this copy of the ledger reaches.</summary>
+    public string Extent { get; }
 
     /// <summary>Set if later blocks could still fall into the period. It is kept out of the statement, whose content
     /// must not depend on when it was made.</summary>
