@@ -62,6 +62,7 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
             .MinimumLevel.Is(Convert(level))
             .MinimumLevel.Override(Platform, Convert(level > LogLevel.Warning ? level : LogLevel.Warning))
             .Filter.ByExcluding(IsPortInUse)
+            .Filter.ByExcluding(IsUnhealthyProbe)
             .WriteTo.File(
                 AsJson ? new JsonFormatter(renderMessage: true) : new LogLine(),
                 file,
@@ -92,6 +93,10 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
 
     // A client's prompt or script reports its protocol events itself.
     private static bool IsClientEvent(LogEvent entry) => LogLine.EventOf(entry)?.Id is >= 2000 and < 2020;
+
+    // The framework logs an error for every probe of a process that is not ready. The cause has its own event.
+    private static bool IsUnhealthyProbe(LogEvent entry) => entry is { Level: LogEventLevel.Error, Exception: null }
+        && entry.Properties.ContainsKey("HealthStatus");
 
     private bool IsForPeople(LogEvent entry) =>
         entry.Level >= Convert(Spoken) && entry.Exception is null && !Matching.FromSource(Platform)(entry)

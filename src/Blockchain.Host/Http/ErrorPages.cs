@@ -17,7 +17,13 @@ public static partial class ErrorPages
     public static void Use(
         WebApplication app, ILogger logger, Func<Exception?, IResult?> known, Func<HttpRequest, string?> expected)
     {
-        app.UseExceptionHandler(pages => pages.Run(context => ExplainAsync(context, logger, known, expected)));
+        app.UseExceptionHandler(new ExceptionHandlerOptions
+        {
+            ExceptionHandler = context => ExplainAsync(context, logger, known, expected),
+
+            // A bad request or a timeout is not an error of this process, and the handler logs those that are.
+            SuppressDiagnosticsCallback = static _ => true,
+        });
         app.UseStatusCodePages(static context => ForStatus(context.HttpContext).ExecuteAsync(context.HttpContext));
     }
 
