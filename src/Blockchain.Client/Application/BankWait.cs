@@ -118,6 +118,12 @@ internal sealed class BankWait(
 
             if (!isReachable)
             {
+                // A client that is refused, for example because it was suspended, closes its link itself.
+                if ((await _queries.StatusAsync()).Phase == ClientPhase.Stopped && !done.IsCompleted)
+                {
+                    throw new OperationCanceledException("the client has stopped");
+                }
+
                 Notice(away);
             }
             else if (notice is not null && time.GetElapsedTime(reportedAt) >= ReportEvery)

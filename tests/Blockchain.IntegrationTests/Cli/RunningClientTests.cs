@@ -37,6 +37,7 @@ public sealed class RunningClientTests : IAsyncLifetime
             ("queue", "empty"), ("why", "no request"), ("all", "20.00"), ("clock", "Member"), ("peers", "no other"),
             ("history", "Bob's #12"), ("verify", "verified"), ("log", "client.log"), ("help", "cancel"),
             ("statement", "closing balance"), ("clear; b", "8.00"), ("b; exit", "8.00"),
+            ("withdraw 1 --dry-run", "READY"), ("refund 0", "exit 1"),
         ];
         CommandTable.All.Should().OnlyContain(spec => cases.Any(each => each.Command.Contains(spec.Name)));
 
@@ -79,6 +80,22 @@ public sealed class RunningClientTests : IAsyncLifetime
         result.Output.Should().Match("*lunch*alice  9.00*READY*");
         (await bank.GetLedgerAsync(0, 1, default)).Head.Should().Be(head);
         (await RunAsync("bob", "b; t alice 11")).Output.Should().EndWith("11.00 -> 0.00");
+    }
+
+    [Fact]
+    public async Task A_script_that_is_suspended_while_it_waits_says_so()
+    {
+        await using ProcessRunner alice = ProcessRunner.Start(
+            _data, [.. Client("alice"), "--hold", "60s", "-c", "t bob 1"]);
+        await Conditions.UntilAsync(
+            async () => (await InProcess.RunAsync(_data, "admin", "status")).Output.Contains("held by alice"),
+            "alice holds the lock", ProcessRunner.Patience);
+
+        await InProcess.RunAsync(_data, "admin", "suspend", "alice");
+
+        RunResult result = await alice.WaitForExitAsync();
+        result.ExitCode.Should().Be(1, result.ToString());
+        result.Errors.Should().Contain("suspended");
     }
 
     private string[] Client(string name) => ["client", "--name", name, "--bank", _bank.Address.ToString()];
