@@ -33,6 +33,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             OperatorOrder.Deposit order = new(account.Id, amount, id, memo, body.Key ?? string.Empty);
             if (bank.Ledger.FindPaid(Limits.Bank, order.Key) is not { } first)
             {
+                ThrowIfLookalike(bank.Ledger, order);
                 return Book(bank, order, body.Confirm) with { Txid = id.ToString() };
             }
 
@@ -87,6 +88,20 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
                     + $"client: {string.Join(", ", BankStatus.Names(bank, older))}. Upgrade and start those clients "
                     + "first, or have the operator run 'admin upgrade --yes', which locks them out until they upgrade. "
                     + "Nothing was changed.");
+        }
+    }
+
+    // The bank cannot take a deposit back, so any resemblance is an error and not just a warning.
+    private static void ThrowIfLookalike(LedgerState ledger, OperatorOrder.Deposit order)
+    {
+        string form = KeyForms.Similar(order.Key);
+        if (ledger.KeyedDeposits.FirstOrDefault(each => (each.To, each.Amount) == (order.Account, order.Amount)
+            && KeyForms.Similar(each.PaymentKey) == form) is { } first)
+        {
+            throw Conflict(
+                "key-lookalike",
+                $"'{order.Key}' seems to be deposited already as '{first.PaymentKey}'. Use that key, or a clearly "
+                    + "different one to deposit again.");
         }
     }
 

@@ -91,7 +91,8 @@ internal static class BankBackup
         }
 
         return await RunningBank.CallAsync(
-            bank, DownloadAsync, "If its ledger is in PostgreSQL, name the database with --store.");
+            bank, DownloadAsync,
+            "Stop a bank older than 0.4.0 first. For a ledger in PostgreSQL, name the database with --store.");
 
         // Blocks never change, so reading up to a checkpoint page by page gives a consistent snapshot.
         async Task<bool> DownloadAsync(IBankAdmin admin, Uri address)

@@ -89,7 +89,8 @@ internal static class LedgerDiff
         static void Fail(AuditFault fault) => throw new IntegrityException(fault.Index, fault.Explanation);
     }
 
-    private static string Describe(Block block, Wording names) => block is Block.Payment { Transfer: var t } payment
-        ? $"{t.Id}  {names.Of(t)}: {Wording.Of(payment.Outcome)}  {Wording.Plain(t.Memo)}".TrimEnd()
+    private static string Describe(Block block, Wording names) => block.Movement is var (t, outcome)
+        ? $"{t.Id}  {names.Of(t)}: {Wording.Of(outcome)}  {Wording.Plain(t.Memo)}".TrimEnd()
+            + (t.PaymentKey.Length == 0 ? string.Empty : $"  key {Wording.Plain(t.PaymentKey)}")
         : names.Of(block);
 }

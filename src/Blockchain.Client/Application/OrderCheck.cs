@@ -1,5 +1,6 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
 
@@ -38,6 +39,11 @@ internal sealed record OrderCheck(int To)
             return new(to) { Rejection = Rejection.Of(fault.Value), HasInvalidPayee = fault != SubmitFault.NoAccount };
         }
 
+        if (order.Key.Length == 0 && order.Memo.Contains("--key", StringComparison.OrdinalIgnoreCase))
+        {
+            return new(to) { Warning = "--key is part of the memo, so this transfer has no idempotency key." };
+        }
+
         Transfer[] matches = order.Key.Length == 0 ? [] : [.. keys.Matching(order.Key)];
         return matches.Length == 0 ? new(to)
             : Array.Find(matches, match => match.PaymentKey == order.Key) is { } original
@@ -68,7 +74,9 @@ internal sealed record OrderCheck(int To)
     {
         Func<string, string> form = fromSpreadsheet ? KeyForms.Resaved : KeyForms.Visible;
         Transfer? duplicate = Array.Find(matches, match =>
-            (match.To, match.Amount) == (to, order.Amount) && form(match.PaymentKey) == form(order.Key));
+            (match.To, match.Amount) == (to, order.Amount)
+                && (form(match.PaymentKey) == form(order.Key)
+                    || (fromSpreadsheet && KeyForms.Truncated(match.PaymentKey) == order.Key)));
         if (duplicate is null)
         {
             return new(to)

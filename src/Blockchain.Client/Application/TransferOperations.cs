@@ -110,7 +110,10 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
     {
         if (await FindAsync(id) is TransferResult.Pending pending && await session.CancelAsync(id))
         {
-            return new TransferResult.Cancelled(pending.Transfer);
+            return new TransferResult.Cancelled(pending.Transfer)
+            {
+                Warnings = pending.Transfer.Terms is TransferTerms.Atomic ? ["its whole batch is cancelled."] : [],
+            };
         }
 
         return new TransferResult.Rejected(await FindAsync(id) switch

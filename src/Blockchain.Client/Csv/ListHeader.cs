@@ -39,6 +39,9 @@ internal sealed class ListHeader
     /// <summary>-1 if there is no such column.</summary>
     public int From { get; }
 
+    /// <summary>-1 if there is no such column. It is only checked for mixed values.</summary>
+    public int Currency => At("currency");
+
     /// <exception cref="InvalidDataException">There is no usable heading row.</exception>
     public static ListHeader Find(string text)
     {

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Blockchain.Client.Application;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Csv;
 
@@ -7,7 +8,9 @@ namespace Blockchain.Client.Csv;
 internal sealed partial class RowReader(ListHeader header)
 {
     private const string FormatAsText = "Format the key column as text and enter the original keys.";
+    private readonly HashSet<int> _splitLines = [];
     private (string Sign, int Line)? _currency;
+    private bool _hasTextAfterAmount;
 
     public BatchRow Read(CsvRecord record)
     {
@@ -25,6 +28,12 @@ internal sealed partial class RowReader(ListHeader header)
         }
 
         (string? splitError, string? splitWarning) = CheckSplitAmount(record);
+        _hasTextAfterAmount |= record[header.Amount + 1].Any(char.IsLetter) && splitWarning is null;
+        if (splitWarning is not null)
+        {
+            _splitLines.Add(record.Line);
+        }
+
         string? keyError = MangledKey().IsMatch(key)
             ? $"the key {key} was rewritten by a spreadsheet. {FormatAsText}"
             : null;
@@ -35,6 +44,11 @@ internal sealed partial class RowReader(ListHeader header)
         return new BatchRow(
             record.Line, order, splitError ?? keyError, splitWarning ?? keyWarning, from.Length == 0 ? null : from);
     }
+
+    /// <summary>Once all rows are read: a possibly split amount is an error if other rows show that the next column
+    /// does not hold numbers.</summary>
+    public BatchRow Review(BatchRow row) =>
+        _hasTextAfterAmount && _splitLines.Contains(row.Line) ? row with { Error = row.Warning } : row;
 
     /// <summary>How many lines of a record have a payee, an amount and a key when read on their own.</summary>
     public int CountTransferLines(CsvRecord record) =>
@@ -78,15 +92,18 @@ internal sealed partial class RowReader(ListHeader header)
                 + "decimals. Write it with two decimals, such as 1200.00 or 1.20.";
         }
 
-        if (amount.Currency.Length == 0)
+        string currency = record[header.Currency].Trim() is { Length: > 0 } named
+            ? Rejection.Excerpt(named.ToUpperInvariant())
+            : amount.Currency;
+        if (currency.Length == 0)
         {
             return null;
         }
 
-        (string sign, int line) = _currency ??= (amount.Currency, record.Line);
-        return sign == amount.Currency
+        (string sign, int line) = _currency ??= (currency, record.Line);
+        return sign == currency
             ? null
-            : $"the amount is in {amount.Currency}, but line {line} is in {sign}. A ledger has one currency.";
+            : $"the amount is in {currency}, but line {line} is in {sign}. A ledger has one currency.";
     }
 
     /// <summary>An unquoted comma in an amount shifts the later cells right. The row still fits the headings if its

@@ -42,6 +42,6 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
             titles.Count == 0 ? null : $"ignored lines above the headings: {string.Join(", ", titles)}",
             header.DescribeIgnored(),
         ];
-        return new TransferList(rows, [.. notes.OfType<string>()]);
+        return new TransferList(rows.ConvertAll(reader.Review), [.. notes.OfType<string>()]);
     }
 }

@@ -23,7 +23,9 @@ internal static class CancelCommand
             : pending.Count == 1 ? pending.First().Id : null;
         if (id is not null)
         {
-            return TransferCommand.Render(await app.Transfers.CancelAsync(id.Value), wording);
+            TransferResult result = await app.Transfers.CancelAsync(id.Value);
+            Reply reply = TransferCommand.Render(result, wording);
+            return reply with { Lines = [.. reply.Lines, .. result.Warnings] };
         }
 
         string cause = command.Which is not null ? $"no transfer has the id or key {Rejection.Excerpt(command.Which)}."

@@ -35,8 +35,14 @@ internal static class AccountEndpoints
             .Produces<Payment>(200, "text/event-stream").ProducesProblem(400);
     }
 
-    private static async Task<IResult> BalanceAsync(ClientApplication app, CancellationToken cancellation)
+    private static async Task<IResult> BalanceAsync(
+        HttpRequest request, ClientApplication app, CancellationToken cancellation)
     {
+        if (request.Query.Count > 0)
+        {
+            return Problems.BadRequest("/balance takes no parameters. Use /statement for other accounts or dates.");
+        }
+
         if (await app.Wait().ReadyAsync(Needs.Bank, cancellation) is { } unreachable)
         {
             return unreachable.ToProblem();
@@ -54,8 +60,14 @@ internal static class AccountEndpoints
     }
 
     private static async Task<IResult> HistoryAsync(
-        ClientApplication app, CancellationToken cancellation, long from = 0, int limit = DefaultLimit)
+        HttpRequest request, ClientApplication app, CancellationToken cancellation, long from = 0,
+        int limit = DefaultLimit)
     {
+        if (request.Query.Keys.Except(["from", "limit"], StringComparer.OrdinalIgnoreCase).Any())
+        {
+            return Problems.BadRequest("the only parameters are from and limit.");
+        }
+
         if (from < 0 || limit is < 1 or > MaxLimit)
         {
             return Problems.BadRequest($"'from' is a block index, and 'limit' is from 1 to {MaxLimit}.");

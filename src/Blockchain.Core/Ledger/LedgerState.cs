@@ -18,6 +18,7 @@ public sealed class LedgerState
     private readonly Dictionary<PublicKey, int> _owners = [];
     private readonly TransferIndex _transfers = new();
     private readonly Dictionary<(int Account, string PaymentKey), Transfer> _paid = [];
+    private readonly List<Transfer> _keyedDeposits = [];
     private readonly List<Hash> _hashes = [];
     private readonly RefundIndex _refundable = new();
 
@@ -68,6 +69,9 @@ public sealed class LedgerState
 
     /// <summary>Sum of all balances, which is deposits minus withdrawals.</summary>
     public Money Total { get; private set; }
+
+    /// <summary>The deposits that have an idempotency key, in chain order.</summary>
+    public IReadOnlyList<Transfer> KeyedDeposits => _keyedDeposits;
 
     /// <summary>Sum of all deposits, opening deposits included.</summary>
     public Money Deposits { get; private set; }
@@ -413,6 +417,7 @@ public sealed class LedgerState
             if (deposit.PaymentKey.Length > 0)
             {
                 _paid.Add((Limits.Bank, deposit.PaymentKey), deposit);
+                _keyedDeposits.Add(deposit);
             }
         }
     }

@@ -101,7 +101,7 @@ public sealed partial class Arguments
     // Dashes of any kind before a letter, or a known option with its dashes detached, glued on or replaced.
     [GeneratedRegex(
         @"(?<![^\s#;\p{Cf}])([\p{Pd}\u2212]{1,4}\p{L}\S*|([\p{Pd}\u2212]{1,4}\s|/|__)(key|wait|dry-?run|atomic)(?!\S)"
-        + @"|key[=:]\S*)|(--|[\u2013\u2014])(key|wait|dry-?run|atomic)(?![^\s=])",
+        + @"|key[=:]\S*)|\S{0,20}(--|[\u2013\u2014])(key|wait|dry-?run|atomic)(?![^\s=])",
         RegexOptions.IgnoreCase)]
     private static partial Regex OptionLike();
 

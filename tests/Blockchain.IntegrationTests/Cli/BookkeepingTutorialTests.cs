@@ -36,6 +36,11 @@ public sealed partial class BookkeepingTutorialTests
         result.Output.Should().Contain("assets:ledger:cem");
 
         string export = Path.Combine(data.Path, "ledger.jsonl");
+        string chain = Path.Combine(data.Path, "clients", "ann", "chain.log");
+        (await InProcess.RunAsync(data, "statement", "ann", export, "--output", export)).ExitCode.Should().Be(2);
+        (await InProcess.RunAsync(data, "export", "ann", "--output", chain)).ExitCode.Should().Be(2);
+        (await InProcess.RunAsync(data, "admin", "deposit", "ann", "100", "cash", "--key", "Receipt-1 "))
+            .Errors.Should().Contain("deposited already");
         await File.WriteAllTextAsync(export, (await File.ReadAllTextAsync(export)).Replace("tomatoes", "potatoes"));
         RunResult forged = await InProcess.RunAsync(data, "statement", "ann", export);
         (forged.ExitCode, forged.Output).Should().Be((4, string.Empty));

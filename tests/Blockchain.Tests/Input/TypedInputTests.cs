@@ -67,7 +67,7 @@ public sealed class TypedInputTests : IDisposable
         await _alice.RunAsync("t bob 1 --key märz");
 
         (await _alice.RunAsync("t bob 1 --key ma\u0308rz")).Exit.Should().Be(1);
-        (await _alice.RunAsync("t bob 1 --key März --dry-run")).Output.Should().Match("warning: *märz*READY*");
+        (await _alice.RunAsync("t bob 1 --key “März” --dry-run")).Output.Should().Match("warning: *märz*READY*");
         _alice.Recorded.Should().ContainSingle();
     }
 

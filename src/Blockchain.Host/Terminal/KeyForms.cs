@@ -2,13 +2,13 @@ using System.Globalization;
 using System.Text;
 using ADRaffy.ENSNormalize;
 
-namespace Blockchain.Client.Application;
+namespace Blockchain.Host.Terminal;
 
 /// <summary>
 /// Reduces idempotency keys to forms in which lookalikes are equal. The forms only detect mistakes: the ledger stores
 /// and compares every key exactly as it was given.
 /// </summary>
-internal static class KeyForms
+public static class KeyForms
 {
     private const int SpreadsheetDigits = 15;
 
@@ -49,6 +49,7 @@ internal static class KeyForms
         _ when char.IsWhiteSpace(c) => " ",
         _ when char.GetUnicodeCategory(c) == UnicodeCategory.Format || c is >= '\ufe00' and <= '\ufe0f' => string.Empty,
         _ when char.GetUnicodeCategory(c) == UnicodeCategory.DashPunctuation || c == '\u2212' => "-",
+        '\u201c' or '\u201d' or '\u201e' => "\"",
         '\u2018' or '\u2019' => "'",
         >= '\uff01' and <= '\uff5e' => ((char)(c - '\uff01' + '!')).ToString(),
         _ => (Homoglyphs.IndexOf(c) is >= 0 and var at ? Latin[at] : c).ToString(),
