@@ -83,7 +83,7 @@ internal sealed class BenchNetwork : IAsyncDisposable
             if (options.Upgraded)
             {
                 await using ChildProcess admin =
-                    checkout.Start("the upgrade", "admin", "--data", options.Data, "upgrade", "--yes");
+                    checkout.Start("the upgrade", "admin", "upgrade", "--yes", "--data", options.Data);
                 await admin.ReadAsync(Patience, cancellation);
             }
 
