@@ -83,12 +83,7 @@ internal static class LabGradeVerb
         return ExitCode.Done;
     }
 
-    private static string Cell(Verdict verdict) => verdict.Broken switch
-    {
-        null => $"{verdict.Score}",
-        Rule.Program => "ERROR",
-        _ => verdict.Status,
-    };
+    private static string Cell(Verdict verdict) => verdict.Broken is null ? $"{verdict.Score}" : verdict.GradeStatus;
 
     private static void WriteFeedback(string folder, IReadOnlyList<Verdict> verdicts)
     {

@@ -27,7 +27,7 @@ public sealed class Gradebook : IDisposable
         $"{verdicts.Sum(verdict => verdict.Score)}",
         $"{verdicts.Sum(verdict => verdict.Level.Points)}",
         string.Join(' ', verdicts.Where(verdict => verdict.Broken is not null)
-            .GroupBy(verdict => $"{verdict.Status}: {verdict.Summary}", verdict => verdict.Level.Name)
+            .GroupBy(verdict => $"{verdict.GradeStatus}: {verdict.Summary}", verdict => verdict.Level.Name)
             .Select(same => $"{string.Join(", ", same)} {same.Key}")),
     ]);
 

@@ -34,6 +34,9 @@ public sealed record Verdict(Level Level, string Summary)
     /// <summary>"passed", "FAILED" or "TIMEOUT".</summary>
     public string Status => Broken switch { null => "passed", Rule.Timeout => "TIMEOUT", _ => "FAILED" };
 
+    /// <summary>The status in a gradebook, where a program that does not run is an "ERROR".</summary>
+    public string GradeStatus => Broken == Rule.Program ? "ERROR" : Status;
+
     /// <summary>The failing schedule in a form that can be replayed; null if there is none.</summary>
     public SavedSchedule? Replay => Schedule is null ? null : SavedSchedule.Of(Schedule);
 

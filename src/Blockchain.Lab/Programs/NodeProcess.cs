@@ -217,17 +217,17 @@ public sealed partial class NodeProcess : INode
         _process.WaitForExit(1_000);
         _cancel.ThrowIfCancellationRequested();
         Kill(); // A leftover child process may keep the pipe open.
+        string[] errors = _errors.Finish(MostToEnd);
+        string said = errors.Length > 0 ? $"\nand it printed\n    {string.Join("\n    ", errors)}" : string.Empty;
         if (_isLate)
         {
             return new ProgramFaultException(string.Create(
                 CultureInfo.InvariantCulture,
-                $"no response within {_patience.TotalSeconds} s.\nThe input was\n    {question}\nWrite one line for "
-                + $"each input line, {{}} if there is nothing to do, and flush standard output."));
+                $"no response within {_patience.TotalSeconds} s.\nThe input was\n    {question}{said}\nWrite one "
+                + $"line for each input line, {{}} if there is nothing to do, and flush standard output."));
         }
 
-        string[] errors = _errors.Finish(MostToEnd);
         string code = _process.HasExited ? $" with code {_process.ExitCode}" : string.Empty;
-        string said = errors.Length > 0 ? $"\nand it printed\n    {string.Join("\n    ", errors)}" : string.Empty;
         return new ProgramFaultException($"the program exited{code}.\nThe input was\n    {question}{said}");
     }
 

@@ -192,7 +192,8 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
 
         if (waiting.Queue.Min is var least && least < own)
         {
-            return $"It has received request {least}, but no release from client {least.Client}.";
+            return $"It has received request {least}, but no release from client {least.Client}. If your algorithm "
+                + "defers replies instead of sending releases, check that every deferred reply is sent.";
         }
 
         return Silent(waiting, own, members).FirstOrDefault() is { } silent

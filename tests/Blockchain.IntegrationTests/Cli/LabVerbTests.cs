@@ -53,7 +53,9 @@ public sealed class LabVerbTests : IDisposable
             "--csv", PathOf("grades.csv"), "--reports", PathOf("feedback"));
 
         result.ExitCode.Should().Be(0, result.ToString());
-        File.ReadAllLines(PathOf("grades.csv")).Select(line => line.Split("crash FAILED")[0].TrimEnd('"')).Should()
+        File.ReadAllLines(PathOf("grades.csv"))
+            .Select(line => line.Split(["crash FAILED", "crash ERROR"], StringSplitOptions.None)[0].TrimEnd('"'))
+            .Should()
             .Equal(
                 "submission,crash,total,possible,notes", "\"'=1+1\",0,0,15,", "\"Zoë, B\",15,15,15,", "empty,0,0,15,",
                 "greedy one.py,0,0,15,");

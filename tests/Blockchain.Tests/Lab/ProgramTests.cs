@@ -50,9 +50,12 @@ public sealed class ProgramTests
     public void A_program_that_goes_on_without_an_end_of_its_line_is_ended()
     {
         Verdict verdict = Judge(
-            "import time\n    while True: print(end=' ', flush=True); time.sleep(0.05)", TimeSpan.FromSeconds(1));
+            "import time; print('spinning', file=sys.stderr)\n"
+                + "    while True: print(end=' ', flush=True); time.sleep(0.05)",
+            TimeSpan.FromSeconds(1));
 
         verdict.Summary.Should().Contain("no response within 1 s");
+        verdict.Explanation.Should().Contain("spinning");
     }
 
     [Fact]
