@@ -120,6 +120,8 @@ public static class CommandLine
             (true, null) => "a subcommand is missing.",
             (true, not null) when !unknown.StartsWith('-') =>
                 $"no such subcommand: {unknown}.{Suggest(command, unknown)}",
+            (_, not null) when command.Options.Any(option => option.Name == unknown) =>
+                $"{unknown} must come after '{command.Name}'.",
             (_, not null) when unknown.StartsWith('-') => $"no such option: {unknown}.{Suggest(command, unknown)}",
             (_, not null) => $"unexpected argument: {unknown}.",
             _ when parsed.Errors[0].SymbolResult is OptionResult { IdentifierTokenCount: > 1 } twice =>

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Blockchain.Commands.Settings;
 using Blockchain.Open.Applications.Verbs;
 
 namespace Blockchain.Cli.Verbs;
@@ -35,6 +36,8 @@ public static class All
     /// the simulator, the lab and the open network, which a bank or client never uses.</summary>
     internal static IEnumerable<Command> For(string? subcommand) => subcommand switch
     {
+        // Settings are checked against the names of all subcommands.
+        _ when Configuration.IsPresent => Verbs(),
         "bank" => [BankVerb.Create()],
         "client" => [ClientVerb.Create()],
         _ => Verbs(),

@@ -15,6 +15,10 @@ public static class Configuration
     private const string FileName = "appsettings.json";
     private const int MaxBytes = 1 << 20;
 
+    /// <summary>Whether there is a settings file, or a setting in the environment.</summary>
+    public static bool IsPresent => File.Exists(FileName) || Environment.GetEnvironmentVariables().Keys.Cast<string>()
+        .Any(name => name.Replace("__", ":").StartsWith($"{Root}:", StringComparison.OrdinalIgnoreCase));
+
     /// <summary>The section of one verb.</summary>
     /// <exception cref="CliException">The file cannot be read.</exception>
     public static IConfigurationSection SectionOf(string verb) => Load().GetSection($"{Root}:{verb}");

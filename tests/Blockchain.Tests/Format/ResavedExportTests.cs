@@ -102,7 +102,8 @@ public sealed class ResavedExportTests : IDisposable
 
         File.ReadAllText(output).Should().Be(File.ReadAllText(Input("ledger.jsonl")));
         Directory.GetFiles(_folder.Path).Should().HaveCount(2);
-        (await CommandLine.RunAsync(["receipt", "01a2aa58ff007502941e26d0c2e50cd9", output, "--output", output]))
+        string ledger = Input("ledger.jsonl");
+        (await CommandLine.RunAsync(["receipt", "01a2aa58ff007502941e26d0c2e50cd9", ledger, "--output", output]))
             .Should().Be(0);
         (await VerifyAsync(output)).Should().Contain("good: client 3 pays client 1 0.10");
     }
