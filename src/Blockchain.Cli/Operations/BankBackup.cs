@@ -135,17 +135,7 @@ internal static class BankBackup
         target.Append(new LedgerBatch(target.Count, [], [], source.ReadCheckpoint()));
     }
 
-    private static Block Decode(StoredRow row)
-    {
-        try
-        {
-            return Block.Decode(row.Bytes.Span);
-        }
-        catch (FormatFaultException fault)
-        {
-            throw new IntegrityException(row.Index, fault.Message);
-        }
-    }
+    private static Block Decode(StoredRow row) => LedgerExport.Decode(new RawBlock(row.Index, row.Bytes, row.Hash));
 
     private static void Append(ILedgerStore target, LedgerState ledger, IReadOnlyList<Block> blocks)
     {
