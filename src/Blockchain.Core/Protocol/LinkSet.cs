@@ -22,6 +22,9 @@ public sealed class LinkSet
     private readonly Action<ClientOutput> _emit;
     private readonly int _patienceMs;
 
+    // False only if no link awaits or owes an acknowledgement, so that an idle client's tick does not visit every peer.
+    private bool _hasTimers;
+
     /// <summary>Starts with nothing sent and nothing received, as every view does.</summary>
     /// <param name="connected">Peers with a direct connection now.</param>
     public LinkSet(
@@ -62,6 +65,7 @@ public sealed class LinkSet
             peer.SentMs = nowMs;
         }
 
+        _hasTimers = true;
         Emit(peer, peer.Link.Send(clock, message));
     }
 
@@ -117,6 +121,7 @@ public sealed class LinkSet
             peer.AckDueMs = nowMs;
         }
 
+        _hasTimers |= peer.Link.OwesAck;
         return deliverable;
     }
 
@@ -152,6 +157,12 @@ public sealed class LinkSet
     /// <summary>The same on a slow system, where retransmissions would only add to the load.</summary>
     internal void Tick(long clock, long nowMs, long graceMs)
     {
+        if (!_hasTimers)
+        {
+            return;
+        }
+
+        _hasTimers = false;
         long extraMs = (2L * _patienceMs) + graceMs;
         foreach (Peer peer in _peers.Values)
         {
@@ -165,6 +176,8 @@ public sealed class LinkSet
             {
                 Emit(peer, peer.Link.SendUnsequenced(clock, PeerMessage.Ack.Instance));
             }
+
+            _hasTimers |= peer.Link.Unacknowledged.Count > 0 || peer.Link.OwesAck;
         }
     }
 
