@@ -1,3 +1,4 @@
+using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 
 namespace Blockchain.Bank.Service;
@@ -7,7 +8,7 @@ internal sealed class LinkRegistry
 {
     private readonly Dictionary<int, IBankLink> _links = [];
     private readonly HashSet<IBankLink> _due = [];
-    private readonly HashSet<IBankLink> _deferred = [];
+    private readonly Dictionary<IBankLink, FromBank.Durable> _deferred = [];
 
     /// <summary>Registers a link and closes the one that it replaces.</summary>
     public void Add(int client, IBankLink link)
@@ -21,19 +22,40 @@ internal sealed class LinkRegistry
         ReferenceEquals(_links.GetValueOrDefault(client), link) && _links.Remove(client);
 
     /// <summary>Queues a message; drops it if the client has no link.</summary>
+    /// <remarks>A deferred DURABLE is replaced by a later one, and a receipt overtakes it. Otherwise the client would
+    /// verify the signatures of the newly durable blocks while it still holds the lock.</remarks>
     public void Send(BankOutput.Send send)
     {
-        if (_links.TryGetValue(send.Client, out IBankLink? link))
+        if (!_links.TryGetValue(send.Client, out IBankLink? link))
         {
-            link.Send(send.Message);
-            (send.CanWait ? _deferred : _due).Add(link);
+            return;
         }
+
+        if (send is { CanWait: true, Message: FromBank.Durable latest })
+        {
+            _deferred[link] = latest;
+            return;
+        }
+
+        if (send.Message is not FromBank.Receipt && _deferred.Remove(link, out FromBank.Durable? deferred)
+            && !(send.Message is FromBank.Durable next && next.Index >= deferred.Index))
+        {
+            link.Send(deferred);
+        }
+
+        link.Send(send.Message);
+        _due.Add(link);
     }
 
     /// <summary>Includes the messages that could wait in the next flush.</summary>
     public void ReleaseDeferred()
     {
-        _due.UnionWith(_deferred);
+        foreach ((IBankLink link, FromBank.Durable deferred) in _deferred)
+        {
+            link.Send(deferred);
+            _due.Add(link);
+        }
+
         _deferred.Clear();
     }
 
@@ -42,7 +64,6 @@ internal sealed class LinkRegistry
     {
         foreach (IBankLink link in _due)
         {
-            _deferred.Remove(link);
             link.Flush();
         }
 
@@ -55,6 +76,7 @@ internal sealed class LinkRegistry
     /// <summary>Closes every link.</summary>
     public void CloseAll(string reason)
     {
+        ReleaseDeferred();
         foreach (IBankLink link in _links.Values)
         {
             link.Close(reason);

@@ -21,7 +21,9 @@ internal sealed partial class ClientService
                 peers.Send(send.Frame);
                 break;
             case ClientOutput.ToBank { Message: ToBank.Apply apply }:
+                // Every member is waiting for this message, so it does not wait for the rest of the inbox.
                 _held.Ask(apply, stoppingToken);
+                bank.Flush();
                 break;
             case ClientOutput.ToBank send:
                 bank.Send(send.Message);

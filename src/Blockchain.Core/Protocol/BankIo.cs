@@ -86,7 +86,7 @@ public abstract record BankOutput
     public sealed record Persist(long From, IReadOnlyList<Block> Blocks, IReadOnlyList<Hash> Hashes) : BankOutput;
 
     /// <summary>Send to a client on its link; dropped when there is none.</summary>
-    /// <param name="CanWait">Whether it may wait until something else is sent there, or for the next tick.</param>
+    /// <param name="CanWait">Whether this DURABLE may wait for the next tick, or be replaced by a later one.</param>
     public sealed record Send(int Client, FromBank Message, bool CanWait = false) : BankOutput;
 
     /// <summary>Answer a join.</summary>
