@@ -71,9 +71,9 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
                 retainedFileCountLimit: MaxFiles);
         if (!interactive)
         {
-            configuration.WriteTo.Logger(errors => errors
-                .Filter.ByIncludingOnly(IsForPeople)
-                .WriteTo.Console(
+            configuration.WriteTo.Conditional(
+                IsForPeople,
+                errors => errors.Console(
                     outputTemplate: ErrorLine,
                     formatProvider: CultureInfo.InvariantCulture,
                     standardErrorFromLevel: LogEventLevel.Verbose,
@@ -88,8 +88,9 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
         from == LogLevel.None ? LevelAlias.Off : LevelConvert.ToSerilogLevel(from);
 
     // Either another port is taken, or the process ends and says so; the platform adds a stack trace.
-    private static bool IsPortInUse(LogEvent entry) => Matching.FromSource(Platform)(entry)
-        && entry.Exception?.GetBaseException() is SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse };
+    private static bool IsPortInUse(LogEvent entry) =>
+        entry.Exception?.GetBaseException() is SocketException { SocketErrorCode: SocketError.AddressAlreadyInUse }
+        && Matching.FromSource(Platform)(entry);
 
     // A client's prompt or script reports its protocol events itself.
     private static bool IsClientEvent(LogEvent entry) => LogLine.EventOf(entry)?.Id is >= 2000 and < 2020;

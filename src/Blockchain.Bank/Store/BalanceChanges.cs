@@ -6,7 +6,7 @@ namespace Blockchain.Bank.Store;
 /// transfers.</summary>
 public sealed class BalanceChanges
 {
-    private readonly SortedDictionary<int, long> _minor = [];
+    private readonly Dictionary<int, long> _minor = [];
     private readonly List<Block.Open> _opened = [];
     private readonly List<Block.KeyChange> _keys = [];
 
@@ -26,7 +26,8 @@ public sealed class BalanceChanges
     public IReadOnlyList<Block.KeyChange> Keys => _keys;
 
     /// <summary>Change in minor units by account, without those that end up at 0.</summary>
-    public IEnumerable<KeyValuePair<int, long>> Minor => _minor.Where(static change => change.Value != 0);
+    public IEnumerable<KeyValuePair<int, long>> Minor =>
+        _minor.Where(static change => change.Value != 0).OrderBy(static change => change.Key);
 
     private void Add(Block block)
     {

@@ -155,6 +155,8 @@ public sealed class SqliteLedger : ILedgerReader
             """);
     }
 
+    internal SQLitePCL.sqlite3 Handle => _connection.Handle!;
+
     internal object? ReadMeta(string name) => Scalar($"SELECT value FROM meta WHERE name = '{name}'");
 
     internal SqliteCommand Command(string text)

@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Net;
 using Blockchain.Client.Links;
 using Blockchain.Core;
@@ -60,18 +59,17 @@ internal sealed partial class ClientService
     /// <inheritdoc/>
     public Task<SubmitResult> SubmitAsync(PaymentOrder order)
     {
-        ClientInput.Submit submit = NewSubmit(order);
+        ClientInput.Submit submit = NewSubmits([order])[0];
         return SubmitResult.FollowAsync(Events, submit.Id, () => inbox.PostAsync(submit, CancellationToken.None));
     }
 
     /// <inheritdoc/>
-    public Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<PaymentOrder> orders) =>
-        FollowAllAsync([.. orders.Select(NewSubmit)]);
+    public Task<ClientEvent[]> SubmitAllAsync(IReadOnlyList<PaymentOrder> orders) => FollowAllAsync(NewSubmits(orders));
 
     /// <inheritdoc/>
     public Task<ClientEvent[]> SubmitAtomicAsync(IReadOnlyList<PaymentOrder> orders)
     {
-        ClientInput.Submit[] rows = [.. orders.Select(NewSubmit)];
+        ClientInput.Submit[] rows = NewSubmits(orders);
         return FollowAllAsync(
             [.. rows.Select(row => row with { Terms = new TransferTerms.Atomic(rows[0].Id, rows.Length) })]);
     }
@@ -134,7 +132,7 @@ internal sealed partial class ClientService
     /// <summary>Asks for the same payment several times, all to be carried together. What becomes of each is told as an
     /// event.</summary>
     public async Task SubmitAsync(int to, Money amount, string memo, int count) => await inbox.PostAsync(
-        new ClientInput.SubmitAll([.. Enumerable.Range(0, count).Select(_ => NewSubmit(to, amount, memo))]),
+        new ClientInput.SubmitAll(NewSubmits([.. Enumerable.Repeat(new PaymentOrder(to, amount, memo, ""), count)])),
         CancellationToken.None).ConfigureAwait(false);
 
     /// <inheritdoc/>
@@ -265,17 +263,18 @@ internal sealed partial class ClientService
         Events, [.. submits.Select(submit => submit.Id)],
         () => inbox.PostAsync(new ClientInput.SubmitAll(submits), CancellationToken.None));
 
-    private ClientInput.Submit NewSubmit(PaymentOrder order) =>
-        NewSubmit(order.To, order.Amount, order.Memo, order.PaymentKey) with { Terms = order.Terms };
-
-    private ClientInput.Submit NewSubmit(int to, Money amount, string memo, string paymentKey = "")
+    private ClientInput.Submit[] NewSubmits(IReadOnlyList<PaymentOrder> orders)
     {
-        DateTimeOffset now = time.GetUtcNow();
-        byte[] id = Guid.CreateVersion7(now).ToByteArray(bigEndian: true);
-        ClientInput.Submit submit = new(
-            new TransferId(BinaryPrimitives.ReadUInt128BigEndian(id)), to, amount, memo, now.ToUnixTimeMilliseconds(),
-            paymentKey);
-        history?.Invoked(submit, folder.Identity.Id);
-        return submit;
+        long now = time.GetUtcNow().ToUnixTimeMilliseconds();
+        TransferId[] ids = TransferIds.Create(now, orders.Count);
+        ClientInput.Submit[] submits = new ClientInput.Submit[ids.Length];
+        for (int i = 0; i < ids.Length; i++)
+        {
+            PaymentOrder order = orders[i];
+            submits[i] = new(ids[i], order.To, order.Amount, order.Memo, now, order.PaymentKey) { Terms = order.Terms };
+            history?.Invoked(submits[i], folder.Identity.Id);
+        }
+
+        return submits;
     }
 }

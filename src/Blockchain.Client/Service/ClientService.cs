@@ -153,14 +153,15 @@ internal sealed partial class ClientService(
         long before = _process.Clock;
         IReadOnlyList<ClientOutput> outputs = _process.Step(input);
         Steps.Tell(_process, before, input, outputs);
-        if (logger.IsEnabled(LogLevel.Debug) && (outputs.Count > 0 || _process.Clock != before))
+        bool isDebug = logger.IsEnabled(LogLevel.Debug);
+        if (isDebug && (outputs.Count > 0 || _process.Clock != before))
         {
             LogInput(before, _process.Clock, _wording.Of(input));
         }
 
         for (int i = 0; i < outputs.Count; i++)
         {
-            if (logger.IsEnabled(LogLevel.Debug) && outputs[i] is not ClientOutput.Tell)
+            if (isDebug && outputs[i] is not ClientOutput.Tell)
             {
                 LogOutput(_process.Clock, _wording.Of(outputs[i]));
             }

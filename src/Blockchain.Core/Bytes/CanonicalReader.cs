@@ -61,6 +61,11 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> bytes)
     public string Text(int maxLength)
     {
         ReadOnlySpan<byte> utf8 = Take(U16());
+        return utf8.IsEmpty ? string.Empty : Decode(utf8, maxLength);
+    }
+
+    private static string Decode(ReadOnlySpan<byte> utf8, int maxLength)
+    {
         try
         {
             string text = StrictUtf8.GetString(utf8);
@@ -94,11 +99,15 @@ public ref struct CanonicalReader(ReadOnlySpan<byte> bytes)
     {
         if (count > Remaining)
         {
-            throw new FormatFaultException($"{count} bytes are needed at {Position}, {Remaining} are left");
+            throw Truncated(count);
         }
 
         ReadOnlySpan<byte> span = _bytes.Slice(Position, count);
         Position += count;
         return span;
     }
+
+    // A separate method, so that Take is small enough to be inlined.
+    private readonly FormatFaultException Truncated(int count) =>
+        new($"{count} bytes are needed at {Position}, {Remaining} are left");
 }

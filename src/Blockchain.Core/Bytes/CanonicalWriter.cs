@@ -92,6 +92,12 @@ public sealed class CanonicalWriter
     /// <summary>UTF-8 behind its length in bytes (2 bytes).</summary>
     public void Text(string value)
     {
+        if (value.Length == 0)
+        {
+            U16(0);
+            return;
+        }
+
         int length = Encoding.UTF8.GetByteCount(value);
         Invariant.Holds(length <= ushort.MaxValue, "a text has at most 65,535 bytes");
         U16((ushort)length);

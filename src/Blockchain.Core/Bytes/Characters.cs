@@ -39,7 +39,8 @@ public static class Characters
     }
 
     /// <summary>Whether the text is what it looks like: well formed, and all of it <see cref="IsPlain"/>.</summary>
-    public static bool ArePlain(string text) => AreWellFormed(text) && text.All(IsPlain);
+    public static bool ArePlain(string text) =>
+        !text.AsSpan().ContainsAnyExceptInRange(' ', '~') || (AreWellFormed(text) && text.All(IsPlain));
 
     /// <summary>The text with a blank in place of each character that is not <see cref="IsPlain"/>.</summary>
     public static string Plain(string text) => string.Concat(text.Select(static one => IsPlain(one) ? one : ' '));

@@ -30,10 +30,10 @@ public readonly record struct Hash(Bytes32 Value)
     {
         const int Inline = 1024;
         int length = Size + data.Length;
-        Span<byte> buffer = length <= Inline ? stackalloc byte[Inline] : new byte[length];
+        Span<byte> buffer = length <= Inline ? stackalloc byte[length] : new byte[length];
         previous.CopyTo(buffer);
         data.CopyTo(buffer[Size..]);
-        return Of(buffer[..length]);
+        return Of(buffer);
     }
 
     /// <summary>Writes the 32 bytes to the start of <paramref name="destination"/>.</summary>

@@ -18,7 +18,7 @@ public abstract class Block
     /// <summary>The format with booking times, <see cref="TransferTerms"/> and <see cref="OperatorBlock"/>.</summary>
     public const byte BookkeepingFormat = 3;
 
-    private ReadOnlyMemory<byte> _canonical;
+    private byte[]? _canonical;
     private byte _format = FormatVersion;
 
     private protected Block(int epoch, BlockKey key)
@@ -62,7 +62,7 @@ public abstract class Block
     public abstract string Kind { get; }
 
     /// <summary>The canonical bytes; encoded once and used for hash, wire and file.</summary>
-    public ReadOnlyMemory<byte> Canonical => _canonical.IsEmpty ? _canonical = Encode() : _canonical;
+    public ReadOnlyMemory<byte> Canonical => _canonical ??= Encode();
 
     /// <summary>The hash of this block behind <paramref name="previous"/>: SHA-256(previous, canonical
     /// bytes).</summary>
@@ -318,8 +318,12 @@ public abstract class Block
         /// <inheritdoc/>
         public override RequiredSignature GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group)
         {
-            SignedRequest request = SignedRequest.Of([.. group.Cast<Payment>()]);
-            return new RequiredSignature(request.Token.Client, request.Digest(ledger), request.Signature);
+            Payment first = (Payment)group[0];
+            Hash digest = first.Format == 1
+                ? SignedRequest.Of([.. group.Cast<Payment>()]).Digest(ledger)
+                : SignedRequest.Digest(
+                    ledger, first.Epoch, first.Key.Token, group.Count, i => ((Payment)group[i]).Transfer.Digest());
+            return new RequiredSignature(first.Key.Token.Client, digest, first.Owner!.Value.Signature);
         }
 
         /// <summary>The blocks that the bank has made of a request.</summary>

@@ -20,7 +20,7 @@ public static class BlockGroup
     public static LedgerFault Check(IReadOnlyList<Block> group, LedgerState ledger, ISignatureScheme signatures)
     {
         Block first = group[0];
-        if (first is Block.Payment { Owner: null } || !group.Skip(1).All(block => Continues(first, block)))
+        if (first is Block.Payment { Owner: null } || (group.Count > 1 && !group.All(each => Continues(first, each))))
         {
             return LedgerFault.WrongSeq;
         }

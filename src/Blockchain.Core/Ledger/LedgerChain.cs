@@ -232,11 +232,17 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
             return LedgerFault.None;
         }
 
-        List<Block> group = [first];
-        while (place + group.Count < count && !BlockGroup.IsFull(first, group.Count)
-            && BlockGroup.Continues(first, _provisional[place + group.Count].Block))
+        int size = 1;
+        while (place + size < count && !BlockGroup.IsFull(first, size)
+            && BlockGroup.Continues(first, _provisional[place + size].Block))
         {
-            group.Add(_provisional[place + group.Count].Block);
+            size++;
+        }
+
+        List<Block> group = new(size);
+        for (int i = 0; i < size; i++)
+        {
+            group.Add(_provisional[place + i].Block);
         }
 
         LedgerFault fault = BlockGroup.Check(group, settled, signatures);

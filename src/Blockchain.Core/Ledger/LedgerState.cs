@@ -19,11 +19,15 @@ public sealed class LedgerState
     private readonly TransferIndex _transfers = new();
     private readonly Dictionary<(int Account, string PaymentKey), Transfer> _paid = [];
     private readonly List<Transfer> _keyedDeposits = [];
-    private readonly List<Hash> _hashes = [];
-    private readonly RefundIndex _refundable = new();
+    private readonly PagedList<Hash> _hashes = [];
+
+    // By block index; the default value for blocks that cannot be refunded.
+    private readonly PagedList<Refundable> _refundable = [];
 
     // The rows so far of an atomic batch whose last row has not come yet.
     private readonly List<Block.Payment> _batch = [];
+
+    private int[] _members = [];
 
     // Deposits plus all increases of credit limits: a bound on every balance.
     private long _issued;
@@ -56,7 +60,7 @@ public sealed class LedgerState
     public int Epoch { get; private set; }
 
     /// <summary>Members of the current view, ascending.</summary>
-    public IReadOnlyList<int> Members { get; private set; } = [];
+    public IReadOnlyList<int> Members => _members;
 
     /// <summary>The bank's key, from the first block.</summary>
     public PublicKey BankKey { get; private set; }
@@ -112,9 +116,7 @@ public sealed class LedgerState
     public Account? FindNamed(string name) => _names.TryGetValue(name, out int id) ? Find(id) : null;
 
     /// <summary>Whether the client takes part in the current view.</summary>
-    public bool IsMember(int client) => Members is int[] members
-        ? Array.BinarySearch(members, client) >= 0
-        : Members.Contains(client);
+    public bool IsMember(int client) => _members.AsSpan().Contains(client);
 
     /// <summary>Where a transfer stands and what became of it.</summary>
     /// <returns>False when it does not stand in the ledger.</returns>
@@ -453,11 +455,12 @@ public sealed class LedgerState
     private void Append(Block block, Hash hash)
     {
         Bookings.Add(block, Count, _accounts);
+        _refundable.Add(default);
         switch (block)
         {
             case Block.View view:
                 Epoch = view.Epoch;
-                Members = view.Members.ToArray();
+                _members = [.. view.Members];
                 BankKey = view.BankKey;
                 ViewIndex = Count;
                 ViewToken = view.Key.Token;

@@ -43,8 +43,7 @@ public readonly record struct Money(long Minor) : IComparable<Money>
     public override string ToString()
     {
         string sign = Minor < 0 ? "-" : string.Empty;
-        UInt128 size = (UInt128)Int128.Abs(Minor);
-        return string.Create(
-            CultureInfo.InvariantCulture, $"{sign}{size / MinorPerMajor}.{(int)(size % MinorPerMajor):00}");
+        (long major, long minor) = Math.DivRem(Minor, MinorPerMajor);
+        return string.Create(CultureInfo.InvariantCulture, $"{sign}{Math.Abs(major)}.{Math.Abs(minor):D2}");
     }
 }

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 using Blockchain.Core.Bytes;
 
@@ -33,23 +34,34 @@ public sealed record SignedRequest(int Epoch, Token Token, IReadOnlyList<Transfe
     /// <summary>SHA-256 of what a client signs for a request that has no signature yet. Digests of the transfers are
     /// signed and not the transfers, so that one of them can be shown without the others.</summary>
     public static Hash Digest(Hash ledger, int epoch, Token token, IReadOnlyList<Transfer> transfers) =>
-        Digest(ledger, epoch, token, [.. transfers.Select(static transfer => transfer.Digest())]);
+        Digest(ledger, epoch, token, transfers.Count, i => transfers[i].Digest());
 
     /// <summary>The same where only the transfers' digests are known.</summary>
-    public static Hash Digest(Hash ledger, int epoch, Token token, IReadOnlyList<Hash> transfers)
+    public static Hash Digest(Hash ledger, int epoch, Token token, IReadOnlyList<Hash> transfers) =>
+        Digest(ledger, epoch, token, transfers.Count, i => transfers[i]);
+
+    internal static Hash Digest(Hash ledger, int epoch, Token token, int count, Func<int, Hash> digestAt)
     {
+        // All digests come first: computing one uses the thread's spare writer.
+        Hash[] digests = ArrayPool<Hash>.Shared.Rent(count);
+        for (int i = 0; i < count; i++)
+        {
+            digests[i] = digestAt(i);
+        }
+
         CanonicalWriter writer = CanonicalWriter.Take();
         writer.Raw(Domain);
         writer.Hash(ledger);
         writer.U32(epoch);
         writer.U64(token.Clock);
         writer.U32(token.Client);
-        writer.U16((ushort)transfers.Count);
-        foreach (Hash digest in transfers)
+        writer.U16((ushort)count);
+        foreach (Hash digest in digests.AsSpan(0, count))
         {
             writer.Hash(digest);
         }
 
+        ArrayPool<Hash>.Shared.Return(digests);
         return writer.FinishHash();
     }
 

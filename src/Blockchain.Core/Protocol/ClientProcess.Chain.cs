@@ -60,6 +60,11 @@ public sealed partial class ClientProcess
         List<Hash> hashes = [];
         SettleResult result = Chain.Settle(index, hash, (block, at, itsHash) =>
         {
+            if (at == from)
+            {
+                blocks.Capacity = hashes.Capacity = (int)(index - from + 1);
+            }
+
             blocks.Add(block);
             hashes.Add(itsHash);
             OnSettled(block, at, itsHash);

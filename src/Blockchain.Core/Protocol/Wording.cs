@@ -182,7 +182,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     /// <summary>Text that somebody else wrote, on one line: control characters are shown as question
     /// marks.</summary>
     public static string Plain(string text) =>
-        text.All(Characters.IsPlain) ? text : string.Concat(text.Select(c => Characters.IsPlain(c) ? c : '?'));
+        Characters.ArePlain(text) ? text : string.Concat(text.Select(c => Characters.IsPlain(c) ? c : '?'));
 
     // A request or release of a later clock says as much as a reply.
     private string Heard(ClientEvent.ReplyHeard heard) => heard.Word == "REPLY"

@@ -44,6 +44,22 @@ public abstract class LedgerStoreContract : IDisposable
     }
 
     [ContractFact]
+    public void Batches_around_the_size_of_a_bulk_insert_keep_every_row()
+    {
+        using ILedgerStore store = Open();
+        Block[] blocks = [.. Enumerable.Range(1, 322).Select(epoch => new Block.View(epoch, default, 0, [], default))];
+        Hash[] hashes = [.. blocks.Select(block => Hash.Of(block.Canonical.Span))];
+
+        foreach (Range batch in new[] { ..63, 63..127, 127..192, 192.. })
+        {
+            store.Append(new LedgerBatch(store.Count, blocks[batch], hashes[batch], null));
+        }
+
+        store.Read(0, 500).Select(row => (row.Index, Hash.Of(row.Bytes.Span), row.Hash))
+            .Should().Equal(hashes.Select((hash, index) => ((long)index, hash, hash)));
+    }
+
+    [ContractFact]
     public void A_page_ends_at_its_limit_or_at_the_end()
     {
         using ILedgerStore store = Open();
