@@ -27,44 +27,41 @@ internal static class BenchCommand
         "--clients", $"Numbers of clients, each {FewestClients} to {MostClients}.", "LIST", "3,5,10", ParseClients);
 
     private static readonly Setting<TimeSpan> Seconds = new(
-        "--seconds", "How long each figure of a round is measured; with --pow, in all rounds together.", "SECONDS",
+        "--seconds", "Duration of each measurement in a round; with --pow, of all rounds together.", "SECONDS",
         "5", Texts.PositiveDuration);
 
     private static readonly Setting<int> Rounds = new(
-        "--rounds", "Rounds; medians are taken over them.", "N", "5", Texts.Number(1, 1_000));
+        "--rounds", "Number of rounds. Results are medians.", "N", "5", Texts.Number(1, 1_000));
 
     private static readonly Setting<string?> Peers = new(
-        "--peers", "postgres: measures the advisory lock of a PostgreSQL server, too; one is started.", "LIST", null,
+        "--peers", "postgres: also start PostgreSQL and run the transfers under an advisory lock.", "LIST", null,
         ParsePeers);
 
     private static readonly Setting<string> Data = new(
-        "--data", "Folder on the disk that is to be measured; without it that for temporary files. It is left as it "
-            + "was.",
+        "--data", "Directory on the disk to measure; the default is the temporary directory. It is left unchanged.",
         "DIR", null, Texts.Path);
 
     private static readonly Setting<string?> Against = new(
-        "--against", "Measures beside another checkout of this project that has been built, older or newer, and gives "
-            + "the ratio of the two.",
+        "--against", "Compare with another built checkout of this project, older or newer.",
         "DIR", null, Texts.Path);
 
     private static readonly Option<bool> Tls = new("--tls")
     {
-        Description = "Measures links as they are between machines, with TLS, beside plain ones, and gives the ratio.",
+        Description = "Compare throughput with and without TLS.",
     };
 
     private static readonly Option<bool> Stranger = new("--stranger")
     {
-        Description = "Measures how long members wait while a stranger bothers their bank, and fails when that is "
-            + "more than half as long again as without.",
+        Description = "Measure latency during an unauthenticated flood of the bank. Fails if it rises by over 50%.",
     };
 
     private static readonly Setting<int> Connections = new(
-        "--connections", "With --stranger: how many it opens; it makes half as many requests a second.", "N", "2000",
+        "--connections", "With --stranger: connections to open, and twice the requests per second.", "N", "2000",
         Texts.Number(2, 2_000));
 
     private static readonly Option<bool> Growth = new("--growth")
     {
-        Description = "Measures instead what a block costs in ledgers of different lengths.",
+        Description = "Measure the cost per block in ledgers of different lengths.",
     };
 
     private static readonly Setting<int[]> Blocks = new(
@@ -74,29 +71,29 @@ internal static class BenchCommand
 
     private static readonly Option<bool> Pow = new("--pow")
     {
-        Description = "Measures the miner of the open network instead, beside one hash after another.",
+        Description = "Compare the open network's miner with sequential hashing.",
     };
 
     private static readonly Option<bool> Recovery = new("--recovery")
     {
-        Description = "Measures instead how long users wait after a client or the bank has died.",
+        Description = "Measure recovery time after client and bank failures.",
     };
 
     private static readonly Setting<int> Backup = new(
-        "--backup", "Measures instead how much a live backup of this many blocks delays transfers.", "BLOCKS", null,
+        "--backup", "Measure how much a live backup of this many blocks delays transfers.", "BLOCKS", null,
         Texts.Number(GrowthRun.FewestBlocks, GrowthRun.MostBlocks));
 
     private static readonly Setting<int> Class = new(
-        "--class", "Measures instead a class of this many clients that start together and then pay at once.", "N", null,
+        "--class", "Measure a class of this many clients that start together and then pay at once.", "N", null,
         Texts.Number(FewestClients, Limits.Members));
 
     private static readonly Setting<int> Simulate = new(
-        "--simulate", "With --class: uses the simulator, with two processors slowed down by this factor.", "FACTOR",
+        "--simulate", "With --class: use the simulator, with two processors slowed down by this factor.", "FACTOR",
         null, Texts.Number(1, 1_000));
 
     private static readonly Option<bool> Upgraded = new("--upgraded")
     {
-        Description = "Compares plain transfers on a format 3 ledger with those on a format 2 ledger.",
+        Description = "Compare plain transfers on a format 3 ledger with those on a format 2 ledger.",
     };
 
     private static readonly Option<bool> Json = CommonSettings.Json();
@@ -106,8 +103,9 @@ internal static class BenchCommand
     {
         Command command = Verb.Create(
             "scripts/bench",
-            "Measures a bank and clients, each a process (of more than ten clients ten share one), beside SQLite alone "
-                + "on the same disk in the same run. It works in a fresh checkout: it builds what it needs first.",
+            "Benchmarks a bank and its clients against SQLite on the same disk, building them first if necessary. With "
+                + "--clients above ten, ten share each process. The processes log at warning level unless --log-level "
+                + "is given. See docs/speed.md.",
             """
             scripts/bench
             scripts/bench --clients 3,10 --seconds 2 --json
@@ -116,13 +114,14 @@ internal static class BenchCommand
             scripts/bench --clients 3 --tls
             scripts/bench --clients 3 --upgraded
             scripts/bench --class 30 --against ../older
+            scripts/bench --class 30 --peers postgres
             scripts/bench --class 256 --simulate 1
             scripts/bench --stranger
             scripts/bench --growth --blocks 1000,100000
             scripts/bench --pow
             scripts/bench --recovery
             scripts/bench --backup 1000000
-            scripts/bench --micro --filter '*HashLink*' --job short   (single pieces, by BenchmarkDotNet)
+            scripts/bench --micro --filter '*HashLink*' --job short   (microbenchmarks, with BenchmarkDotNet)
             """,
             [
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
@@ -280,12 +279,21 @@ internal static class BenchCommand
 
     private static (int Members, int Slowdown) ReadClass(SettingsReader settings)
     {
-        if (settings.IsGiven(Simulate) && (!settings.IsGiven(Class) || settings.IsGiven(Against)))
+        (int members, bool isSimulated) = (settings.Read(Class), settings.IsGiven(Simulate));
+        if (isSimulated && (!settings.IsGiven(Class) || settings.IsGiven(Against) || settings.IsGiven(Peers)))
         {
-            settings.Fault("--simulate: needs --class, and cannot be combined with --against");
+            settings.Fault("--simulate: needs --class, and cannot be combined with --against or --peers");
+        }
+        else if (settings.IsGiven(Class) && settings.IsGiven(Clients))
+        {
+            settings.Fault("--clients: cannot be combined with --class, which sets the number of clients");
+        }
+        else if (members == Limits.Members && !isSimulated)
+        {
+            settings.Fault($"--class: at most {members - 1} without --simulate, to leave room for the one-shot client");
         }
 
-        return (settings.Read(Class), settings.Read(Simulate));
+        return (members, settings.Read(Simulate));
     }
 
     private static int RunPow(BenchOptions options, bool asJson, CancellationToken cancellation)

@@ -27,8 +27,9 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
         _bank = await ReadAddressAsync(Start("the bank", "bank", "--with-parent", "--listen", "127.0.0.1:0"), cancel);
 
     /// <summary>Starts all clients at once, and waits until each has installed a view with all of them.</summary>
-    public async Task JoinAsync(int clients, CancellationToken cancel) => _addresses = await Task.WhenAll(
-        Enumerable.Range(0, clients).Select(async number =>
+    public async Task JoinAsync(int clients, CancellationToken cancel)
+    {
+        Task<string[]> joining = Task.WhenAll(Enumerable.Range(0, clients).Select(async number =>
         {
             ChildProcess client = Start(NameOf(number), "client", "--stay", "--bank", _bank, "--name", NameOf(number));
             string address = await ReadAddressAsync(client, cancel);
@@ -37,7 +38,18 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
             }
 
             return address;
-        })).WaitAsync(StartTimeout, cancel);
+        }));
+        try
+        {
+            _addresses = await joining.WaitAsync(StartTimeout, cancel);
+        }
+        catch (TimeoutException)
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                $"the {clients} clients did not all join within {StartTimeout.TotalSeconds} s. Try a smaller --class.");
+        }
+    }
 
     /// <returns>Whether the transfer succeeded in time.</returns>
     public async Task<bool> PayAsync(int client, CancellationToken cancel)

@@ -4,9 +4,14 @@ using Blockchain.Benchmarks.Network;
 namespace Blockchain.Benchmarks.Classes;
 
 /// <summary>Measurements of a class on real processes.</summary>
+/// <param name="Cold">The first burst, which is each client's first HTTP request.</param>
+/// <param name="Warm">The bursts after it.</param>
 internal sealed record ClassResult(
-    int Clients, double JoinSeconds, double IdleCores, double ClientMiB, int Paid, double P50Ms, double P99Ms,
-    int Views, double OneShotMs);
+    int Clients, double JoinSeconds, double IdleCores, double ClientMiB, Burst Cold, Burst Warm, int Views,
+    double OneShotMs)
+{
+    public int Paid => Math.Min(Cold.Paid, Warm.Paid);
+}
 
 /// <summary>A class on one machine: all clients start together, idle, and then pay at the same moment. Finally, one
 /// more client runs one-shot transfers.</summary>
@@ -25,9 +30,8 @@ internal static class ClassRun
         double idleCores = (network.ProcessorSeconds - before) / idle.TotalSeconds;
         double memory = network.ClientMiB;
 
-        Stopwatch watch = Stopwatch.StartNew();
-        (bool IsPaid, long Ticks)[] transfers = await Task.WhenAll(Enumerable.Range(0, clients).Select(
-            async client => (await network.PayAsync(client, cancel), watch.ElapsedTicks)));
+        Burst cold = await Burst.MeasureAsync(clients, 1, client => network.PayAsync(client, cancel));
+        Burst warm = await Burst.MeasureAsync(clients, options.Rounds, client => network.PayAsync(client, cancel));
         int views = await network.CountViewsAsync(cancel);
 
         // The first run opens the account, and is not counted.
@@ -38,10 +42,7 @@ internal static class ClassRun
         }
 
         return new ClassResult(
-            clients, joining.TotalSeconds, idleCores, memory, transfers.Count(transfer => transfer.IsPaid),
-            LatencyMs(0.5), LatencyMs(0.99), views, Stats.Median(oneShots.Skip(1)));
-
-        double LatencyMs(double share) => Stats.Percentile(transfers.Select(transfer => transfer.Ticks), share) / 1e3;
+            clients, joining.TotalSeconds, idleCores, memory, cold, warm, views, Stats.Median(oneShots.Skip(1)));
     }
 
     private static async Task<TimeSpan> TimeAsync(Func<Task> work)

@@ -15,7 +15,7 @@ internal sealed class PostgresPeer : IAsyncDisposable
 
     private const string Setup = """
         CREATE TABLE accounts (id int PRIMARY KEY, balance bigint NOT NULL);
-        INSERT INTO accounts SELECT i, 1000000000 FROM generate_series(1, 50) i;
+        INSERT INTO accounts SELECT i, 1000000000 FROM generate_series(1, 256) i;
         CREATE TABLE ledger (idx bigserial PRIMARY KEY, source int NOT NULL, target int NOT NULL,
             amount bigint NOT NULL, ok boolean NOT NULL, record bytea NOT NULL);
         CREATE FUNCTION pay(source int, target int, amount bigint, record bytea) RETURNS boolean AS $$
@@ -48,7 +48,7 @@ internal sealed class PostgresPeer : IAsyncDisposable
     public static async Task<PostgresPeer> StartAsync(string folder, CancellationToken cancellation)
     {
         PostgresServer server = await PostgresServer.StartAsync(folder, cancellation);
-        NpgsqlDataSource source = NpgsqlDataSource.Create(server.ConnectionString);
+        NpgsqlDataSource source = NpgsqlDataSource.Create($"{server.ConnectionString};Maximum Pool Size=256");
         PostgresPeer peer = new(server, source);
         try
         {
@@ -79,6 +79,32 @@ internal sealed class PostgresPeer : IAsyncDisposable
         return (Stats.Percentile(times, 0.5), Stats.Percentile(times, 0.99));
     }
 
+    /// <summary>Every client pays the next one at the same moment, each over its own connection.</summary>
+    public async Task<Burst> MeasureBurstsAsync(int clients, int rounds, CancellationToken cancellation)
+    {
+        List<NpgsqlConnection> connections = [];
+        List<NpgsqlCommand> commands = [];
+        try
+        {
+            for (int client = 1; client <= clients; client++)
+            {
+                connections.Add(await _source.OpenConnectionAsync(cancellation));
+                commands.Add(await PrepareAsync(connections[^1], client, (client % clients) + 1, cancellation));
+            }
+
+            // As with the ledger, the first burst only warms up.
+            await Burst.MeasureAsync(clients, 1, PayAsync);
+            return await Burst.MeasureAsync(clients, rounds, PayAsync);
+        }
+        finally
+        {
+            commands.ForEach(command => command.Dispose());
+            connections.ForEach(connection => connection.Dispose());
+        }
+
+        async Task<bool> PayAsync(int client) => await commands[client].ExecuteScalarAsync(cancellation) is true;
+    }
+
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
@@ -86,16 +112,23 @@ internal sealed class PostgresPeer : IAsyncDisposable
         await _server.DisposeAsync();
     }
 
+    private static async Task<NpgsqlCommand> PrepareAsync(
+        NpgsqlConnection connection, int payer, int payee, CancellationToken cancellation)
+    {
+        NpgsqlCommand pay = new("SELECT pay($1, $2, $3, $4)", connection);
+        pay.Parameters.Add(new NpgsqlParameter<int> { TypedValue = payer });
+        pay.Parameters.Add(new NpgsqlParameter<int> { TypedValue = payee });
+        pay.Parameters.Add(new NpgsqlParameter<long> { TypedValue = 1 });
+        pay.Parameters.Add(new NpgsqlParameter<byte[]> { TypedValue = new byte[RecordBytes] });
+        await pay.PrepareAsync(cancellation);
+        return pay;
+    }
+
     private async Task<List<long>> ContendAsync(
         int contender, Stopwatch watch, TimeSpan duration, CancellationToken cancellation)
     {
         await using NpgsqlConnection connection = await _source.OpenConnectionAsync(cancellation);
-        await using NpgsqlCommand pay = new("SELECT pay($1, $2, $3, $4)", connection);
-        pay.Parameters.Add(new NpgsqlParameter<int> { TypedValue = contender });
-        pay.Parameters.Add(new NpgsqlParameter<int> { TypedValue = contender + 1 });
-        pay.Parameters.Add(new NpgsqlParameter<long> { TypedValue = 1 });
-        pay.Parameters.Add(new NpgsqlParameter<byte[]> { TypedValue = new byte[RecordBytes] });
-        await pay.PrepareAsync(cancellation);
+        await using NpgsqlCommand pay = await PrepareAsync(connection, contender, contender + 1, cancellation);
         List<long> done = [];
         while (done.Count == 0 || watch.Elapsed < duration)
         {

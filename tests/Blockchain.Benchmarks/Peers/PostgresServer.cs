@@ -164,7 +164,7 @@ internal sealed class PostgresServer : IAsyncDisposable
         await fill(this);
         string settings = string.Create(
             CultureInfo.InvariantCulture,
-            $"-p {_port} -c listen_addresses=127.0.0.1 -c unix_socket_directories='' -c max_connections=20");
+            $"-p {_port} -c listen_addresses=127.0.0.1 -c unix_socket_directories='' -c max_connections=260");
         await RunAsync(
             Tool("pg_ctl"), ["-D", Data, "-s", "-l", Path.Combine(_folder, "log"), "-o", settings, "-w", "start"],
             cancellation);

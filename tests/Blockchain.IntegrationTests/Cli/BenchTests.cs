@@ -185,6 +185,60 @@ public sealed class BenchTests : IDisposable
         result.Errors.Should().Be($"blockchain: {expected}");
     }
 
+    [Theory]
+    [InlineData("--simulate 1", "--simulate: needs --class")]
+    [InlineData("--class 3 --simulate 1 --peers postgres", "--simulate: needs --class, and cannot")]
+    [InlineData("--class 3 --clients 5", "--clients: cannot be combined")]
+    [InlineData("--class 256", "--class: at most 255")]
+    public async Task Class_options_that_conflict_are_refused(string arguments, string expected)
+    {
+        RunResult result = await RunAsync(arguments.Split(' '));
+
+        result.ExitCode.Should().Be(2, result.ToString());
+        result.Errors.Should().StartWith($"blockchain: {expected}");
+    }
+
+    [Fact]
+    public async Task A_simulated_class_reports_who_paid()
+    {
+        RunResult result = await RunAsync("--class", "12", "--simulate", "2");
+
+        result.ExitCode.Should().Be(0, result.ToString());
+        result.Output.Should().StartWith("12 of 12 paid; ");
+    }
+
+    [LongFact]
+    public async Task A_class_is_compared_with_another_checkout_and_with_PostgreSQL()
+    {
+        RunResult result = await RunAsync(
+            "--class", "3", "--seconds", "20ms", "--rounds", "1", "--json", "--against", Checkout,
+            "--peers", "postgres");
+
+        result.ExitCode.Should().Be(0, result.ToString());
+        JsonElement root = JsonElement.Parse(result.Lines.Single());
+        JsonElement[] bursts =
+        [
+            root.GetProperty("here").GetProperty("cold"), root.GetProperty("here").GetProperty("warm"),
+            root.GetProperty("there").GetProperty("warm"), root.GetProperty("postgres"),
+        ];
+        bursts.Should().AllSatisfy(burst =>
+        {
+            double slowestMs = burst.GetProperty("p99Ms").GetDouble();
+            burst.GetProperty("paid").GetInt32().Should().Be(3);
+            burst.GetProperty("p50Ms").GetDouble().Should().BePositive().And.BeLessThanOrEqualTo(slowestMs);
+            burst.GetProperty("tps").GetDouble().Should().BeApproximately(3_000 / slowestMs, 0.001);
+        });
+    }
+
+    [LongFact]
+    public async Task Format_3_is_compared_with_format_2()
+    {
+        RunResult result = await RunAsync("--clients", "2", "--seconds", "20ms", "--rounds", "1", "--upgraded");
+
+        result.ExitCode.Should().Be(0, result.ToString());
+        result.Lines[0].Should().MatchRegex("format 3 +format 2 +ratio$");
+    }
+
     [Fact]
     public async Task A_length_out_of_range_is_one_line()
     {
