@@ -28,9 +28,7 @@ internal sealed partial class PeerLinks
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly CancellationToken _stop;
-    private readonly Counter<long> _messages;
-    private readonly Counter<long> _controlMessages;
-    private readonly LinkCounters _written = new();
+    private readonly PeerMetrics _metrics;
 
     // Only the loop touches these.
     private readonly Dictionary<int, LinkConnection> _connections = [];
@@ -50,12 +48,7 @@ internal sealed partial class PeerLinks
         _time = time;
         _logger = logger;
         _stop = lifetime.ApplicationStopping;
-        _messages = meter.CreateCounter<long>(
-            "blockchain_messages_sent", description: "Mutual exclusion messages sent to peers, by kind.");
-        _controlMessages = meter.CreateCounter<long>(
-            "blockchain_control_messages_sent", description: "Acknowledgements and heads sent to other members.");
-        meter.CreateObservableCounter(
-            "blockchain_peer_writes", () => _written.Writes, description: "Writes on links to other members.");
+        _metrics = new PeerMetrics(meter);
     }
 
     /// <summary>Sends on the direct link with the next <see cref="Flush"/>; dropped when there is none, and sent again
@@ -64,21 +57,9 @@ internal sealed partial class PeerLinks
     {
         if (_connections.TryGetValue(frame.To, out LinkConnection? connection))
         {
-            Count(frame.Message);
+            _metrics.Count(frame.Message);
             connection.Post(MessageCodec.EncodeHead(frame), BodyOf(frame.Message));
             _unwritten.Add(connection);
-        }
-    }
-
-    private void Count(PeerMessage message)
-    {
-        if (message is PeerMessage.Request or PeerMessage.Reply or PeerMessage.Release)
-        {
-            _messages.Add(1, new KeyValuePair<string, object?>("kind", message.Name.ToLowerInvariant()));
-        }
-        else
-        {
-            _controlMessages.Add(1);
         }
     }
 
@@ -237,7 +218,7 @@ internal sealed partial class PeerLinks
 
     private async Task RunAsync(int peer, WebSocket socket, CancellationToken cancellationToken)
     {
-        LinkConnection connection = new(socket, _written);
+        LinkConnection connection = new(socket, _metrics.Written);
         await _inbox.PostAsync(_ => Open(peer, connection), cancellationToken).ConfigureAwait(false);
         LogUp(peer);
         string reason = "the peer closed it";

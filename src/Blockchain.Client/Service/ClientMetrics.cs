@@ -6,15 +6,15 @@ namespace Blockchain.Client.Service;
 /// <summary>What a client counts for monitors besides its links. The loop counts, any thread reads.</summary>
 internal sealed class ClientMetrics
 {
-    private readonly Counter<long> _sections;
+    private long _sections;
     private long _settled;
     private long _linksHashed;
     private long _blocks;
 
     public ClientMetrics(Meter meter)
     {
-        _sections = meter.CreateCounter<long>(
-            "blockchain_sections", description: "Critical sections completed.");
+        meter.CreateObservableCounter(
+            "blockchain_sections", () => Volatile.Read(ref _sections), description: "Critical sections completed.");
         meter.CreateObservableCounter(
             "blockchain_transfers_settled", () => SettledTransfers, description: "This client's settled transfers.");
         meter.CreateObservableCounter(
@@ -32,7 +32,7 @@ internal sealed class ClientMetrics
     {
         if (happened is ClientEvent.Left)
         {
-            _sections.Add(1);
+            Volatile.Write(ref _sections, _sections + 1);
         }
         else if (happened is ClientEvent.Settled)
         {

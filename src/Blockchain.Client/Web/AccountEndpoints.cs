@@ -24,13 +24,13 @@ internal static class AccountEndpoints
         RouteGroupBuilder group = routes.MapGroup(string.Empty).RequireOwner();
         group.MapGet("/balance", BalanceAsync).WithName("getBalance")
             .WithSummary("The account's balance, from the bank.").Produces<AccountBalance>().ProducesProblem(503);
-        group.MapGet("/history", HistoryAsync).WithName("getHistory")
+        group.MapGet("/history", HistoryAsync).ValidatePaging().WithName("getHistory")
             .WithSummary("A page of the account's settled transfers, oldest first, starting at block 'from'.")
             .Produces<PaymentPage>().ProducesProblem(400);
         group.MapGet("/statement", StatementAsync).WithName("getStatement")
             .WithSummary("An account's statement for a period, as json, text, csv or hledger.")
             .Produces<Statement>().ProducesProblem(400).ProducesProblem(404);
-        group.MapGet($"{ClientRoutes.Transfers}/stream", Stream).WithName("streamTransfers")
+        group.MapGet($"{ClientRoutes.Transfers}/stream", Stream).ValidatePaging().WithName("streamTransfers")
             .WithSummary("The account's settled transfers as server-sent events. The event id is the block index.")
             .Produces<Payment>(200, "text/event-stream").ProducesProblem(400);
     }
@@ -81,11 +81,11 @@ internal static class AccountEndpoints
     }
 
     private static Task<IResult> StatementAsync(
-        [AsParameters] StatementRequest request, HttpContext http, ClientApplication app) =>
-        request.AnswerAsync(http, async period =>
+        string? account, string? from, string? to, string? format, HttpContext http, ClientApplication app) =>
+        new StatementRequest(account, from, to, format).AnswerAsync(http, async period =>
         {
             await app.Wait().ReadyAsync(Needs.Chain, http.RequestAborted);
-            return await app.Statements.ReadAsync(request.Account, period, http.RequestAborted);
+            return await app.Statements.ReadAsync(account, period, http.RequestAborted);
         });
 
     // Last-Event-ID wins over 'from', because a reconnecting EventSource repeats its original URL.

@@ -22,7 +22,7 @@ internal static class ClientEndpoints
     /// <summary>Adds the routes of a client.</summary>
     public static void MapClient(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet(ClientRoutes.Chain, ChainAsync).WithName("getChain")
+        routes.MapGet(ClientRoutes.Chain, ChainAsync).ValidatePaging().WithName("getChain")
             .WithSummary($"Blocks of the chain: JSON, or canonical bytes when {BlockStream.ContentType} is accepted.");
         routes.MapGet(ClientRoutes.Queue, QueueAsync).WithName("getQueue").WithSummary("The request queue.");
         routes.MapGet(ClientRoutes.Clock, ClockAsync).WithName("getClock")
@@ -37,7 +37,7 @@ internal static class ClientEndpoints
         routes.MapAccount();
     }
 
-    /// <summary>Accepts peer links. This goes before routing, which compiles every handler on its first request: most
+    /// <summary>Accepts peer links. This goes before routing, which builds every endpoint on its first request: most
     /// clients never serve anything else.</summary>
     public static void UsePeerLinks(this IApplicationBuilder app, PeerLinks peers) => app.MapWhen(
         context => context.Request.Path == ClientRoutes.Link || context.Request.Path == $"{ClientRoutes.Link}/",

@@ -1,8 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Blockchain.Host.Keys;
-using Microsoft.Extensions.Http.Resilience;
-using Polly;
 using Refit;
 
 namespace Blockchain.Host.Http;
@@ -47,22 +45,9 @@ public static class Rest
 
     private static HttpClient Connect(Uri address, KeyPair? self, Func<CancellationToken, Task<Uri>>? next)
     {
-        HttpRetryStrategyOptions retry = new()
-        {
-            MaxRetryAttempts = 2,
-            Delay = TimeSpan.FromMilliseconds(100),
-            ShouldHandle = static last => ValueTask.FromResult(
-                last.Outcome.Exception is not WrongKeyException
-                    && HttpClientResiliencePredicates.IsTransient(last.Outcome)),
-        };
-        retry.DisableForUnsafeHttpMethods();
         HttpMessageHandler handler = new WholeAnswerHandler(MaxAnswerBytes)
         {
-            InnerHandler = new ResilienceHandler(
-                new ResiliencePipelineBuilder<HttpResponseMessage>().AddRetry(retry).Build())
-            {
-                InnerHandler = new DirectHandler(address, self),
-            },
+            InnerHandler = new RetryHandler { InnerHandler = new DirectHandler(address, self) },
         };
         return new HttpClient(next is null ? handler : new FollowHandler(next) { InnerHandler = handler })
         {

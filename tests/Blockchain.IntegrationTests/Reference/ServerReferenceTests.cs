@@ -48,10 +48,21 @@ public sealed class ServerReferenceTests(Servers servers) : IClassFixture<Server
             page.Set(
                 role,
                 ["Metric", "Type", "Label", "Meaning"],
-                scraped.Concat(Counters(role)).DistinctBy(row => row[0]).OrderBy(row => row[0]));
+                scraped.OrderBy(row => row[0]));
         }
 
         page.Drift().Should().BeEmpty();
+    }
+
+    [Fact]
+    public void Every_instrument_is_observable_because_the_exporter_starts_late()
+    {
+        ConcurrentBag<Instrument> instruments = [];
+        using MeterListener listener = new() { InstrumentPublished = (instrument, _) => instruments.Add(instrument) };
+        listener.Start();
+
+        instruments.Where(each => each.Meter.Name.StartsWith("Blockchain.", StringComparison.Ordinal))
+            .Should().NotBeEmpty().And.OnlyContain(each => each.IsObservable);
     }
 
     [Theory]
@@ -105,15 +116,4 @@ public sealed class ServerReferenceTests(Servers servers) : IClassFixture<Server
 
     private static string[] Metric(string name, string type, string help) =>
         [$"`{name}`", type, Code(Regex.Matches(help, @"(?<=, by )\w+").Select(label => label.Value)), help];
-
-    // A scrape omits counters that have not been incremented yet.
-    private static IEnumerable<string[]> Counters(string role)
-    {
-        ConcurrentBag<Instrument> instruments = [];
-        using MeterListener listener = new() { InstrumentPublished = (instrument, _) => instruments.Add(instrument) };
-        listener.Start();
-        return instruments.OfType<Counter<long>>()
-            .Where(counter => counter.Meter.Name.Equals($"Blockchain.{role}", StringComparison.OrdinalIgnoreCase))
-            .Select(counter => Metric($"{counter.Name}_total", "counter", counter.Description!));
-    }
 }

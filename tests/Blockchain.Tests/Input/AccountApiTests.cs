@@ -137,6 +137,36 @@ public sealed class AccountApiTests : IAsyncLifetime
             .Should().Contain("INSUFFICIENT_FUNDS");
     }
 
+    [Fact]
+    public async Task An_invalid_paging_parameter_is_refused_by_name()
+    {
+        using HttpClient http = Authorized();
+        foreach (string query in "chain?from chain?limit history?from history?limit transfers/stream?from".Split(' '))
+        {
+            string name = query.Split('?')[1];
+            foreach (string value in new[] { "", "x", "1.5", $"1&{name}=2" })
+            {
+                using HttpResponseMessage response =
+                    await http.GetAsync($"{query}={value}", HttpCompletionOption.ResponseHeadersRead);
+
+                response.StatusCode.Should().Be(HttpStatusCode.BadRequest, $"{query}={value}");
+                ((string?)JsonNode.Parse(await response.Content.ReadAsStringAsync())!["detail"])
+                    .Should().StartWith($"'{name}' must be a whole number");
+            }
+        }
+    }
+
+    [Fact]
+    public async Task The_first_scrape_includes_what_happened_before_it()
+    {
+        await PostAsync(Body(""));
+        await PostAsync(Body(""));
+        using HttpClient http = Authorized();
+
+        (await http.GetStringAsync("/metrics")).Should().MatchRegex(@"blockchain_transfers_settled_total\S* 2\s")
+            .And.MatchRegex(@"blockchain_sections_total\S* 2\s");
+    }
+
     private static string Sample(string name) => File.ReadAllText(InMemoryPayer.Fixture(name));
 
     private static string Body(string members) => $$"""{"to":"bob","amount":"0.10"{{members}}}""";
