@@ -4,7 +4,7 @@ namespace Blockchain.Core.Bytes;
 
 /// <summary>An append-only list for per-block data. It grows in pages, whereas <see cref="List{T}"/> would copy all of
 /// its items each time it doubles, and leave up to half of its memory unused.</summary>
-public sealed class PagedList<T> : IReadOnlyList<T>
+internal sealed class PagedList<T> : IReadOnlyList<T>
 {
     // With items of 8 bytes or more, a page is on the large object heap, so the garbage collector never copies it.
     private const int PageSize = 1 << 14;
