@@ -46,7 +46,7 @@ public static class BankServices
         services.ConfigureHttpJsonOptions(
             static json => json.SerializerOptions.TypeInfoResolverChain.Insert(1, AdminJson.Default));
         services.Configure<OpenApiOptions>("v1", BankOpenApi.Describe);
-        services.AddMetrics(BankMetrics.Meter);
+        services.AddLazyMetrics(BankMetrics.Meter);
         services.AddHealthChecks().AddCheck<BankHealth>("bank");
         return services;
     }

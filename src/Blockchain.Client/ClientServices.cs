@@ -26,7 +26,7 @@ internal static class ClientServices
         services.AddSingleton(Options.Create(options));
         services.AddSingleton(time);
         services.AddSingleton<Inbox>();
-        services.AddMetrics(MeterName);
+        services.AddLazyMetrics(MeterName);
         services.AddSingleton(provider => provider.GetRequiredService<IMeterFactory>().Create(MeterName));
         services.AddSingleton<ClientMetrics>();
         services.AddFiles(options, folder);

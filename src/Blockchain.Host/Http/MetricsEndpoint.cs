@@ -28,17 +28,25 @@ internal sealed class MetricsEndpoint(IServiceProvider services, string meter) :
 
     public void Dispose() => _provider?.Dispose();
 
+    /// <summary>Exports a meter and the runtime's metrics in the Prometheus format.</summary>
+    public static MeterProviderBuilder Export(MeterProviderBuilder metrics, string name) => metrics
+        .ConfigureResource(resource => resource.AddService(name))
+        .AddMeter(name)
+        .AddRuntimeInstrumentation()
+        .AddPrometheusExporter(static prometheus => prometheus.ScrapeResponseCacheDurationMilliseconds = 0);
+
+    /// <summary>Drops the instruments of other hosts in the same process.</summary>
+    public static void ExcludeOtherHosts(IServiceProvider host, MeterProviderBuilder metrics)
+    {
+        IMeterFactory own = host.GetRequiredService<IMeterFactory>();
+        metrics.AddView(instrument => (instrument.Meter.Scope ?? own) == own ? null : MetricStreamConfiguration.Drop);
+    }
+
     private RequestDelegate Start()
     {
-        // Several hosts may share a process. Each exports its own instruments and those of the runtime.
-        IMeterFactory own = services.GetRequiredService<IMeterFactory>();
-        MeterProvider provider = Sdk.CreateMeterProviderBuilder()
-            .ConfigureResource(resource => resource.AddService(meter))
-            .AddMeter(meter)
-            .AddRuntimeInstrumentation()
-            .AddView(instrument => (instrument.Meter.Scope ?? own) == own ? null : MetricStreamConfiguration.Drop)
-            .AddPrometheusExporter(static prometheus => prometheus.ScrapeResponseCacheDurationMilliseconds = 0)
-            .Build();
+        MeterProviderBuilder metrics = Export(Sdk.CreateMeterProviderBuilder(), meter);
+        ExcludeOtherHosts(services, metrics);
+        MeterProvider provider = metrics.Build();
         _provider = provider;
         return new ApplicationBuilder(services)
             .UseOpenTelemetryPrometheusScrapingEndpoint(
