@@ -52,7 +52,7 @@ public sealed partial class BankProcess
         _linksBackMs = _nowMs + FailureDetector.ReconnectMs;
         foreach (int member in Ledger.Members)
         {
-            _detector.Reset(member);
+            _detector.Await(member);
             _toHear.Add(member);
         }
 

@@ -11,6 +11,7 @@ internal sealed class FailureDetector(int leaseMs)
     private const int Witnesses = 3;
 
     private readonly Dictionary<int, Contact> _contacts = [];
+    private readonly HashSet<int> _awaited = [];
     private long _nowMs;
 
     /// <summary>The time currently added to each timeout; zero on a quiet system.</summary>
@@ -29,6 +30,15 @@ internal sealed class FailureDetector(int leaseMs)
     {
         Of(client).IsConnected = true;
         Renew(client);
+
+        // A large group's handshakes queue up at a restarted bank. While that queue moves, nobody in it has failed.
+        if (_awaited.Remove(client) && _contacts.Count > Pacing.SmallGroup)
+        {
+            foreach (int other in _awaited)
+            {
+                Reset(other);
+            }
+        }
     }
 
     public void Disconnected(int client)
@@ -48,8 +58,15 @@ internal sealed class FailureDetector(int leaseMs)
     /// <summary>Starts a new lease.</summary>
     public void Renew(int client) => Of(client).HeardMs = _nowMs;
 
-    /// <summary>Restarts both timeouts.</summary>
-    public void Reset(int client) => Of(client).HeardMs = Of(client).LostMs = _nowMs;
+    /// <summary>Restarts both timeouts of a member that must reconnect after the bank has started.</summary>
+    public void Await(int member)
+    {
+        Reset(member);
+        if (!IsConnected(member))
+        {
+            _awaited.Add(member);
+        }
+    }
 
     /// <returns>Why the member must be removed; null if it is considered alive.</returns>
     public string? Suspect(int member)
@@ -59,6 +76,8 @@ internal sealed class FailureDetector(int leaseMs)
             : _nowMs - contact.HeardMs > leaseMs + GraceMs ? "silent for a lease"
             : null;
     }
+
+    private void Reset(int client) => Of(client).HeardMs = Of(client).LostMs = _nowMs;
 
     private Contact Of(int client) => _contacts.TryGetValue(client, out Contact? contact)
         ? contact

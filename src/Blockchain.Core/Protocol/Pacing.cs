@@ -3,7 +3,7 @@ namespace Blockchain.Core.Protocol;
 /// <summary>A rate limit for work whose cost grows with the group. Small groups are never delayed.</summary>
 public sealed class Pacing
 {
-    private const int SmallGroup = 10;
+    internal const int SmallGroup = 10;
 
     private readonly int _perMemberMs;
     private readonly int _maxIntervalMs;

@@ -27,6 +27,26 @@ public sealed class FailureDetectionTests
         network.Bank.Ledger.Members.Should().Equal(2, 3, 4);
     }
 
+    [Theory]
+    [InlineData(30, 6_800)]
+    [InlineData(10, 1_000)]
+    public void A_restarted_bank_suspects_nobody_while_a_large_group_keeps_reconnecting(int members, int expectedMs)
+    {
+        FailureDetector detector = new(leaseMs: 3_000);
+        Enumerable.Range(1, members).ToList().ForEach(detector.Await);
+
+        // One member returns every 200 ms, except the last. The one before it then keeps reconnecting.
+        int now = 0;
+        while (detector.Suspect(members) is null && now < 60_000)
+        {
+            now += 200;
+            detector.Tick(now);
+            detector.Connected(Math.Min(now / 200, members - 1));
+        }
+
+        now.Should().Be(expectedMs);
+    }
+
     [Fact]
     public void A_burst_of_frames_from_a_later_view_causes_one_heartbeat_and_no_redial()
     {
