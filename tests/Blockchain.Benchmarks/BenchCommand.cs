@@ -159,13 +159,15 @@ internal static class BenchCommand
         bool isRecovery = settings.Read(Recovery);
         int backup = settings.Read(Backup);
         (int members, int slowdown) = ReadClass(settings);
-        bool isClassOrAgainst = members > 0 || settings.IsGiven(Against);
-        bool[] kinds = [isPow, isGrowth, isTls, isStranger, isRecovery, backup > 0, options.Upgraded, isClassOrAgainst];
-        if (kinds.Count(static isWanted => isWanted) > 1)
+        (bool IsGiven, string Name)[] kinds =
+        [
+            (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
+            (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
+            members > 0 ? (true, "--class") : (settings.IsGiven(Against), "--against"),
+        ];
+        if (kinds.Where(kind => kind.IsGiven).ToArray() is [var first, var second, ..])
         {
-            settings.Fault(
-                "--pow, --growth, --tls, --stranger, --recovery, --backup, --upgraded, --class and --against: "
-                    + "one thing is measured at a time");
+            settings.Fault($"{first.Name}: cannot be combined with {second.Name}");
         }
 
         settings.ThrowIfFaulty();
@@ -280,9 +282,10 @@ internal static class BenchCommand
     private static (int Members, int Slowdown) ReadClass(SettingsReader settings)
     {
         (int members, bool isSimulated) = (settings.Read(Class), settings.IsGiven(Simulate));
-        if (isSimulated && (!settings.IsGiven(Class) || settings.IsGiven(Against) || settings.IsGiven(Peers)))
+        if (isSimulated && (!settings.IsGiven(Class) || settings.IsGiven(Against) || settings.IsGiven(Peers)
+            || settings.IsGiven(Seconds) || settings.IsGiven(Rounds)))
         {
-            settings.Fault("--simulate: needs --class, and cannot be combined with --against or --peers");
+            settings.Fault("--simulate: needs --class, and cannot take --against, --peers, --seconds or --rounds");
         }
         else if (settings.IsGiven(Class) && settings.IsGiven(Clients))
         {

@@ -26,8 +26,8 @@ internal static class ClassCommand
         ("cores busy when idle", result => result.IdleCores),
         ("memory of an idle client, MiB", result => result.ClientMiB),
         ("clients that paid", result => result.Paid),
-        ("views", result => result.Views),
-        ("one-shot transfer, ms", result => result.OneShotMs),
+        ("views (membership changes)", result => result.Views),
+        ("client -c with one transfer, ms", result => result.OneShotMs),
         ("first burst, p50, ms", result => result.Cold.P50Ms),
         ("first burst, p99, ms", result => result.Cold.P99Ms),
         .. BurstRows.Select(row => (row.Title, (Func<ClassResult, double>)(result => row.Read(result.Warm)))),
@@ -37,7 +37,10 @@ internal static class ClassCommand
         BenchOptions options, int clients, Checkout? other, bool asJson, CancellationToken cancel)
     {
         Burst? postgres = options.Postgres ? await MeasurePostgresAsync(options, clients, cancel) : null;
-        Console.Error.WriteLine($"bench: starting {clients} clients");
+
+        // The processes are killed, so they leave their diagnostic sockets behind. This directory is deleted.
+        Environment.SetEnvironmentVariable("TMPDIR", options.Data);
+        Console.Error.WriteLine($"bench: starting {clients} clients; in each burst, all of them pay once");
         ClassResult here = await ClassRun.RunAsync(Checkout.Own, options, clients, cancel);
         ClassResult? there = other is null ? null : await ClassRun.RunAsync(other, options, clients, cancel);
         Console.Out.WriteLine(asJson ? ToJson(new { here, there, postgres }) : Table(Rows, here, there, "there"));
@@ -50,7 +53,7 @@ internal static class ClassCommand
 
         string Table<T>((string, Func<T, double>)[] rows, T own, T? baseline, string name)
         {
-            string[] header = [$"{clients} clients", ">here", $">{name}", ">ratio"];
+            string[] header = [$"{clients} clients", ">here", $">{name}", $">here/{name}"];
             TextTable table = new(baseline is null ? header[..2] : header);
             foreach ((string title, Func<T, double> read) in rows)
             {
@@ -68,7 +71,7 @@ internal static class ClassCommand
         Console.Out.WriteLine(asJson
             ? ToJson(outcome)
             : $"{outcome.Paid} of {clients} paid; {outcome.Views} views, {outcome.Evictions} evictions; "
-                + $"virtual time: {outcome.JoinMs} ms to join, {outcome.PayMs} ms to pay");
+                + $"virtual time: {outcome.JoinMs} ms to join, then {outcome.PayMs} ms to pay");
         return outcome.Paid == clients && outcome.Agreeing == clients ? ExitCode.Done : ExitCode.Failed;
     }
 
