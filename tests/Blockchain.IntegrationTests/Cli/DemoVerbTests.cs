@@ -28,8 +28,12 @@ public sealed class DemoVerbTests : IDisposable
         result.Output.Should().Contain("Port 8000 is in use, so the bank takes ");
         result.Output.Should().Contain("carol pays alice 12.00").And.Contain("bob pays carol 5.00");
         result.Lines.Should().ContainSingle(line => line.Contains(" OPEN")).Which.Should().Contain("VIEW, 3 OPEN");
-        result.Lines.Should().Contain(line => line.StartsWith("  (", StringComparison.Ordinal)
-            && line.Contains("carol pays alice 11.00") && line.Contains("INSUFFICIENT_FUNDS"));
+
+        // Either client can win the race. Carol can afford only the transfer that directly follows Bob's.
+        string[] rows = [.. result.Lines.Where(line => line.StartsWith("  (", StringComparison.Ordinal))];
+        int bob = Array.FindIndex(rows, row => row.Contains("bob pays carol 5.00"));
+        rows.Select(row => row.Split(' ')[^1]).Should().Equal(
+            Enumerable.Range(0, 3).Select(row => row - bob is 0 or 1 ? "SUCCESS" : "INSUFFICIENT_FUNDS"));
         result.Lines.Should().ContainSingle(line => line.StartsWith("verified: ", StringComparison.Ordinal)).Which
             .Should().Contain("all 3 clients").And.Contain("30.00");
         Directory.GetDirectories(_data.Path, "blockchain-demo-*").Should().BeEmpty();
