@@ -56,7 +56,7 @@ internal static class BenchCommand
     };
 
     private static readonly Setting<int> Connections = new(
-        "--connections", "With --stranger: connections to open, and twice the requests per second.", "N", "2000",
+        "--connections", "With --stranger: open N connections and send N/2 requests per second.", "N", "2000",
         Texts.Number(2, 2_000));
 
     private static readonly Option<bool> Growth = new("--growth")

@@ -80,6 +80,7 @@ internal static class AccountEndpoints
             [.. found.Take(limit).Select(each => each.ToPayment())], found.ElementAtOrDefault(limit)?.Index));
     }
 
+    // The request delegate generator emits invalid code for [AsParameters] with nullable strings.
     private static Task<IResult> StatementAsync(
         string? account, string? from, string? to, string? format, HttpContext http, ClientApplication app) =>
         new StatementRequest(account, from, to, format).AnswerAsync(http, async period =>

@@ -3,7 +3,7 @@ using Polly;
 
 namespace Blockchain.Host.Http;
 
-/// <summary>Retries GET requests after transient failures. Polly is loaded only once a request has failed, because
+/// <summary>Retries safe methods after transient failures. Polly is loaded only once a request has failed, because
 /// initializing it is a noticeable part of a short command's run time.</summary>
 internal sealed class RetryHandler : DelegatingHandler
 {
@@ -13,7 +13,7 @@ internal sealed class RetryHandler : DelegatingHandler
     {
         Task<HttpResponseMessage> first = base.SendAsync(request, cancellationToken);
         await ((Task)first).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        bool isFinal = request.Method != HttpMethod.Get
+        bool isFinal = request.Method.Method is not ("GET" or "HEAD" or "OPTIONS" or "TRACE")
             || first is { IsCompletedSuccessfully: true, Result.IsSuccessStatusCode: true };
         return await (isFinal ? first : RetryAsync(first, request, cancellationToken)).ConfigureAwait(false);
     }

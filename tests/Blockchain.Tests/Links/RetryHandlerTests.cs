@@ -14,8 +14,9 @@ public sealed class RetryHandlerTests
     [InlineData("GET", 503, 200)]
     [InlineData("GET", ConnectionError, 503, 200)]
     [InlineData("GET", 503, 503, 502)]
+    [InlineData("HEAD", 503, 200)]
     [InlineData("POST", 503)]
-    public async Task Only_a_GET_with_a_transient_failure_is_retried_at_most_twice(string method, params int[] results)
+    public async Task Safe_methods_are_retried_twice_after_transient_failures(string method, params int[] results)
     {
         Queue<int> remaining = new(results);
 
