@@ -44,7 +44,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
             await ContinueAsync(network, release.Expected(archive));
 
             postgres.Query($"SELECT format FROM {PostgresAddress.Parse(store).Schema}.writer")
-                .Should().Be(release == Release.First ? 2 : 1, "0.3.1 must refuse exactly what it cannot read");
+                .Should().Be(release.Version == "0.3.1" ? 1 : 2, "0.3.1 must refuse exactly what it cannot read");
         }
     }
 
