@@ -39,19 +39,19 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
             if (PublicKey.TryParse(context.Request.Query[BankRoutes.RecoveryKey].ToString(), out PublicKey offered))
             {
                 bool isWanted = await RecoveryLink.IsWantedAsync(service, offered, aborted);
-                await ProveAsync(socket, _ => isWanted ? offered : null, context.Request.IsHttps, aborted, stop);
+                await ProveAsync(socket, _ => isWanted ? offered : null, context.UsesTls(), aborted, stop);
                 await RecoveryLink.RunAsync(service, offered, new LinkConnection(socket), aborted);
                 return;
             }
 
-            client = await ProveAsync(socket, service.FindKey, context.Request.IsHttps, aborted, stop);
+            client = await ProveAsync(socket, service.FindKey, context.UsesTls(), aborted, stop);
             ConnectionRoom.Keep(context);
             PublicKey key = service.FindKey(client)
                 ?? throw new LinkFaultException($"client {client} has no account here");
             LogUp(client);
             ClientLink link = new(
                 client, key, new LinkConnection(socket, service.LinkCounters), _cache, service,
-                context.Request.IsHttps)
+                context.UsesTls())
             { Version = version };
 
             // When the bank stops, its loop closes the links, so that what it said last is still sent.

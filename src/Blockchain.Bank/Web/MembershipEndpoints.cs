@@ -53,7 +53,7 @@ internal static class MembershipEndpoints
             return refused;
         }
 
-        request = request with { Endpoint = LinkEndpoint.Reachable(request.Endpoint, context.Request.IsHttps) };
+        request = request with { Endpoint = LinkEndpoint.Reachable(request.Endpoint, context.UsesTls()) };
         if (!service.Knows(request.PublicKey))
         {
             if (FaultOfNewcomer(invitation, limit, context) is { } unwanted)
@@ -110,7 +110,7 @@ internal static class MembershipEndpoints
     // Whoever reaches a bank without TLS is on its machine, and needs no invitation.
     private static ProblemHttpResult? FaultOfNewcomer(Invitation invitation, AccountLimit limit, HttpContext context)
     {
-        if (context.Request.IsHttps && !invitation.Admits(PartyGuard.RightOf(context)))
+        if (context.UsesTls() && !invitation.Admits(PartyGuard.RightOf(context)))
         {
             return BankProblems.Refused(JoinRefusal.Uninvited);
         }

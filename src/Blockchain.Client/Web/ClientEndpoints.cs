@@ -124,7 +124,7 @@ internal static class ClientEndpoints
 
         using WebSocket socket = await context.WebSockets.AcceptWebSocketAsync().ConfigureAwait(false);
         await peers.AcceptAsync(
-            socket, context.Request.IsHttps, () => ConnectionRoom.Keep(context), context.RequestAborted)
+            socket, context.UsesTls(), () => ConnectionRoom.Keep(context), context.RequestAborted)
             .ConfigureAwait(false);
         return TypedResults.Empty;
     }

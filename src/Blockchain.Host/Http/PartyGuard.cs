@@ -32,7 +32,7 @@ public static class PartyGuard
         StrangerLimits strangers = app.Services.GetRequiredService<StrangerLimits>();
         app.Use(async (context, next) =>
         {
-            bool isParty = !context.Request.IsHttps || await admits(RightOf(context))
+            bool isParty = !context.UsesTls() || await admits(RightOf(context))
                 || (KeyOf(context) is { } key && await knows(key));
             if (!isParty && FaultOfStranger(context, strangers) is { } fault)
             {

@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Blockchain.Host.Http;
@@ -20,8 +21,14 @@ public static class WebListening
     {
         IPEndPoint endPoint = Parse(listen);
         bool isEncrypted = tls || !IPAddress.IsLoopback(endPoint.Address);
+        app.Services.GetService<TlsPolicy>()?.IsRequired |= isEncrypted;
         app.Urls.Add($"{(isEncrypted ? Uri.UriSchemeHttps : Uri.UriSchemeHttp)}://{endPoint}");
     }
+
+    /// <summary>Whether the server uses TLS, so that callers must authenticate. Once <see cref="ListenAt"/> has chosen
+    /// TLS, nothing about a request can change the answer.</summary>
+    public static bool UsesTls(this HttpContext context) =>
+        context.Request.IsHttps || context.RequestServices.GetService<TlsPolicy>() is { IsRequired: true };
 
     /// <summary>The address as others are told it.</summary>
     /// <param name="host">The host to tell; null for that of the address or, when a server takes all, for one of this
