@@ -26,6 +26,10 @@ public sealed class CatchUp(int patienceMs)
     /// <summary>Whether an answer is outstanding.</summary>
     public bool InFlight { get; private set; }
 
+    /// <summary>The longest artificial delay of a peer's messages. Changing it restarts the wait, so that a fetch does
+    /// not overtake messages that were just let through.</summary>
+    internal int DelayMs { get; set => (field, _waitingSinceMs) = (value, -1); } = patienceMs;
+
     /// <summary>The bank's disk holds this block.</summary>
     public void Learn(long index, Hash hash)
     {
@@ -72,7 +76,7 @@ public sealed class CatchUp(int patienceMs)
         }
 
         return !InFlight && nowMs >= _notBeforeMs
-            && (_urgent || nowMs - _waitingSinceMs >= PatienceMs + (2L * patienceMs));
+            && (_urgent || nowMs - _waitingSinceMs >= PatienceMs + (2L * DelayMs));
     }
 
     /// <summary>Blocks have settled: releases do arrive, so the waiting time starts again.</summary>

@@ -42,7 +42,9 @@ public sealed partial class ClientProcess
 
         foreach (Frame delivered in _links!.Receive(frame, _nowMs))
         {
+            long before = Clock;
             Deliver(delivered.From, delivered.Clock, delivered.Message);
+            Delivered.Add((delivered, before, Clock));
             if (_links is null)
             {
                 return;

@@ -241,7 +241,7 @@ public sealed partial class ClientProcess
         Chain.DropBefore(view.Epoch);
         int[] others = [.. view.Members.Select(member => member.Id).Where(id => id != Id)];
         _mutex = new LamportMutex(Id, others, _clock);
-        _links = new LinkSet(view.Epoch, Id, others, _connected, _state.DelayMs, Emit, _rules);
+        _links = new LinkSet(view.Epoch, Id, others, _connected, _catchUp.DelayMs, Emit, _rules);
         if (Phase != ClientPhase.Leaving)
         {
             Phase = ClientPhase.Member;

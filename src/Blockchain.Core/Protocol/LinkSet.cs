@@ -20,7 +20,6 @@ public sealed class LinkSet
 
     private readonly Dictionary<int, Peer> _peers = [];
     private readonly Action<ClientOutput> _emit;
-    private readonly int _patienceMs;
 
     // False only if no link awaits or owes an acknowledgement, so that an idle client's tick does not visit every peer.
     private bool _hasTimers;
@@ -32,7 +31,7 @@ public sealed class LinkSet
         Action<ClientOutput> emit, ProtocolRules rules)
     {
         _emit = emit;
-        _patienceMs = patienceMs;
+        DelayMs = patienceMs;
         foreach (int other in others)
         {
             _peers[other] = new Peer(new PeerLink(epoch, self, other, rules))
@@ -41,6 +40,9 @@ public sealed class LinkSet
             };
         }
     }
+
+    /// <summary>The longest artificial delay of a peer's messages, which retransmission allows for.</summary>
+    internal int DelayMs { get; set; }
 
     /// <summary>Sends to every other member, in the order of their numbers.</summary>
     public void Broadcast(long clock, PeerMessage message, long nowMs)
@@ -163,7 +165,7 @@ public sealed class LinkSet
         }
 
         _hasTimers = false;
-        long extraMs = (2L * _patienceMs) + graceMs;
+        long extraMs = (2L * DelayMs) + graceMs;
         foreach (Peer peer in _peers.Values)
         {
             if (peer.Link.Unacknowledged.Count > 0 && nowMs - peer.SentMs >= peer.ResendMs + extraMs)

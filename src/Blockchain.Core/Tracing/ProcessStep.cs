@@ -28,6 +28,11 @@ public sealed record ClientStep(
     /// <summary>The Lamport clock after the step.</summary>
     public long Clock { get; init; }
 
+    /// <summary>The peers' messages that the algorithm processed, each with the clock before and after it. Unlike
+    /// <see cref="ProcessStep.In"/>, this omits duplicates and includes messages that had to wait for a view or for an
+    /// earlier message. It is not part of the JSON form.</summary>
+    public IReadOnlyList<(TracedMessage Message, long ClockBefore, long Clock)> Delivered { get; init; } = [];
+
     /// <summary>The vector clock after the step: how many events of each client, from the first on, this client can
     /// know of; empty where nobody counts them.</summary>
     public IReadOnlyList<int> Vector { get; init; } = [];
@@ -79,6 +84,13 @@ public sealed record ClientStep(
         {
             ClockBefore = clockBefore,
             Clock = process.Clock,
+            Delivered =
+            [
+                .. from each in process.Delivered
+                   let message = TracedMessage.Of(each.Frame)
+                   where message is not null
+                   select (message, each.ClockBefore, each.Clock),
+            ],
             Epoch = process.View?.Epoch ?? 0,
             IsInside = process.InCriticalSection,
             Queue = process.Queue,
