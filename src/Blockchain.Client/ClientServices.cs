@@ -58,7 +58,8 @@ internal static class ClientServices
         services.AddSingleton<ReaderCheck>();
         services.AddSingleton<BankCalls>();
         services.AddSingleton<PeerLinks>();
-        services.AddPart<DelayLine>(options.Delay);
+        services.AddSingleton(options.Delays);
+        services.AddSingleton<DelayLine>();
         services.AddPart<BankLink>();
     }
 
@@ -70,10 +71,10 @@ internal static class ClientServices
     }
 
     // One that others use, and that runs beside them.
-    private static void AddPart<T>(this IServiceCollection services, params object[] settings)
+    private static void AddPart<T>(this IServiceCollection services)
         where T : BackgroundService
     {
-        services.AddSingleton(provider => ActivatorUtilities.CreateInstance<T>(provider, settings));
+        services.AddSingleton<T>();
         services.AddHostedService(static provider => provider.GetRequiredService<T>());
     }
 }

@@ -15,12 +15,15 @@ namespace Blockchain.Bank.Prompt;
 /// <summary>What an operator can ask at the bank's terminal.</summary>
 public sealed class BankPrompt(BankService service, ILedgerStore store, TextWriter output)
 {
+    private const int HelpColumns = 80;
+    private const int SummaryColumn = 26;
     private const string Help = """
-        print_table, print, p   balances of all accounts
-        clients                 who has an account, who is a member, who is connected
-        verify                  audit the stored ledger: hashes, order, replay, signatures, checkpoint
-        help                    this list
-        exit, quit, q           stop the bank; its clients wait until it is back
+        Ledger
+          balance [CLIENT|all]    Show balances. Also: b, p, print, print_table.
+          clients                 List the accounts, members and connections.
+          verify                  Audit the stored ledger.
+          exit, quit, q           Stop the bank. Its clients wait until it is back.
+        Administration
         """;
 
     /// <summary>What to do when a client contradicts the ledger.</summary>
@@ -29,7 +32,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
 
     private static readonly string[] Words =
     [
-        "print_table", "print", "p", "clients", "verify", "help", "exit", "quit", "q",
+        "balance", "print_table", "print", "p", "clients", "verify", "help", "exit", "quit", "q",
         .. AdminCommands.All.Select(static command => command.Name),
     ];
 
@@ -54,6 +57,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
     public static string? Describe(BankEvent happened, Wording names) => happened switch
     {
         BankEvent.Alarm => $"{names.Of(happened)} {Remedy}",
+        BankEvent.ViewMade made => ViewNotice.Of(made.View, made.Cause),
         _ when Tells(happened) => names.Of(happened),
         _ => null,
     };
@@ -111,7 +115,18 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
             switch (command.ToLowerInvariant())
             {
                 case "print_table" or "print table" or "print" or "p":
-                    await PrintTableAsync(cancel);
+                    await PrintTableAsync("all", cancel);
+                    break;
+                case var _ when words[0].ToLowerInvariant() is "balance" or "balances" or "bal" or "b":
+                    await PrintTableAsync(words.Length == 1 ? "all" : string.Join(' ', words[1..]), cancel);
+                    break;
+                case var _ when words[0].ToLowerInvariant() is "t" or "transfer" or "pay" or "send":
+                    await output.WriteLineAsync(
+                        $"Transfers are made at a client. Start one in another terminal:{output.NewLine}  "
+                            + Invocation.Here("blockchain client --name alice"));
+                    break;
+                case var _ when words[0].ToLowerInvariant() is "trace" or "delay" or "queue" or "why" or "history":
+                    await output.WriteLineAsync($"{words[0]} is a client's command. 'help' lists the bank's.");
                     break;
                 case "clients":
                     await PrintClientsAsync(cancel);
@@ -124,14 +139,14 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
                     AdminReply reply = await admin.Parse(rest)(new BankAdmin(service), cancel);
                     await output.WriteLineAsync(string.Join(output.NewLine, reply.Lines));
                     break;
-                case "help":
+                case "help" or "?":
                     await output.WriteLineAsync(string.Join(
-                        output.NewLine, [Help, "", .. AdminCommands.All.Select(HelpOf)]));
+                        output.NewLine, [Help, .. AdminCommands.All.SelectMany(HelpOf)]));
                     break;
                 case "exit" or "quit" or "q":
                     return false;
                 default:
-                    string hint = Suggestion.Nearest(words[0], Words) is { } word
+                    string hint = Suggestion.Nearest(words[0], Words.Where(known => known.Length > 1)) is { } word
                         ? $" Did you mean {word}?"
                         : " Type help.";
                     await output.WriteLineAsync($"no such command: {Printable(command)}.{hint}");
@@ -146,11 +161,10 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
         return true;
     }
 
-    private string HelpOf(AdminCommand command) => command.Usage.Length <= 23
-        ? $"{command.Usage,-23} {command.Summary}"
-        : $"{command.Usage}{output.NewLine}{"",-23} {command.Summary}";
+    private static IEnumerable<string> HelpOf(AdminCommand command) =>
+        TextWrap.Definition($"  {command.Usage}", command.Summary, SummaryColumn, HelpColumns);
 
-    private async Task PrintTableAsync(CancellationToken cancel)
+    private async Task PrintTableAsync(string account, CancellationToken cancel)
     {
         TextTable table = new(">client_id", "name", ">balance");
         string[][] rows = await service.ReadAsync(
@@ -160,6 +174,17 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
                 bank.DurableBalance(id)!.Value.ToString(),
             }).ToArray(),
             cancel);
+        if (!account.Equals("all", StringComparison.OrdinalIgnoreCase))
+        {
+            rows =
+            [
+                Array.Find(rows, row => row[0] == account)
+                    ?? Array.Find(rows, row => row[1].Equals(account, StringComparison.OrdinalIgnoreCase))
+                    ?? throw new CliException(
+                        ExitCode.Failed, $"there is no client {Printable(account)}. 'balance' lists the accounts."),
+            ];
+        }
+
         foreach (string[] row in rows)
         {
             table.Add(row);
@@ -173,11 +198,9 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
         string[][] rows = await service.ReadAsync(
             static bank =>
                 Enumerable.Range(1, bank.DurableAccounts).Select(id => Describe(bank, id)).ToArray(), cancel);
-        await output.WriteLineAsync("client_id\tmember\tlinked\tname\taddress");
-        foreach (string[] row in rows)
-        {
-            await output.WriteLineAsync($"{row[0],9}\t{row[1],6}\t{row[2],6}\t{row[3]}\t{row[4]}");
-        }
+        TextTable table = new(">client_id", "member", "connected", "name", "address");
+        Array.ForEach(rows, table.Add);
+        await output.WriteLineAsync(string.Join(output.NewLine, table.Lines()));
     }
 
     private async Task VerifyAsync(CancellationToken cancel)
@@ -187,8 +210,8 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
             AuditReport report = await Task.Run(() => LedgerCheck.Run(store, cancel), cancel);
             await output.WriteLineAsync(report.Fault is { } fault
                 ? $"block {fault.Index}: {fault.Explanation}"
-                : $"{report.Count} blocks with {report.Transfers} transfers on {report.Accounts} accounts hold; "
-                    + $"balances sum to {report.Total}; head {report.Head.Short}"
+                : $"Verified {report.Count} blocks: {report.Transfers} transfers, {report.Accounts} accounts."
+                    + $"{output.NewLine}Balances sum to {report.Total}; the last hash is {report.Head.Short}."
                     + (report.Reconciliation is { } sums ? output.NewLine + sums : string.Empty));
         }
         catch (IntegrityException fault)

@@ -99,7 +99,8 @@ internal sealed class ClientScript : IDisposable
     private void CheckOptions(ClientOptions options, string folder)
     {
         string? option = options.Hold > TimeSpan.Zero ? "--hold"
-            : options.Delay > TimeSpan.Zero ? "--delay"
+            : options.Delays.Longest > TimeSpan.Zero ? "--delay"
+            : options.Trace ? "--trace"
             : options.History is not null ? "--history"
             : options.MaxBatch != Limits.RequestTransfers ? "--batch"
             : options.AlwaysReplies ? "--replies"

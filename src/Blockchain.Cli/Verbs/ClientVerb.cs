@@ -6,6 +6,7 @@ using Blockchain.Commands.Processes;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
+using Blockchain.Host.Keys;
 using Blockchain.Host.Loop;
 using Blockchain.Host.Terminal;
 using Command = System.CommandLine.Command;
@@ -41,7 +42,14 @@ public static class ClientVerb
         ClientOptions options = settings.Read(context.Settings);
         ClientManner manner = settings.ReadManner(context.Settings);
         context.Settings.ThrowIfFaulty();
-        return await RunAsync(options, manner, context);
+        if (manner.IsAttended && options is { Name: null, Bank: { } bank } && Pin.Of(bank) is not null)
+        {
+            AccountChoice choice = new(
+                options.DataDirectory, bank, () => Task.Run(Console.ReadLine).WaitAsync(context.Stopping), Console.Out);
+            options = options with { Name = await choice.AskAsync() };
+        }
+
+        return await RunAsync(options with { LetteredName = manner.IsAttended }, manner, context);
     }
 
     /// <summary>Runs a client until its user or a signal ends it.</summary>
@@ -76,6 +84,14 @@ public static class ClientVerb
         using CancellationTokenSource ended = CancellationTokenSource.CreateLinkedTokenSource(context.Stopping);
         _ = host.Completion.ContinueWith(
             _ => ended.CancelAsync(), CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
+        if (options.Name is null && !Console.IsErrorRedirected)
+        {
+            Console.Error.WriteLine($"This is a new account. To use it again, add --name {host.Name}");
+        }
+
+        Task tracing = manner.IsInteractive
+            ? Task.CompletedTask
+            : host.Service.Trace.PrintAsync(Console.Error.WriteLine, CancellationToken.None);
         int exitCode = manner.Stay
             ? await StayAsync(host, manner.Json, ended.Token)
             : await (script?.RunOnAsync(host.Session, ended.Token)
@@ -94,6 +110,7 @@ public static class ClientVerb
         }
 
         await LeaveAsync(host, manner, exitCode, context.Stopping.IsCancellationRequested);
+        await tracing.WaitAsync(context.Stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         bool interruptedService = manner.Stay && context.Stopping.IsCancellationRequested;
         return (interruptedService ? context.Interruption.ExitCode : exitCode, host.Name);
     }

@@ -1,3 +1,4 @@
+using Blockchain.Client.Files;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Terminal;
@@ -45,11 +46,17 @@ internal sealed record OrderCheck(int To)
         }
 
         Transfer[] matches = order.Key.Length == 0 ? [] : [.. keys.Matching(order.Key)];
-        return matches.Length == 0 ? new(to)
+        return matches.Length == 0 ? new(to) { Warning = MisleadingName(order, ledger) }
             : Array.Find(matches, match => match.PaymentKey == order.Key) is { } original
                 ? Retry(order, to, original, ledger)
                 : Lookalike(order, to, matches, ledger, fromSpreadsheet);
     }
+
+    private static string? MisleadingName(TransferOrder order, LedgerState ledger) =>
+        TransferOrder.NumberOf(order.To) is > 0 and var number
+            && ledger.FindNamed(ClientFolder.NumberedName(number)) is { } other && other.Id != number
+            ? $"account {number} is {ledger.Find(number)!.Name}; {other.Name} is account {other.Id}."
+            : null;
 
     private static OrderCheck Retry(TransferOrder order, int to, Transfer original, LedgerState ledger)
     {

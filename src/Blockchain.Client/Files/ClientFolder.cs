@@ -73,8 +73,7 @@ public sealed class ClientFolder : IDisposable
 
     /// <summary>Where the client of a folder knows its bank; null when no client is there.</summary>
     /// <exception cref="StoreFaultException">The folder cannot be read.</exception>
-    public static Uri? FindBank(string folder) =>
-        ClientIdentity.Read(System.IO.Path.Combine(folder, IdentityName)) is { } client ? new Uri(client.Bank) : null;
+    public static Uri? FindBank(string folder) => FindIdentity(folder) is { } client ? new Uri(client.Bank) : null;
 
     /// <summary>Path of the chain in a client's folder.</summary>
     public static string ChainPath(string folder) => System.IO.Path.Combine(folder, "chain.log");
@@ -112,12 +111,23 @@ public sealed class ClientFolder : IDisposable
     /// <param name="above">Only numbers above this one.</param>
     /// <exception cref="StoreFaultException">No folder can be made.</exception>
     public static ClientFolder OpenNew(
-        string dataDirectory, string? bank, int above, out int number, TimeProvider? time = null)
+        string dataDirectory, string? bank, int above, out int number, TimeProvider? time = null) =>
+        OpenNew(dataDirectory, bank, NumberedName, above, out number, time);
+
+    internal static string NumberedName(int number) => string.Create(CultureInfo.InvariantCulture, $"client-{number}");
+
+    /// <summary>The identity stored in a folder; null if no client is there.</summary>
+    /// <exception cref="StoreFaultException">The folder cannot be read.</exception>
+    internal static ClientIdentity? FindIdentity(string folder) =>
+        ClientIdentity.Read(System.IO.Path.Combine(folder, IdentityName));
+
+    internal static ClientFolder OpenNew(
+        string dataDirectory, string? bank, Func<int, string> nameOf, int above, out int number, TimeProvider? time)
     {
         const int Most = 100_000;
-        for (number = above + 1; number <= Most; number++)
+        for (number = above + 1; number <= above + Most; number++)
         {
-            string name = string.Create(CultureInfo.InvariantCulture, $"client-{number}");
+            string name = nameOf(number);
             if (Directory.Exists(PathOf(dataDirectory, name)))
             {
                 continue;

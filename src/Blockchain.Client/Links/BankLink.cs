@@ -196,8 +196,8 @@ internal sealed partial class BankLink(
         }
 
         ClientInput input = new ClientInput.FromBank(message);
-        return message is FromBank.Relayed
-            ? delay.PostAsync(input, cancellationToken)
+        return message is FromBank.Relayed relayed
+            ? delay.PostAsync(relayed.Frame.From, input, cancellationToken)
             : inbox.PostAsync(input, cancellationToken);
     }
 

@@ -1,46 +1,96 @@
-using System.Threading.Channels;
 using Blockchain.Core.Protocol;
-using Microsoft.Extensions.Hosting;
 
 namespace Blockchain.Client.Links;
 
-/// <summary>
-/// Holds each message of a peer for the same time (`--delay`), in order. Nothing else waits: the original slept in its
-/// only loop, and stood still altogether.
-/// </summary>
-internal sealed class DelayLine(TimeSpan delay, Inbox inbox, TimeProvider time) : BackgroundService
+/// <summary>Holds back messages from peers (<c>--delay</c>). Each peer has a queue of its own, so its link stays FIFO
+/// when the delay changes, and other peers do not wait behind it. Only the client's loop touches the state.</summary>
+internal sealed class DelayLine(PeerDelays delays, Inbox inbox, TimeProvider time) : IDisposable
 {
     private const int Capacity = 65_536;
 
-    private readonly Channel<(long Since, ClientInput Input)> _held = Channel.CreateBounded<(long, ClientInput)>(
-        new BoundedChannelOptions(Capacity) { SingleReader = true });
+    // No queue in here is empty.
+    private readonly Dictionary<int, Queue<(long Since, ClientInput Input)>> _held = [];
+    private PeerDelays _delays = delays;
+    private ITimer? _timer;
+    private int _count;
 
-    /// <summary>Takes a message that has come in; waits for room in the inbox without holding a thread.</summary>
-    public ValueTask PostAsync(ClientInput input, CancellationToken cancellationToken)
-    {
-        if (delay == TimeSpan.Zero)
+    /// <summary>Takes a message from a peer, direct or relayed. Waits for room in the inbox.</summary>
+    public ValueTask PostAsync(int peer, ClientInput input, CancellationToken cancellationToken) =>
+        inbox.PostAsync(process => Admit(process, peer, input), cancellationToken);
+
+    /// <summary>Changes the delays, also of the messages that are already held.</summary>
+    public ValueTask ChangeAsync(PeerDelays change) => inbox.PostAsync(
+        process =>
         {
-            return inbox.PostAsync(input, cancellationToken);
+            _delays = _delays.With(change, process.Ledger);
+            Schedule(process);
+            return new ClientInput.DelayChanged((int)_delays.Longest.TotalMilliseconds);
+        },
+        CancellationToken.None);
+
+    public Task<(bool IsActive, string Text)> DescribeAsync() =>
+        inbox.AskAsync(process => (_delays.Longest > TimeSpan.Zero, _delays.Describe(process.Ledger)));
+
+    public void Dispose() => _timer?.Dispose();
+
+    private ClientInput? Admit(ClientProcess process, int peer, ClientInput input)
+    {
+        if (!_held.ContainsKey(peer) && _delays.Of(peer, process.Ledger) == TimeSpan.Zero)
+        {
+            return input;
         }
 
-        // A full line drops what comes: its sender has not been acknowledged and sends it again.
-        _held.Writer.TryWrite((time.GetTimestamp(), input));
-        return ValueTask.CompletedTask;
+        // A full line drops the message. Its sender gets no acknowledgement and retransmits it.
+        if (_count < Capacity)
+        {
+            _count++;
+            _held.TryAdd(peer, []);
+            _held[peer].Enqueue((time.GetTimestamp(), input));
+            Schedule(process);
+        }
+
+        return null;
     }
 
-    /// <inheritdoc/>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    private ClientInput? Release(ClientProcess process)
     {
-        await foreach ((long since, ClientInput input) in _held.Reader.ReadAllAsync(stoppingToken)
-            .ConfigureAwait(false))
+        ClientInput? due = null;
+        if (Next(process) is (var peer, WaitMs: 0))
         {
-            TimeSpan left = delay - time.GetElapsedTime(since);
-            if (left > TimeSpan.Zero)
+            _count--;
+            due = _held[peer].Dequeue().Input;
+            if (_held[peer].Count == 0)
             {
-                await Task.Delay(left, time, stoppingToken).ConfigureAwait(false);
+                _held.Remove(peer);
             }
-
-            await inbox.PostAsync(input, stoppingToken).ConfigureAwait(false);
         }
+
+        Schedule(process);
+        return due;
+    }
+
+    private void Schedule(ClientProcess process)
+    {
+        if (Next(process) is (_, var waitMs) && (waitMs > 0 || !inbox.TryPost(Release)))
+        {
+            _timer?.Dispose();
+            _timer = time.CreateTimer(
+                _ => inbox.PostAsync(Release, CancellationToken.None).AsTask(), null,
+                TimeSpan.FromMilliseconds(waitMs), Timeout.InfiniteTimeSpan);
+        }
+    }
+
+    /// <summary>The peer whose oldest message is due first; null if nothing is held.</summary>
+    private (int Peer, long WaitMs)? Next(ClientProcess process)
+    {
+        if (_held.Count == 0)
+        {
+            return null;
+        }
+
+        long now = time.GetTimestamp();
+        (TimeSpan left, int peer) = _held.Min(line =>
+            (_delays.Of(line.Key, process.Ledger) - time.GetElapsedTime(line.Value.Peek().Since, now), line.Key));
+        return (peer, Math.Max(0, (long)Math.Ceiling(left.TotalMilliseconds)));
     }
 }

@@ -268,7 +268,7 @@ internal sealed partial class PeerLinks
             throw new LinkFaultException($"client {peer} sent a frame that says it is from {frame.From}");
         }
 
-        await _delay.PostAsync(new ClientInput.FromPeer(frame), _stop).ConfigureAwait(false);
+        await _delay.PostAsync(peer, new ClientInput.FromPeer(frame), _stop).ConfigureAwait(false);
         if (waits)
         {
             await _inbox.AskAsync(static _ => true).ConfigureAwait(false);

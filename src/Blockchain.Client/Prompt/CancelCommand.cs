@@ -12,7 +12,8 @@ internal static class CancelCommand
     private const int MaxListed = 20;
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
-        "cancel", [], "[TXID|KEY]", "cancel a pending transfer that has not been sent to the bank", Read);
+        "cancel", [], "[TXID|KEY]", "cancel a pending transfer", Read,
+        "This works only until the transfer is sent to the bank.");
 
     public static async Task<Reply> RunAsync(Command.Cancel command, ClientApplication app)
     {

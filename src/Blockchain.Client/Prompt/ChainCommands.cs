@@ -13,7 +13,8 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Prompt;
 
 /// <summary>Commands about the own chain.</summary>
-internal sealed class ChainCommands(IClientSession session, ClientQueries queries)
+/// <param name="columns">The width available at a prompt; null for the tables that scripts read.</param>
+internal sealed class ChainCommands(IClientSession session, ClientQueries queries, Func<int>? columns)
 {
     private const int DefaultBlocks = 100;
     private const int MaxBlocks = 10_000;
@@ -27,6 +28,7 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
         List<StoredBlock> blocks = await ReadAsync(count - shown, shown);
         List<string> lines = full
             ? [.. blocks.SelectMany((block, i) => Whole(ToDto(block), i + 1 < blocks.Count ? blocks[i + 1] : null))]
+            : columns is not null ? [.. ChainTable.Chain(blocks, await session.NamesAsync(), columns())]
             : [.. Table(blocks, await session.NamesAsync())];
         if (shown < count)
         {
@@ -77,6 +79,7 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
         BookingTimes times = await queries.BookingTimesAsync();
         List<string> lines = count == 0
             ? [$"nothing about {wording.Client(id)}"]
+            : columns is not null ? [.. ChainTable.History(shown, wording, columns(), DateOf)]
             : [.. Table(shown, wording, DateOf)];
         if (shown.Count < count)
         {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Blockchain.Client.Application;
+using Blockchain.Client.Links;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Statements;
 
@@ -35,8 +36,8 @@ public abstract record Command
         Transfer { DryRun: true } or Pay { DryRun: true } or Balance or Balances => Needs.Bank,
         Withdraw { DryRun: true } or Refund { DryRun: true } => Needs.Bank,
         Chain or OneBlock or History or Statement or BalanceAt or Verify => Needs.Chain,
-        Queue or Why or Clock or Peers => Needs.View,
-        Cancel or Help or Log or Clear or Exit => Needs.Nothing,
+        Queue or Why or Clock or Peers or Delay => Needs.View,
+        Cancel or Help or Log or Trace or Clear or Exit => Needs.Nothing,
         _ => Needs.Membership,
     };
 
@@ -49,6 +50,9 @@ public abstract record Command
     {
         /// <summary>Only check it, and show what would be paid.</summary>
         public bool DryRun { get; init; }
+
+        /// <summary>Whether it was written as AMOUNT to CLIENT.</summary>
+        internal bool IsAmountFirst { get; init; }
     }
 
     /// <summary>Pay a list.</summary>
@@ -72,6 +76,12 @@ public abstract record Command
 
     /// <summary>Return a transfer that the account has received.</summary>
     internal sealed record Refund(RefundOrder Order, bool DryRun) : Command;
+
+    /// <summary>Turn the trace on or off; null only shows the setting.</summary>
+    internal sealed record Trace(bool? On) : Command;
+
+    /// <summary>Change the delays of messages from peers; null only shows them.</summary>
+    internal sealed record Delay(PeerDelays? Change) : Command;
 
     /// <summary>Cancel a pending transfer.</summary>
     /// <param name="Which">Its id or idempotency key; null if only one is pending.</param>

@@ -29,10 +29,13 @@ public sealed class CommandRunner
     {
     }
 
-    internal CommandRunner(ClientApplication app, Action<string>? notice, Action<HashSet<string>>? listed = null)
+    /// <param name="columns">The width available at a prompt; null for the tables that scripts read.</param>
+    internal CommandRunner(
+        ClientApplication app, Action<string>? notice, Action<HashSet<string>>? listed = null,
+        Func<int>? columns = null)
     {
         (_app, _notice) = (app, notice);
-        _chain = new ChainCommands(app.Session, app.Queries);
+        _chain = new ChainCommands(app.Session, app.Queries, columns);
         _state = new StateCommands(app.Session, app.Queries);
         _statement = new StatementCommand(app, notice);
         _transfer = new TransferCommand(app, notice);
@@ -114,6 +117,8 @@ public sealed class CommandRunner
             ? await _chain.HistoryAsync(id, history.Last)
             : await NotFoundAsync(account),
         Command.History history => await _chain.HistoryAsync(null, history.Last),
+        Command.Trace trace => TraceCommand.Run(trace, _app.Session),
+        Command.Delay delay => await DelayCommand.RunAsync(delay, _app),
         Command.Queue => await _state.QueueAsync(),
         Command.Why => await _state.WhyAsync(),
         Command.Clock => await _state.ClockAsync(),

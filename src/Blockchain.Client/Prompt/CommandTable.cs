@@ -18,14 +18,19 @@ public sealed record CommandSpec(
     /// <summary>The usage line: name and arguments.</summary>
     public string Usage => Arguments.Length == 0 ? Name : $"{Name} {Arguments}";
 
+    /// <summary>What <c>help COMMAND</c> adds to the summary.</summary>
+    internal string? Details { get; init; }
+
     /// <summary>Set for a command with options or free text, which must also see quotes and comments.</summary>
     internal Func<CommandWords, ReadResult>? ReadWritten { get; private init; }
 
     internal static CommandSpec WithOptions(
-        string name, string[] aliases, string arguments, string summary, Func<CommandWords, ReadResult> read) =>
+        string name, string[] aliases, string arguments, string summary, Func<CommandWords, ReadResult> read,
+        string? details = null) =>
         new(name, aliases, arguments, summary, int.MaxValue, words => read(new CommandWords(words, null)))
         {
             ReadWritten = read,
+            Details = details,
         };
 }
 
@@ -48,33 +53,57 @@ public static class CommandTable
     private const int DefaultLogLines = 20;
     private const int MaxLogLines = 1_000;
 
-    /// <summary>The commands, in the order in which help shows them.</summary>
-    public static readonly IReadOnlyList<CommandSpec> All =
+    /// <summary>The commands under their headings in help.</summary>
+    internal static readonly (string Heading, CommandSpec[] Commands)[] Groups =
     [
-        TransferCommand.Spec,
-        ListCommand.Spec,
-        TransferCommand.WithdrawSpec,
-        TransferCommand.RefundSpec,
-        CancelCommand.Spec,
-        new("balance", ["bal", "b"], "[CLIENT|all] [--at DATE]", "balances now, or at the end of a day", 3,
-            words => StatementCommand.ReadBalance(words, ReadBalance)),
-        StatementCommand.Spec,
-        new("print chain", ["print_chain", "print", "p", "chain"], "[full] [N|last N]",
-            "the chain, or its last N blocks; 'full' shows every field", 3, ReadChain),
-        new("block", [], "INDEX|HASH", "one block in full", 1, ReadBlock),
-        new("queue", ["message", "msg", "m"], "", "the request queue, with the replies received", 0,
-            _ => new Command.Queue()),
-        new("why", [], "", "why your transfer is waiting", 0, _ => new Command.Why()),
-        new("all", ["printall", "print_all", "print all"], "", "accounts, chain and queue", 0, _ => new Command.All()),
-        new("clock", [], "", "the Lamport clock and the view", 0, _ => new Command.Clock()),
-        new("peers", [], "", "the other members of the view", 0, _ => new Command.Peers()),
-        new("history", [], "[CLIENT] [last N]", "a client's transfers, or the last N", 3, ReadHistory),
-        new("verify", [], "", "check your chain, and compare it with the bank's", 0, _ => new Command.Verify()),
-        new("log", [], "[N]", "the last N lines of the log", 1, ReadLog),
-        new("help", ["?"], "[COMMAND]", "the commands, or one of them", 2, ReadHelp),
-        new("clear", [], "", "clear the screen", 0, _ => new Command.Clear()),
-        new("exit", ["quit", "q"], "", "leave", 0, _ => new Command.Exit()),
+        ("Money",
+        [
+            new("balance", ["bal", "b"], "[CLIENT|all] [--at DATE]", "show balances", 3,
+                words => StatementCommand.ReadBalance(words, ReadBalance))
+            {
+                Details = "--at shows them as of the end of a day.",
+            },
+            TransferCommand.Spec,
+            ListCommand.Spec,
+            TransferCommand.WithdrawSpec,
+            TransferCommand.RefundSpec,
+            CancelCommand.Spec,
+            new("history", [], "[CLIENT] [last N]", "list an account's transfers", 3, ReadHistory),
+            StatementCommand.Spec,
+        ]),
+        ("Chain",
+        [
+            new("print chain", ["print_chain", "print", "p", "chain"], "[full] [N|last N]",
+                "show the chain, or its last N blocks", 3, ReadChain)
+            {
+                Details = "'full' shows every field of every block.",
+            },
+            new("block", [], "INDEX|HASH", "show one block in full", 1, ReadBlock),
+            new("verify", [], "", "check your chain against the bank's", 0, _ => new Command.Verify()),
+        ]),
+        ("Mutual exclusion",
+        [
+            TraceCommand.Spec,
+            DelayCommand.Spec,
+            new("queue", ["message", "msg", "m"], "", "show the request queue and replies", 0,
+                _ => new Command.Queue()),
+            new("why", [], "", "explain why your transfer is waiting", 0, _ => new Command.Why()),
+        ]),
+        ("Other",
+        [
+            new("clock", [], "", "show the Lamport clock and the view", 0, _ => new Command.Clock()),
+            new("peers", [], "", "list the other members of the view", 0, _ => new Command.Peers()),
+            new("all", ["printall", "print_all", "print all"], "", "show balances, chain and queue", 0,
+                _ => new Command.All()),
+            new("log", [], "[N]", "show the last N lines of the log", 1, ReadLog),
+            new("help", ["?"], "[COMMAND]", "list the commands, or explain one", 2, ReadHelp),
+            new("clear", [], "", "clear the screen", 0, _ => new Command.Clear()),
+            new("exit", ["quit", "q"], "", "stop this client", 0, _ => new Command.Exit()),
+        ]),
     ];
+
+    /// <summary>The commands, in the order in which help shows them.</summary>
+    public static readonly IReadOnlyList<CommandSpec> All = [.. Groups.SelectMany(group => group.Commands)];
 
     private static readonly Dictionary<string, CommandSpec> ByName = Index();
 

@@ -37,6 +37,9 @@ internal static class CompletionSource
         ("history", 1) => [.. names, "last"],
         ("history", 2) => ["last"],
         ("print chain", 1) => ["all", "chain", "full", "last"],
+        ("trace", 1) => ["on", "off"],
+        ("delay", 1) => [.. names, "off"],
+        ("delay", 2) => ["off"],
         ("help", 1) => Commands,
         _ => [],
     };

@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
 using Blockchain.Client.Application;
 using Blockchain.Client.Service;
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
-using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
@@ -18,7 +17,7 @@ internal sealed class EarlierPayments(IClientSession session)
     public bool TryTell(TransferId id) => _told.TryAdd(id, true);
 
     /// <summary>What came of those that have settled since this was asked last.</summary>
-    public async Task<IReadOnlyList<Reply>> TakeAsync()
+    public async Task<IReadOnlyList<(Block.Payment Block, long Index, Hash Hash)>> TakeAsync()
     {
         Transfer[] open = [.. session.Unfinished.Where(transfer => !_told.ContainsKey(transfer.Id))];
         if (open.Length == 0)
@@ -27,15 +26,14 @@ internal sealed class EarlierPayments(IClientSession session)
         }
 
         Dictionary<TransferId, long> settled = await _queries.BlocksOfAsync(open);
-        Wording wording = await session.NamesAsync();
-        List<Reply> replies = [];
+        List<(Block.Payment, long, Hash)> blocks = [];
         foreach ((_, long index) in settled.OrderBy(each => each.Value).Where(each => TryTell(each.Key)))
         {
             StoredBlock block = (await session.ReadBlocksAsync(index, 1))[0];
-            replies.Add(Replies.Earlier((Block.Payment)block.Block, index, block.Hash, wording));
+            blocks.Add(((Block.Payment)block.Block, index, block.Hash));
         }
 
-        return replies;
+        return blocks;
     }
 
     /// <summary>Completes when all have settled.</summary>

@@ -12,7 +12,7 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
     private const int MostLines = 5;
 
     // Longer than a payment takes with members that answer. Who leaves does not wait for others.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(500);
     private readonly ClientQueries _queries = new(session);
 
     /// <summary>Waits a moment for what is under way, before the client leaves.</summary>

@@ -19,8 +19,9 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     private const int LongList = 1_000;
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
-        "pay", [], "FILE.csv [--atomic] [--dry-run] [--yes]", "pay a list with the columns to, amount, key and memo",
-        Read);
+        "pay", [], "FILE.csv [--atomic] [--dry-run] [--yes]", "pay a list of transfers", Read,
+        "The columns are to, amount, key and memo. --atomic pays all rows or none, --dry-run only checks, and --yes "
+            + "accepts warnings.");
 
     /// <summary>The part that runs where the user is: reads the file once, and asks about any warnings.</summary>
     /// <param name="run">Runs the command, in this process or in a running client.</param>
@@ -104,9 +105,10 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
 
     private static ReadResult Read(CommandWords words)
     {
-        // "pay bob 5" is a transfer.
+        // "pay bob 5" and "pay 5 to bob" are transfers.
         Arguments either = new("pay", words, ["--key"], ["--wait", "--dry-run", "--yes", "--atomic"]);
-        if (either.Values is [_, var second, ..] && second.Text.Any(char.IsAsciiDigit)
+        if (either.Values is [var first, var second, ..]
+            && (second.Text.Any(char.IsAsciiDigit) || TransferCommand.IsAmount(first))
             && !either.Values.Take(2).Any(word => word.Text.EndsWith(".csv", StringComparison.OrdinalIgnoreCase)))
         {
             return TransferCommand.Read(words);
@@ -122,7 +124,9 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     }
 
     private static Reply Unusable(Command.Pay pay, InvalidDataException error) =>
-        Refuse($"{pay.File} cannot be paid: {error.Message}");
+        error.InnerException is FileNotFoundException && ClientName.IsValid(pay.File) && !Path.HasExtension(pay.File)
+            ? Refuse($"the amount is missing: pay {pay.File} AMOUNT. There is no file named {pay.File} either.")
+            : Refuse($"{pay.File} cannot be paid: {error.Message}");
 
     private static Reply? Refusal(Command.Pay pay, BatchPlan plan) =>
         plan.Errors.Count is > 0 and var count

@@ -79,8 +79,9 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
             await _wait.UntilAsync(_earlier.SettleAsync(time, cancellation), cancellation);
         }
 
-        foreach (Reply reply in await _earlier.TakeAsync())
+        foreach (var (block, index, hash) in await _earlier.TakeAsync())
         {
+            Reply reply = Replies.Earlier(block, index, hash, await session.NamesAsync());
             await script.PrintAsync(reply);
             Printed(reply);
         }

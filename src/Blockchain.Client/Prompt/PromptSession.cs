@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Blockchain.Client.Application;
 using Blockchain.Client.Service;
 using Blockchain.Host;
 using Blockchain.Host.Http;
@@ -30,7 +31,8 @@ public sealed class PromptSession : IDisposable
     {
         _session = session;
         _runner = new CommandRunner(
-            session, time, notice: text => _editor!.Notice($"  {text}"), listed: keys => _watch!.Listed = keys);
+            new ClientApplication(session, time), notice: text => _editor!.Notice($"  {text}"),
+            listed: keys => _watch!.Listed = keys, columns: () => terminal.Columns - 2);
         _editor = new LineEditor(
             terminal, new LineHistory(historyPath), before => Complete(before), !OperatingSystem.IsWindows());
         _watch = new PromptWatch(session, _editor, time);

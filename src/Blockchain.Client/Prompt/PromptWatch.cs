@@ -50,7 +50,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
 
     private Wording Wording => new(id => _names.GetValueOrDefault(id));
 
-    /// <summary>Looks now and then, from <see cref="RunAsync"/> on until it is told to stop.</summary>
+    /// <summary>Polls and prints the trace, from <see cref="RunAsync"/> on until it is told to stop.</summary>
     public Task Looking { get; private set; } = Task.CompletedTask;
 
     /// <summary>What stands before the line: "alice @10> ".</summary>
@@ -60,6 +60,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     /// and where it is; not for a bank that is not there.</summary>
     public async Task<string> BannerAsync(CancellationToken cancellationToken)
     {
+        session.Trace?.Interleave();
         long since = time.GetTimestamp();
         while (time.GetElapsedTime(since) < Patience && session.BankTrouble is null && !await IsSettledInAsync())
         {
@@ -69,12 +70,8 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         await LookAsync();
         ClientStatus status = await _queries.StatusAsync();
         (_shownEpoch, _seenBlocks) = (status.Epoch, status.Settled);
-        int[] peers = [.. status.Members.Where(id => id != status.Id)];
         _bankWasReachable = session.BankReachable;
-        string dot = Console.OutputEncoding.WebName == "utf-8" ? "·" : "-";
-        string others = peers.Length == 0 ? "no peers yet" : $"peers {string.Join(' ', peers.Select(Wording.Account))}";
-        string bank = _bankWasReachable ? session.BankAddress : $"{session.BankAddress} (waiting for it)";
-        return $"{session.Name} {dot} bank {bank} {dot} {others} {dot} help";
+        return await Notices.GreetingAsync(session, status, Wording);
     }
 
     /// <summary>Tells events until the client stops.</summary>
@@ -82,10 +79,14 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     {
         try
         {
-            Looking = LookNowAndThenAsync(cancellationToken);
+            Looking = Task.WhenAll(
+                LookNowAndThenAsync(cancellationToken),
+                session.Trace?.PrintAsync(editor.Notice, cancellationToken) ?? Task.CompletedTask);
             await foreach (ClientEvent happened in _events.Reader.ReadAllAsync(cancellationToken))
             {
+                session.Trace?.Flush(editor.Notice);
                 await TellAsync(happened);
+                session.Trace?.Flush(editor.Notice, happened);
                 if (happened is ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken })
                 {
                     // There is nothing that its user could do under this name.
@@ -160,7 +161,8 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         switch (happened)
         {
             case ClientEvent.Requested requested:
-                return Wording.Of(happened) + DescribeAgain(requested) + await DescribePlaceAsync(requested.Token);
+                return Wording.Of(happened) + DescribeAgain(requested)
+                    + (session.Trace is { IsOn: true } ? string.Empty : await DescribePlaceAsync(requested.Token));
             case ClientEvent.Accepted { Transfer.PaymentKey: var key } when Listed.Contains(key):
                 return null;
             case ClientEvent.Settled { Block.Transfer: var transfer } when Listed.Contains(transfer.PaymentKey):
@@ -169,12 +171,18 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
             case ClientEvent.Accepted { Transfer: var transfer }:
                 _accepted.Add(transfer.Id);
                 string remark = session.BankReachable ? string.Empty : "; it will be paid when the bank is reachable";
-                return _tokens.ContainsKey(transfer.Id) ? null : $"{Wording.Of(transfer)}: accepted{remark}";
-            case ClientEvent.Settled { Block.Transfer: { Id: var id } transfer }:
+                return _tokens.ContainsKey(transfer.Id) ? null : $"{Wording.Of(transfer)}: queued{remark}";
+            case ClientEvent.Settled { Block.Transfer: { Id: var id } transfer } settled:
                 _tokens.Remove(id);
                 return _accepted.Remove(id) ? Wording.Of(happened) + Replies.Details(transfer)
-                    : _earlier.TryTell(id) ? $"from before: {Wording.Of(happened)}" : null;
-            case ClientEvent.Installed installed when installed.View.Epoch <= _shownEpoch:
+                    : _earlier.TryTell(id) ? Notices.Completed(settled.Block, settled.Index, Wording) : null;
+            case ClientEvent.Installed installed:
+                return installed.View.Epoch <= _shownEpoch ? null : ViewNotice.Of(installed.View, installed.Cause);
+            case ClientEvent.Evicted evicted:
+                return $"the bank removed this client from view {evicted.Epoch}; rejoining";
+            case ClientEvent.Reordered late:
+                return Notices.Resorted(late, Wording);
+            case ClientEvent.ReplyHeard when session.Trace is { IsOn: true }:
 
             // The command itself says why it is refused, and the link to the bank is looked at now and then.
             case ClientEvent.Rejected or ClientEvent.BankUnreachable or ClientEvent.Entered or ClientEvent.Left:
@@ -231,10 +239,10 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 LookAtBank();
                 TellReceived();
                 await LookAtWaitAsync(cancellationToken);
-                foreach (Reply reply in await _earlier.TakeAsync())
+                foreach ((Block.Payment block, long index, _) in await _earlier.TakeAsync())
                 {
-                    Notice(reply.Lines[0]);
-                    reply.Outcomes.ToList().ForEach(session.Told);
+                    Notice(Notices.Completed(block, index, Wording));
+                    session.Told(block.Transfer.Id);
                 }
 
                 if (Prompt() != before)
@@ -322,5 +330,6 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         }
     }
 
-    private void Notice(string text) => editor.Notice($"{time.GetLocalNow():HH:mm:ss}  {text}");
+    private void Notice(string text) => editor.Notice(
+        string.Join('\n', text.Split('\n').Select(line => $"{time.GetLocalNow():HH:mm:ss}  {line}")));
 }

@@ -86,33 +86,12 @@ public static class Replies
     };
 
     /// <summary>All commands, or one.</summary>
-    public static Reply Help(CommandSpec? topic)
-    {
-        List<string> lines = [];
-        if (topic is not null)
-        {
-            lines.Add(topic.Usage);
-            lines.Add($"  {topic.Summary}");
-            if (topic.Aliases.Count > 0)
-            {
-                lines.Add($"  also: {string.Join(", ", topic.Aliases)}");
-            }
-        }
-        else
-        {
-            TextTable table = new("command", "does", "also");
-            foreach (CommandSpec spec in CommandTable.All)
-            {
-                table.Add(spec.Usage, spec.Summary, string.Join(", ", spec.Aliases));
-            }
+    public static Reply Help(CommandSpec? topic) =>
+        Text("help", [.. topic is null ? HelpText.Overview() : HelpText.Of(topic)]);
 
-            lines.AddRange(table.Lines());
-            lines.Add(
-                "Case does not matter. ';' separates commands and '# ' begins a comment, except inside quotes.");
-        }
-
-        return new Reply(ExitCode.Done, lines, new LinesAnswer("help", [.. lines]));
-    }
+    /// <summary>A successful reply that consists only of text.</summary>
+    internal static Reply Text(string command, params string[] lines) =>
+        new(ExitCode.Done, lines, new LinesAnswer(command, lines));
 
     /// <summary>The end of the log file.</summary>
     public static Reply Log(string path, int count)

@@ -71,14 +71,7 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
         WhyReport report = await queries.WhyAsync();
         string head = report.Token is { } token ? $"{token}  {report.State}" : report.State;
         Wording wording = await session.NamesAsync();
-        string[] texts = [.. report.Conditions.Select(TextOf)];
-        int width = texts.Length == 0 ? 0 : texts.Max(text => text.Length);
-        string[] lines =
-        [
-            head,
-            .. report.Conditions.Select((condition, i) =>
-                $"  {(condition.Holds ? "yes" : "no ")}  {texts[i].PadRight(width)}   {condition.Because}"),
-        ];
+        string[] lines = [head, .. report.Conditions.Select(condition => $"  {TextOf(condition)}")];
         ConditionLine[] json =
         [
             .. report.Conditions.Select(condition =>
@@ -86,9 +79,13 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
         ];
         return new Reply(ExitCode.Done, lines, new WhyAnswer("why", report.Token?.ToString(), report.State, json));
 
-        string TextOf(Condition condition) => condition.Member == 0
-            ? condition.Text
-            : $"later word from {wording.Account(condition.Member)}";
+        string TextOf(Condition condition) => (condition.Member, condition.Holds) switch
+        {
+            (0, true) => "first in the queue",
+            (0, false) => $"waiting in the queue: {condition.Because}",
+            (var peer, true) => $"{wording.Account(peer)} has sent a later timestamp, {condition.Because}",
+            (var peer, false) => $"waiting for a reply from {wording.Account(peer)}",
+        };
     }
 
     public async Task<Reply> ClockAsync()

@@ -11,7 +11,7 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
 {
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "statement", [], "[CLIENT] [--from DATE] [--to DATE]",
-        "a dated statement; --format text, csv, json or hledger", Read);
+        "show a dated statement", Read, "--format is text, csv, json or hledger.");
 
     /// <summary>Reads the words of <c>balance</c> with its option.</summary>
     /// <param name="readCurrent">Reads the words that remain without the option.</param>

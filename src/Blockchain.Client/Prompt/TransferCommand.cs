@@ -11,16 +11,20 @@ namespace Blockchain.Client.Prompt;
 /// <summary><c>transfer</c>, <c>withdraw</c> and <c>refund</c>: their grammar, handler and output.</summary>
 internal sealed class TransferCommand(ClientApplication app, Action<string>? notice)
 {
+    private const string Preposition = "to";
+
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "transfer", ["t", "send"], "TO AMOUNT [MEMO] [--key KEY] [--wait]",
-        "pay AMOUNT to client TO, at most once per KEY; --dry-run only checks", Read);
+        "pay a client, as in: t bob 5 lunch", Read,
+        "TO is a name or account number; 'AMOUNT to CLIENT' also works. --key pays at most once per idempotency key, "
+            + "--wait waits for the result, and --dry-run only checks.");
 
     public static readonly CommandSpec WithdrawSpec = CommandSpec.WithOptions(
         "withdraw", [], "AMOUNT [MEMO] [--key KEY]", "take AMOUNT out of the ledger", ReadWithdrawal);
 
     public static readonly CommandSpec RefundSpec = CommandSpec.WithOptions(
-        "refund", [], "BLOCK|TXID [AMOUNT [MEMO]] [--key KEY]", "return a transfer that you received, or part of it",
-        ReadRefund);
+        "refund", [], "BLOCK|TXID [AMOUNT [MEMO]] [--key KEY]", "return money that you received", ReadRefund,
+        "Without AMOUNT, it returns all that is left of the transfer.");
 
     public static ReadResult Read(CommandWords words)
     {
@@ -35,8 +39,25 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
             return new ParseFault($"transfer: a payee and an amount are needed. Usage: {Spec.Usage}");
         }
 
-        if (!TransferOrder.TryCreate(
-            to.Text, amount.Text, arguments.TextFrom(2), arguments["--key"], out var order, out var rejection))
+        bool isAmountFirst = amount.Text.Equals(Preposition, StringComparison.OrdinalIgnoreCase);
+        if (isAmountFirst)
+        {
+            if (arguments.Values.Count == 2)
+            {
+                return new ParseFault($"transfer: the payee is missing. Usage: {Spec.Usage}");
+            }
+
+            (to, amount) = (arguments.Values[2], to);
+        }
+        else if (IsAmount(to) && ClientName.IsValid(amount.Text) && char.IsAsciiLetter(amount.Text[0])
+            && !IsAmount(amount))
+        {
+            return new ParseFault(
+                $"{amount.Text} is not an amount. If it is the payee, put it first: t {amount.Text} {to.Raw}");
+        }
+
+        string memo = arguments.TextFrom(isAmountFirst ? 3 : 2);
+        if (!TransferOrder.TryCreate(to.Text, amount.Text, memo, arguments["--key"], out var order, out var rejection))
         {
             return new ParseFault(rejection.Message);
         }
@@ -46,12 +67,16 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
             AccountWord.Of(order.To), order.Amount, order.Memo, dryRun || arguments.Has("--wait"), order.Key)
         {
             DryRun = dryRun,
+            IsAmountFirst = isAmountFirst,
         };
     }
 
+    public static bool IsAmount(CommandWord word) => FieldText.ParseAmount(word.Text, out _) is null;
+
     /// <summary>Pays, and waits for the outcome.</summary>
-    public Task<Reply> RunAsync(Command.Transfer command, CancellationToken cancellation) =>
-        RunAsync(wait => app.Transfers.RunAsync(OrderOf(command), command.DryRun, wait, cancellation), command.DryRun);
+    public async Task<Reply> RunAsync(Command.Transfer command, CancellationToken cancellation) =>
+        await RefuseIfAmbiguousAsync(command) ?? await RunAsync(
+            wait => app.Transfers.RunAsync(OrderOf(command), command.DryRun, wait, cancellation), command.DryRun);
 
     public Task<Reply> RunAsync(Command.Withdraw command, CancellationToken cancellation) =>
         RunAsync(wait => app.Transfers.RunAsync(command.Order, command.DryRun, wait, cancellation), command.DryRun);
@@ -80,6 +105,11 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
         if (command.DryRun)
         {
             return (null, await RunAsync(command, CancellationToken.None));
+        }
+
+        if (await RefuseIfAmbiguousAsync(command) is { } refusal)
+        {
+            return (null, refusal);
         }
 
         TransferResult result = await app.Transfers.PayAsync(OrderOf(command), null, CancellationToken.None);
@@ -148,6 +178,14 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
                 command, dryRun ? null : transfer.Id.ToString(), transfer.From, transfer.To, transfer.Amount.ToString(),
                 status, reason, transfer.Memo, transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, dryRun));
     }
+
+    private async Task<Reply?> RefuseIfAmbiguousAsync(Command.Transfer command) =>
+        command.IsAmountFirst && await app.Queries.ResolveAsync(Preposition) is not null
+            ? Reply.Error(
+                ExitCode.Usage, "command",
+                $"this is ambiguous, because an account is named '{Preposition}'. Put the payee first: "
+                    + $"t {command.To} {command.Amount}")
+            : null;
 
     private void Warn(TransferResult result)
     {

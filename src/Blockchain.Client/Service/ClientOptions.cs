@@ -10,7 +10,7 @@ namespace Blockchain.Client.Service;
 public sealed record ClientOptions : ICheckedOptions
 {
     /// <summary>The longest <see cref="Delay"/> and <see cref="Hold"/> that can be asked for.</summary>
-    public static readonly TimeSpan LongestDelay = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan LongestDelay = PeerDelays.Limit;
 
     /// <summary>Address of the bank, for example http://127.0.0.1:8000, or its invitation; null for the bank that the
     /// client knows.</summary>
@@ -54,6 +54,17 @@ public sealed record ClientOptions : ICheckedOptions
 
     /// <summary>Whether to answer every REQUEST, as the textbook algorithm does.</summary>
     public bool AlwaysReplies { get; init; }
+
+    /// <summary>Delays that replace <see cref="Delay"/> for single peers.</summary>
+    internal IReadOnlyList<(string Peer, TimeSpan Delay)> DelayedPeers { get; init; } = [];
+
+    internal PeerDelays Delays => new(Delay, DelayedPeers);
+
+    /// <summary>Whether the protocol trace is on from the start.</summary>
+    internal bool Trace { get; init; }
+
+    /// <summary>Whether a generated name has letters instead of a number (<see cref="GeneratedNames"/>).</summary>
+    internal bool LetteredName { get; init; }
 
     /// <inheritdoc/>
     public IEnumerable<string> Faults()

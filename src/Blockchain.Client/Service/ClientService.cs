@@ -21,7 +21,7 @@ namespace Blockchain.Client.Service;
 internal sealed partial class ClientService(
     IOptions<ClientOptions> options, ClientFolder folder, Inbox inbox, BankLink bank, PeerLinks peers, BankCalls calls,
     ChainWriter chain, IntentWriter intents, ClientMetrics metrics, TimeProvider time, ILogger<ClientService> logger,
-    HistoryWriter? history = null) : BackgroundService, IClientSession
+    DelayLine delays, HistoryWriter? history = null) : BackgroundService, IClientSession
 {
     private const int MostBeforeFlush = 64;
 
@@ -50,6 +50,10 @@ internal sealed partial class ClientService(
     /// <summary>Each step of the algorithm, for whoever draws it.</summary>
     public StepFeed Steps { get; } = new(time);
 
+    public ProtocolTrace Trace { get; } = new(time) { IsOn = options.Value.Trace };
+
+    public DelayLine Delays => delays;
+
     /// <summary>The events with which a new listener's trace starts.</summary>
     public Task<IReadOnlyList<TraceEvent>> TraceStartAsync() => ReadAsync<IReadOnlyList<TraceEvent>>(
         process => [new TraceEvent.Started(Steps.NowMs, process.Id, Name, process.Clock)]);
@@ -77,6 +81,7 @@ internal sealed partial class ClientService(
             inbox.Drop();
             Events.Complete();
             Steps.Complete();
+            Trace.Complete();
         }
     }
 
@@ -98,7 +103,7 @@ internal sealed partial class ClientService(
             Intents = folder.OpenIntents,
             MaxBatch = options.Value.MaxBatch,
             AlwaysReplies = options.Value.AlwaysReplies,
-            DelayMs = (int)options.Value.Delay.TotalMilliseconds,
+            DelayMs = (int)options.Value.Delays.Longest.TotalMilliseconds,
         };
         return new ClientProcess(state, _signatures);
     }
@@ -153,6 +158,11 @@ internal sealed partial class ClientService(
         long before = _process.Clock;
         IReadOnlyList<ClientOutput> outputs = _process.Step(input);
         Steps.Tell(_process, before, input, outputs);
+        if (Trace.IsOn && ClientStep.Of(_process, Steps.NowMs, before, input, outputs) is { } step)
+        {
+            Trace.Record(step, _wording);
+        }
+
         bool isDebug = logger.IsEnabled(LogLevel.Debug);
         if (isDebug && (outputs.Count > 0 || _process.Clock != before))
         {

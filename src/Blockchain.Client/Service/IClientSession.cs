@@ -1,3 +1,4 @@
+using Blockchain.Client.Links;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -44,6 +45,12 @@ public interface IClientSession
     /// <summary>What happens. Who listens late is told first what stopped the client for good, if anything has:
     /// <see cref="ClientEvent.JoinRefused"/> or <see cref="ClientEvent.Alarm"/>.</summary>
     Broadcast<ClientEvent> Events { get; }
+
+    /// <summary>The protocol trace; null if this session has none.</summary>
+    internal ProtocolTrace? Trace => null;
+
+    /// <summary>The artificial delays; null if this session has none.</summary>
+    internal DelayLine? Delays => null;
 
     /// <summary>There is a user: each transfer that is accepted from now on is kept until <see cref="Told"/>, also over
     /// a crash.</summary>

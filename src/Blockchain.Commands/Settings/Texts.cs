@@ -71,25 +71,7 @@ public static class Texts
     }
 
     /// <summary>"500ms", "2s", "1.5s", "3m" or a plain number of seconds; not negative, at most a day.</summary>
-    public static TimeSpan Duration(string text)
-    {
-        const string Rule =
-            "expected a duration of at most a day, in seconds or with a unit (ms, s, m): 500ms, 2s, 1.5s";
-        (string number, double unit) = text switch
-        {
-            _ when text.EndsWith("ms", StringComparison.OrdinalIgnoreCase) => (text[..^2], 1),
-            _ when text.EndsWith('s') || text.EndsWith('S') => (text[..^1], 1_000),
-            _ when text.EndsWith('m') || text.EndsWith('M') => (text[..^1], 60_000),
-            _ => (text, 1_000.0),
-        };
-        bool read = double.TryParse(
-            number, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out double value);
-        double milliseconds = value * unit;
-        // .NET reads "-Infinity" as a number, whatever signs are allowed.
-        return read && milliseconds is >= 0 and <= TimeSpan.MillisecondsPerDay
-            ? TimeSpan.FromMilliseconds(milliseconds)
-            : throw new FormatException(Rule);
-    }
+    public static TimeSpan Duration(string text) => Blockchain.Host.Terminal.DurationText.Parse(text);
 
     /// <summary>A duration above zero.</summary>
     public static TimeSpan PositiveDuration(string text) => Duration(text) is var duration && duration > TimeSpan.Zero

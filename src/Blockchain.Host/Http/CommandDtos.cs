@@ -154,6 +154,6 @@ public sealed record VerifyAnswer(
 /// <param name="Command">"all".</param>
 public sealed record AllAnswer(string Command, BalancesAnswer Balances, ChainAnswer Chain, QueueAnswer Queue);
 
-/// <summary>Lines of text: help, log.</summary>
-/// <param name="Command">"help" or "log".</param>
+/// <summary>Lines of text.</summary>
+/// <param name="Command">"help", "log", "trace" or "delay".</param>
 public sealed record LinesAnswer(string Command, string[] Lines);

@@ -28,6 +28,9 @@ public sealed class ConsoleTerminal : ITerminal, IDisposable
 {
     private const int DefaultColumns = 80;
     private const int EmptyKeys = 16;
+
+    // Tasks that can write at the same time: a command, events and the periodic refresh.
+    private const int Writers = 3;
     private const string MarkPastes = "\u001b[?2004h";
     private const string LeavePastes = "\u001b[?2004l";
     private readonly PosixSignalRegistration? _resize;
@@ -36,6 +39,9 @@ public sealed class ConsoleTerminal : ITerminal, IDisposable
     /// to mark what is pasted.</summary>
     public ConsoleTerminal()
     {
+        // A write to a paused terminal blocks a pool thread, and the pool is slow to replace it.
+        ThreadPool.GetMinThreads(out int workers, out int ports);
+        ThreadPool.SetMinThreads(Math.Max(workers, Environment.ProcessorCount + Writers), ports);
         Console.TreatControlCAsInput = true;
         if (OperatingSystem.IsWindows())
         {

@@ -29,6 +29,7 @@ public sealed class LineEditor
     private Func<string> _prompt = () => string.Empty;
     private bool _reading;
     private bool _tabbed;
+    private bool _quitsOnControlC;
     private char _highSurrogate;
 
     /// <summary>Makes the editor; it reads no key yet.</summary>
@@ -58,7 +59,8 @@ public sealed class LineEditor
 
     /// <summary>Reads one line.</summary>
     /// <param name="prompt">Makes the prompt; asked again at every redraw, so that it is never stale.</param>
-    /// <returns>The line; null when the user leaves with Ctrl-D on an empty line, or when input has ended.</returns>
+    /// <returns>The line; null when the user leaves with Ctrl-D or a second Ctrl-C on an empty line, or when input has
+    /// ended.</returns>
     /// <exception cref="IOException">The terminal cannot be read.</exception>
     public string? ReadLine(Func<string> prompt)
     {
@@ -91,11 +93,14 @@ public sealed class LineEditor
         }
     }
 
-    /// <summary>Prints lines above the line that is being typed. Control characters in them are shown as question
-    /// marks.</summary>
+    /// <summary>Prints lines above the line that is being typed, wrapped between words. Control characters in them are
+    /// shown as question marks.</summary>
     public void Notice(string text)
     {
-        string lines = PlainText.Of(text.ReplaceLineEndings("\n")).Replace("\n", "\r\n", StringComparison.Ordinal);
+        int columns = _terminal.Columns;
+        string lines = string.Join(
+            "\r\n",
+            PlainText.Of(text.ReplaceLineEndings("\n")).Split('\n').SelectMany(line => TextWrap.Lines(line, columns)));
         lock (_screen)
         {
             _terminal.Write($"{(_reading ? ClearLine : string.Empty)}{lines}\r\n");
@@ -187,7 +192,7 @@ public sealed class LineEditor
 
     private void Paste(IReadOnlyList<string> lines)
     {
-        _tabbed = false;
+        _tabbed = _quitsOnControlC = false;
         _search.End();
         _buffer.Insert(lines[0]);
         foreach (string line in lines.Skip(1).Where(line => !string.IsNullOrWhiteSpace(line)))
@@ -211,8 +216,8 @@ public sealed class LineEditor
 
     private Outcome? Handle(ConsoleKeyInfo key)
     {
-        bool tabbed = _tabbed;
-        _tabbed = false;
+        (bool tabbed, bool quits) = (_tabbed, _quitsOnControlC);
+        _tabbed = _quitsOnControlC = false;
         if (_search.IsActive && _search.Handle(key))
         {
             return null;
@@ -225,11 +230,7 @@ public sealed class LineEditor
             case ConsoleKey.J or ConsoleKey.M when control:
                 return Accept();
             case ConsoleKey.C when control:
-                _terminal.Write($"{ClearLine}{_prompt()}{_buffer.Text}^C\r\n");
-                _buffer.Set(string.Empty);
-                _pasted.Clear();
-                _history.ToEnd();
-                return null;
+                return DiscardOrLeave(quits);
             case ConsoleKey.Z when control && _suspends:
                 _terminal.Write($"{ClearLine}{_prompt()}{_buffer.Text}^Z\r\n");
                 IsSuspended = true;
@@ -254,6 +255,26 @@ public sealed class LineEditor
         _terminal.Write($"{ClearLine}{_prompt()}{line}\r\n");
         _history.Add(line);
         return new Outcome(line);
+    }
+
+    private Outcome? DiscardOrLeave(bool quits)
+    {
+        _terminal.Write($"{ClearLine}{_prompt()}{_buffer.Text}^C\r\n");
+        if (quits)
+        {
+            return new Outcome(null);
+        }
+
+        _quitsOnControlC = _buffer.Text.Length == 0 && _pasted.Count == 0;
+        _buffer.Set(string.Empty);
+        _pasted.Clear();
+        _history.ToEnd();
+        if (_quitsOnControlC)
+        {
+            Notice("  To quit, press Ctrl-C again or Ctrl-D.");
+        }
+
+        return null;
     }
 
     private Outcome? DeleteOrLeave()

@@ -32,8 +32,8 @@ public sealed class PromptTests : IAsyncLifetime
     {
         await using PseudoTerminal alice = await ClientAsync("alice");
         await using PseudoTerminal bob = await ClientAsync("bob");
-        await alice.Screen.UntilRowAsync("members alice bob");
-        alice.Screen.Rows.Should().ContainMatch($"alice · bank {_address} · *help");
+        await alice.Screen.UntilRowAsync("bob joined");
+        alice.Screen.Rows.Should().ContainMatch($"alice (account 1) · bank {_address} · no peers yet");
         await alice.TypeAsync("b 2 # half");
         await LineAsync(alice, "b 2 # half|");
 
@@ -114,7 +114,7 @@ public sealed class PromptTests : IAsyncLifetime
         }
 
         await LineAsync(alice, $"> {lines[3]}|");
-        alice.Screen.Rows.Count(row => row == "    the Lamport clock and the view").Should().Be(3);
+        alice.Screen.Rows.Count(row => row == "    show the Lamport clock and the view").Should().Be(3);
         await alice.TypeAsync("\u0003\u0004");
         (await alice.WaitForExitAsync()).Should().Be(0);
         alice.Screen.Raw.Split("\u001b[?2004").Select(rest => rest[..1]).Skip(1).Should().Equal("h", "l");
@@ -188,8 +188,8 @@ public sealed class PromptTests : IAsyncLifetime
         RunResult guest = await InProcess.RunAsync(
             _data, "client", "--bank", $"http://{address}", "--name", "guest", "-c", "b");
         guest.ExitCode.Should().Be(0, guest.ToString());
-        await bank.Screen.UntilRowAsync("members guest: guest joined");
-        await bank.Screen.UntilRowAsync("no members: guest left");
+        await bank.Screen.UntilRowAsync("guest joined");
+        await bank.Screen.UntilRowAsync("guest left");
         await LineAsync(bank, "bank> half|");
         await bank.TypeAsync("\u0015\u0004");
         (await bank.WaitForExitAsync()).Should().Be(0);

@@ -135,7 +135,7 @@ public sealed class BankLinkTests : IAsyncDisposable
         });
         Uri address = await WebListening.StartAsync(_bank, "a free port", default);
         _banks = new BankAddresses(addresses?.Invoke(address) ?? address, lookUp);
-        DelayLine delay = new(TimeSpan.Zero, _inbox, TimeProvider.System);
+        DelayLine delay = new(PeerDelays.None, _inbox, TimeProvider.System);
         _link = new BankLink(_banks, _folder, _inbox, delay, TimeProvider.System, NullLogger<BankLink>.Instance);
         _link.Open();
         await _link.StartAsync(default);

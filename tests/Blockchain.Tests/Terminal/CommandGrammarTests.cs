@@ -27,6 +27,8 @@ public sealed class CommandGrammarTests
         { "t --key k 2 5", new Command.Transfer(2, new Money(500), "", false, "k") },
         { "send bob $5", new Command.Transfer(Bob, new Money(500), "", false) },
         { "pay bob 5", new Command.Transfer(Bob, new Money(500), "", false) },
+        { "trace ON", new Command.Trace(true) },
+        { "delay", new Command.Delay(Change: null) },
         { "cancel", new Command.Cancel(null) },
         { "cancel --key k", new Command.Cancel("k") },
         { "pay may.csv", new Command.Pay("may.csv", false) },
@@ -112,7 +114,7 @@ public sealed class CommandGrammarTests
         "9999999999999999", "9999999999999999 is refused: an amount is at most 10000000000000.00.")]
     [InlineData("''", "\"\" is refused: an amount is needed, for example 12 or 12.50.")]
     public void An_amount_that_is_none_is_refused_with_the_cause(string amount, string message) =>
-        Fault($"t 2 {amount}").Should().Be(new ParseFault(message));
+        Fault($"t bob {amount}").Should().Be(new ParseFault(message));
 
     [Theory]
     [InlineData("t ? 1", "? is not a client name or number. 'balance all' shows the clients.")]

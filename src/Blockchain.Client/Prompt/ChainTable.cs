@@ -1,0 +1,95 @@
+using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary>Blocks as tables for people, at the prompt and in the demo. The entry column wraps to fit.</summary>
+internal static class ChainTable
+{
+    private const int EntryColumn = 2;
+    private const int MinEntryWidth = 16;
+
+    /// <summary>The chain with its hashes. Consecutive membership blocks share a row.</summary>
+    public static IEnumerable<string> Chain(IReadOnlyCollection<StoredBlock> blocks, Wording names, int columns) =>
+        Fit(
+            [">block", "timestamp", "entry", "status", "previous", "hash"],
+            [.. Fold(blocks).Select(run => ChainRow(run, names))], columns).Concat(Footnote(blocks));
+
+    public static IEnumerable<string> History(
+        IReadOnlyCollection<StoredBlock> blocks, Wording names, int columns, Func<StoredBlock, DateTime> dateOf)
+    {
+        return Fit([">block", "date", "entry", "status"], [.. blocks.Select(Row)], columns).Concat(Footnote(blocks));
+
+        string[] Row(StoredBlock each) =>
+        [
+            IndexOf(each), $"{dateOf(each):yyyy-MM-dd}",
+            Entry(each.Block, names) + (each.Block.Memo.Length > 0 ? $" \"{Wording.Plain(each.Block.Memo)}\"" : ""),
+            each.Block is Block.Payment payment ? Wording.Of(payment.Outcome) : string.Empty,
+        ];
+    }
+
+    private static string[] ChainRow(List<StoredBlock> run, Wording names) => run is [var one]
+        ?
+        [
+            IndexOf(one), Wording.Of(one.Block.Key), Entry(one.Block, names),
+            (one.Block as Block.Payment)?.Outcome.Status() ?? string.Empty, one.Previous.Short, one.Hash.Short,
+        ]
+        :
+        [
+            $"{run[0].Index}-{IndexOf(run[^1])}", string.Empty, $"{run.Count} membership blocks", string.Empty,
+            run[0].Previous.Short, run[^1].Hash.Short,
+        ];
+
+    private static string Entry(Block block, Wording names) => block switch
+    {
+        Block.Payment payment => names.Of(payment.Transfer),
+        Block.Open open => $"{open.Name} opens with {open.Deposit}",
+        Block.View view => $"membership: view {view.Epoch}",
+        Block.KeyChange change => $"{names.Client(change.Account)} has a new key",
+        OperatorBlock signed => names.Of(signed.Order),
+        _ => throw new ArgumentOutOfRangeException(nameof(block)),
+    };
+
+    private static string IndexOf(StoredBlock block) => block.Settled ? $"{block.Index}" : $"{block.Index}*";
+
+    private static string[] Footnote(IEnumerable<StoredBlock> blocks) =>
+        blocks.All(block => block.Settled) ? [] : ["* provisional: its hash changes if an earlier block arrives"];
+
+    // Joining alternates VIEW and OPEN blocks, so a run includes both.
+    private static List<List<StoredBlock>> Fold(IEnumerable<StoredBlock> blocks)
+    {
+        List<List<StoredBlock>> runs = [];
+        foreach (StoredBlock block in blocks)
+        {
+            if (runs.Count == 0 || !IsMembership(block) || !IsMembership(runs[^1][0]))
+            {
+                runs.Add([]);
+            }
+
+            runs[^1].Add(block);
+        }
+
+        return runs;
+
+        static bool IsMembership(StoredBlock stored) => stored.Block is Block.View or Block.Open;
+    }
+
+    private static IEnumerable<string> Fit(string[] headings, string[][] rows, int columns)
+    {
+        int taken = headings.Index().Where(column => column.Index != EntryColumn).Sum(column =>
+            2 + rows.Select(row => row[column.Index]).Append(column.Item.TrimStart('>')).Max(cell => cell.Length));
+        TextTable table = new(headings);
+        foreach (string[] row in rows)
+        {
+            foreach ((int line, string part) in
+                TextWrap.Lines(row[EntryColumn], Math.Max(MinEntryWidth, columns - taken), indent: 2).Index())
+            {
+                table.Add([.. row.Select((cell, i) => i == EntryColumn ? part : line == 0 ? cell : string.Empty)]);
+            }
+        }
+
+        return table.Lines();
+    }
+}

@@ -1,0 +1,55 @@
+using Blockchain.Client.Application;
+using Blockchain.Client.Links;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary><c>delay</c>: its grammar, handler and output.</summary>
+internal static class DelayCommand
+{
+    public static readonly CommandSpec Spec =
+        new("delay", [], "[CLIENT] [DURATION|off]", "delay messages from one peer, or all", int.MaxValue, Read)
+        {
+            Details = "'delay bob 5s' holds back what bob sends to this client, for at most 60s. 'delay off' delivers "
+                + "everything that is held, in order. 'delay' alone shows the settings.",
+        };
+
+    public static async Task<Reply> RunAsync(Command.Delay command, ClientApplication app)
+    {
+        DelayLine line = app.Session.Delays ?? throw new NotSupportedException();
+        ClientStatus status = await app.Queries.StatusAsync();
+        foreach ((string peer, _) in command.Change?.Peers ?? [])
+        {
+            if (await app.Queries.ResolveAsync(peer) is not (> 0 and var id) || id > status.Accounts)
+            {
+                return Replies.Of(Rejection.NoSuchAccount(peer, status.Id != 0));
+            }
+
+            if (id == status.Id)
+            {
+                return Replies.Of(Rejection.Invalid(
+                    $"{peer} is this client. Delays apply to incoming messages, so name the sender."));
+            }
+        }
+
+        if (command.Change is { } change)
+        {
+            await line.ChangeAsync(change);
+        }
+
+        return Replies.Text("delay", (await line.DescribeAsync()).Text);
+    }
+
+    private static ReadResult Read(IReadOnlyList<string> words)
+    {
+        try
+        {
+            char separator = words.Count == 2 && !words.Any(word => word.Contains('=')) ? '=' : ' ';
+            return new Command.Delay(words.Count == 0 ? null : PeerDelays.Parse(string.Join(separator, words)));
+        }
+        catch (FormatException error)
+        {
+            return new ParseFault($"delay: {error.Message}. Usage: {Spec.Usage}");
+        }
+    }
+}

@@ -1,0 +1,38 @@
+using Blockchain.Client.Application;
+using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary>Text that only the interactive prompt shows.</summary>
+internal static class Notices
+{
+    private const int ShownHashes = 10;
+
+    public static async Task<string> GreetingAsync(IClientSession session, ClientStatus status, Wording names)
+    {
+        int[] peers = [.. status.Members.Where(id => id != status.Id)];
+        string dot = Console.OutputEncoding.WebName == "utf-8" ? "·" : "-";
+        string account = status.Id == 0 ? string.Empty : $" (account {status.Id})";
+        string bank = session.BankReachable ? session.BankAddress : $"{session.BankAddress} (waiting for it)";
+        string others = peers.Length == 0 ? "no peers yet" : $"peers {names.List(peers)}";
+        string trace = session.Trace is { IsOn: true } ? "'trace off' hides" : "'trace on' shows";
+        string delays = session.Delays is { } line && await line.DescribeAsync() is (true, var text) ? $"\n{text}" : "";
+        return $"{session.Name}{account} {dot} bank {bank} {dot} {others}\n"
+            + $"'help' lists the commands; {trace} each REQUEST, REPLY and RELEASE.{delays}";
+    }
+
+    /// <summary>The outcome of a transfer that was pending when the client last stopped.</summary>
+    public static string Completed(Block.Payment block, long index, Wording names) =>
+        $"pending transfer completed: {names.Place(block, index)}{Replies.Details(block.Transfer)}";
+
+    public static string Resorted(ClientEvent.Reordered late, Wording names)
+    {
+        IEnumerable<string> hashes = late.Rehashed.Take(ShownHashes)
+            .Select(change => $"\nblock {change.Index} rehashed: {change.Before.Short} -> {change.After.Short}");
+        int more = late.Rehashed.Count - ShownHashes;
+        return $"chain re-sorted: block {late.Index} {late.Token} from {names.Client(late.Token.Client)} arrived late"
+            + string.Concat(hashes) + (more > 0 ? $"\n{more} more rehashed" : string.Empty);
+    }
+}

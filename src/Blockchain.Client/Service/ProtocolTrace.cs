@@ -1,0 +1,91 @@
+using System.Threading.Channels;
+using Blockchain.Core.Protocol;
+using Blockchain.Core.Tracing;
+
+namespace Blockchain.Client.Service;
+
+/// <summary>Carries trace lines from the client's loop to a terminal. The loop never waits: if the terminal falls
+/// behind, the oldest lines are dropped and counted.</summary>
+internal sealed class ProtocolTrace
+{
+    public const int Capacity = 4_096;
+
+    private readonly TimeProvider _time;
+    private readonly Channel<TraceItem> _items;
+    private readonly Channel<bool> _recorded = Channel.CreateBounded<bool>(1);
+    private readonly Lock _printing = new();
+    private volatile bool _isOn;
+    private volatile bool _isInterleaved;
+    private ClientEvent? _awaited;
+    private long _dropped;
+
+    public ProtocolTrace(TimeProvider time)
+    {
+        _time = time;
+        _items = Channel.CreateBounded<TraceItem>(
+            new BoundedChannelOptions(Capacity) { FullMode = BoundedChannelFullMode.DropOldest },
+            item => Interlocked.Add(ref _dropped, item.Line is null ? 0 : 1));
+    }
+
+    public bool IsOn { get => _isOn; set => _isOn = value; }
+
+    /// <summary>Keeps the lines in order with the events that a prompt prints: from now on, printing pauses at each
+    /// event until it is passed to <see cref="Flush"/>. The caller must already be subscribed to the events.</summary>
+    public void Interleave() => _isInterleaved = true;
+
+    /// <summary>Called on the loop, before the step's events are published.</summary>
+    public void Record(ClientStep step, Wording names)
+    {
+        foreach (TraceItem item in TraceLines.Of(step, names).Where(item => item.Line is not null || _isInterleaved))
+        {
+            _items.Writer.TryWrite(item.Line is null ? item : new($"{_time.GetLocalNow():HH:mm:ss}  {item.Line}"));
+        }
+
+        _recorded.Writer.TryWrite(true);
+    }
+
+    public void Complete() => _recorded.Writer.TryComplete();
+
+    /// <summary>Prints lines as they are recorded, until the client stops.</summary>
+    public async Task PrintAsync(Action<string> print, CancellationToken cancellation)
+    {
+        if (await _recorded.Reader.WaitToReadAsync(cancellation).ConfigureAwait(false))
+        {
+            // On a thread of its own, because a full pipe would block one that the protocol needs.
+            await Task.Factory.StartNew(Print, cancellation, TaskCreationOptions.LongRunning, TaskScheduler.Default)
+                .ConfigureAwait(false);
+        }
+
+        void Print()
+        {
+            foreach (bool _ in _recorded.Reader.ReadAllAsync(cancellation).ToBlockingEnumerable(cancellation))
+            {
+                Flush(print);
+            }
+        }
+    }
+
+    /// <summary>Prints the lines recorded so far, up to the next event that has not been printed.</summary>
+    /// <param name="printed">The event that the prompt has just handled.</param>
+    public void Flush(Action<string> print, ClientEvent? printed = null)
+    {
+        lock (_printing)
+        {
+            _awaited = ReferenceEquals(_awaited, printed) ? null : _awaited;
+            int left = _items.Reader.Count;
+            while (left-- > 0 && _awaited is null && _items.Reader.TryRead(out TraceItem item))
+            {
+                if (Interlocked.Exchange(ref _dropped, 0) is > 0 and var dropped)
+                {
+                    print($"trace: skipped {dropped} lines because the output could not keep up");
+                }
+
+                _awaited = item.Event;
+                if (item.Line is not null)
+                {
+                    print(item.Line);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,80 @@
+using Blockchain.Client;
+using Blockchain.Client.Application;
+using Blockchain.Client.Prompt;
+using Blockchain.Host.Terminal;
+using Blockchain.Tests.Client;
+
+namespace Blockchain.Tests.Terminal;
+
+public sealed class PromptTextTests
+{
+    [Theory]
+    [InlineData("exactly twenty wide.", "exactly twenty wide.")]
+    [InlineData("  one two three four five", "  one two three four|  five")]
+    [InlineData("12:00:00  one two three", "12:00:00  one two|          three")]
+    [InlineData("paid to alice   in full", "paid to alice|in full")]
+    [InlineData("see https://example.org/a/long/path now", "see|https://example.org/a/long/path|now")]
+    [InlineData("日本語日本語 日本語日本語", "日本語日本語|日本語日本語")]
+    public void Long_lines_break_between_words(string line, string expected) =>
+        string.Join('|', TextWrap.Lines(line, 20)).Should().Be(expected);
+
+    [Fact]
+    public void Only_two_consecutive_presses_of_Ctrl_C_on_an_empty_line_quit()
+    {
+        using FakeTerminal terminal = new(80);
+        LineEditor editor = new(terminal, new LineHistory(null), _ => []);
+        terminal.Type("\u0003x\u0003\u0003b\r");
+
+        editor.ReadLine(() => "> ").Should().Be("b");
+        terminal.HangUp();
+    }
+
+    [Fact]
+    public async Task Everyday_phrasing_pays_or_says_what_to_type()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        await network.MemberAsync("bob");
+        ClientHost payer = await network.MemberAsync("client-1");
+
+        (await RunAsync(payer, "transfer 2 to bob tea")).Should().Match("*pays bob 2.00: SUCCESS*memo \"tea\"*");
+        (await RunAsync(payer, "pay $3 TO 1")).Should()
+            .Match("warning: account 1 is bob; client-1 is account 2.*pays bob 3.00: SUCCESS*");
+        (await RunAsync(payer, "t 5 bob")).Should().EndWith("t bob 5");
+        (await RunAsync(payer, "t 5 to")).Should().Contain("the payee is missing");
+        (await RunAsync(payer, "pay bob")).Should().StartWith("the amount is missing");
+        (await RunAsync(payer, "delay dave 1s")).Should().StartWith("there is no client dave");
+        (await RunAsync(payer, "delay 2 1s")).Should().StartWith("2 is this client");
+
+        await network.MemberAsync("to");
+        await SmallNetwork.UntilAsync(payer, process => process.Ledger.Accounts.Count == 3);
+        (await RunAsync(payer, "t 1 to bob")).Should().StartWith("this is ambiguous");
+        (await RunAsync(payer, "b")).Should().EndWith("5.00");
+    }
+
+    [Fact]
+    public async Task Tables_fit_with_long_names_and_amounts()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        await network.MemberAsync("maria-garcia-fernandez");
+        ClientHost payer = await network.MemberAsync("the-allotment-society");
+        await SmallNetwork.PayAsync(payer, 1, 123_456_789, "seeds, compost and a new wheelbarrow");
+
+        foreach (string command in (string[])["print", "history"])
+        {
+            string table = await RunAsync(payer, command);
+            table.Should().ContainAll("maria-garcia-fernandez", "1234567.89", "ABORT");
+            table.Split('\n').Should().OnlyContain(line => line.Length <= 78);
+        }
+    }
+
+    private static async Task<string> RunAsync(ClientHost client, string line)
+    {
+        List<string> lines = [];
+        CommandRunner runner = new(
+            new ClientApplication(client.Session, TimeProvider.System), lines.Add, columns: () => 78);
+        ReadResult read = CommandParser.Parse(line).Single();
+        lines.AddRange(
+            read.Fault is { } fault ? [fault.Message] : (await runner.RunAsync(read.Command!, default)).Lines);
+        return string.Join('\n', lines);
+    }
+}
