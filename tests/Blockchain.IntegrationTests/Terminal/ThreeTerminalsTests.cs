@@ -1,0 +1,105 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
+
+namespace Blockchain.IntegrationTests.Terminal;
+
+/// <summary>Follows docs/three-terminals.md. Each <c>console</c> block there names its terminal.</summary>
+public sealed class ThreeTerminalsTests
+{
+    [TerminalFact]
+    public async Task The_tutorial_runs_as_written()
+    {
+        string page = await File.ReadAllTextAsync(Repository.PathOf("docs", "three-terminals.md"));
+        for (int run = LongRun.Amount(usual: 1, full: 20, "BLOCKCHAIN_TUTORIAL_RUNS"); run > 0; run--)
+        {
+            await using Desk desk = new();
+            foreach (Match block in Regex.Matches(page, @"(?s)```console (\w+)\n(.*?)\n```"))
+            {
+                foreach (string line in block.Groups[2].Value.Split('\n'))
+                {
+                    await desk.FollowAsync(block.Groups[1].Value, line);
+                }
+            }
+
+            string alice = string.Join('\n', desk.Terminals["alice"].Screen.Rows);
+            Match hashes = Regex.Match(alice, @"block 14 rehashed: (\w+) -> (\w+)");
+            hashes.Groups[1].Value.Should().NotBe(hashes.Groups[2].Value);
+            alice.Should().MatchRegex($"(?m)^ +14 .* {hashes.Groups[2].Value}$");
+            Regex.Count(alice, @"REQUEST \S+ from bob").Should().Be(4, "retransmissions are not shown");
+            foreach (PseudoTerminal terminal in desk.Terminals.Values.Reverse())
+            {
+                await terminal.TypeAsync("q\r");
+                (await terminal.WaitForExitAsync()).Should().Be(0);
+            }
+        }
+    }
+
+    private sealed class Desk : IAsyncDisposable
+    {
+        private readonly TempFolder _data = new();
+        private readonly string _bank = $"127.0.0.1:{Ports.Free()}";
+        private readonly Dictionary<string, int> _rowsRead = [];
+        private bool _areClocksExact = true;
+
+        public Dictionary<string, PseudoTerminal> Terminals { get; } = [];
+
+        public async Task FollowAsync(string name, string line)
+        {
+            if (line.Split(' ') is ["$", "scripts/blockchain", .. var arguments])
+            {
+                _rowsRead[name] = 0;
+                Terminals[name] = PseudoTerminal.StartIn(
+                    _data, "xterm", $"echo $$ >{name}.pid; exec {{0}}",
+                    [.. arguments, name == "bank" ? "--listen" : "--bank", _bank]);
+            }
+            else if (line.StartsWith("$ pkill -9", StringComparison.Ordinal))
+            {
+                string id = await File.ReadAllTextAsync(_data.Sub($"{name}.pid"));
+                using Process victim = Process.GetProcessById(int.Parse(id, CultureInfo.InvariantCulture));
+                victim.Kill();
+                Terminals.Remove(name, out PseudoTerminal? dead);
+                await dead!.DisposeAsync();
+            }
+            else if (Regex.Match(line, $@"^{name}(?: @\d+)?> (.*)") is { Success: true } typed)
+            {
+                await Terminals[name].Screen.UntilAsync(
+                    screen => screen.Line.EndsWith("> |", StringComparison.Ordinal), "the prompt");
+                await Terminals[name].TypeAsync($"{typed.Groups[1].Value}\r");
+                await ExpectAsync(name, line);
+            }
+            else
+            {
+                await ExpectAsync(name, line.Replace("127.0.0.1:8000", _bank));
+
+                // After the first RELEASE, clocks depend on the order in which messages arrive.
+                _areClocksExact &= !line.Contains("SUCCESS", StringComparison.Ordinal);
+            }
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            foreach (PseudoTerminal terminal in Terminals.Values)
+            {
+                await terminal.DisposeAsync();
+            }
+
+            _data.Dispose();
+        }
+
+        private async Task ExpectAsync(string name, string line)
+        {
+            int at = -1;
+            await Terminals[name].Screen.UntilAsync(
+                screen => (at = Array.FindIndex(screen.Rows, _rowsRead[name], row => Mask(row) == Mask(line))) >= 0,
+                $"'{line}' at {name}");
+            _rowsRead[name] = at + 1;
+        }
+
+        private string Mask(string line) => Regex.Replace(
+            line,
+            @"\d\d:\d\d:\d\d|\b[0-9a-f]{8}\b|@\d+>| +" + (_areClocksExact ? "" : @"|@\d+|\(\d+,|clock [-\d>]+"), "_");
+    }
+}
