@@ -44,7 +44,7 @@ internal static class EventEndpoints
 
     private static IResult Events(BankService service, CancellationToken cancel) =>
         service.Events.Subscribe() is { } listener
-        ? TypedResults.ServerSentEvents(ReadAsync(service, listener, cancel))
+        ? EventStream.Of(ReadAsync(service, listener, cancel))
         : Problems.Unavailable(
             $"{Broadcast<BankEvent>.MaxListeners} subscribers are already connected, which is the limit. Try again "
                 + "later.");

@@ -103,7 +103,7 @@ internal static class AccountEndpoints
 
         return from < 0
             ? Problems.BadRequest("Last-Event-ID and 'from' must be block indexes.")
-            : TypedResults.ServerSentEvents(EventsAsync(response, app, from, cancellation));
+            : EventStream.Of(EventsAsync(response, app, from, cancellation));
     }
 
     private static async IAsyncEnumerable<SseItem<Payment>> EventsAsync(

@@ -93,7 +93,7 @@ internal static class ClientEndpoints
 
     private static IResult Events(ClientApplication app, CancellationToken cancellationToken) =>
         app.Session.Events.Subscribe() is { } listener
-            ? TypedResults.ServerSentEvents(EventsAsync(app, listener, cancellationToken))
+            ? EventStream.Of(EventsAsync(app, listener, cancellationToken))
             : Problems.Unavailable(
                 $"{Broadcast<ClientEvent>.MaxListeners} subscribers are already connected, which is the limit. Try "
                     + "again later.");

@@ -47,7 +47,7 @@ public sealed class StepFeed(TimeProvider time)
     /// <param name="describe">Says who the process is, and what else a listener must know at first.</param>
     public IResult Follow(Func<Task<IReadOnlyList<TraceEvent>>> describe, CancellationToken cancel) =>
         _steps.Subscribe() is { } listener
-            ? TypedResults.ServerSentEvents(ReadAsync(listener, describe, cancel))
+            ? EventStream.Of(ReadAsync(listener, describe, cancel))
             : Problems.Unavailable(
                 $"{Broadcast<TraceEvent>.MaxListeners} subscribers are already connected, which is the limit. Try "
                     + "again later.");

@@ -19,7 +19,7 @@ internal sealed class LineStream(StepLog log, TimeProvider time)
 
     /// <summary>Answers a page.</summary>
     public IResult Follow(HttpRequest request, CancellationToken cancel) =>
-        TypedResults.ServerSentEvents(FollowAsync(request.Headers["Last-Event-ID"], cancel));
+        EventStream.Of(FollowAsync(request.Headers["Last-Event-ID"], cancel));
 
     private async IAsyncEnumerable<SseItem<string>> FollowAsync(
         string? last, [EnumeratorCancellation] CancellationToken cancel)

@@ -61,7 +61,7 @@ internal sealed class OperationEndpoints(NodeService service, PeerNetwork peers)
     }
 
     private IResult Events(HttpContext context) => service.Events.Subscribe() is { } listener
-        ? TypedResults.ServerSentEvents(ReadAsync(listener, context.RequestAborted))
+        ? EventStream.Of(ReadAsync(listener, context.RequestAborted))
         : Problems.Unavailable(
             $"{Broadcast<NodeEventDto>.MaxListeners} subscribers are already connected, which is the limit. Try again "
                 + "later.");
