@@ -13,6 +13,7 @@ namespace Blockchain.Client.Service;
 internal sealed partial class ClientService
 {
     private static readonly TimeSpan LeavePatience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan LeaveCheckInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan SyncTimeout = TimeSpan.FromSeconds(3);
 
     /// <inheritdoc/>
@@ -224,8 +225,12 @@ internal sealed partial class ClientService
         await inbox.PostAsync(new ClientInput.Leave(), CancellationToken.None).ConfigureAwait(false);
         if (phase is ClientPhase.Member or ClientPhase.Installing)
         {
-            await Task.WhenAny(told.Reader.WaitToReadAsync().AsTask(), Task.Delay(LeavePatience, time))
-                .ConfigureAwait(false);
+            // Waiting longer is pointless if the bank is down or --hold keeps this client in the critical section.
+            Task done = Task.WhenAny(told.Reader.WaitToReadAsync().AsTask(), Task.Delay(LeavePatience, time));
+            while (await Task.WhenAny(done, Task.Delay(LeaveCheckInterval, time)) != done && bank.IsUp
+                && !await ReadAsync(process => process.InCriticalSection && options.Value.Hold > TimeSpan.Zero))
+            {
+            }
         }
     }
 
