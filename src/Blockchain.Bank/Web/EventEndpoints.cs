@@ -34,9 +34,9 @@ internal static class EventEndpoints
     // Who begins to listen in the middle of a view must know who its members are.
     private static async Task<IReadOnlyList<TraceEvent>> DescribeAsync(BankService service, CancellationToken cancel)
     {
-        ViewInfo? view = await service.ReadAsync(static bank => bank.StandingView, cancel);
-        double timeMs = service.Steps.NowMs;
-        TraceEvent.Started bank = new(timeMs, Limits.Bank, "bank", Clock: 0);
+        (ViewInfo? view, long blocks, double timeMs) = await service.ReadAsync(
+            bank => (bank.StandingView, bank.Ledger.Count, service.Steps.NowMs), cancel);
+        TraceEvent.Started bank = new(timeMs, Limits.Bank, "bank", Clock: 0) { LastBlock = blocks - 1 };
         return view is null
             ? [bank]
             : [bank, new TraceEvent.Standing(timeMs, view.Epoch, [.. view.Members.Select(member => member.Id)])];

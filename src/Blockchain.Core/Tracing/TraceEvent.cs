@@ -1,3 +1,5 @@
+using Blockchain.Core.Protocol;
+
 namespace Blockchain.Core.Tracing;
 
 /// <summary>
@@ -11,7 +13,18 @@ public abstract record TraceEvent(double TimeMs)
     /// <summary>A process runs, or runs again.</summary>
     /// <param name="Process">Its number, 0 for the bank.</param>
     /// <param name="Clock">Its Lamport clock; 0 for the bank, which has none.</param>
-    public sealed record Started(double TimeMs, int Process, string Name, long Clock) : TraceEvent(TimeMs);
+    public sealed record Started(double TimeMs, int Process, string Name, long Clock) : TraceEvent(TimeMs)
+    {
+        /// <summary>The end of a live client's chain, for a subscriber that missed the earlier steps.</summary>
+        public IReadOnlyList<ChainLink> Chain { get; init; } = [];
+
+        /// <summary>The index of a live bank's last block.</summary>
+        public long? LastBlock { get; init; }
+
+        /// <summary>Describes a client's current state.</summary>
+        public static Started Of(ClientProcess client, double timeMs, string name) =>
+            new(timeMs, client.Id, name, client.Clock) { Chain = ChainLink.TailOf(client.Chain, committed: null) };
+    }
 
     /// <summary>A process does not run any more.</summary>
     /// <param name="Process">Its number, 0 for the bank.</param>

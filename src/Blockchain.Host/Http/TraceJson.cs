@@ -68,6 +68,12 @@ public static class TraceJson
                 writer.WriteNumber("p", started.Process);
                 writer.WriteString("name", started.Name);
                 writer.WriteNumber("c", started.Clock);
+                WriteChain(writer, started.Chain);
+                if (started.LastBlock is { } index)
+                {
+                    writer.WriteNumber("index", index);
+                }
+
                 break;
             case TraceEvent.Stopped stopped:
                 writer.WriteNumber("p", stopped.Process);
@@ -117,11 +123,7 @@ public static class TraceJson
             WriteList(writer, "tell", client.Told, WriteTold);
             WriteExclusion(writer, client);
             WriteNode(writer, client.Node);
-            if (client.Chain.Count > 0)
-            {
-                WriteList(writer, "chain", client.Chain, WriteLink);
-            }
-
+            WriteChain(writer, client.Chain);
             if (client.Vector.Count > 0)
             {
                 WriteNumbers(writer, "v", client.Vector);
@@ -156,6 +158,14 @@ public static class TraceJson
         writer.WriteString("before", change.Before.Short);
         writer.WriteString("after", change.After.Short);
         writer.WriteEndObject();
+    }
+
+    private static void WriteChain(Utf8JsonWriter writer, IReadOnlyList<ChainLink> chain)
+    {
+        if (chain.Count > 0)
+        {
+            WriteList(writer, "chain", chain, WriteLink);
+        }
     }
 
     private static void WriteLink(Utf8JsonWriter writer, ChainLink link)
@@ -285,6 +295,7 @@ public static class TraceJson
             case BankEvent.ViewMade made:
                 WriteView(writer, made.View.Epoch, made.View.Members.Select(member => member.Id));
                 writer.WriteString("cause", made.Cause);
+                writer.WriteNumber("index", made.View.Index);
                 break;
         }
 

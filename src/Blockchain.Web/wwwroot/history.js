@@ -34,15 +34,15 @@ const bySequence = (a, b) => a.token.c - b.token.c || a.p - b.p;
  *     sent?: number, received?: number }} Message
  */
 export class History {
-    /** @type {Map<number, { p: number, name: string, epoch?: number, steps: any[], gaps: any[] }>} */
+    /** @type {Map<number, { p: number, name: string, epoch?: number, steps: any[], snapshots: any[], gaps: any[] }>} */
     processes = new Map();
     /** @type {Turn[]} */
     turns = [];
     /** @type {Message[]} */
     messages = [];
-    /** Made by the bank: { t, epoch, members }. */
+    /** Made by the bank: { t, epoch, members, index }. */
     views = [];
-    /** Ordered by the bank: { t, index, token, aborted }. */
+    /** Ordered by the bank: { t, index, count, token, aborted }. */
     blocks = [];
     /** Balances by account, as the bank told them: { t, of }. */
     balances = [];
@@ -81,6 +81,30 @@ export class History {
     stateOf(p, t) {
         const steps = this.processes.get(p)?.steps ?? [];
         return steps[countUntil(steps, t) - 1];
+    }
+
+    /**
+     * A client's clock and chain: from its last step, or from its `hello` if the UI has reconnected since.
+     * @param {number} p
+     * @param {number} t
+     * @returns {{ c: number, chain?: any[] } | undefined}
+     */
+    snapshotOf(p, t) {
+        const step = this.stateOf(p, t);
+        const hello = this.processes.get(p)?.snapshots.findLast(one => one.t <= t);
+        return hello && !(step?.t >= hello.t) ? hello : step;
+    }
+
+    /**
+     * The index of the bank's last block, of any kind.
+     * @param {number} t
+     * @returns {number | undefined}
+     */
+    lastBlockAt(t) {
+        const last = [this.processes.get(0)?.snapshots ?? [], this.views, this.blocks]
+            .flatMap(items => items.findLast(one => one.t <= t && one.index >= 0) ?? [])
+            .sort((a, b) => a.t - b.t || a.index - b.index).at(-1);
+        return last && last.index + (last.count ?? 1) - 1;
     }
 
     /** The latest event at a moment, if it is a client's step. */

@@ -322,7 +322,7 @@ export class Player {
     #look(t) {
         const { run } = this;
         const stopped = [...run.processes.keys()].filter(p => run.gapOf(p, t));
-        const known = [run.version, countUntil(run.times, t, time => time), countUntil(run.balances, t), stopped, t >= run.verdict?.t].join(" ");
+        const known = [run.version, countUntil(run.times, t, time => time), countUntil(run.balances, t), run.lastBlockAt(t), stopped, t >= run.verdict?.t].join(" ");
         if (known !== this.#known) {
             this.#known = known;
             this.diagram.light(t);

@@ -45,7 +45,8 @@ export class Replicas {
     /** @param {number} t */
     update(t) {
         const before = new Map(this.#cards().map(card => [card.dataset.block, card.offsetLeft]));
-        const rows = this.run.clients.filter(client => client.steps[0]?.chain).map(client => drawChain(client, t));
+        const rows = this.run.clients.filter(client => (client.snapshots[0] ?? client.steps[0])?.chain)
+            .map(client => drawChain(this.run, client, t));
         show(this.element, rows.length > 0 && h("h2", {}, "Each client's chain (dashed blocks are provisional)"), rows);
         if (matchMedia("(prefers-reduced-motion: reduce)").matches) {
             return;
@@ -65,14 +66,15 @@ export class Replicas {
 }
 
 /**
- * @param {{ p: number, name: string, steps: any[] }} client
+ * @param {History} run
+ * @param {{ p: number, name: string, steps: any[], snapshots: any[] }} client
  * @param {number} t
  */
-function drawChain({ p, name, steps }, t) {
+function drawChain(run, { p, name, steps, snapshots }, t) {
     const end = countUntil(steps, t);
     const recent = steps.slice(Math.max(0, end - RECENT_STEPS), end);
     /** @type {Link[]} Before its first step, a client has the blocks that this step did not touch. */
-    const links = recent.at(-1)?.chain ?? steps[0].chain.filter((/** @type {Link} */ link) => !link.token);
+    const links = run.snapshotOf(p, t)?.chain ?? (snapshots[0] ?? steps[0]).chain.filter((/** @type {Link} */ link) => !link.token);
     const tokens = new Map(recent.flatMap(step => step.chain ?? []).filter(link => link.token).map(link => [link.hash, link.token]));
     const late = recent.map(reorderIn).findLast(Boolean);
     const cards = links.map(({ index, hash, provisional }) => {

@@ -44,10 +44,10 @@ export class Rows {
 
     #stateOfBank(t) {
         const gap = this.run.gapOf(0, t);
-        const last = this.run.blocks.findLast(block => block.t <= t);
+        const last = this.run.lastBlockAt(t);
         return gap
             ? { kind: "bad", text: gap.isPaused ? "paused" : "not running" }
-            : { kind: "idle", text: last ? `last block: ${last.index}` : "" };
+            : { kind: "idle", text: last === undefined ? "" : `last block: ${last}` };
     }
 
     #drawQueue(p, t) {

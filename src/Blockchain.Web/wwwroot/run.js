@@ -55,7 +55,7 @@ export class Run extends History {
 
     process(p) {
         if (!this.processes.has(p)) {
-            this.processes.set(p, { p, name: this.name(p), steps: [], gaps: [], told: -Infinity, setBack: 0, shift: 0 });
+            this.processes.set(p, { p, name: this.name(p), steps: [], snapshots: [], gaps: [], told: -Infinity, setBack: 0, shift: 0 });
             const bankLast = ([a], [b]) => (a || Infinity) - (b || Infinity);
             this.processes = new Map([...this.processes].sort(bankLast));
         }
@@ -116,6 +116,9 @@ export class Run extends History {
         const one = this.process(line.p);
         one.name = line.name || one.name;
         one.clock = line.c;
+        if (line.chain || line.index !== undefined) {
+            insert(one.snapshots, { ...line, t });
+        }
         const gap = one.gaps.at(-1);
         if (gap && gap.to === undefined) {
             gap.to = t;
@@ -264,11 +267,11 @@ export class Run extends History {
     }
 
     /** Moves everything that a process has told by its clock. */
-    #move({ p, steps, gaps }, by) {
+    #move({ p, steps, snapshots, gaps }, by) {
         const move = (item, ...names) => names.filter(name => item[name] !== undefined).forEach(name => {
             item[name] += by;
         });
-        steps.forEach(step => move(step, "t"));
+        [...steps, ...snapshots].forEach(item => move(item, "t"));
         gaps.forEach(gap => move(gap, "to"));
         this.turns.forEach(turn => turn.p === p ? move(turn, "t", "entered", "left", "settled") : p === 0 && move(turn, "ordered"));
         for (const message of this.messages) {
@@ -292,7 +295,7 @@ export class Run extends History {
         if (told.k === "view") {
             one.epoch = told.epoch;
             if (one.p === 0) {
-                insert(this.views, { t: step.t, epoch: told.epoch, members: told.members });
+                insert(this.views, { t: step.t, epoch: told.epoch, members: told.members, index: told.index });
             }
         } else if (told.k === "ordered") {
             this.#order(told, step.t);
@@ -302,7 +305,7 @@ export class Run extends History {
     }
 
     #order(told, t) {
-        insert(this.blocks, { t, index: told.index, token: told.token, aborted: told.aborted > 0 });
+        insert(this.blocks, { t, index: told.index, count: told.count, token: told.token, aborted: told.aborted > 0 });
         const turn = this.#turnsByKey.get(keyOf(told.token));
         if (turn) {
             turn.ordered = t;
@@ -375,6 +378,7 @@ export class Run extends History {
         }
         for (const one of this.processes.values()) {
             one.steps = one.steps.filter(isKeptOrLast);
+            one.snapshots = one.snapshots.filter(isKeptOrLast);
             one.gaps = one.gaps.filter(gap => !(gap.to < from));
         }
     }
