@@ -56,7 +56,7 @@ internal sealed partial class ClientService(
 
     /// <summary>The events with which a new listener's trace starts.</summary>
     public Task<IReadOnlyList<TraceEvent>> TraceStartAsync() => ReadAsync<IReadOnlyList<TraceEvent>>(
-        process => [new TraceEvent.Started(Steps.NowMs, process.Id, Name, process.Clock)]);
+        process => [TraceEvent.Started.Of(process, Steps.NowMs, Name)]);
 
     /// <summary>Begins to take part.</summary>
     /// <param name="endpoint">Where the other members reach this client.</param>
