@@ -1,7 +1,9 @@
 // Draws a Run as a space-time diagram. What has happened is drawn once and does not move; a frame shifts the picture and
 // draws anew only what is still open or under way.
 import { s, tint } from "./dom.js";
+import { burstStart } from "./fit.js";
 import { countUntil } from "./history.js";
+import { placeLabels } from "./labels.js";
 import { stackOverlaps } from "./overlap.js";
 import {
     TOP_ROW, blockWidth, clockWidth, drawBlock, drawCut, drawGap, drawLabel, drawLost, drawMessage, drawNote, drawStep,
@@ -19,7 +21,7 @@ const REDRAW_AFTER = 50;
 const AFTER_END = 52;
 const BEFORE_FIRST = 14;
 /** Messages are labeled when steps are at least this far apart. */
-const LABELED_STEP_WIDTH = 40;
+const LABELED_STEP_WIDTH = 16;
 const MOST_STEPS = 260;
 const MOST_TURNS = 60;
 const LONGEST_WAY = 120_000;
@@ -174,6 +176,11 @@ export class Diagram {
             this.#wantSteps(wanted, first, last);
         }
         this.#update(wanted);
+        this.#placeLabels();
+    }
+
+    #placeLabels() {
+        placeLabels([...this.layers.messages.querySelectorAll(".lit")], this.lane, this.#from);
     }
 
     /** Removes what is no longer seen and draws what is new; the rest stays as it is. */
@@ -338,10 +345,14 @@ export class Diagram {
         const open = this.run.turns.filter(turn => turn.t <= t && !(turn.left <= t));
         const done = this.run.turns.filter(turn => turn.left <= t && turn.entered).sort((a, b) => b.left - a.left);
         const isAnyoneInside = open.some(turn => turn.entered <= t);
-        this.#lit = new Set([...open, ...(isAnyoneInside ? [] : done.slice(0, 1))].map(turn => turn.key));
+        // When a real ledger is idle, the whole race that has just ended is highlighted.
+        const since = open.length === 0 && !this.run.verdict ? burstStart(this.run, t) : Infinity;
+        const recent = isAnyoneInside ? [] : done.filter((turn, i) => i === 0 || turn.t >= since);
+        this.#lit = new Set([...open, ...recent].map(turn => turn.key));
         for (const element of this.layers.messages.children) {
             element.classList.toggle("lit", this.#lit.has(element.dataset.token));
         }
+        this.#placeLabels();
         for (const head of this.layers.heads.querySelectorAll("[data-process]")) {
             this.#labelHead(head, Number(head.dataset.process), t);
         }
@@ -350,7 +361,7 @@ export class Diagram {
     #labelHead(head, p, t) {
         const gap = this.run.gapOf(p, t);
         head.classList.toggle("off", gap !== undefined);
-        const clock = this.run.isLab ? "" : `clock ${this.run.stateOf(p, t)?.c ?? this.run.processes.get(p).clock ?? "–"}`;
+        const clock = this.run.isLab ? "" : `clock ${this.run.snapshotOf(p, t)?.c ?? this.run.processes.get(p).clock ?? "–"}`;
         const words = gap ? gap.isPaused ? "paused" : "not running" : p === 0 ? "ledger" : clock;
         const balance = this.run.balanceOf(p, t);
         for (const [name, text] of [["clock", words], ["balance", balance ? `has ${balance}` : ""]]) {

@@ -20,16 +20,29 @@ export function stepWidth(run, room, until) {
 }
 
 /**
+ * When the latest burst of requests began. A pause does not end a burst while a request is pending.
+ * @param {import("./history.js").History} run
+ * @param {number} until
+ * @returns {number} `until` if there has been no request.
+ */
+export function burstStart({ turns }, until) {
+    let start = until;
+    let end = -Infinity;
+    for (const turn of turns.slice(0, countUntil(turns, until))) {
+        start = turn.t - end < IDLE_MS ? start : turn.t;
+        end = Math.max(end, turn.left ?? until);
+    }
+    return start;
+}
+
+/**
  * Includes the steps that pending requests will take, so that the scale holds steady during a race.
  * @param {import("./history.js").History} run
  * @param {number} until
  */
-function latestBurst({ times, turns, clients }, until) {
-    const end = countUntil(times, until, t => t);
-    let start = Math.max(0, end - 1);
-    while (start > 0 && times[start] - times[start - 1] < IDLE_MS) {
-        start--;
-    }
-    const requests = turns.filter(turn => turn.t >= times[start] && turn.t <= until).length;
-    return Math.max(end - start, Math.max(1, requests) * (STEPS_PER_CLIENT * clients.length + 1));
+function latestBurst(run, until) {
+    const start = burstStart(run, until);
+    const steps = run.times.filter(t => t >= start && t <= until).length;
+    const requests = run.turns.filter(turn => turn.t >= start && turn.t <= until).length;
+    return Math.max(steps, Math.max(1, requests) * (STEPS_PER_CLIENT * run.clients.length + 1));
 }

@@ -75,17 +75,13 @@ export function drawMessage(grid, message, x1, x2, part = 1) {
     const size = message.kind === "REPLY" ? 6 : 7.5;
     const [ex, ey] = [x2 - ux * inset, y2 - uy * inset];
     const [bx, by] = [ex - ux * size, ey - uy * size];
-    // The label sits in the free strip next to the receiver's line; its band is below the line.
-    // The bank's responses are labeled near the bank, where there is more room.
-    const rise = message.from === 0 ? Math.abs(y2 - y1) - 48 : uy > 0 ? 30 : 42;
-    const back = Math.min(length, rise / Math.abs(uy));
     const half = size * 0.42;
     const head = `M${ex} ${ey}L${bx - uy * half} ${by + ux * half}L${bx + uy * half} ${by - ux * half}Z`;
     return s("g", { class: `message ${STYLED_KINDS.includes(message.kind) ? message.kind.toLowerCase() : "request"} ${tint(message.token.p)}${message.isCause ? " cause" : ""}`, "data-token": tokenKey(message) },
         s("line", { class: "touch", x1, y1, x2, y2 }),
         s("line", { class: "wire", x1, y1, x2: bx, y2: by }),
         s("path", { d: head }),
-        grid.hasLabels && part === 1 && s("text", { x: x2 - ux * back, y: y2 - uy * back + 4 }, message.kind.slice(0, 12)));
+        grid.hasLabels && part === 1 && s("text", {}, message.kind.slice(0, 12)));
 }
 
 const tokenKey = ({ token }) => `(${token.c},${token.p})`;
