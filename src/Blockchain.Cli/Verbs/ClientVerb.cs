@@ -79,6 +79,7 @@ public static class ClientVerb
         using Logs logs = new(context.LogLevel, manner.IsInteractive) { AsJson = context.IsLogJson };
         await using ClientHost host = await ClientHost.StartAsync(
             options, (logging, folder) => logs.Configure(logging, ClientHost.LogPathOf(folder)), context.Stopping);
+        await manner.Started(host.Session);
 
         // Whatever the user of the client waits for, the wait ends when the client does.
         using CancellationTokenSource ended = CancellationTokenSource.CreateLinkedTokenSource(context.Stopping);
