@@ -167,10 +167,11 @@ internal sealed class LevelRun : IDisposable
         IReadOnlyDictionary<int, double> costs = _totals.MessagesPerEntry;
         string seeds = $" (seeds {_options.FirstSeed}..{_options.LastSeed})";
         string? checks = _level.Checks == Checks.All ? null : $"; checked only {CheckNames.Format(_level.Checks)}";
-        string summary = $"{(_totals.Complete ? "every schedule" : "the first schedules")} of {Scope} "
+        string summary = $"{(_totals.Complete ? "every schedule" : "some schedules")} of {Scope} "
             + $"({_totals.States:n0} states) and {_totals.Schedules:n0} random schedules of "
             + $"{string.Join('/', costs.Keys)} clients{seeds}; {string.Join('/', costs.Values)} messages per entry "
-            + $"(Lamport: {string.Join('/', costs.Keys.Select(clients => 3 * (clients - 1)))}){checks}";
+            + $"(Lamport: {string.Join('/', costs.Keys.Select(clients => 3 * (clients - 1)))}){checks}"
+            + (_totals.Complete ? null : "; the search was not exhaustive");
         return new Verdict(_level, summary) { SeedText = seeds, Remark = _remark, Searched = _totals };
     }
 }
