@@ -109,6 +109,12 @@ public sealed class UiHost : IAsyncDisposable
         return host;
     }
 
+    /// <summary>Waits until the UI receives the steps of these processes. It cannot show earlier ones.</summary>
+    /// <param name="processes">Client numbers, and 0 for the bank.</param>
+    public Task WaitUntilSubscribedAsync(IEnumerable<int> processes, CancellationToken cancel) =>
+        Task.WhenAll(processes.Select(_app.Services.GetRequiredService<StepCollector>().SubscribedAsync))
+            .WaitAsync(cancel);
+
     /// <summary>Serves until told to stop.</summary>
     /// <exception cref="IOException">The steps can no longer be written into their file.</exception>
     public async Task WaitAsync(CancellationToken stop)

@@ -8,7 +8,7 @@ using Blockchain.Host.Http;
 namespace Blockchain.Cli.Demo;
 
 /// <summary>A client that the demonstration drives: a line of commands in, an object of JSON out.</summary>
-internal sealed class DemoClient(ChildProcess process, string name, TimeSpan patience) : IAsyncDisposable
+internal abstract class DemoClient(string name) : IAsyncDisposable
 {
     private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(50);
 
@@ -18,8 +18,8 @@ internal sealed class DemoClient(ChildProcess process, string name, TimeSpan pat
     /// <summary>Its number, once it has joined.</summary>
     public int Id { get; private set; }
 
-    /// <summary>Its process.</summary>
-    public ChildProcess Process => process;
+    /// <summary>Its child process; null if it runs in this one.</summary>
+    public virtual ChildProcess? Process => null;
 
     /// <summary>Waits until the bank has given it a number.</summary>
     public async Task JoinAsync(CancellationToken cancellation)
@@ -38,27 +38,14 @@ internal sealed class DemoClient(ChildProcess process, string name, TimeSpan pat
 
     /// <summary>Hands over several commands at once; they are carried out one after another.</summary>
     /// <exception cref="CliException">The client refuses one, ends, or does not answer.</exception>
-    public async Task<T[]> AskAsync<T>(string[] commands, JsonTypeInfo<T> type, CancellationToken cancellation)
-    {
-        await process.SendAsync(string.Join("; ", commands));
-        T[] answers = new T[commands.Length];
-        for (int i = 0; i < answers.Length; i++)
-        {
-            answers[i] = Read(await NextAsync(cancellation), type);
-        }
-
-        return answers;
-    }
+    public async Task<T[]> AskAsync<T>(string[] commands, JsonTypeInfo<T> type, CancellationToken cancellation) =>
+        [.. (await RunAsync(commands, cancellation)).Select(line => Read(line, type))];
 
     /// <inheritdoc/>
-    public ValueTask DisposeAsync() => process.DisposeAsync();
+    public abstract ValueTask DisposeAsync();
 
-    // What an earlier life had left unfinished is told before any answer.
-    private async Task<string> NextAsync(CancellationToken cancellation)
-    {
-        string line = await process.ReadAsync(patience, cancellation);
-        return line.EndsWith("\"earlier\":true}", StringComparison.Ordinal) ? await NextAsync(cancellation) : line;
-    }
+    /// <summary>Runs the commands in order and returns each one's JSON response.</summary>
+    protected abstract Task<string[]> RunAsync(string[] commands, CancellationToken cancellation);
 
     private T Read<T>(string line, JsonTypeInfo<T> type)
     {

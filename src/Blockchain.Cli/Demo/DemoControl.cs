@@ -18,8 +18,9 @@ internal sealed class DemoControl(DemoNetwork network) : IOwnProcesses
     public IReadOnlyList<OwnProcess> All =>
     [
         new OwnProcess(BankName, 0, StateOf(network.BankProcess)),
-        .. network.Clients.OrderBy(client => client.Id).Select(
-            client => new OwnProcess(client.Name, client.Id, StateOf(client.Process))),
+        .. network.Clients.OrderBy(client => client.Id).Select(client => client.Process is { } process
+            ? new OwnProcess(client.Name, client.Id, StateOf(process))
+            : new OwnProcess(client.Name, client.Id, ProcessState.Running) { CanStop = false }),
     ];
 
     /// <inheritdoc/>
@@ -92,5 +93,5 @@ internal sealed class DemoControl(DemoNetwork network) : IOwnProcesses
 
     private ChildProcess Find(string name) => name == BankName
         ? network.BankProcess
-        : network.Clients.First(client => client.Name == name).Process;
+        : network.Clients.First(client => client.Name == name).Process!;
 }

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
+using Blockchain.Client.Service;
 using Blockchain.Commands.Processes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
@@ -17,7 +18,11 @@ namespace Blockchain.Cli.Demo;
 /// <param name="Hold">How long a client stays inside before it asks the bank.</param>
 /// <param name="IsPortGiven">Whether it must be that port.</param>
 internal sealed record DemoOptions(
-    string Data, IReadOnlyList<string> Names, Money Deposit, TimeSpan Delay, TimeSpan Hold, int Port, bool IsPortGiven);
+    string Data, IReadOnlyList<string> Names, Money Deposit, TimeSpan Delay, TimeSpan Hold, int Port, bool IsPortGiven)
+{
+    /// <summary>If set, the first client is a <see cref="PromptClient"/>.</summary>
+    public PromptLauncher? Prompt { get; init; }
+}
 
 /// <summary>A bank and its clients, each a process of its own.</summary>
 internal sealed class DemoNetwork : IAsyncDisposable
@@ -79,13 +84,6 @@ internal sealed class DemoNetwork : IAsyncDisposable
         }
     }
 
-    /// <summary>Ends the process of one client, which leaves the view.</summary>
-    public async Task StopAsync(DemoClient client)
-    {
-        _clients = _clients.Remove(client);
-        await client.DisposeAsync();
-    }
-
     /// <summary>Starts the bank again where it was; its clients find it.</summary>
     public async Task RestartBankAsync(CancellationToken cancellation)
     {
@@ -98,14 +96,13 @@ internal sealed class DemoNetwork : IAsyncDisposable
     {
         if (_clients.Find(client => client.Name == name) is { } ended)
         {
-            await StopAsync(ended);
+            _clients = _clients.Remove(ended);
+            await ended.DisposeAsync();
         }
 
-        ChildProcess process = ChildProcess.Start(
-            name, "client", "--json", "--keep-going", "--with-parent", "--name", name, "--data", _options.Data,
-            "--bank", Bank.GetLeftPart(UriPartial.Authority), "--delay", Text(_options.Delay),
-            "--hold", Text(_options.Hold), "--replies", "always");
-        DemoClient client = new(process, name, _patience);
+        DemoClient client = _options.Prompt is { } prompt && name == _options.Names[0]
+            ? LaunchHere(name, prompt)
+            : LaunchChild(name);
         _clients = _clients.Add(client);
         await client.JoinAsync(cancellation);
     }
@@ -121,6 +118,26 @@ internal sealed class DemoNetwork : IAsyncDisposable
             _bank = null;
         }
     }
+
+    private PromptClient LaunchHere(string name, PromptLauncher prompt) => new(
+        new ClientOptions
+        {
+            Bank = Bank,
+            Name = name,
+            DataDirectory = _options.Data,
+            Delay = _options.Delay,
+            Hold = _options.Hold,
+            AlwaysReplies = true,
+        },
+        prompt);
+
+    private ChildClient LaunchChild(string name) => new(
+        ChildProcess.Start(
+            name, "client", "--json", "--keep-going", "--with-parent", "--name", name, "--data", _options.Data,
+            "--bank", Bank.GetLeftPart(UriPartial.Authority), "--delay", Text(_options.Delay),
+            "--hold", Text(_options.Hold), "--replies", "always"),
+        name,
+        _patience);
 
     private static bool IsFree(int port)
     {
@@ -174,7 +191,7 @@ internal sealed class DemoNetwork : IAsyncDisposable
                 // Another process took the port between the look at it and the bank's start.
                 await _bank!.DisposeAsync();
                 _bank = null;
-                tell($"Port {port} was taken by another process just now, so the bank tries the next one.");
+                tell($"Port {port} was just taken by another process; trying the next one.");
                 port++;
             }
         }

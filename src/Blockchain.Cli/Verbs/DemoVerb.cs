@@ -59,7 +59,10 @@ public static class DemoVerb
             pace,
             Prompting.IsTerminal ? pace : TimeSpan.Zero,
             settings.Read(Port),
-            settings.IsGiven(Port));
+            settings.IsGiven(Port))
+        {
+            Prompt = Prompting.IsTerminal ? Launcher(context) : null,
+        };
         if (options.Delay > ClientOptions.LongestDelay)
         {
             settings.Fault($"--delay is from 0s to {ClientOptions.LongestDelay.TotalSeconds:0}s");
@@ -88,10 +91,19 @@ public static class DemoVerb
         await using DemoNetwork network = await DemoNetwork.StartAsync(
             options, Console.Out.WriteLine, context.Stopping);
         string bank = network.Bank.GetLeftPart(UriPartial.Authority);
-        Console.Out.WriteLine(
+        Console.Out.WriteParagraph(
             $"A bank at {bank} and {options.Names.Count} clients, each in its own process: "
                 + $"{string.Join(", ", options.Names)}. Each has {options.Deposit}.");
-        await using UiHost? page = Prompting.IsTerminal ? await ShowAsync(network, context.Stopping) : null;
+        UiOptions ui = new() { Bank = network.Bank, Own = new DemoControl(network) };
+        await using UiHost? page = Prompting.IsTerminal
+            ? await UiVerb.StartAsync(ui, isFixed: false, context.Stopping)
+            : null;
+        if (page is not null)
+        {
+            await UiVerb.WaitUntilSubscribedAsync(page, ui, context.Stopping);
+            Console.Out.WriteLine($"Web UI: {page.Address}");
+        }
+
         int exitCode = await new Demonstration(network, options.Deposit, options.Delay, Console.Out)
             .RunAsync(context.Stopping);
         if (exitCode != ExitCode.Done || page is null)
@@ -99,28 +111,11 @@ public static class DemoVerb
             return exitCode;
         }
 
-        // The same client, with its account and its chain, in a process that has the terminal: this one.
-        DemoClient first = network.Clients[0];
-        await network.StopAsync(first);
         Console.Out.WriteLine(DemoText.ThreeThings);
-        Console.Out.WriteLine($"Open the web UI to watch:\n{page.Address}");
-        ClientOptions client = new()
-        {
-            Bank = network.Bank,
-            Name = first.Name,
-            DataDirectory = options.Data,
-            Delay = options.Delay,
-            Hold = options.Hold,
-            AlwaysReplies = true,
-        };
-        return await ClientVerb.RunAsync(client, ClientManner.AtPrompt, context);
+        Console.Out.WriteLine($"Web UI: {page.Address}");
+        return await network.Clients.OfType<PromptClient>().Single().PromptAsync();
     }
 
-    private static async Task<UiHost> ShowAsync(DemoNetwork network, CancellationToken cancel)
-    {
-        UiHost page = await UiVerb.StartAsync(
-            new UiOptions { Bank = network.Bank, Own = new DemoControl(network) }, isFixed: false, cancel);
-        Console.Out.WriteLine($"Watch it in a browser: {page.Address}");
-        return page;
-    }
+    private static PromptLauncher Launcher(VerbContext context) =>
+        (client, started) => ClientVerb.RunAsync(client, ClientManner.AtPrompt with { Started = started }, context);
 }

@@ -21,6 +21,7 @@ public static class UiVerb
     /// <summary>How long messages take and clients stay inside, so that people can follow.</summary>
     internal static readonly TimeSpan Pace = TimeSpan.FromSeconds(1);
 
+    private static readonly TimeSpan SubscribeTimeout = TimeSpan.FromSeconds(30);
     private static readonly Money Deposit = new(10_00);
     private static readonly string[] Names = DemoNetwork.Names[..3];
 
@@ -114,7 +115,7 @@ public static class UiVerb
         }
 
         DataFolders folders = new(DataFolders.Find(null).Picture);
-        Console.Out.WriteLine(
+        Console.Out.WriteParagraph(
             $"No bank is running at {options.Bank}; starting one with clients. The ledger is kept in "
                 + $"{folders.Root} and resumes next time; 'fresh' starts over.");
         await using DemoNetwork network = await DemoNetwork.StartAsync(
@@ -162,13 +163,15 @@ public static class UiVerb
         UiOptions options, string page, bool isFixed, bool isBrowserWanted, VerbContext context)
     {
         await using UiHost host = await StartAsync(options, isFixed, context.Stopping);
+        await WaitUntilSubscribedAsync(host, options, context.Stopping);
         Uri address = host.AddressOf(page);
-        Console.Out.WriteLine($"The picture is at {address}   (Ctrl-C to stop)");
+        Console.Out.WriteLine($"Web UI: {address}");
         if (host.ClassroomAddress is { } classroom)
         {
-            Console.Out.WriteLine($"Classroom URL (read-only, unencrypted): {new Uri(classroom, page)}");
+            Console.Out.WriteParagraph($"Classroom URL (read-only, unencrypted): {new Uri(classroom, page)}");
         }
 
+        Console.Out.WriteLine("Press Ctrl-C to stop.");
         if (isBrowserWanted)
         {
             Show(address);
@@ -190,6 +193,20 @@ public static class UiVerb
         {
             IPEndPoint free = new(options.Listen.Address, 0);
             return await UiHost.StartAsync(options with { Listen = free }, null, cancel);
+        }
+    }
+
+    /// <summary>Call before the UI's own processes make transfers: they trace only while it is subscribed.</summary>
+    internal static async Task WaitUntilSubscribedAsync(UiHost host, UiOptions options, CancellationToken cancel)
+    {
+        try
+        {
+            await host.WaitUntilSubscribedAsync(options.Own?.All.Select(process => process.Number) ?? [], cancel)
+                .WaitAsync(SubscribeTimeout, cancel);
+        }
+        catch (TimeoutException)
+        {
+            Console.Out.WriteLine("The web UI cannot reach every process, so its diagram may be incomplete.");
         }
     }
 

@@ -24,6 +24,7 @@ internal sealed class StepCollector(Uri bank, StepLog log, TimeProvider time) : 
 
     private readonly Stroboscope _stroboscope = new(log.Add);
     private readonly ConcurrentDictionary<Uri, Task> _followed = [];
+    private readonly ConcurrentDictionary<int, TaskCompletionSource> _subscribed = [];
     private readonly Dictionary<int, PublicKey> _keys = [];
     private int[] _balancesOf = [];
     private int _epoch;
@@ -35,6 +36,9 @@ internal sealed class StepCollector(Uri bank, StepLog log, TimeProvider time) : 
     public IReadOnlyDictionary<int, Uri> Members { get; private set; } = new Dictionary<int, Uri>();
 
     private double NowMs => (time.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalMilliseconds;
+
+    /// <summary>Completes at a process's first hello, after which all of its steps are received.</summary>
+    public Task SubscribedAsync(int process) => Subscription(process).Task;
 
     /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken cancel)
@@ -55,6 +59,9 @@ internal sealed class StepCollector(Uri bank, StepLog log, TimeProvider time) : 
 
         await Task.WhenAll(_followed.Values);
     }
+
+    private TaskCompletionSource Subscription(int process) =>
+        _subscribed.GetOrAdd(process, static _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
 
     private async Task AskBankAsync(IBankApi api, CancellationToken cancel)
     {
@@ -130,11 +137,18 @@ internal sealed class StepCollector(Uri bank, StepLog log, TimeProvider time) : 
             await using Stream stream = await http.GetStreamAsync(new Uri(process, SharedRoutes.Steps), cancel);
             await foreach (StepLine line in StepLine.ReadAllAsync(stream, cancel))
             {
+                if (line is { Event: "hello", Process: 0 } && process != bank)
+                {
+                    // A client that does not know its number yet would be drawn as the bank. The next poll retries.
+                    return;
+                }
+
                 _stroboscope.Add(line, line.TimeMs - ahead);
                 if (line.Event == "hello")
                 {
                     number = line.Process;
                     ahead = CompareClocks(line, asked);
+                    Subscription(line.Process).TrySetResult();
                 }
                 else if (line.IsOrder)
                 {

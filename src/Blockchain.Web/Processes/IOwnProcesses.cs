@@ -15,7 +15,11 @@ public enum ProcessState
 
 /// <summary>A bank or client that whoever serves the page has started, and may therefore steer.</summary>
 /// <param name="Number">Its number, 0 for the bank.</param>
-public sealed record OwnProcess(string Name, int Number, ProcessState State);
+public sealed record OwnProcess(string Name, int Number, ProcessState State)
+{
+    /// <summary>Whether it can be paused and killed. A client in the web UI's own process cannot.</summary>
+    public bool CanStop { get; init; } = true;
+}
 
 /// <summary>
 /// The processes that the page may steer. What it asks for goes to their standard input or is a signal, so no port is

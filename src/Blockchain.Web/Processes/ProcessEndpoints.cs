@@ -21,7 +21,11 @@ public sealed record OwnProcessesDto(bool CanPause, ProcessDto[] Processes);
 public sealed record ProcessDto(
     string Name,
     int Number,
-    [property: JsonConverter(typeof(JsonStringEnumConverter<ProcessState>))] ProcessState State);
+    [property: JsonConverter(typeof(JsonStringEnumConverter<ProcessState>))] ProcessState State)
+{
+    /// <inheritdoc cref="OwnProcess.CanStop"/>
+    public bool CanStop { get; init; } = true;
+}
 
 /// <summary>A payment that a client is to make.</summary>
 /// <param name="To">The account paid.</param>
@@ -42,7 +46,8 @@ internal sealed class ProcessEndpoints(IOwnProcesses own, StepLog feed, TimeProv
     {
         RouteGroupBuilder actions = app.MapGroup("/api/processes").AddEndpointFilter(guard.DemandKeyAsync);
         actions.MapGet("/", () => TypedResults.Ok(new OwnProcessesDto(
-            own.CanPause, [.. own.All.Select(one => new ProcessDto(one.Name, one.Number, one.State))])));
+            own.CanPause,
+            [.. own.All.Select(one => new ProcessDto(one.Name, one.Number, one.State) { CanStop = one.CanStop })])));
         actions.MapPost("/{name}/pay", PayAsync);
         actions.MapPost("/{name}/kill", (string name) => ActAsync(name, own.KillAsync));
         actions.MapPost("/{name}/pause", (string name) => ActAsync(name, PauseAsync));
@@ -83,9 +88,14 @@ internal sealed class ProcessEndpoints(IOwnProcesses own, StepLog feed, TimeProv
 
     private async Task<IResult> ActAsync(string name, Func<string, Task> act)
     {
-        if (Find(name) is null)
+        if (Find(name) is not { } process)
         {
             return NotOwn(name);
+        }
+
+        if (!process.CanStop)
+        {
+            return Problems.BadRequest($"{name} runs in the web UI's own process and cannot be paused or killed.");
         }
 
         await act(name);

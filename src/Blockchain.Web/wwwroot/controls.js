@@ -26,7 +26,7 @@ export function controls(run, processes, p) {
         return [h("button", { onclick: () => join(processes) }, "Add a client"), h("span", {}, steering)];
     }
     const pay = h("button", { disabled: own.state !== "Running", onclick: () => choosePayment(run, processes, own) }, "Pay");
-    return [pay, h("span", {}, steering)];
+    return own.canStop ? [pay, h("span", {}, steering)] : [pay];
 }
 
 function choosePayment(run, processes, own) {
