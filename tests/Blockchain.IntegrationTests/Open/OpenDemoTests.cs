@@ -51,6 +51,17 @@ public sealed partial class OpenDemoTests : IDisposable
         }
     }
 
+    [UnixFact]
+    public async Task A_signal_stops_it_while_it_subscribes_to_the_nodes()
+    {
+        await using ProcessRunner demo = Start();
+        await demo.WaitForOutputAsync("An oracle pays", Patience);
+
+        demo.Signal(UnixSignal.Interrupt);
+
+        (await demo.WaitForExitAsync()).ExitCode.Should().Be(130);
+    }
+
     [Fact]
     public async Task A_folder_with_another_network_is_refused()
     {

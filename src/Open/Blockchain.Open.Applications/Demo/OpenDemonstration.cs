@@ -61,7 +61,7 @@ internal sealed class OpenDemonstration(OpenDemoNetwork network, OpenDemoOptions
         {
             TaskCompletionSource isListening = new(TaskCreationOptions.RunContinuationsAsynchronously);
             listening.Add(listener.ListenToAsync(node, isListening, cancellation));
-            await isListening.Task;
+            await isListening.Task.WaitAsync(cancellation);
         }
 
         return listening;
