@@ -1,4 +1,7 @@
 using System.Globalization;
+using Blockchain.Client.Prompt;
+using Blockchain.Client.Service;
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
@@ -8,8 +11,6 @@ namespace Blockchain.Cli.Demo;
 /// <summary>What the demonstration shows.</summary>
 internal static class DemoText
 {
-    private const int HashDigits = 8;
-
     /// <summary>What a person can do next.</summary>
     public const string ThreeThings = """
 
@@ -51,57 +52,13 @@ internal static class DemoText
     /// <summary>A chain as a table.</summary>
     public static IEnumerable<string> Chain(IEnumerable<BlockDto> blocks, Wording names)
     {
-        TextTable table = new(">block", "key", "kind", "from", "to", ">amount", "status", "previous", "hash");
-        foreach (List<BlockDto> run in FoldMembership(blocks))
-        {
-            BlockDto block = run[0];
-            if (run.Count > 1)
-            {
-                table.Add(
-                    $"{block.Index}-{run[^1].Index}", string.Empty,
-                    string.Join(", ", run.CountBy(one => one.Kind).Select(kind => $"{kind.Value} {kind.Key}")),
-                    string.Empty, string.Empty, string.Empty, string.Empty, block.PreviousHash[..HashDigits],
-                    run[^1].Hash[..HashDigits]);
-                continue;
-            }
-
-            table.Add(
-                Number(block.Index),
-                block.Seq == 0 ? $"({block.Clock},{block.Client})" : $"({block.Clock},{block.Client})#{block.Seq}",
-                block.Kind,
-                Name(block.From),
-                Name(block.To ?? block.Account),
-                block.Amount ?? string.Empty,
-                block.Kind == "VIEW" ? Members(block.Members ?? []) : block.Status ?? string.Empty,
-                block.PreviousHash[..HashDigits],
-                block.Hash[..HashDigits]);
-        }
-
-        return table.Lines().Select(Indent);
-
-        string Name(int? account) => account is { } id ? names.Account(id) : string.Empty;
-
-        string Members(int[] members) =>
-            members.Length == 0 ? "no members" : $"members {string.Join(' ', members.Select(names.Account))}";
-    }
-
-    // Joining alternates VIEW and OPEN blocks, so a run includes both.
-    private static List<List<BlockDto>> FoldMembership(IEnumerable<BlockDto> blocks)
-    {
-        List<List<BlockDto>> runs = [];
-        foreach (BlockDto block in blocks)
-        {
-            if (runs.Count == 0 || !IsMembership(block) || !IsMembership(runs[^1][0]))
-            {
-                runs.Add([]);
-            }
-
-            runs[^1].Add(block);
-        }
-
-        return runs;
-
-        static bool IsMembership(BlockDto block) => block.Kind is "VIEW" or "OPEN";
+        StoredBlock[] chain =
+        [
+            .. blocks.Select(block => new StoredBlock(
+                BlockJson.ToBlock(block), block.Index, new Hash(Convert.FromHexString(block.PreviousHash)),
+                new Hash(Convert.FromHexString(block.Hash)), block.Settled)),
+        ];
+        return ChainTable.Chain(chain, names, Paragraphs.Columns - 2).Select(Indent);
     }
 
     private static string Number(long number) => number.ToString(CultureInfo.InvariantCulture);

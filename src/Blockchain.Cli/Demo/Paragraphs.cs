@@ -1,11 +1,13 @@
-using System.Text.RegularExpressions;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Cli.Demo;
 
 /// <summary>Word wrapping for the demo's narration.</summary>
 internal static class Paragraphs
 {
-    /// <summary>Wraps to 80 columns at a terminal. Redirected output stays on one line, for scripts.</summary>
+    public const int Columns = 80;
+
+    /// <summary>Wraps at a terminal. Redirected output stays on one line, for scripts.</summary>
     public static void WriteParagraph(this TextWriter output, string text) => output.WriteLine(
-        Console.IsOutputRedirected ? text : Regex.Replace(text, @"(.{1,79}|\S+)(?: |$)", "$1\n").TrimEnd());
+        Console.IsOutputRedirected ? text : string.Join(output.NewLine, TextWrap.Lines(text, Columns)));
 }
