@@ -27,7 +27,7 @@ public sealed class DemoVerbTests : IDisposable
         result.ExitCode.Should().Be(0, result.ToString());
         result.Output.Should().Contain("Port 8000 is in use, so the bank takes ");
         result.Output.Should().Contain("carol pays alice 12.00").And.Contain("bob pays carol 5.00");
-        result.Lines.Should().ContainSingle(line => line.Contains(" membership blocks"));
+        result.Lines.Should().ContainMatch("* 0-* membership blocks *");
 
         // Either client can win the race. Carol can afford only the transfer that directly follows Bob's.
         string[] rows = [.. result.Lines.Where(line => line.StartsWith("  (", StringComparison.Ordinal))];
