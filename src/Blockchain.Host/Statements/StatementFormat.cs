@@ -95,6 +95,9 @@ public sealed class StatementFormat
     {
         string account = $"assets:ledger:{statement.Name}";
         writer.WriteLine($"; {Title(statement)}\n; ledger {statement.Ledger}");
+
+        // Without this, books that use a decimal comma read the point as a thousands separator.
+        writer.WriteLine("decimal-mark .");
         if (statement.From is { } from)
         {
             // An assignment posts nothing when the previous period's journal comes before it.

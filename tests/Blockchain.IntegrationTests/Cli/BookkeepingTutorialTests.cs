@@ -30,6 +30,11 @@ public sealed partial class BookkeepingTutorialTests
                 : shell.WaitForOutputAsync(output => Words(output).EndsWith(Words(line), StringComparison.Ordinal)));
         }
 
+        // Books that use a decimal comma must not take the journal's point for a thousands separator.
+        await File.WriteAllTextAsync(data.Sub("euro.journal"), "D 1.000,00 EUR\ninclude books.journal\n");
+        await shell.SendLineAsync("hledger -f euro.journal balance assets:ledger:ann");
+        (await shell.WaitForOutputAsync("EUR")).Trim().Should().StartWith("55,00 EUR");
+
         shell.CloseInput();
         RunResult result = await shell.WaitForExitAsync();
         result.ExitCode.Should().Be(0, result.ToString());
