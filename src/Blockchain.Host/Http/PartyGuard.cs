@@ -50,8 +50,8 @@ public static class PartyGuard
     /// <summary>The right that a request brings; null for none.</summary>
     public static string? RightOf(HttpContext context) =>
         context.Request.Headers.Authorization.ToString() is { } given
-            && given.StartsWith(DirectHandler.Scheme + ' ', StringComparison.Ordinal)
-                ? given[(DirectHandler.Scheme.Length + 1)..]
+            && given.StartsWith(DirectHandler.Scheme + ' ', StringComparison.OrdinalIgnoreCase)
+                ? given[(DirectHandler.Scheme.Length + 1)..].TrimStart(' ')
                 : null;
 
     /// <summary>Whether a secret is the right one, in a time that tells nothing about it.</summary>
@@ -62,6 +62,7 @@ public static class PartyGuard
     {
         if (!strangers.AllowsRequest(context.Connection.RemoteIpAddress))
         {
+            context.Response.Headers.RetryAfter = "60";
             return Problems.Of(
                 StatusCodes.Status429TooManyRequests, ProblemTypes.Prefix + "too-many-requests", "Too many requests",
                 "too many requests from this address. Try again in a minute.");

@@ -127,6 +127,17 @@ public sealed class EncryptionTests : IAsyncLifetime
         (await reading).Should().Be(0);
     }
 
+    [Theory]
+    [InlineData("bearer ")]
+    [InlineData("BEARER  ")]
+    public async Task The_authentication_scheme_is_case_insensitive(string scheme)
+    {
+        using HttpClient http = new(new DirectHandler(Uninvited)) { BaseAddress = _network.Bank.Address };
+        http.DefaultRequestHeaders.Add("Authorization", scheme + Pin.RightOf(_network.Bank.Invitation!));
+
+        (await http.GetAsync("/ledger")).StatusCode.Should().Be(HttpStatusCode.OK);
+    }
+
     [Fact]
     public async Task A_stranger_who_asks_without_end_gets_few_answers_and_parties_get_theirs()
     {
@@ -136,6 +147,7 @@ public sealed class EncryptionTests : IAsyncLifetime
         {
             using HttpResponseMessage answer = await stranger.GetAsync(SharedRoutes.Live);
             answers.Add(answer.StatusCode);
+            answer.Headers.Contains("Retry-After").Should().Be(answer.StatusCode == HttpStatusCode.TooManyRequests);
         }
 
         answers.Take(StrangerLimits.Requests).Should().OnlyContain(answer => answer == HttpStatusCode.OK);
