@@ -21,6 +21,9 @@ public sealed partial class PostgresAddress
     /// <summary>The ledger's schema: "Search Path" of the text.</summary>
     public string Schema { get; }
 
+    /// <summary>The schema as an SQL identifier. It may be a keyword, but cannot contain a quote.</summary>
+    internal string QuotedSchema => $"\"{Schema}\"";
+
     /// <summary>A warning if a server is remote and no SSL mode was chosen; otherwise null. Npgsql's default accepts
     /// any certificate and falls back to plain text.</summary>
     public string? Warning =>

@@ -30,14 +30,17 @@ public sealed class PostgresLedger : ILedgerReader
         PostgresAddress address, Func<string, NpgsqlCommand> command, params IDisposable[] owned) =>
         (_address, _command, _owned) = (address, command, owned);
 
+    private string Schema => _address.QuotedSchema;
+
     /// <summary>Opens a ledger as it is at this moment, and changes nothing.</summary>
     /// <exception cref="StoreFaultException">There is none, or it cannot be read.</exception>
     public static PostgresLedger Open(PostgresAddress address)
     {
-        NpgsqlMultiHostDataSource source = address.Connect("reader", Patience);
+        NpgsqlMultiHostDataSource? source = null;
         PostgresLedger? ledger = null;
         try
         {
+            source = Task.Run(() => address.FindAsync("reader", Patience, default)).GetAwaiter().GetResult();
             NpgsqlConnection connection = source.OpenConnection(TargetSessionAttributes.Primary);
             ledger = new PostgresLedger(address, text => new NpgsqlCommand(text, connection), connection, source);
             ledger.Execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
@@ -47,7 +50,7 @@ public sealed class PostgresLedger : ILedgerReader
         catch (Exception fault)
         {
             ledger?.Dispose();
-            source.Dispose();
+            source?.Dispose();
             throw fault is NpgsqlException ? address.Explain(fault) : fault;
         }
     }
@@ -58,7 +61,7 @@ public sealed class PostgresLedger : ILedgerReader
         ArgumentOutOfRangeException.ThrowIfNegative(from);
         ArgumentOutOfRangeException.ThrowIfNegative(count);
         List<(long Index, byte[] Block, byte[] Hash)> rows = Query(
-            $"SELECT idx, block, hash FROM {_address.Schema}.ledger WHERE idx >= {from} ORDER BY idx LIMIT {count}",
+            $"SELECT idx, block, hash FROM {Schema}.ledger WHERE idx >= {from} ORDER BY idx LIMIT {count}",
             static row => (row.GetInt64(0), row.GetFieldValue<byte[]>(1), row.GetFieldValue<byte[]>(2)));
         return rows is [{ Hash.Length: not Hash.Size }, ..]
             ? throw new IntegrityException(rows[0].Index, "its row does not hold a hash")
@@ -68,25 +71,25 @@ public sealed class PostgresLedger : ILedgerReader
 
     /// <inheritdoc/>
     public IReadOnlyList<StoredAccount> ReadAccounts() => Query(
-        $"SELECT id, name, public_key, balance FROM {_address.Schema}.accounts ORDER BY id",
+        $"SELECT id, name, public_key, balance FROM {Schema}.accounts ORDER BY id",
         static row => PublicKey.TryRead(row.GetFieldValue<byte[]>(2), out PublicKey key)
             ? new StoredAccount(row.GetInt32(0), row.GetString(1), key, new Money(row.GetInt64(3)))
             : throw new IntegrityException(-1, $"the row of account {row.GetInt32(0)} is malformed"));
 
     /// <inheritdoc/>
     public Checkpoint? ReadCheckpoint() =>
-        Query($"SELECT checkpoint FROM {_address.Schema}.writer", static row => CheckpointOf(row, 0))[0];
+        Query($"SELECT checkpoint FROM {Schema}.writer", static row => CheckpointOf(row, 0))[0];
 
     /// <inheritdoc/>
     public string? ReadPolicy() =>
-        Query($"SELECT to_regclass('{_address.Schema}.policy') IS NOT NULL", static row => row.GetBoolean(0))[0]
-            ? Query($"SELECT document FROM {_address.Schema}.policy", static row => row.GetString(0)).SingleOrDefault()
+        Query($"SELECT to_regclass('{Schema}.policy') IS NOT NULL", static row => row.GetBoolean(0))[0]
+            ? Query($"SELECT document FROM {Schema}.policy", static row => row.GetString(0)).SingleOrDefault()
             : null;
 
     /// <inheritdoc/>
     public string? FindFault(long count)
     {
-        long written = Query($"SELECT blocks FROM {_address.Schema}.writer", static row => row.GetInt64(0))[0];
+        long written = Query($"SELECT blocks FROM {Schema}.writer", static row => row.GetInt64(0))[0];
         return written == count ? null : $"{written} blocks were written, but {count} are present";
     }
 
@@ -101,7 +104,7 @@ public sealed class PostgresLedger : ILedgerReader
     /// <exception cref="StoreFaultException">Another version of this program made them.</exception>
     internal void MakeTables()
     {
-        string schema = _address.Schema;
+        string schema = Schema;
         if (Query($"SELECT to_regclass('{schema}.writer') IS NOT NULL", static row => row.GetBoolean(0))[0])
         {
             CheckFormat();
@@ -110,10 +113,10 @@ public sealed class PostgresLedger : ILedgerReader
 
         Execute($"""
             BEGIN;
-            SELECT pg_advisory_xact_lock(hashtextextended('blockchain {schema}', 0));
+            SELECT pg_advisory_xact_lock(hashtextextended('blockchain {_address.Schema}', 0));
             DO $$ BEGIN
                 -- Even with IF NOT EXISTS, CREATE SCHEMA needs the CREATE privilege on the database.
-                IF NOT EXISTS (SELECT FROM pg_namespace WHERE nspname = '{schema}') THEN
+                IF NOT EXISTS (SELECT FROM pg_namespace WHERE nspname = '{_address.Schema}') THEN
                     CREATE SCHEMA IF NOT EXISTS {schema};
                 END IF;
             END $$;
@@ -162,7 +165,7 @@ public sealed class PostgresLedger : ILedgerReader
 
     private void CheckFormat()
     {
-        int format = Query($"SELECT format FROM {_address.Schema}.writer", static row => row.GetInt32(0))[0];
+        int format = Query($"SELECT format FROM {Schema}.writer", static row => row.GetInt32(0))[0];
         if (format > MixedFormat)
         {
             throw StoreFaults.Newer(_address.ToString(), $"format {format}");

@@ -50,7 +50,7 @@ public sealed class PostgresLedgerStore : ILedgerStore
         (Count, Checkpoint, MayBeBackup) = (taken.Blocks, taken.Checkpoint, taken.IsBackup);
         NpgsqlDataSource primary = source.WithTargetSession(TargetSessionAttributes.Primary);
         _ledger = new PostgresLedger(address, primary.CreateCommand);
-        _append = PostgresAppend.Prepare(address.Schema, writer);
+        _append = PostgresAppend.Prepare(address.QuotedSchema, writer);
         _beat = new Timer(_ => Beat(), null, BeatPeriod, BeatPeriod);
     }
 
@@ -65,8 +65,8 @@ public sealed class PostgresLedgerStore : ILedgerStore
 
     /// <inheritdoc/>
     public int Standbys => _closed ? 0 : _ledger.Query(
-        $"SELECT count(DISTINCT pid)::int FROM pg_stat_activity WHERE application_name = "
-            + $"'blockchain {PostgresStandby.Purpose} {_address.Schema}'",
+        "SELECT count(DISTINCT pid)::int FROM pg_stat_activity WHERE datname = current_database() "
+            + $"AND application_name = 'blockchain {PostgresStandby.Purpose} {_address.Schema}'",
         static row => row.GetInt32(0))[0];
 
     /// <inheritdoc/>
@@ -76,7 +76,8 @@ public sealed class PostgresLedgerStore : ILedgerStore
         TimeSpan silence = Stopwatch.GetElapsedTime(Volatile.Read(ref _heldSince));
         return silence < Patience
             ? silence < Valid
-            : throw new StoreFaultException($"{_address} does not answer. Check the database server, then try again.");
+            : throw new StoreFaultException(
+                $"{_address} does not answer. Check the database server and its synchronous replicas, then try again.");
     }
 
     /// <inheritdoc/>
@@ -120,7 +121,7 @@ public sealed class PostgresLedgerStore : ILedgerStore
     {
         lock (_gate)
         {
-            string schema = _address.Schema;
+            string schema = _address.QuotedSchema;
             using NpgsqlCommand write = new(
                 $"""
                 CREATE TABLE IF NOT EXISTS {schema}.policy (
@@ -213,7 +214,8 @@ public sealed class PostgresLedgerStore : ILedgerStore
         lock (_gate)
         {
             using NpgsqlCommand change = new(
-                $"WITH held AS (UPDATE {_address.Schema}.writer SET {what} WHERE epoch = {_epoch} RETURNING epoch) "
+                $"WITH held AS (UPDATE {_address.QuotedSchema}.writer SET {what} "
+                    + $"WHERE epoch = {_epoch} RETURNING epoch) "
                     + "SELECT count(*) FROM held",
                 _writer)
             { CommandTimeout = 0 };

@@ -94,7 +94,7 @@ public sealed class PostgresStandby(
         return row;
 
         Row Read() => ledger.Query(
-            $"SELECT epoch, beat, holder FROM {address.Schema}.writer",
+            $"SELECT epoch, beat, holder FROM {address.QuotedSchema}.writer",
             static row => new Row(row.GetInt64(0), row.IsDBNull(1) ? null : row.GetInt64(1), row.GetString(2)))[0];
     }
 
@@ -110,7 +110,7 @@ public sealed class PostgresStandby(
             string beat = seen.Beat?.ToString(CultureInfo.InvariantCulture) ?? "NULL";
             using NpgsqlCommand take = new(
                 $"""
-                UPDATE {address.Schema}.writer
+                UPDATE {address.QuotedSchema}.writer
                 SET epoch = epoch + 1, beat = 0, holder = $1, backup = backup OR {isBackup}
                 WHERE epoch = {seen.Epoch} AND beat IS NOT DISTINCT FROM {beat}
                 RETURNING epoch, blocks, checkpoint, backup

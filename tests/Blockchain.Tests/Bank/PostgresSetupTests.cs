@@ -70,6 +70,45 @@ public sealed class PostgresSetupTests(PostgresFixture server)
             () => TakeAsync($"Host={host},{host.Replace("127.0.0.1", "localhost")};Username=nobody"));
     }
 
+    [PostgresFact]
+    public void A_reader_reports_the_error_of_each_host()
+    {
+        using TemporaryFolder noSocket = new();
+        string host = new NpgsqlConnectionStringBuilder(server.Server).Host!;
+        PostgresAddress address = PostgresAddress.Parse($"Host={noSocket.Path},{host};Username=nobody");
+
+        Assert.Throws<StoreFaultException>(() => PostgresLedger.Open(address))
+            .Message.Should().Contain($"{noSocket.Path}: ").And.Contain($"{host}: 28000");
+    }
+
+    [PostgresFact]
+    public async Task A_schema_may_be_named_like_an_SQL_keyword()
+    {
+        await using Operations.Site site =
+            await Operations.Site.StartAsync(store: $"{server.Server};Search Path=group").WaitAsync(Timeout);
+        await site.MemberAsync("alice");
+        await site.AdminAsync("suspend", "alice");
+
+        using PostgresLedger reader = PostgresLedger.Open(site.Store!);
+
+        reader.ReadAccounts().Should().ContainSingle();
+        reader.ReadPolicy().Should().Contain("alice");
+    }
+
+    [PostgresFact]
+    public async Task A_standby_in_another_database_is_not_counted()
+    {
+        server.Query("CREATE DATABASE neighbor");
+        using PostgresLedgerStore store = await TakeAsync($"{server.Server};Search Path=counted");
+        string standby = $"{server.Server};Application Name=blockchain {PostgresStandby.Purpose} counted";
+        await using NpgsqlConnection here = new(standby);
+        await using NpgsqlConnection elsewhere = new($"{standby};Database=neighbor");
+        await Task.WhenAll(here.OpenAsync(), elsewhere.OpenAsync());
+
+        // The connection on which this bank stood by may take a moment to close.
+        SpinWait.SpinUntil(() => store.Standbys == 1, Timeout).Should().BeTrue();
+    }
+
     [Theory]
     [InlineData("Host=localhost,db2", true)]
     [InlineData("Host=192.0.2.1:5432", true)]
