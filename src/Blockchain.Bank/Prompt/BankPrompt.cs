@@ -19,10 +19,10 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
     private const int SummaryColumn = 26;
     private const string Help = """
         Ledger
-          balance [CLIENT|all]    Show balances. Also: b, p, print, print_table.
-          clients                 List the accounts, members and connections.
-          verify                  Audit the stored ledger.
-          exit, quit, q           Stop the bank. Its clients wait until it is back.
+          balance [CLIENT|all]    Shows balances. Also: b, p, print, print_table.
+          clients                 Lists the accounts, members and connections.
+          verify                  Audits the stored ledger.
+          exit, quit, q           Stops the bank. Its clients wait until it is back.
         Administration
         """;
 
@@ -121,9 +121,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
                     await PrintTableAsync(words.Length == 1 ? "all" : string.Join(' ', words[1..]), cancel);
                     break;
                 case var _ when words[0].ToLowerInvariant() is "t" or "transfer" or "pay" or "send":
-                    await output.WriteLineAsync(
-                        $"Transfers are made at a client. Start one in another terminal:{output.NewLine}  "
-                            + Invocation.Here("blockchain client --name alice"));
+                    await output.WriteLineAsync("Transfers are made at a client. Type this at the payer's prompt.");
                     break;
                 case var _ when words[0].ToLowerInvariant() is "trace" or "delay" or "queue" or "why" or "history":
                     await output.WriteLineAsync($"{words[0]} is a client's command. 'help' lists the bank's.");
@@ -139,7 +137,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
                     AdminReply reply = await admin.Parse(rest)(new BankAdmin(service), cancel);
                     await output.WriteLineAsync(string.Join(output.NewLine, reply.Lines));
                     break;
-                case "help" or "?":
+                case var _ when words[0].ToLowerInvariant() is "help" or "?":
                     await output.WriteLineAsync(string.Join(
                         output.NewLine, [Help, .. AdminCommands.All.SelectMany(HelpOf)]));
                     break;

@@ -2,12 +2,14 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Cli.Demo;
 
-/// <summary>Word wrapping for the demo's narration.</summary>
+/// <summary>Word wrapping for output outside a prompt.</summary>
 internal static class Paragraphs
 {
     public const int Columns = 80;
 
     /// <summary>Wraps at a terminal. Redirected output stays on one line, for scripts.</summary>
-    public static void WriteParagraph(this TextWriter output, string text) => output.WriteLine(
-        Console.IsOutputRedirected ? text : string.Join(output.NewLine, TextWrap.Lines(text, Columns)));
+    public static void WriteParagraph(this TextWriter output, string text) => output.WriteParagraph(text, indent: 0);
+
+    public static void WriteParagraph(this TextWriter output, string text, int indent) => output.WriteLine(
+        Console.IsOutputRedirected ? text : string.Join(output.NewLine, TextWrap.Lines(text, Columns, indent)));
 }

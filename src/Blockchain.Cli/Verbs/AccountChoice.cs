@@ -1,21 +1,19 @@
+using Blockchain.Cli.Demo;
 using Blockchain.Client.Files;
+using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
 using Blockchain.Host.Files;
 using Blockchain.Host.Keys;
-using Blockchain.Host.Terminal;
 
 namespace Blockchain.Cli.Verbs;
 
 /// <summary>Asks a person who has pasted an invitation which account to use. Accounts are permanent, so pasting it
 /// again must not silently open another.</summary>
-/// <param name="readLine">Returns null at the end of the input.</param>
-internal sealed class AccountChoice(string dataDirectory, Uri bank, Func<Task<string?>> readLine, TextWriter output)
+internal sealed class AccountChoice(string dataDirectory, Uri bank, CancellationToken cancellation)
 {
-    private const int Columns = 80;
-
     /// <returns>The name of an existing or a new account.</returns>
-    /// <exception cref="CliException">The input ended first.</exception>
+    /// <exception cref="CliException">The user quit, or chose an account that is running.</exception>
     public async Task<string> AskAsync()
     {
         string clients = ClientFolder.PathOf(dataDirectory, string.Empty);
@@ -29,7 +27,7 @@ internal sealed class AccountChoice(string dataDirectory, Uri bank, Func<Task<st
 
         if (known is [var only] && await ConfirmAsync($"Continue as {only}?", usual: true))
         {
-            return only;
+            return Resume(only);
         }
 
         while (true)
@@ -40,7 +38,7 @@ internal sealed class AccountChoice(string dataDirectory, Uri bank, Func<Task<st
                 : local.Keys.FirstOrDefault(each => each.Equals(name, StringComparison.OrdinalIgnoreCase));
             if (known.Contains(folder))
             {
-                return folder!;
+                return Resume(folder!);
             }
 
             if (folder is not null && local[folder] is not { Id: 0 })
@@ -51,14 +49,26 @@ internal sealed class AccountChoice(string dataDirectory, Uri bank, Func<Task<st
             {
                 Say($"Invalid name: {ClientName.Rule}.");
             }
-            else if (known.Length <= 1 || await ConfirmAsync($"Open a new account named {name}?", usual: false))
+            else if (await IsTakenAsync(name))
+            {
+                Say($"{name} is taken. If that account is yours, quit with q and use the machine that has its key, "
+                    + "or restore its backup here.");
+            }
+            else if (await ConfirmAsync($"Open a permanent account named {name}?", usual: known.Length <= 1))
             {
                 return name;
             }
         }
     }
 
-    private ClientIdentity? Read(string folder)
+    private string Resume(string name) => FolderLock.IsHeld(ClientFolder.PathOf(dataDirectory, name))
+        ? throw new CliException(ExitCode.Failed, $"{name} is already running here. Use that client, or stop it first.")
+        : name;
+
+    private async Task<bool> IsTakenAsync(string name) =>
+        (await GeneratedNames.TakenAsync(bank, cancellation)).Contains(name, StringComparer.OrdinalIgnoreCase);
+
+    private static ClientIdentity? Read(string folder)
     {
         try
         {
@@ -81,16 +91,27 @@ internal sealed class AccountChoice(string dataDirectory, Uri bank, Func<Task<st
             "" => usual,
             "y" or "yes" => true,
             "n" or "no" => false,
-            _ => await ConfirmAsync(question, usual),
+            _ => await ConfirmAsync("Answer y or n, or q to quit.", usual),
         };
 
     private async Task<string> ReadAsync(string question)
     {
-        await output.WriteAsync($"{question} ");
-        await output.FlushAsync();
-        return (await readLine())?.Trim()
-            ?? throw new CliException(ExitCode.Usage, "no account was chosen. Name one with --name.");
+        Console.Out.Write($"{question} ");
+        string? answer = null;
+        try
+        {
+            answer = (await Task.Run(Console.ReadLine).WaitAsync(cancellation))?.Trim();
+        }
+        finally
+        {
+            // Ctrl-C and Ctrl-D leave the cursor after the question.
+            Console.Out.Write(answer is null ? Environment.NewLine : string.Empty);
+        }
+
+        return answer?.ToLowerInvariant() is null or "q" or "quit" or "exit"
+            ? throw new CliException(ExitCode.Failed, "no account was chosen.")
+            : answer;
     }
 
-    private void Say(string text) => output.WriteLine(string.Join(output.NewLine, TextWrap.Lines(text, Columns)));
+    private static void Say(string text) => Console.Out.WriteParagraph(text);
 }

@@ -1,3 +1,4 @@
+using Blockchain.Cli.Demo;
 using Blockchain.Client;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
@@ -44,8 +45,7 @@ public static class ClientVerb
         context.Settings.ThrowIfFaulty();
         if (manner.IsAttended && options is { Name: null, Bank: { } bank } && Pin.Of(bank) is not null)
         {
-            AccountChoice choice = new(
-                options.DataDirectory, bank, () => Task.Run(Console.ReadLine).WaitAsync(context.Stopping), Console.Out);
+            AccountChoice choice = new(options.DataDirectory, bank, context.Stopping);
             options = options with { Name = await choice.AskAsync() };
         }
 
@@ -63,17 +63,18 @@ public static class ClientVerb
                 options, async own => (await RunOnceAsync(own, manner, context, script)).ExitCode, context.Stopping);
         }
 
-        (int exitCode, string name) = await RunOnceAsync(options, manner, context);
+        (int exitCode, ClientOptions resumed) = await RunOnceAsync(options, manner, context);
         while (exitCode == PromptSession.Suspended && !OperatingSystem.IsWindows())
         {
             Suspension.Suspend();
-            (exitCode, name) = await RunOnceAsync(options with { Name = name }, manner, context);
+            (exitCode, resumed) = await RunOnceAsync(resumed, manner, context);
         }
 
         return exitCode;
     }
 
-    private static async Task<(int ExitCode, string Name)> RunOnceAsync(
+    /// <returns>The exit code, and the options that resume this client as its user left it.</returns>
+    private static async Task<(int ExitCode, ClientOptions Resumed)> RunOnceAsync(
         ClientOptions options, ClientManner manner, VerbContext context, ClientScript? script = null)
     {
         using Logs logs = new(context.LogLevel, manner.IsInteractive) { AsJson = context.IsLogJson };
@@ -92,11 +93,15 @@ public static class ClientVerb
 
         Task tracing = manner.IsInteractive
             ? Task.CompletedTask
-            : host.Service.Trace.PrintAsync(Console.Error.WriteLine, CancellationToken.None);
-        int exitCode = manner.Stay
-            ? await StayAsync(host, manner.Json, ended.Token)
-            : await (script?.RunOnAsync(host.Session, ended.Token)
-                ?? PromptAsync(host.Session, Path.Combine(options.DataDirectory, "history"), ended.Token));
+            : host.Service.Trace.PrintAsync(BlockedOutput.WriteError, CancellationToken.None);
+        int? result = script is not null
+            ? await script.RunOnAsync(host.Session, ended.Token)
+            : await BlockedOutput.RunAsync(
+                () => manner.Stay
+                    ? StayAsync(host, manner.Json, ended.Token)
+                    : PromptAsync(host.Session, Path.Combine(options.DataDirectory, "history"), ended.Token),
+                context.Stopping);
+        int exitCode = result ?? ExitCode.Interrupted;
 
         // A script finishes the commands that other scripts have sent it. A person who quits is not kept waiting.
         Task served = host.Commands.CloseAsync();
@@ -110,15 +115,21 @@ public static class ClientVerb
             await host.Completion;
         }
 
-        await LeaveAsync(host, manner, exitCode, context.Stopping.IsCancellationRequested);
+        await (result is null
+            ? host.LeaveAsync()
+            : LeaveAsync(host, manner, exitCode, context.Stopping.IsCancellationRequested));
         await tracing.WaitAsync(context.Stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         bool interruptedService = manner.Stay && context.Stopping.IsCancellationRequested;
-        return (interruptedService ? context.Interruption.ExitCode : exitCode, host.Name);
+        ClientOptions resumed =
+            options with { Name = host.Name, Trace = host.Service.Trace.IsOn, Delays = host.Service.Delays.Delays };
+        return (interruptedService ? context.Interruption.ExitCode : exitCode, resumed);
     }
 
     private static async Task LeaveAsync(ClientHost host, ClientManner manner, int exitCode, bool isHurried)
     {
-        Farewell farewell = new(host.Session, TimeProvider.System, Console.Error.WriteLine);
+        Farewell farewell = new(
+            host.Session, TimeProvider.System,
+            manner.IsInteractive ? Console.Error.WriteParagraph : Console.Error.WriteLine);
         if (manner.IsInteractive && !isHurried)
         {
             await farewell.WaitAsync();

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Blockchain.Cli.Demo;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
@@ -23,7 +24,7 @@ public static class FreshVerb
             {
                 DataFolders folders = DataFolders.Find(context.Settings.Read(data));
                 context.Settings.ThrowIfFaulty();
-                Console.Out.WriteLine(PutAside(folders, TimeProvider.System) is { } place
+                Console.Out.WriteParagraph(PutAside(folders, TimeProvider.System) is { } place
                     ? $"The bank and the clients are in {place} now. The next start creates a new ledger."
                     : $"There is no bank or client in {folders.Root}, so nothing was moved.");
                 return Task.FromResult(ExitCode.Done);

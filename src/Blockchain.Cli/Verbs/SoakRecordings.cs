@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Blockchain.Cli.Demo;
 using Blockchain.Core.Tracing;
 using Blockchain.Host;
 using Blockchain.Host.Files;
@@ -71,7 +72,7 @@ internal static class SoakRecordings
     {
         foreach (TraceEvent happened in recording.Events)
         {
-            Console.Out.WriteLine(StepText.Of(happened));
+            Console.Out.WriteParagraph(StepText.Of(happened), indent: 22);
         }
 
         Console.Out.WriteLine($"messages: {StepText.CountMessages(recording.Events)}");

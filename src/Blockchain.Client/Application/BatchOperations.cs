@@ -131,6 +131,7 @@ internal sealed class BatchOperations(IClientSession session, KeyIndex keys)
                 Warnings.Add(row.Line, check.Warning ?? (similar is null
                     ? null
                     : $"the key '{order.Key}' resembles that of line {similar.Line}, but counts as a different key."));
+                Warnings.Add(row.Line, check.PayeeWarning);
             }
 
             Items.Add(new BatchItem(

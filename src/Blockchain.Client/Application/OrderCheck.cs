@@ -22,8 +22,13 @@ internal sealed record OrderCheck(int To)
 
     public string? Warning { get; private init; }
 
+    public string? PayeeWarning { get; private init; }
+
     /// <param name="fromSpreadsheet">Whether a spreadsheet may have reformatted the key.</param>
-    public static OrderCheck Of(TransferOrder order, ClientProcess process, KeyIndex keys, bool fromSpreadsheet)
+    public static OrderCheck Of(TransferOrder order, ClientProcess process, KeyIndex keys, bool fromSpreadsheet) =>
+        Check(order, process, keys, fromSpreadsheet) with { PayeeWarning = MisleadingName(order, process.Ledger) };
+
+    private static OrderCheck Check(TransferOrder order, ClientProcess process, KeyIndex keys, bool fromSpreadsheet)
     {
         LedgerState ledger = process.Ledger;
         if (TransferOrder.Resolve(order.To, ledger) is not { } to)
@@ -46,16 +51,16 @@ internal sealed record OrderCheck(int To)
         }
 
         Transfer[] matches = order.Key.Length == 0 ? [] : [.. keys.Matching(order.Key)];
-        return matches.Length == 0 ? new(to) { Warning = MisleadingName(order, ledger) }
+        return matches.Length == 0 ? new(to)
             : Array.Find(matches, match => match.PaymentKey == order.Key) is { } original
                 ? Retry(order, to, original, ledger)
                 : Lookalike(order, to, matches, ledger, fromSpreadsheet);
     }
 
     private static string? MisleadingName(TransferOrder order, LedgerState ledger) =>
-        TransferOrder.NumberOf(order.To) is > 0 and var number
+        TransferOrder.NumberOf(order.To) is { } number && ledger.Find(number) is { } payee
             && ledger.FindNamed(ClientFolder.NumberedName(number)) is { } other && other.Id != number
-            ? $"account {number} is {ledger.Find(number)!.Name}; {other.Name} is account {other.Id}."
+            ? $"account {number} is {payee.Name}; {other.Name} is account {other.Id}."
             : null;
 
     private static OrderCheck Retry(TransferOrder order, int to, Transfer original, LedgerState ledger)

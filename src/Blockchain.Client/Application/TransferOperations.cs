@@ -125,7 +125,8 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         });
     }
 
-    private static string[] Warnings(OrderCheck check) => check.Warning is { } warning ? [warning] : [];
+    private static string[] Warnings(OrderCheck check) =>
+        [.. new[] { check.Warning, check.PayeeWarning }.OfType<string>()];
 
     private Task<OrderCheck> CheckAsync(TransferOrder order) => session.ReadAsync(process =>
     {

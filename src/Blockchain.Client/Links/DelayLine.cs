@@ -3,16 +3,18 @@ using Blockchain.Core.Protocol;
 namespace Blockchain.Client.Links;
 
 /// <summary>Holds back messages from peers (<c>--delay</c>). Each peer has a queue of its own, so its link stays FIFO
-/// when the delay changes, and other peers do not wait behind it. Only the client's loop touches the state.</summary>
+/// when the delay changes, and other peers do not wait behind it. Only the client's loop changes the state.</summary>
 internal sealed class DelayLine(PeerDelays delays, Inbox inbox, TimeProvider time) : IDisposable
 {
     private const int Capacity = 65_536;
 
     // No queue in here is empty.
     private readonly Dictionary<int, Queue<(long Since, ClientInput Input)>> _held = [];
-    private PeerDelays _delays = delays;
+    private volatile PeerDelays _delays = delays;
     private ITimer? _timer;
     private int _count;
+
+    public PeerDelays Delays => _delays;
 
     /// <summary>Takes a message from a peer, direct or relayed. Waits for room in the inbox.</summary>
     public ValueTask PostAsync(int peer, ClientInput input, CancellationToken cancellationToken) =>

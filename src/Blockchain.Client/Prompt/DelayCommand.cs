@@ -18,7 +18,10 @@ internal static class DelayCommand
     {
         DelayLine line = app.Session.Delays ?? throw new NotSupportedException();
         ClientStatus status = await app.Queries.StatusAsync();
-        foreach ((string peer, _) in command.Change?.Peers ?? [])
+
+        // --delay may have named a client that does not exist, and that entry must be removable.
+        IEnumerable<string> listed = line.Delays.Peers.Select(each => each.Peer);
+        foreach ((string peer, _) in command.Change?.Peers.ExceptBy(listed, each => each.Peer) ?? [])
         {
             if (await app.Queries.ResolveAsync(peer) is not (> 0 and var id) || id > status.Accounts)
             {

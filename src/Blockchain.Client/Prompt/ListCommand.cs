@@ -108,7 +108,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         // "pay bob 5" and "pay 5 to bob" are transfers.
         Arguments either = new("pay", words, ["--key"], ["--wait", "--dry-run", "--yes", "--atomic"]);
         if (either.Values is [var first, var second, ..]
-            && (second.Text.Any(char.IsAsciiDigit) || TransferCommand.IsAmount(first))
+            && (second.Text.Any(char.IsAsciiDigit) || WordOrder.IsAmount(first))
             && !either.Values.Take(2).Any(word => word.Text.EndsWith(".csv", StringComparison.OrdinalIgnoreCase)))
         {
             return TransferCommand.Read(words);

@@ -1,5 +1,6 @@
 using Blockchain.Client.Application;
 using Blockchain.Client.Service;
+using Blockchain.Core.Exclusion;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 
@@ -18,10 +19,21 @@ internal static class Notices
         string bank = session.BankReachable ? session.BankAddress : $"{session.BankAddress} (waiting for it)";
         string others = peers.Length == 0 ? "no peers yet" : $"peers {names.List(peers)}";
         string trace = session.Trace is { IsOn: true } ? "'trace off' hides" : "'trace on' shows";
-        string delays = session.Delays is { } line && await line.DescribeAsync() is (true, var text) ? $"\n{text}" : "";
         return $"{session.Name}{account} {dot} bank {bank} {dot} {others}\n"
-            + $"'help' lists the commands; {trace} each REQUEST, REPLY and RELEASE.{delays}";
+            + $"'help' lists the commands; {trace} each REQUEST, REPLY and RELEASE.{await DelaysAsync(session)}";
     }
+
+    /// <summary>An extra line that reminds the user of this client's delays; empty if there are none.</summary>
+    public static async Task<string> DelaysAsync(IClientSession session) =>
+        session.Delays is { } line && await line.DescribeAsync() is (true, var text) ? $"\n{text}" : string.Empty;
+
+    public static string Condition(Condition condition, Wording names) => (condition.Member, condition.Holds) switch
+    {
+        (0, true) => "first in the queue",
+        (0, false) => $"waiting in the queue: {condition.Because}",
+        (var peer, true) => $"{names.Account(peer)} has sent a later timestamp, {condition.Because}",
+        (var peer, false) => $"waiting for a reply from {names.Account(peer)}",
+    };
 
     /// <summary>The outcome of a transfer that was pending when the client last stopped.</summary>
     public static string Completed(Block.Payment block, long index, Wording names) =>

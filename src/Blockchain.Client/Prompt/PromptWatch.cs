@@ -182,7 +182,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 return $"the bank removed this client from view {evicted.Epoch}; rejoining";
             case ClientEvent.Reordered late:
                 return Notices.Resorted(late, Wording);
-            case ClientEvent.ReplyHeard when session.Trace is { IsOn: true }:
+            case ClientEvent.ReplyHeard { Word: "REPLY" } when session.Trace is { IsOn: true }:
 
             // The command itself says why it is refused, and the link to the bank is looked at now and then.
             case ClientEvent.Rejected or ClientEvent.BankUnreachable or ClientEvent.Entered or ClientEvent.Left:
@@ -286,7 +286,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
             && time.GetElapsedTime(_standsSince) >= BankWait.StallAfter)
         {
             _stall = await _queries.ExplainWaitAsync(cancellationToken);
-            Notice(_stall);
+            Notice(_stall + await Notices.DelaysAsync(session));
         }
     }
 

@@ -11,7 +11,7 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Prompt;
 
 /// <summary>Commands about balances, the queue, the clock and the members.</summary>
-internal sealed class StateCommands(IClientSession session, ClientQueries queries)
+internal sealed class StateCommands(IClientSession session, ClientQueries queries, bool isAtPrompt)
 {
     private const int ShownTransfers = 3;
     private const int ShownOwn = 20;
@@ -71,7 +71,15 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
         WhyReport report = await queries.WhyAsync();
         string head = report.Token is { } token ? $"{token}  {report.State}" : report.State;
         Wording wording = await session.NamesAsync();
-        string[] lines = [head, .. report.Conditions.Select(condition => $"  {TextOf(condition)}")];
+        string[] texts = [.. report.Conditions.Select(TextOf)];
+        int width = texts.Length == 0 ? 0 : texts.Max(text => text.Length);
+        string[] lines =
+        [
+            head,
+            .. report.Conditions.Select((condition, i) => isAtPrompt
+                ? $"  {Notices.Condition(condition, wording)}"
+                : $"  {(condition.Holds ? "yes" : "no ")}  {texts[i].PadRight(width)}   {condition.Because}"),
+        ];
         ConditionLine[] json =
         [
             .. report.Conditions.Select(condition =>
@@ -79,13 +87,9 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
         ];
         return new Reply(ExitCode.Done, lines, new WhyAnswer("why", report.Token?.ToString(), report.State, json));
 
-        string TextOf(Condition condition) => (condition.Member, condition.Holds) switch
-        {
-            (0, true) => "first in the queue",
-            (0, false) => $"waiting in the queue: {condition.Because}",
-            (var peer, true) => $"{wording.Account(peer)} has sent a later timestamp, {condition.Because}",
-            (var peer, false) => $"waiting for a reply from {wording.Account(peer)}",
-        };
+        string TextOf(Condition condition) => condition.Member == 0
+            ? condition.Text
+            : $"later word from {wording.Account(condition.Member)}";
     }
 
     public async Task<Reply> ClockAsync()

@@ -9,10 +9,8 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Prompt;
 
 /// <summary><c>transfer</c>, <c>withdraw</c> and <c>refund</c>: their grammar, handler and output.</summary>
-internal sealed class TransferCommand(ClientApplication app, Action<string>? notice)
+internal sealed class TransferCommand(ClientApplication app, Action<string>? notice, bool isAtPrompt)
 {
-    private const string Preposition = "to";
-
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "transfer", ["t", "send"], "TO AMOUNT [MEMO] [--key KEY] [--wait]",
         "pay a client, as in: t bob 5 lunch", Read,
@@ -39,23 +37,13 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
             return new ParseFault($"transfer: a payee and an amount are needed. Usage: {Spec.Usage}");
         }
 
-        bool isAmountFirst = amount.Text.Equals(Preposition, StringComparison.OrdinalIgnoreCase);
-        if (isAmountFirst)
+        if (WordOrder.Check(arguments.Values) is { } misordered)
         {
-            if (arguments.Values.Count == 2)
-            {
-                return new ParseFault($"transfer: the payee is missing. Usage: {Spec.Usage}");
-            }
-
-            (to, amount) = (arguments.Values[2], to);
-        }
-        else if (IsAmount(to) && ClientName.IsValid(amount.Text) && char.IsAsciiLetter(amount.Text[0])
-            && !IsAmount(amount))
-        {
-            return new ParseFault(
-                $"{amount.Text} is not an amount. If it is the payee, put it first: t {amount.Text} {to.Raw}");
+            return new ParseFault(misordered);
         }
 
+        bool isAmountFirst = WordOrder.IsAmountFirst(arguments.Values);
+        (to, amount) = isAmountFirst ? (arguments.Values[2], to) : (to, amount);
         string memo = arguments.TextFrom(isAmountFirst ? 3 : 2);
         if (!TransferOrder.TryCreate(to.Text, amount.Text, memo, arguments["--key"], out var order, out var rejection))
         {
@@ -68,10 +56,9 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
         {
             DryRun = dryRun,
             IsAmountFirst = isAmountFirst,
+            OtherPayee = WordOrder.OtherPayee(arguments.Values),
         };
     }
-
-    public static bool IsAmount(CommandWord word) => FieldText.ParseAmount(word.Text, out _) is null;
 
     /// <summary>Pays, and waits for the outcome.</summary>
     public async Task<Reply> RunAsync(Command.Transfer command, CancellationToken cancellation) =>
@@ -179,13 +166,22 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
                 status, reason, transfer.Memo, transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, dryRun));
     }
 
-    private async Task<Reply?> RefuseIfAmbiguousAsync(Command.Transfer command) =>
-        command.IsAmountFirst && await app.Queries.ResolveAsync(Preposition) is not null
-            ? Reply.Error(
-                ExitCode.Usage, "command",
-                $"this is ambiguous, because an account is named '{Preposition}'. Put the payee first: "
-                    + $"t {command.To} {command.Amount}")
-            : null;
+    private async Task<Reply?> RefuseIfAmbiguousAsync(Command.Transfer command)
+    {
+        if (await WordOrder.FindAmbiguityAsync(command, app.Queries) is not { } ambiguity)
+        {
+            return null;
+        }
+
+        if (command.IsAmountFirst || isAtPrompt)
+        {
+            return Reply.Error(ExitCode.Usage, "command", ambiguity);
+        }
+
+        // With the payee first, existing scripts rely on this reading.
+        notice?.Invoke($"warning: {ambiguity}");
+        return null;
+    }
 
     private void Warn(TransferResult result)
     {

@@ -55,10 +55,12 @@ public sealed record ClientOptions : ICheckedOptions
     /// <summary>Whether to answer every REQUEST, as the textbook algorithm does.</summary>
     public bool AlwaysReplies { get; init; }
 
-    /// <summary>Delays that replace <see cref="Delay"/> for single peers.</summary>
-    internal IReadOnlyList<(string Peer, TimeSpan Delay)> DelayedPeers { get; init; } = [];
-
-    internal PeerDelays Delays => new(Delay, DelayedPeers);
+    /// <summary><see cref="Delay"/> together with the delays of single peers.</summary>
+    internal PeerDelays Delays
+    {
+        get => field with { All = Delay };
+        init => (field, Delay) = (value, value.All.GetValueOrDefault());
+    } = PeerDelays.None;
 
     /// <summary>Whether the protocol trace is on from the start.</summary>
     internal bool Trace { get; init; }

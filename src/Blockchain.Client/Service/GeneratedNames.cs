@@ -13,24 +13,25 @@ internal static class GeneratedNames
 
     public static string Lettered(int number) => $"client-{Letters(number)}";
 
-    /// <summary>The highest account number so far; 0 if the bank does not say.</summary>
-    public static async Task<int> LastAccountAsync(Uri? bank, CancellationToken cancellation)
+    /// <summary>The names of the bank's accounts; empty if it does not answer.</summary>
+    public static async Task<string[]> TakenAsync(Uri? bank, CancellationToken cancellation)
     {
         using CancellationTokenSource timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(QueryTimeout);
         BankAddresses banks = new(bank ?? new Uri(ClientIdentity.UsualBank));
-        return (await Task.WhenAll(banks.All.Select(CountAsync)).ConfigureAwait(false)).Max();
+        return (await Task.WhenAll(banks.All.Select(AskAsync)).ConfigureAwait(false)).MaxBy(names => names.Length)!;
 
-        async Task<int> CountAsync(Uri address)
+        async Task<string[]> AskAsync(Uri address)
         {
             try
             {
-                return (await Rest.Bank(address).GetAccountsAsync(timeout.Token).ConfigureAwait(false)).Length;
+                AccountDto[] accounts = await Rest.Bank(address).GetAccountsAsync(timeout.Token).ConfigureAwait(false);
+                return [.. accounts.Select(account => account.Name)];
             }
             catch (Exception error) when (BankCalls.IsExpected(error) && !cancellation.IsCancellationRequested)
             {
                 // The join reports what is wrong.
-                return 0;
+                return [];
             }
         }
     }

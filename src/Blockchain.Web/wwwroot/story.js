@@ -72,7 +72,7 @@ function lockStory(run, t) {
         return { head: [named(run, waiting[0]), isSure ? " is next." : " is first in line."], rest };
     }
     return run.turns.length
-        ? { head: ["The lock is free."], rest: ["The next client to request it enters once all the others have replied."] }
+        ? { head: ["The lock is free."], rest: ["The next client to request it enters once all the others have sent a later timestamp."] }
         : { head: ["The lock is free."], rest: ["Have two clients pay at the same time to see which goes first."] };
 }
 

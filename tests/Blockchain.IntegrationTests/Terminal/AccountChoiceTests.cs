@@ -13,13 +13,20 @@ public sealed class AccountChoiceTests
         string invitation = bank.Invitation!.ToString();
 
         await RunAsync(
-            data, invitation, "ann (account 1)", ("Name your account:", "Ann Lee"), ("Invalid name", "ann"));
+            data, invitation, "ann (account 1)", ("Name your account:", "Ann Lee"), ("Invalid name", "ann"),
+            ("named ann? [Y/n]", ""));
         invitation = (await InProcess.RunAsync(data, "invite", "--new")).Output.Split('"')[1];
         await RunAsync(data, invitation, "ann (account 1)", ("Continue as ann? [Y/n]", ""));
-        await RunAsync(data, invitation, "ben (account 2)", ("Continue as ann?", "n"), ("Name your account:", "ben"));
+        await RunAsync(
+            data, invitation, "ben (account 2)", ("Continue as", "n"), ("Name your", "ben"), ("named ben?", "y"));
         await RunAsync(
             data, invitation, "ann (account 1)", ("Account to use", "an"), ("named an? [y/N]", "n"), ("use", "ANN"));
 
+        using TempFolder otherMachine = new();
+        await using PseudoTerminal other = PseudoTerminal.Start(otherMachine, "xterm", "client", "--bank", invitation);
+        await other.Screen.UntilRowAsync("Name your account:");
+        await other.TypeAsync("q\r");
+        (await other.WaitForExitAsync()).Should().Be(1);
         (await bank.Service.ReadAsync(process => process.Ledger.Accounts.Count, default)).Should().Be(2);
     }
 

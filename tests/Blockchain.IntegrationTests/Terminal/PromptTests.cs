@@ -142,12 +142,16 @@ public sealed class PromptTests : IAsyncLifetime
             _data, "xterm-256color", "set -m; {0}; stty sane; bg; sleep 0.3; echo stopped; read -r go; fg",
             "client", "--bank", $"http://{_address}", "--name", "alice");
         await LineAsync(alice, "> |");
+        await alice.TypeAsync("trace on; delay 2s\r");
+        await alice.Screen.UntilRowAsync("by 2s");
+        await LineAsync(alice, "> |");
         await alice.TypeAsync("half\u001a");
         await alice.Screen.UntilRowAsync("stopped");
         (await _bank.Service.ReadAsync(process => process.View!.Members.Count, CancellationToken.None)).Should().Be(0);
 
         await alice.TypeAsync("go\r");
         await LineAsync(alice, "> |");
+        alice.Screen.Rows.Should().ContainMatch("*'trace off' hides*").And.ContainMatch("delaying * by 2s");
         await alice.TypeAsync("b\r");
         await alice.Screen.UntilRowAsync("  1  alice  10.00");
         await alice.TypeAsync("q\r");

@@ -40,6 +40,15 @@ public sealed class PromptTextTests
         (await RunAsync(payer, "pay $3 TO 1")).Should()
             .Match("warning: account 1 is bob; client-1 is account 2.*pays bob 3.00: SUCCESS*");
         (await RunAsync(payer, "t 5 bob")).Should().EndWith("t bob 5");
+        (await RunAsync(payer, "t to bob 5")).Should().EndWith("t bob 5");
+        (await RunAsync(payer, "t bob to 5")).Should().EndWith("t bob 5");
+        (await RunAsync(payer, "t 2 to 1 3")).Should().StartWith("it is ambiguous whether 2 or 3");
+        (await RunAsync(payer, "t 1 200 to bob")).Should().StartWith("this is ambiguous");
+        (await RunAsync(payer, "t 1 2 'to bob' --dry-run")).Should().Contain("READY");
+        (await RunAsync(payer, "t 1 2 to bob --dry-run", atPrompt: false)).Should().Match("warning: this is*READY*");
+        string list = Path.Combine(network.DataDirectory, "list.csv");
+        await File.WriteAllTextAsync(list, "to,amount,key\n1,1.00,inv-7\n1,2.00,INV-7\n");
+        (await RunAsync(payer, $"pay '{list}' --dry-run")).Should().ContainAll("resembles", "account 1 is bob");
         (await RunAsync(payer, "t 5 to")).Should().Contain("the payee is missing");
         (await RunAsync(payer, "pay bob")).Should().StartWith("the amount is missing");
         (await RunAsync(payer, "delay dave 1s")).Should().StartWith("there is no client dave");
@@ -67,11 +76,11 @@ public sealed class PromptTextTests
         }
     }
 
-    private static async Task<string> RunAsync(ClientHost client, string line)
+    private static async Task<string> RunAsync(ClientHost client, string line, bool atPrompt = true)
     {
         List<string> lines = [];
         CommandRunner runner = new(
-            new ClientApplication(client.Session, TimeProvider.System), lines.Add, columns: () => 78);
+            new ClientApplication(client.Session, TimeProvider.System), lines.Add, columns: atPrompt ? () => 78 : null);
         ReadResult read = CommandParser.Parse(line).Single();
         lines.AddRange(
             read.Fault is { } fault ? [fault.Message] : (await runner.RunAsync(read.Command!, default)).Lines);
