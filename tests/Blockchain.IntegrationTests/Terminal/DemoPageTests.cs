@@ -37,7 +37,7 @@ public sealed class DemoPageTests(Chromium browser)
         string[] arrows =
         [
             .. from kind in (string[])["RELEASE", "REPLY", "REQUEST"]
-               from request in Find(demo, @"\(\d+,\d\)(?= +\w+ pays)").Order(StringComparer.Ordinal)
+               from request in Find(demo, @"\(\d+,\d\)(?= +\w+ pays)").Distinct().Order(StringComparer.Ordinal)
                from peer in Enumerable.Range(0, 2)
                select $"{kind} {request}",
         ];
