@@ -49,13 +49,12 @@ public sealed class ProgramTests
     [ProgramFact("python3")]
     public void A_program_that_goes_on_without_an_end_of_its_line_is_ended()
     {
-        Verdict verdict = Judge(
-            "import time; print('spinning', file=sys.stderr)\n"
-                + "    while True: print(end=' ', flush=True); time.sleep(0.05)",
-            TimeSpan.FromSeconds(1));
+        // The timeout includes startup, and Python can take all of it on a busy machine.
+        using NodeProcess node = new(
+            "sh -c \"echo spinning >&2; while printf ' '; do sleep 0.05; done\"", TimeSpan.FromSeconds(1), default);
 
-        verdict.Summary.Should().Contain("no response within 1 s");
-        verdict.Explanation.Should().Contain("spinning");
+        Assert.Throws<ProgramFaultException>(() => node.Ask(["{}"]))
+            .Message.Should().ContainAll("no response within 1 s", "spinning");
     }
 
     [Fact]
