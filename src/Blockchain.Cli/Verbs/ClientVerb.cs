@@ -93,14 +93,13 @@ public static class ClientVerb
 
         Task tracing = manner.IsInteractive
             ? Task.CompletedTask
-            : host.Service.Trace.PrintAsync(BlockedOutput.WriteError, CancellationToken.None);
-        int? result = script is not null
-            ? await script.RunOnAsync(host.Session, ended.Token)
-            : await BlockedOutput.RunAsync(
-                () => manner.Stay
-                    ? StayAsync(host, manner.Json, ended.Token)
-                    : PromptAsync(host.Session, Path.Combine(options.DataDirectory, "history"), ended.Token),
-                context.Stopping);
+            : host.Service.Trace.PrintAsync(Console.Error.WriteLine, CancellationToken.None);
+        int? result = await BlockedOutput.RunAsync(
+            () => manner.Stay
+                ? StayAsync(host, manner.Json, ended.Token)
+                : script?.RunOnAsync(host.Session, ended.Token)
+                    ?? PromptAsync(host.Session, Path.Combine(options.DataDirectory, "history"), ended.Token),
+            context.Stopping);
         int exitCode = result ?? ExitCode.Interrupted;
 
         // A script finishes the commands that other scripts have sent it. A person who quits is not kept waiting.

@@ -21,7 +21,8 @@ internal static class DelayCommand
 
         // --delay may have named a client that does not exist, and that entry must be removable.
         IEnumerable<string> listed = line.Delays.Peers.Select(each => each.Peer);
-        foreach ((string peer, _) in command.Change?.Peers.ExceptBy(listed, each => each.Peer) ?? [])
+        IEnumerable<string> named = command.Change?.Peers.Select(each => each.Peer) ?? [];
+        foreach (string peer in named.Except(listed, StringComparer.OrdinalIgnoreCase))
         {
             if (await app.Queries.ResolveAsync(peer) is not (> 0 and var id) || id > status.Accounts)
             {

@@ -30,7 +30,7 @@ internal static class WordOrder
     /// <summary>The "bob" of <c>t 1 200 to bob</c>, which pays account 1 but may mean 1,200 for bob.</summary>
     public static string? OtherPayee(IReadOnlyList<CommandWord> words) =>
         words is [var first, _, { IsQuoted: false } to, var payee, ..] && IsAmount(first) && IsTo(to)
-            ? payee.Text
+            ? payee.Text.TrimEnd(',', '.', ':')
             : null;
 
     /// <summary>Why the ledger's accounts make a transfer ambiguous; null if they do not.</summary>
@@ -38,10 +38,16 @@ internal static class WordOrder
         command.IsAmountFirst && await queries.ResolveAsync(Preposition) is not null
             ? $"this is ambiguous, because an account is named '{Preposition}'. Put the payee first: "
                 + $"t {command.To} {command.Amount}"
-        : command.OtherPayee is { } other && await queries.ResolveAsync(other) is not null
+        : command.OtherPayee is { } other
+            && (MayContinueANumber(command.Amount) || await ExistsAsync(other, queries))
             ? $"this is ambiguous: it reads as {command.Amount} for account {command.To}, with 'to {other}' in the "
                 + $"memo. Put the memo in quotes, or write: t {other} AMOUNT"
         : null;
+
+    private static bool MayContinueANumber(Money amount) => amount.Minor is >= 100_00 and < 1000_00;
+
+    private static async Task<bool> ExistsAsync(string account, ClientQueries queries) =>
+        await queries.ResolveAsync(account) <= (await queries.StatusAsync()).Accounts;
 
     private static bool IsTo(CommandWord word) => word.Text.Equals(Preposition, StringComparison.OrdinalIgnoreCase);
 

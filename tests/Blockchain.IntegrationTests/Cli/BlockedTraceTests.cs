@@ -6,39 +6,43 @@ namespace Blockchain.IntegrationTests.Cli;
 
 public sealed class BlockedTraceTests
 {
-    [Fact]
-    public async Task A_script_keeps_paying_while_nobody_reads_its_trace()
+    [UnixFact]
+    public async Task A_client_whose_trace_is_unread_answers_its_peers_and_stops_on_a_signal()
     {
-        // Two lines each, which together overflow a pipe of 64 KiB.
-        const int Transfers = 600;
+        // Three lines each, which together overflow a pipe of 64 KiB.
+        const int Transfers = 400;
         using TempFolder data = new();
         await using BankHost bank = BankHost.Build(new() { DataDirectory = data.Path, Listen = "127.0.0.1:0" });
         await bank.StartAsync(default);
         string[] client = ["client", "--bank", bank.Address.Authority, "--json", "--name"];
-        await InProcess.RunAsync(data, [.. client, "bob", "-c", "b"]);
-        string script = string.Join(';', Enumerable.Repeat("t bob 0.01", Transfers));
-        ProcessStartInfo start = new("dotnet", [ProcessRunner.Executable, .. client, "ann", "--trace", "-c", script])
+        string script = string.Join(';', Enumerable.Repeat("t ann 0.01", Transfers));
+        ProcessStartInfo start = new("dotnet", [ProcessRunner.Executable, .. client, "ann", "--trace", "--stay"])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
         ProcessRunner.Prepare(start, data);
-        using Process payer = Process.Start(start)!;
+        using Process ann = Process.Start(start)!;
         try
         {
+            await ann.StandardOutput.ReadLineAsync().WaitAsync(ProcessRunner.Patience);
+            (await ann.StandardOutput.ReadLineAsync().WaitAsync(ProcessRunner.Patience)).Should().Contain("view");
+            await using ProcessRunner bob = ProcessRunner.Start(data, [.. client, "bob", "-c", script]);
             for (int i = 0; i < Transfers; i++)
             {
-                (await payer.StandardOutput.ReadLineAsync().WaitAsync(ProcessRunner.Patience))
-                    .Should().Contain("SUCCESS");
+                await bob.WaitForOutputAsync("SUCCESS");
             }
 
-            (await payer.StandardError.ReadToEndAsync().WaitAsync(ProcessRunner.Patience))
-                .Should().Contain("leave the critical section", Exactly.Times(Transfers));
+            await bob.WaitForExitAsync();
+            (await bank.Service.ReadAsync(process => process.Ledger.IsMember(1), default)).Should().BeTrue();
+            UnixSignals.Send(ann.Id, UnixSignal.Terminate);
+            await ann.WaitForExitAsync().WaitAsync(ProcessRunner.Patience);
+            ann.ExitCode.Should().Be(0);
         }
         finally
         {
-            payer.Kill();
-            await payer.WaitForExitAsync();
+            ann.Kill();
+            await ann.WaitForExitAsync();
         }
     }
 }

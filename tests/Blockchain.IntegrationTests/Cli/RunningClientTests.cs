@@ -37,7 +37,8 @@ public sealed class RunningClientTests : IAsyncLifetime
             ("queue", "empty"), ("why", "no request"), ("all", "20.00"), ("clock", "Member"), ("peers", "no other"),
             ("history", "Bob's #12"), ("verify", "verified"), ("log", "client.log"), ("help", "cancel"),
             ("statement", "closing balance"), ("clear; b", "8.00"), ("b; exit", "8.00"),
-            ("withdraw 1 --dry-run", "READY"), ("refund 0", "exit 1"),
+            ("withdraw 1 --dry-run", "READY"), ("refund 0", "exit 1"), ("trace on", "trace is on"),
+            ("delay bob 1s", "from bob by 1s"),
         ];
         CommandTable.All.Should().OnlyContain(spec => cases.Any(each => each.Command.Contains(spec.Name)));
 

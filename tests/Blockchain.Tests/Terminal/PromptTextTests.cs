@@ -46,6 +46,9 @@ public sealed class PromptTextTests
         (await RunAsync(payer, "t 1 200 to bob")).Should().StartWith("this is ambiguous");
         (await RunAsync(payer, "t 1 2 'to bob' --dry-run")).Should().Contain("READY");
         (await RunAsync(payer, "t 1 2 to bob --dry-run", atPrompt: false)).Should().Match("warning: this is*READY*");
+        (await RunAsync(payer, "t 1 200 to bbo")).Should().StartWith("this is ambiguous");
+        (await RunAsync(payer, "t 1 2 to bob, rent")).Should().StartWith("this is ambiguous");
+        (await RunAsync(payer, "t 1 2 to 2026 --dry-run")).Should().Contain("READY");
         string list = Path.Combine(network.DataDirectory, "list.csv");
         await File.WriteAllTextAsync(list, "to,amount,key\n1,1.00,inv-7\n1,2.00,INV-7\n");
         (await RunAsync(payer, $"pay '{list}' --dry-run")).Should().ContainAll("resembles", "account 1 is bob");

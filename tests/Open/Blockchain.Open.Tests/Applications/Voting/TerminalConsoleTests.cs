@@ -31,7 +31,7 @@ public sealed class TerminalConsoleTests : IDisposable
         terminal.Type("17\r");
 
         (await answer).Should().Be("17");
-        terminal.Screen.Raw.Should().Contain("Enter the id of a voter:\r\n").And.Contain("> 17");
+        terminal.Screen.Raw.Should().Contain("Enter the id of a\r\nvoter:\r\n").And.Contain("> 17");
     }
 
     [Fact]
