@@ -5,7 +5,8 @@ namespace Blockchain.Client.Application;
 
 /// <summary>How long a command waits for a bank that is out of reach.</summary>
 /// <param name="notice">Told in a line that it waits; null for nobody.</param>
-/// <param name="limit">When to stop waiting even though the bank is reachable; null for never.</param>
+/// <param name="limit">When to stop waiting, over all waits, even though the bank is reachable; null for never.
+/// </param>
 internal sealed class BankWait(
     IClientSession session, TimeProvider time, Action<string>? notice, TimeSpan? limit = null)
 {
@@ -27,6 +28,7 @@ internal sealed class BankWait(
     private readonly ClientQueries _queries = new(session);
     private bool _isNoticed;
     private long? _answeredSince;
+    private long? _waitingSince;
 
     /// <summary>Says once that the bank is waited for, when that has taken a while.</summary>
     public void Notice(TimeSpan waited)
@@ -92,6 +94,8 @@ internal sealed class BankWait(
             await Task.Delay(waited < Doubt ? LookAgain / 10 : LookAgain, time, cancellationToken);
         }
 
+        // Payers hear of a commit before other members do. A client that is not a member has just caught up.
+        await (needs == Needs.Chain ? session.SyncAsync() : Task.CompletedTask);
         return null;
     }
 
@@ -103,6 +107,7 @@ internal sealed class BankWait(
     {
         _isNoticed = false;
         long startedAt = time.GetTimestamp();
+        _waitingSince ??= startedAt;
         (long reachedAt, long reportedAt, long movedAt) = (startedAt, startedAt, startedAt);
         (string? state, string? stall) = (null, null);
         while (await Task.WhenAny(done, Task.Delay(LookAgain, time, cancellationToken)) != done)
@@ -111,7 +116,8 @@ internal sealed class BankWait(
             bool isReachable = session.BankReachable;
             reachedAt = isReachable ? time.GetTimestamp() : reachedAt;
             TimeSpan away = time.GetElapsedTime(reachedAt);
-            if (time.GetElapsedTime(startedAt) > limit || (!isReachable && (away > Patience || IsInVain())))
+            if (time.GetElapsedTime(_waitingSince.Value) > limit
+                || (!isReachable && (away > Patience || IsInVain())))
             {
                 return false;
             }

@@ -11,32 +11,87 @@ namespace Blockchain.Client.Application;
 internal sealed record BatchRow(
     int Line, TransferOrder? Order, string? Error = null, string? Warning = null, string? From = null);
 
-/// <summary>What has become of a row.</summary>
-internal enum BatchStatus
-{
-    Ready,
-    Success,
-    PaidBefore,
-    Aborted,
-    Refused,
-}
-
-/// <summary>A valid row and its state.</summary>
-/// <param name="Id">Its transfer, if this run made it.</param>
-internal sealed record BatchItem(
-    int Line, TransferOrder Order, int To, BatchStatus Status, long? Index, string? Reason = null,
-    TransferId? Id = null);
-
-/// <summary>A list checked against the ledger. It may be paid only if it has no errors.</summary>
-/// <param name="Available">What the account can spend.</param>
-internal sealed record BatchPlan(IReadOnlyList<BatchItem> Items, Findings Errors, Findings Warnings, Money Available)
+/// <summary>A list to pay.</summary>
+internal sealed record BatchOrder(IReadOnlyList<BatchRow> Rows)
 {
     /// <summary>Whether the ledger must pay all unpaid rows or none.</summary>
     public bool IsAtomic { get; init; }
 
+    public bool DryRun { get; init; }
+
+    public KeyLookalikes Lookalikes { get; init; } = KeyLookalikes.Typed;
+
+    /// <summary>Whether to pay nothing if a row has a warning, so that the user can be asked.</summary>
+    public bool StopsOnWarning { get; init; }
+
+    /// <summary>Called once, when the rows have been checked and nothing is paid yet.</summary>
+    public Action<BatchPlan>? Checked { get; init; }
+
+    /// <summary>Called just before the unpaid rows are submitted.</summary>
+    public Action<BatchPlan>? Paying { get; init; }
+}
+
+/// <summary>What has become of a row.</summary>
+internal enum BatchStatus
+{
+    Ready,
+    Pending,
+    Success,
+    PaidBefore,
+    Aborted,
+    Cancelled,
+    Refused,
+}
+
+/// <summary>A valid row and its state.</summary>
+/// <param name="Transfer">What pays it. It has an id once that is known.</param>
+internal sealed record BatchItem(int Line, TransferOrder Order, Transfer Transfer, BatchStatus Status, long? Index)
+{
+    /// <summary>Whether an earlier request created the transfer.</summary>
+    public bool IsReplay { get; init; }
+
+    /// <summary>Why it was aborted, cancelled or refused.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>The transfer that this run submitted for it, once that has settled.</summary>
+    public TransferId? Settled { get; init; }
+}
+
+/// <summary>How an attempt to pay a list ended.</summary>
+internal enum BatchEnd
+{
+    /// <summary>Every row has its result, or it was a dry run.</summary>
+    Done,
+
+    /// <summary>The wait ended, and the stored transfers remain pending.</summary>
+    Pending,
+
+    /// <summary>Rows have errors. Nothing was paid in this and the following cases.</summary>
+    Invalid,
+
+    /// <summary>The account cannot cover the total.</summary>
+    Uncovered,
+
+    /// <summary>Rows have warnings, and <see cref="BatchOrder.StopsOnWarning"/> is set.</summary>
+    Unconfirmed,
+
+    /// <summary>See <see cref="BatchResult.Rejection"/>.</summary>
+    Rejected,
+}
+
+/// <param name="Plan">The rows in their final state.</param>
+internal sealed record BatchResult(BatchEnd End, BatchPlan Plan, Rejection? Rejection = null);
+
+/// <summary>A list checked against the ledger. It may be paid only if it has no errors.</summary>
+/// <param name="Available">What the account can spend once the pending rows are paid.</param>
+internal sealed record BatchPlan(IReadOnlyList<BatchItem> Items, Findings Errors, Findings Warnings, Money Available)
+{
+    /// <summary>The rows whose keys are new.</summary>
     public IEnumerable<BatchItem> Unpaid => Items.Where(item => item.Status == BatchStatus.Ready);
 
-    public bool IsCovered => Sum(Unpaid) <= Available.Minor / 100m;
+    public IEnumerable<BatchItem> Pending => Items.Where(item => item.Status == BatchStatus.Pending);
+
+    public bool IsCovered => !Unpaid.Any() || Sum(Unpaid) <= Available.Minor / 100m;
 
     /// <summary>A decimal, because a list can ask for more than <see cref="Money"/> holds.</summary>
     public static decimal Sum(IEnumerable<BatchItem> items) => items.Sum(item => item.Order.Amount.Minor / 100m);

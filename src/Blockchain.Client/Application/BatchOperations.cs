@@ -1,71 +1,62 @@
 using Blockchain.Client.Service;
-using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>Checks and pays lists of transfers.</summary>
-internal sealed class BatchOperations(IClientSession session, KeyIndex keys)
+/// <summary>Pays lists of transfers.</summary>
+internal sealed class BatchOperations(IClientSession session, IdempotencyResolver keys)
 {
-    // Checking runs on the event loop, which must keep sending heartbeats.
-    private const int RowsPerTurn = 8_192;
-
-    /// <summary>Checks every row against the ledger and against the other rows.</summary>
-    public async Task<BatchPlan> PlanAsync(IReadOnlyList<BatchRow> rows, bool atomic = false)
+    /// <summary>Checks a list, submits the rows whose keys are new, and waits for every row's outcome.</summary>
+    public async Task<BatchResult> RunAsync(BatchOrder order, BankWait wait, CancellationToken cancellation)
     {
-        await session.SyncAsync();
-        Planner planner = new(keys);
-        if (atomic && rows.Count > Limits.AtomicTransfers)
+        using IDisposable held = await keys.Locks.AcquireAsync(order.Rows.Select(row => row.Order?.Key ?? ""));
+        BatchPlan plan = await BatchPlanner.PlanAsync(order, session, keys);
+        order.Checked?.Invoke(plan);
+        BatchEnd? end = plan.Errors.Count > 0 ? BatchEnd.Invalid
+            : !plan.IsCovered ? BatchEnd.Uncovered
+            : order.DryRun ? BatchEnd.Done
+            : order.StopsOnWarning && plan.Warnings.Count > 0 ? BatchEnd.Unconfirmed
+            : null;
+        if (end is not null)
         {
-            planner.Errors.Add(
-                rows[Limits.AtomicTransfers].Line,
-                $"an atomic batch has at most {Limits.AtomicTransfers} transfers; this one has {rows.Count}.");
+            return new BatchResult(end.Value, plan);
         }
 
-        Money available = Money.Zero;
-        foreach (BatchRow[] chunk in rows.Chunk(RowsPerTurn))
+        if (order.IsAtomic && FindOverlap(plan) is { } overlap)
         {
-            available = await session.ReadAsync(process =>
-            {
-                keys.Refresh(process);
-                Array.ForEach(chunk, row => planner.Add(row, process));
-                return process.Ledger.Find(process.Id)?.Available ?? Money.Zero;
-            });
+            // It may still abort, and then its row must be paid together with the others.
+            held.Dispose();
+            return await PendingTransfers.AwaitAsync(session, IdsOf(plan.Pending), wait, cancellation)
+                ? await RunAsync(order with { Checked = null }, wait, cancellation)
+                : new BatchResult(BatchEnd.Rejected, plan, new Rejection(
+                    RejectionCode.Unreachable,
+                    $"line {overlap.Line}: the key {overlap.Order.Key} is pending outside this batch. The batch was "
+                        + "not stored. Repeat it once that transfer has settled or been cancelled."));
         }
 
-        return new BatchPlan(planner.Items, planner.Errors, planner.Warnings, available) { IsAtomic = atomic };
-    }
+        if (order.IsAtomic && plan.Unpaid.Any() && await UpgradeAsync(plan, cancellation) is { } rejection)
+        {
+            return new BatchResult(BatchEnd.Rejected, plan, rejection);
+        }
 
-    /// <summary>Makes the ledger ready for a plan. Call it before <see cref="PayAsync"/>.</summary>
-    /// <returns>Null to go ahead; otherwise why not.</returns>
-    public async Task<Rejection?> PrepareAsync(BatchPlan plan, CancellationToken cancellation) =>
-        plan.IsAtomic && plan.Unpaid.Any() ? await LedgerUpgrade.EnsureAsync(session, cancellation) : null;
-
-    /// <summary>Pays the unpaid rows of a plan and waits for their outcomes.</summary>
-    /// <returns>Every row; null if the bank stayed unreachable, in which case the transfers remain pending.</returns>
-    public async Task<IReadOnlyList<BatchItem>?> PayAsync(BatchPlan plan, BankWait wait, CancellationToken cancellation)
-    {
+        order.Paying?.Invoke(plan);
+        int before = await CountKeyedAsync();
         PaymentOrder[] orders =
         [
             .. plan.Unpaid.Select(
-                item => new PaymentOrder(item.To, item.Order.Amount, item.Order.Memo, item.Order.Key)),
+                item => new PaymentOrder(item.Transfer.To, item.Order.Amount, item.Order.Memo, item.Order.Key)),
         ];
-        if (orders.Length == 0)
-        {
-            return plan.Items;
-        }
+        Task<ClientEvent[]> paying = orders.Length == 0 ? Task.FromResult<ClientEvent[]>([])
+            : order.IsAtomic ? session.SubmitAtomicAsync(orders)
+            : session.SubmitAllAsync(orders);
 
-        int before = await CountKeyedAsync();
-        Task<ClientEvent[]> paying = plan.IsAtomic ? session.SubmitAtomicAsync(orders) : session.SubmitAllAsync(orders);
-        if (!await wait.UntilAsync(paying, cancellation, ProgressAsync))
-        {
-            return null;
-        }
-
-        Queue<ClientEvent> ends = new(await paying);
-        return [.. plan.Items.Select(item => item.Status == BatchStatus.Ready ? Finish(item, ends.Dequeue()) : item)];
+        // The rows are in the event loop's inbox, so whoever resolves their keys next finds them pending.
+        held.Dispose();
+        bool isDone = await wait.UntilAsync(paying, cancellation, ProgressAsync)
+            && await PendingTransfers.AwaitAsync(session, IdsOf(plan.Pending), wait, cancellation);
+        return await FinishAsync(plan, isDone || paying.IsCompleted ? await paying : null);
 
         async Task<string?> ProgressAsync() =>
             Math.Min(await CountKeyedAsync() - before, orders.Length) is > 0 and var n
@@ -73,72 +64,91 @@ internal sealed class BatchOperations(IClientSession session, KeyIndex keys)
                 : null;
     }
 
-    private static BatchItem Finish(BatchItem item, ClientEvent end)
+    private static IEnumerable<TransferId> IdsOf(IEnumerable<BatchItem> items) => items.Select(one => one.Transfer.Id);
+
+    /// <summary>A pending row that would not succeed or fail together with all other open rows.</summary>
+    private static BatchItem? FindOverlap(BatchPlan plan) => plan.Unpaid.Any() || plan.Pending
+        .DistinctBy(item => (item.Transfer.Terms as TransferTerms.Atomic)?.Batch ?? item.Transfer.Id).Count() > 1
+            ? plan.Pending.FirstOrDefault()
+            : null;
+
+    private static BatchItem Ended(BatchItem item, ClientEvent end) => end switch
     {
-        if (end is not ClientEvent.Settled { Block.Outcome: var outcome } settled)
+        ClientEvent.Settled { Block: var block, Index: var index } =>
+            Recorded(item with { Transfer = block.Transfer, Settled = block.Transfer.Id }, index, block.Outcome),
+        ClientEvent.Rejected { Id: var id, Reason: var fault } =>
+            Dropped(item with { Transfer = item.Transfer with { Id = id } }, fault),
+        _ => throw new ArgumentOutOfRangeException(nameof(end)),
+    };
+
+    private static BatchItem Recorded(BatchItem item, long index, Outcome outcome) => item with
+    {
+        Status = outcome != Outcome.Success ? BatchStatus.Aborted
+            : item.IsReplay ? BatchStatus.PaidBefore
+            : BatchStatus.Success,
+        Index = index,
+        Reason = outcome.Reason(),
+    };
+
+    private static BatchItem Dropped(BatchItem item, SubmitFault fault) => item with
+    {
+        Status = fault == SubmitFault.Cancelled ? BatchStatus.Cancelled : BatchStatus.Refused,
+        Reason = Wording.Of(fault),
+    };
+
+    private async Task<Rejection?> UpgradeAsync(BatchPlan plan, CancellationToken cancellation) =>
+        await LedgerUpgrade.WouldAbortAsync(session, new Money(plan.Unpaid.Sum(item => item.Order.Amount.Minor)))
+            ? new Rejection(
+                RejectionCode.Refused, "the batch needs more than the pending transfers leave. Nothing was paid.")
+            : await LedgerUpgrade.EnsureAsync(session, cancellation);
+
+    /// <param name="ends">What became of each unpaid row; null if the wait ended first.</param>
+    private async Task<BatchResult> FinishAsync(BatchPlan plan, ClientEvent[]? ends)
+    {
+        int next = 0;
+        List<BatchItem> items = [];
+        foreach (BatchItem[] chunk in plan.Items
+            .Select(item => item.Status == BatchStatus.Ready && ends is not null ? Ended(item, ends[next++]) : item)
+            .Chunk(BatchPlanner.RowsPerTurn))
         {
-            return item with { Status = BatchStatus.Refused, Reason = Wording.Of(((ClientEvent.Rejected)end).Reason) };
+            bool isPaid = Array.TrueForAll(chunk, item => item.Status is BatchStatus.Success or BatchStatus.PaidBefore);
+            items.AddRange(isPaid ? chunk : await session.ReadAsync(process =>
+            {
+                keys.Refresh(process);
+                return Array.ConvertAll(chunk, item => Update(item, process.Ledger));
+            }));
         }
 
-        item = item with { Index = settled.Index, Id = settled.Block.Transfer.Id };
-        return outcome switch
+        plan = plan with { Items = items };
+        return new BatchResult(plan.Pending.Any() ? BatchEnd.Pending : BatchEnd.Done, plan);
+    }
+
+    private BatchItem Update(BatchItem item, LedgerState ledger)
+    {
+        if (item.Status == BatchStatus.Ready)
         {
-            Outcome.Success => item with { Status = BatchStatus.Success },
-            Outcome.AlreadyPaid => item with { Status = BatchStatus.PaidBefore },
-            _ => item with { Status = BatchStatus.Aborted, Reason = outcome.Reason() },
+            // The wait ended before the row's id was known, so it is found by its key.
+            item = item with
+            {
+                Status = BatchStatus.Pending,
+                Transfer = keys.FindLatest(item.Order.Key) ?? item.Transfer,
+            };
+        }
+
+        return item.Status switch
+        {
+            BatchStatus.Pending when ledger.TryFind(item.Transfer.Id, out long index, out Outcome outcome) =>
+                Recorded(item, index, outcome),
+            BatchStatus.Pending when !keys.Matching(item.Order.Key).Contains(item.Transfer) =>
+                Dropped(item, SubmitFault.Cancelled),
+
+            // The key was paid in another block, which this client had not fetched yet.
+            BatchStatus.Aborted when keys.Resolve(item.Transfer, ledger) is { State: KeyState.Paid } paid => Recorded(
+                item with { Transfer = paid.First!, IsReplay = true }, paid.Block!.Value, Outcome.Success),
+            _ => item,
         };
     }
 
     private Task<int> CountKeyedAsync() =>
         session.ReadAsync(process => process.Ledger.Find(process.Id)?.KeyedTransfers.Count ?? 0);
-
-    private sealed class Planner(KeyIndex keys)
-    {
-        private readonly Dictionary<string, BatchRow> _visible = [];
-        private readonly Dictionary<string, BatchRow> _similar = [];
-
-        public List<BatchItem> Items { get; } = [];
-
-        public Findings Errors { get; } = new();
-
-        public Findings Warnings { get; } = new();
-
-        public void Add(BatchRow row, ClientProcess process)
-        {
-            if (row.Order is not { } order)
-            {
-                Errors.Add(row.Line, row.Error);
-                return;
-            }
-
-            OrderCheck check = OrderCheck.Of(order, process, keys, fromSpreadsheet: true);
-            bool isPaid = check.PaidAt is not null;
-            BatchRow? twin = Earlier(_visible, KeyForms.Visible(order.Key), row);
-            BatchRow? similar = Earlier(_similar, KeyForms.Similar(order.Key), row);
-            string? error = row.From is { } from && TransferOrder.Resolve(from, process.Ledger) != process.Id
-                    ? $"'from' is {Rejection.Excerpt(from)}, but a client pays only from its own account."
-                : twin?.Order?.Key == order.Key ? $"the key {order.Key} repeats that of line {twin.Line}."
-                : isPaid ? null
-                : twin is not null
-                    ? $"the key '{order.Key}' repeats that of line {twin.Line}, apart from invisible or lookalike "
-                        + "characters."
-                : process.Ledger.Find(check.To) is { IsClosed: true } payee ? $"the account of {payee.Name} is closed."
-                : row.Error ?? check.Rejection?.Message;
-            Errors.Add(row.Line, error);
-            if (error is null && !isPaid)
-            {
-                Warnings.Add(row.Line, row.Warning);
-                Warnings.Add(row.Line, check.Warning ?? (similar is null
-                    ? null
-                    : $"the key '{order.Key}' resembles that of line {similar.Line}, but counts as a different key."));
-                Warnings.Add(row.Line, check.PayeeWarning);
-            }
-
-            Items.Add(new BatchItem(
-                row.Line, order, check.To, isPaid ? BatchStatus.PaidBefore : BatchStatus.Ready, check.PaidAt));
-        }
-
-        private static BatchRow? Earlier(Dictionary<string, BatchRow> seen, string form, BatchRow row) =>
-            seen.TryAdd(form, row) ? null : seen[form];
-    }
 }

@@ -13,7 +13,7 @@ internal sealed class ClientApplication
 
     public ClientApplication(IClientSession session, TimeProvider time)
     {
-        KeyIndex keys = new();
+        IdempotencyResolver keys = IdempotencyResolver.Of(session);
         _time = time;
         Session = session;
         Queries = new ClientQueries(session);

@@ -11,11 +11,29 @@ namespace Blockchain.Client.Application;
 /// nothing is stored that an older member could not read or the bank might never accept.</summary>
 internal static class LedgerUpgrade
 {
+    /// <summary>Whether a valid order would upgrade the ledger only to abort. Before format 3 no account is closed, so
+    /// that depends on the funds alone, of which the pending transfers take their share first.</summary>
+    /// <param name="amount">What the order takes from the account.</param>
+    public static async Task<bool> WouldAbortAsync(IClientSession session, Money amount)
+    {
+        if (await session.ReadAsync(IsUpgraded))
+        {
+            return false;
+        }
+
+        await session.SyncAsync();
+        return await session.ReadAsync(process => !IsUpgraded(process) && amount.Minor > process.Pending.Aggregate(
+            process.Ledger.Find(process.Id)?.Available.Minor ?? 0,
+            (left, each) => each.Amount.Minor <= left && process.Ledger.Decide(each) == Outcome.Success
+                ? left - each.Amount.Minor
+                : left));
+    }
+
     /// <returns>Null once this client's chain has format 3; otherwise why it does not.</returns>
     public static async Task<Rejection?> EnsureAsync(IClientSession session, CancellationToken cancellation)
     {
         using Broadcast<ClientEvent>.Listener views = session.Events.Follow(each => each is ClientEvent.Installed);
-        if (await IsUpgradedAsync())
+        if (await session.ReadAsync(IsUpgraded))
         {
             return null;
         }
@@ -23,7 +41,7 @@ internal static class LedgerUpgrade
         try
         {
             await session.UpgradeLedgerAsync(cancellation);
-            while (!await IsUpgradedAsync())
+            while (!await session.ReadAsync(IsUpgraded))
             {
                 await views.Reader.WaitToReadAsync(cancellation).AsTask().WaitAsync(BankWait.Patience, cancellation);
                 views.Reader.TryRead(out _);
@@ -45,7 +63,7 @@ internal static class LedgerUpgrade
                 $"the bank at {session.BankAddress} did not confirm the move to ledger format 3. Nothing was paid, so "
                     + "it is safe to retry.");
         }
-
-        Task<bool> IsUpgradedAsync() => session.ReadAsync(process => process.Ledger.Format >= Block.BookkeepingFormat);
     }
+
+    private static bool IsUpgraded(ClientProcess process) => process.Ledger.Format >= Block.BookkeepingFormat;
 }

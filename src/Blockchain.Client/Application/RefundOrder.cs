@@ -15,7 +15,8 @@ internal sealed record RefundOrder(string Original, Money? Amount, string Memo, 
         : Rejection.Invalid($"{Rejection.Excerpt(text)} is not a block index or a transfer id.");
 
     /// <summary>The transfer that makes this refund, or why there is none.</summary>
-    public async Task<(TransferOrder? Order, Rejection? Rejection)> ResolveAsync(IClientSession session)
+    public async Task<(TransferOrder? Order, Rejection? Rejection)> ResolveAsync(
+        IClientSession session, IdempotencyResolver keys)
     {
         await session.SyncAsync();
         TransferId? id = TransferId.TryParse(Original, out TransferId txid) ? txid
@@ -23,7 +24,7 @@ internal sealed record RefundOrder(string Original, Money? Amount, string Memo, 
                 && stored.Index == index ? stored.Block.Movement?.Transfer.Id
             : null;
         return await session.ReadAsync(process => id is { } known && process.Ledger.TryFind(known, out long at, out _)
-            ? Resolve(known, at, process)
+            ? Resolve(known, at, process, keys)
             : (null, new Rejection(
                 RejectionCode.NotFound, $"{Original} is not a settled transfer. 'history' lists them.")));
     }
@@ -33,7 +34,8 @@ internal sealed record RefundOrder(string Original, Money? Amount, string Memo, 
 
     private static (TransferOrder?, Rejection?) Refuse(string message) => (null, new(RejectionCode.Refused, message));
 
-    private (TransferOrder?, Rejection?) Resolve(TransferId id, long index, ClientProcess process)
+    private (TransferOrder?, Rejection?) Resolve(
+        TransferId id, long index, ClientProcess process, IdempotencyResolver keys)
     {
         if (process.Ledger.FindRefundable(id) is not { } original || original.Payee != process.Id)
         {
@@ -43,9 +45,8 @@ internal sealed record RefundOrder(string Original, Money? Amount, string Memo, 
         }
 
         // A retry must repeat the first attempt's amount, which has reduced the remainder since.
-        Transfer? first = Key.Length == 0
-            ? null
-            : process.Ledger.FindPaid(process.Id, Key) ?? process.Pending.FirstOrDefault(one => one.PaymentKey == Key);
+        keys.Refresh(process);
+        Transfer? first = keys.FindFirst(Key);
         Money amount = Amount ?? first?.Amount ?? original.Remaining;
         if (first is null && (original.Remaining == Money.Zero || amount.Minor > original.Remaining.Minor))
         {

@@ -1,38 +1,38 @@
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Loop;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
 
 /// <summary>Pays, previews, looks up and cancels single transfers, withdrawals and refunds.</summary>
-internal sealed class TransferOperations(IClientSession session, ClientQueries queries, KeyIndex keys)
+internal sealed class TransferOperations(IClientSession session, ClientQueries queries, IdempotencyResolver keys)
 {
-    /// <summary>Validates an order against the ledger without paying it.</summary>
+    /// <summary>Validates an order against the chain as it is, without paying it.</summary>
     public async Task<TransferResult> PreviewAsync(TransferOrder order)
     {
         OrderCheck check = await CheckAsync(order);
         return await KnownResultAsync(check) ?? await session.ReadAsync(process =>
-        {
-            Transfer transfer = new(default, process.Id, check.To, order.Amount, order.Memo, 0, order.Key)
+            new TransferResult.Preview(check.Transfer, process.Ledger.Decide(check.Transfer))
             {
-                Terms = order.Terms,
-            };
-            return new TransferResult.Preview(transfer, process.Ledger.Decide(transfer)) { Warnings = Warnings(check) };
-        });
+                Warnings = Warnings(check),
+            });
     }
 
     /// <summary>Previews an order, or pays it and waits.</summary>
-    public Task<TransferResult> RunAsync(
-        TransferOrder order, bool dryRun, BankWait wait, CancellationToken cancellation) =>
-        dryRun ? PreviewAsync(order) : PayAsync(order, wait, cancellation);
+    public async Task<TransferResult> RunAsync(
+        TransferOrder order, bool dryRun, BankWait wait, CancellationToken cancellation)
+    {
+        await (dryRun ? session.SyncAsync() : Task.CompletedTask);
+        return await (dryRun ? PreviewAsync(order) : PayAsync(order, wait, cancellation));
+    }
 
     /// <summary>Previews a refund, or pays it and waits.</summary>
     public async Task<TransferResult> RunAsync(
         RefundOrder refund, bool dryRun, BankWait wait, CancellationToken cancellation) =>
-        await refund.ResolveAsync(session) switch
+        await refund.ResolveAsync(session, keys) switch
         {
-            ({ } order, _) => await RunAsync(order, dryRun, wait, cancellation),
+            ({ } order, _) => await (dryRun ? PreviewAsync(order) : PayAsync(order, wait, cancellation)),
             (_, var rejection) => new TransferResult.Rejected(rejection!),
         };
 
@@ -40,52 +40,35 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
     /// <param name="wait">Null to return as soon as the transfer is stored.</param>
     public async Task<TransferResult> PayAsync(TransferOrder order, BankWait? wait, CancellationToken cancellation)
     {
-        OrderCheck check = await CheckAsync(order);
-        if (check is { Original: { } pending, PaidAt: null } && wait is not null)
+        OrderCheck check;
+        TransferResult? result;
+        using (await keys.Locks.AcquireAsync([order.Key]))
         {
-            return await AwaitPendingAsync(pending.Id, wait, cancellation) with { IsReplay = true };
+            check = await CheckAsync(order);
+
+            // The event loop rejects an invalid payee itself, which reports it in the events and the history file.
+            bool isNew = check is { Key.State: KeyState.New, Rejection: null } or { HasInvalidPayee: true };
+            result = isNew ? await SubmitAsync(check.Transfer, cancellation) : null;
         }
 
-        // The event loop rejects an invalid payee itself, which reports it in the event stream and the history file.
-        if (!check.HasInvalidPayee && await KnownResultAsync(check) is { } known)
+        if (wait is not null && check.Key is { State: KeyState.Pending, First: { } first })
         {
-            return known;
+            await PendingTransfers.AwaitAsync(session, [first.Id], wait, cancellation);
         }
 
-        if (order.Terms is not null && await LedgerUpgrade.EnsureAsync(session, cancellation) is { } outdated)
+        return result switch
         {
-            return new TransferResult.Rejected(outdated);
-        }
-
-        SubmitResult submitted = await session.SubmitAsync(
-            new PaymentOrder(check.To, order.Amount, order.Memo, order.Key) { Terms = order.Terms });
-        if (submitted.Fault is { } fault)
-        {
-            return new TransferResult.Rejected(Rejection.Of(fault));
-        }
-
-        if (wait is null)
-        {
-            return new TransferResult.Accepted(submitted) { Warnings = Warnings(check) };
-        }
-
-        // The task is cancelled when the transfer is, and when the client stops; only then does the lookup throw.
-        if (!await wait.UntilAsync(submitted.Settled, cancellation) || submitted.Settled.IsCanceled)
-        {
-            return await CurrentStateAsync(submitted.Id) with { Warnings = Warnings(check) };
-        }
-
-        ClientEvent.Settled settled = await submitted.Settled;
-        if (settled.Block.Outcome is Outcome.AlreadyPaid or Outcome.PaymentKeyUsed
-            && await KnownResultAsync(await CheckAsync(order)) is { } winner)
-        {
-            // A concurrent request with the same key was first.
-            session.Told(submitted.Id);
-            return winner;
-        }
-
-        return new TransferResult.Settled(settled) { Warnings = Warnings(check) };
+            null => (await KnownResultAsync(check))!,
+            TransferResult.Rejected => result,
+            TransferResult.Accepted { Submission: var submitted } when wait is not null =>
+                await AwaitOutcomeAsync(order, check, submitted, wait, cancellation),
+            _ => result with { Warnings = Warnings(check) },
+        };
     }
+
+    /// <summary>What has become of a transfer that was accepted. Only cancellation makes one disappear.</summary>
+    public async Task<TransferResult> StateOfAsync(Transfer transfer) =>
+        await FindAsync(transfer.Id) ?? new TransferResult.Cancelled(transfer);
 
     /// <summary>A settled or pending transfer; null if this client does not know it.</summary>
     public async Task<TransferResult?> FindAsync(TransferId id)
@@ -100,15 +83,18 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
     }
 
     /// <summary>The transfer that was paid under a key, else the pending one, else the latest that aborted.</summary>
-    public Task<TransferId?> FindIdAsync(string key) => session.ReadAsync(process => (
-        process.Ledger.FindPaid(process.Id, key)
-            ?? process.Pending.FirstOrDefault(transfer => transfer.PaymentKey == key)
-            ?? process.Ledger.Find(process.Id)?.KeyedTransfers.LastOrDefault(each => each.PaymentKey == key))?.Id);
+    public Task<TransferId?> FindIdAsync(string key) => session.ReadAsync(process =>
+    {
+        keys.Refresh(process);
+        return keys.FindLatest(key)?.Id;
+    });
 
     /// <summary>Cancels a pending transfer if it can never be paid, even after a crash.</summary>
     public async Task<TransferResult> CancelAsync(TransferId id)
     {
-        if (await FindAsync(id) is TransferResult.Pending pending && await session.CancelAsync(id))
+        TransferResult? found = await FindAsync(id);
+        await (found is null ? session.SyncAsync() : Task.CompletedTask);
+        if (found is TransferResult.Pending pending && await session.CancelAsync(id))
         {
             return new TransferResult.Cancelled(pending.Transfer)
             {
@@ -135,26 +121,55 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             keys.Refresh(process);
         }
 
-        return OrderCheck.Of(order, process, keys, fromSpreadsheet: false);
+        return OrderCheck.Of(order, process, keys, KeyLookalikes.Typed);
     });
 
     private async Task<TransferResult?> KnownResultAsync(OrderCheck check) =>
         check.Rejection is { } rejection ? new TransferResult.Rejected(rejection)
-        : check.Original is { } original ? await CurrentStateAsync(original.Id) with { IsReplay = true }
+        : check.Key.First is { } first
+            ? await StateOfAsync(first) with { IsReplay = true, Warnings = check.Warning is { } text ? [text] : [] }
         : null;
 
-    // Only cancellation makes an accepted transfer disappear.
-    private async Task<TransferResult> CurrentStateAsync(TransferId id) =>
-        await FindAsync(id) ?? new TransferResult.Rejected(Rejection.Of(SubmitFault.Cancelled));
-
-    private async Task<TransferResult> AwaitPendingAsync(TransferId id, BankWait wait, CancellationToken cancellation)
+    private async Task<TransferResult> SubmitAsync(Transfer order, CancellationToken cancellation)
     {
-        using Broadcast<ClientEvent>.Listener end = session.Events.Follow(each => SubmitResult.EndOf(each) == id);
-        if (await FindAsync(id) is TransferResult.Pending)
+        if (order.Terms is not null && await LedgerUpgrade.WouldAbortAsync(session, order.Amount))
         {
-            await wait.UntilAsync(end.Reader.WaitToReadAsync(cancellation).AsTask(), cancellation);
+            return new TransferResult.Unrecorded(order, Outcome.InsufficientFunds);
         }
 
-        return await CurrentStateAsync(id);
+        if (order.Terms is not null && await LedgerUpgrade.EnsureAsync(session, cancellation) is { } outdated)
+        {
+            return new TransferResult.Rejected(outdated);
+        }
+
+        SubmitResult submitted = await session.SubmitAsync(
+            new PaymentOrder(order.To, order.Amount, order.Memo, order.PaymentKey) { Terms = order.Terms });
+        return submitted.Fault switch
+        {
+            null => new TransferResult.Accepted(submitted),
+            SubmitFault.Cancelled => new TransferResult.Cancelled(order with { Id = submitted.Id }),
+            { } fault => new TransferResult.Rejected(Rejection.Of(fault)),
+        };
+    }
+
+    private async Task<TransferResult> AwaitOutcomeAsync(
+        TransferOrder order, OrderCheck check, SubmitResult submitted, BankWait wait, CancellationToken cancellation)
+    {
+        // The task is cancelled when the transfer is, and when the client stops; only then does the lookup throw.
+        if (!await wait.UntilAsync(submitted.Settled, cancellation) || submitted.Settled.IsCanceled)
+        {
+            return await StateOfAsync(check.Transfer with { Id = submitted.Id }) with { Warnings = Warnings(check) };
+        }
+
+        ClientEvent.Settled settled = await submitted.Settled;
+        if (settled.Block.Outcome is Outcome.AlreadyPaid or Outcome.PaymentKeyUsed
+            && await KnownResultAsync(await CheckAsync(order)) is { } winner)
+        {
+            // The key was paid in a block that this client had not fetched yet.
+            session.Told(submitted.Id);
+            return winner;
+        }
+
+        return new TransferResult.Settled(settled) { Warnings = Warnings(check) };
     }
 }

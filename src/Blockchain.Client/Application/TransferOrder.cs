@@ -13,6 +13,10 @@ internal sealed record TransferOrder(string To, Money Amount, string Memo, strin
     /// <summary>Null for a plain transfer.</summary>
     public TransferTerms? Terms { get; init; }
 
+    /// <summary>The keyed order that release 0.3.1 made of the same command, if it differs. It is never paid, and only
+    /// recognizes a retry.</summary>
+    public TransferOrder? OlderReading { get; init; }
+
     public static TransferOrder Withdrawal(Money amount, string memo, string key) =>
         new("0", amount, memo, key) { Terms = new TransferTerms.Withdrawal() };
 

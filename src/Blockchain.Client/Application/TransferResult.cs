@@ -33,6 +33,10 @@ internal abstract record TransferResult
     /// <summary>A dry run: the outcome that it would have now. The transfer has no id.</summary>
     public sealed record Preview(Transfer Transfer, Outcome Outcome) : TransferResult;
 
+    /// <summary>It would abort, and was not submitted because that would upgrade the ledger's format for nothing. The
+    /// transfer has no id.</summary>
+    public sealed record Unrecorded(Transfer Transfer, Outcome Outcome) : TransferResult;
+
     /// <summary>It was cancelled and will never be paid.</summary>
     public sealed record Cancelled(Transfer Transfer) : TransferResult;
 

@@ -25,7 +25,9 @@ internal static class CancelCommand
         if (id is not null)
         {
             TransferResult result = await app.Transfers.CancelAsync(id.Value);
-            Reply reply = TransferCommand.Render(result, wording);
+            Reply reply = result is TransferResult.Cancelled cancelled
+                ? TransferCommand.RenderCancelled(cancelled.Transfer, wording)
+                : TransferCommand.Render(result, wording);
             return reply with { Lines = [.. reply.Lines, .. result.Warnings] };
         }
 

@@ -56,6 +56,9 @@ public abstract record Command
 
         /// <inheritdoc cref="WordOrder.OtherPayee"/>
         internal string? OtherPayee { get; init; }
+
+        /// <inheritdoc cref="TransferOrder.OlderReading"/>
+        internal TransferOrder? OlderReading { get; init; }
     }
 
     /// <summary>Pay a list.</summary>
@@ -65,7 +68,8 @@ public abstract record Command
         /// <summary>Have the ledger pay all rows or none.</summary>
         public bool Atomic { get; init; }
 
-        /// <summary>Do not ask for confirmation when the list has warnings.</summary>
+        /// <summary>Pay without asking despite warnings, and despite keys that a spreadsheet may have reformatted.
+        /// </summary>
         public bool Yes { get; init; }
 
         /// <summary>The bytes of the file, once they have been read.</summary>

@@ -60,48 +60,56 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         }
 
         Wording wording = await app.Session.NamesAsync();
-        BatchPlan plan = await app.Batches.PlanAsync(list.Rows, pay.Atomic);
-        string[] warnings = [.. list.Notes, .. plan.Warnings.Lines];
-        foreach (string warning in pay.Warnings == OnWarning.Confirmed ? [] : warnings)
-        {
-            notice?.Invoke($"warning: {warning}");
-        }
-
-        if (Refusal(pay, plan) is { } refusal)
-        {
-            return refusal;
-        }
-
-        if (pay.DryRun)
-        {
-            return Render(plan.Items, warnings, wording, dryRun: true);
-        }
-
-        bool mustAsk = pay.Warnings == OnWarning.Stop && plan.Warnings.Count > 0;
-        if (mustAsk || plan.Unpaid.Count() >= LongList)
-        {
-            notice?.Invoke($"transfers to pay: {plan.Unpaid.Count()}, total {Total(plan.Unpaid)}");
-        }
-
-        if (mustAsk)
-        {
-            return Reply.Error(ExitCode.Failed, Unconfirmed, $"{pay.File} was not confirmed; nothing was paid.");
-        }
-
-        if (await app.Batches.PrepareAsync(plan, cancellation) is { } rejection)
-        {
-            return Replies.Of(rejection);
-        }
-
-        listed?.Invoke([.. plan.Unpaid.Select(item => item.Order.Key)]);
         BankWait wait = app.Wait(notice);
-        return await app.Batches.PayAsync(plan, wait, cancellation) is { } items
-            ? Render(items, warnings, wording, dryRun: false)
-            : Reply.Error(
-                ExitCode.Unreachable, "unreachable",
-                $"{wait.Describe()}. The transfers of {pay.File} are stored, and complete when this client reaches "
-                    + "the bank again. Repeat the command then to see their results; nothing is paid twice.");
+        BatchResult result = await app.Batches.RunAsync(OrderOf(pay, list), wait, cancellation);
+        BatchPlan plan = result.Plan;
+        switch (result.End)
+        {
+            case BatchEnd.Invalid:
+                string errors = $"{plan.Errors.Count} error{(plan.Errors.Count == 1 ? "" : "s")}";
+                return Refuse([.. plan.Errors.Lines, $"{pay.File} has {errors}: nothing was paid."]);
+            case BatchEnd.Uncovered:
+                return Refuse(
+                    $"{pay.File} needs {Total(plan.Unpaid)} and the account has {plan.Available}: nothing was paid.");
+            case BatchEnd.Unconfirmed:
+                notice?.Invoke(Summary(plan));
+                return Reply.Error(ExitCode.Failed, Unconfirmed, $"{pay.File} was not confirmed; nothing was paid.");
+            case BatchEnd.Rejected:
+                return Replies.Of(result.Rejection!);
+            case BatchEnd.Pending:
+                return Reply.Error(
+                    ExitCode.Unreachable, "unreachable",
+                    $"{wait.Describe()}. The transfers of {pay.File} are stored, and complete when this client reaches "
+                        + "the bank again. Repeat the command then to see their results; nothing is paid twice.");
+            default:
+                return Render(plan.Items, [.. list.Notes, .. plan.Warnings.Lines], wording, pay.DryRun);
+        }
     }
+
+    private BatchOrder OrderOf(Command.Pay pay, TransferList list) => new(list.Rows)
+    {
+        IsAtomic = pay.Atomic,
+        DryRun = pay.DryRun,
+        Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: pay.Yes),
+        StopsOnWarning = pay.Warnings == OnWarning.Stop,
+        Checked = plan =>
+        {
+            string[] warnings = pay.Warnings == OnWarning.Confirmed ? [] : [.. list.Notes, .. plan.Warnings.Lines];
+            foreach (string warning in warnings)
+            {
+                notice?.Invoke($"warning: {warning}");
+            }
+        },
+        Paying = plan =>
+        {
+            if (plan.Unpaid.Count() >= LongList)
+            {
+                notice?.Invoke(Summary(plan));
+            }
+
+            listed?.Invoke([.. plan.Unpaid.Select(item => item.Order.Key)]);
+        },
+    };
 
     private static ReadResult Read(CommandWords words)
     {
@@ -128,12 +136,8 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
             ? Refuse($"the amount is missing: pay {pay.File} AMOUNT. There is no file named {pay.File} either.")
             : Refuse($"{pay.File} cannot be paid: {error.Message}");
 
-    private static Reply? Refusal(Command.Pay pay, BatchPlan plan) =>
-        plan.Errors.Count is > 0 and var count
-            ? Refuse(
-                [.. plan.Errors.Lines, $"{pay.File} has {count} error{(count == 1 ? "" : "s")}: nothing was paid."])
-        : plan.IsCovered ? null
-        : Refuse($"{pay.File} needs {Total(plan.Unpaid)} and the account has {plan.Available}: nothing was paid.");
+    private static string Summary(BatchPlan plan) =>
+        $"transfers to pay: {plan.Unpaid.Count()}, total {Total(plan.Unpaid)}";
 
     private static Reply Refuse(params string[] lines) => Replies.Error(ExitCode.Failed, "refused", lines);
 
@@ -145,8 +149,8 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         PaymentLine[] rows =
         [
             .. items.Select(item => new PaymentLine(
-                item.Line, item.To, item.Order.Amount.ToString(), item.Order.Key, NameOf(item.Status), item.Reason,
-                item.Index)
+                item.Line, item.Transfer.To, item.Order.Amount.ToString(), item.Order.Key, NameOf(item.Status),
+                item.Reason, item.Index)
             {
                 Memo = item.Order.Memo,
             }),
@@ -161,19 +165,20 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         }
 
         string counts = string.Join(", ", rows.CountBy(row => row.Status).Select(each => $"{each.Value} {each.Key}"));
-        bool failed = items.Any(item => item.Status is BatchStatus.Aborted or BatchStatus.Refused);
+        bool failed = items.Any(item => item.Reason is not null);
         return new Reply(
             failed ? ExitCode.Failed : ExitCode.Done,
             rows.Length == 0 ? ["no payments"] : [.. table.Lines(), $"{Total(items)} in all: {counts}"],
             new PaymentsAnswer("pay", dryRun, rows, Total(items)) { Warnings = warnings })
         {
-            Outcomes = [.. items.Select(item => item.Id).OfType<TransferId>()],
+            Outcomes = [.. items.Select(item => item.Settled).OfType<TransferId>()],
         };
     }
 
     private static string NameOf(BatchStatus status) => status switch
     {
         BatchStatus.Ready => "READY",
+        BatchStatus.Pending => "PENDING",
         BatchStatus.Success => "SUCCESS",
         BatchStatus.PaidBefore => "PAID_BEFORE",
         BatchStatus.Aborted => "ABORT",

@@ -115,15 +115,19 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
         TransferResult.Recorded { Block: Block.Payment block } recorded =>
             Replies.Recorded(block, recorded.Index, recorded.Hash, wording),
         TransferResult.Preview { Outcome: Outcome.Success } preview =>
-            Unsettled(Replies.CommandOf(preview.Transfer), preview.Transfer, "READY", null, wording),
-        TransferResult.Preview { Outcome: var outcome } preview =>
-            Unsettled(Replies.CommandOf(preview.Transfer), preview.Transfer, "ABORT", outcome.Reason(), wording),
-        TransferResult.Pending pending =>
-            Unsettled(Replies.CommandOf(pending.Transfer), pending.Transfer, "PENDING", null, wording),
-        TransferResult.Cancelled cancelled => Unsettled("cancel", cancelled.Transfer, "CANCELLED", null, wording),
+            Unsettled(preview.Transfer, "READY", null, wording, dryRun: true),
+        TransferResult.Preview preview =>
+            Unsettled(preview.Transfer, "ABORT", preview.Outcome.Reason(), wording, dryRun: true),
+        TransferResult.Unrecorded aborted => Unsettled(aborted.Transfer, "ABORT", aborted.Outcome.Reason(), wording),
+        TransferResult.Pending pending => Unsettled(pending.Transfer, "PENDING", null, wording),
+        TransferResult.Cancelled => Replies.Of(Rejection.Of(SubmitFault.Cancelled)),
         TransferResult.Rejected rejected => Replies.Of(rejected.Reason),
         _ => throw new ArgumentOutOfRangeException(nameof(result)),
     };
+
+    /// <summary>The reply to <c>cancel</c>, for which a cancellation is a success.</summary>
+    public static Reply RenderCancelled(Transfer transfer, Wording wording) =>
+        Unsettled(transfer, "CANCELLED", null, wording, command: "cancel");
 
     private static ReadResult ReadWithdrawal(CommandWords words)
     {
@@ -152,18 +156,22 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
     }
 
     private static TransferOrder OrderOf(Command.Transfer command) =>
-        new(command.To.ToString(), command.Amount, command.Memo, command.PaymentKey);
+        new(command.To.ToString(), command.Amount, command.Memo, command.PaymentKey)
+        {
+            OlderReading = command.OlderReading,
+        };
 
-    private static Reply Unsettled(string command, Transfer transfer, string status, string? reason, Wording wording)
+    private static Reply Unsettled(
+        Transfer transfer, string status, string? reason, Wording wording, bool dryRun = false, string? command = null)
     {
-        bool dryRun = transfer.Id == default;
         string state = $"{status} {reason}".TrimEnd() + (dryRun ? " (dry run)" : string.Empty);
         return new Reply(
             reason is null ? ExitCode.Done : ExitCode.Failed,
             [$"{wording.Of(transfer)}: {state}{Replies.Details(transfer)}"],
             new UnsettledAnswer(
-                command, dryRun ? null : transfer.Id.ToString(), transfer.From, transfer.To, transfer.Amount.ToString(),
-                status, reason, transfer.Memo, transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, dryRun));
+                command ?? Replies.CommandOf(transfer), transfer.Id == default ? null : transfer.Id.ToString(),
+                transfer.From, transfer.To, transfer.Amount.ToString(), status, reason, transfer.Memo,
+                transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, dryRun));
     }
 
     private async Task<Reply?> RefuseIfAmbiguousAsync(Command.Transfer command)

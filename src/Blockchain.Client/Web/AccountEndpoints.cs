@@ -89,7 +89,7 @@ internal static class AccountEndpoints
             return await app.Statements.ReadAsync(account, period, http.RequestAborted);
         });
 
-    // Last-Event-ID wins over 'from', because a reconnecting EventSource repeats its original URL.
+    // Last-Event-ID wins over 'from', because an SSE library that reconnects repeats its original URL.
     private static IResult Stream(
         HttpResponse response, ClientApplication app, CancellationToken cancellation,
         [FromHeader(Name = "Last-Event-ID")] string? lastEventId, long from = 0)

@@ -1,7 +1,5 @@
 using Blockchain.Client.Application;
 using Blockchain.Core;
-using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Payments;
 using Microsoft.AspNetCore.Http;
@@ -32,12 +30,18 @@ internal static class BatchEndpoint
             return notReady;
         }
 
-        BatchPlan plan = await app.Batches.PlanAsync(rows, atomic: true);
-        Rejection? rejection = plan.Errors.Count > 0 ? new(RejectionCode.Refused, string.Join('\n', plan.Errors.Lines))
-            : !plan.IsCovered ? new(RejectionCode.Refused, $"the batch needs more than the {plan.Available} available.")
-            : fields.DryRun ? null
-            : await app.Batches.PrepareAsync(plan, http.RequestAborted);
-        return rejection?.ToProblem() ?? await RunAsync(plan, fields.DryRun, http, app);
+        BatchResult result = await app.Batches.RunAsync(
+            new BatchOrder(rows) { IsAtomic = true, DryRun = fields.DryRun },
+            app.Wait(limit: TransferEndpoints.WaitLimit(http.Request)), http.RequestAborted);
+        BatchPlan plan = result.Plan;
+        Rejection? rejection = result.End switch
+        {
+            BatchEnd.Invalid => new(RejectionCode.Refused, string.Join('\n', plan.Errors.Lines)),
+            BatchEnd.Uncovered =>
+                new(RejectionCode.Refused, $"the batch needs more than the {plan.Available} available."),
+            _ => result.Rejection,
+        };
+        return rejection?.ToProblem() ?? await RespondAsync(plan, http, app);
     }
 
     private static BatchRow ToRow(RequestFields row, int index) =>
@@ -54,17 +58,25 @@ internal static class BatchEndpoint
         : Array.Find(rows, row => row.Error is not null) is { } bad ? $"line {bad.Line}: {bad.Error}"
         : null;
 
-    private static async Task<IResult> RunAsync(BatchPlan plan, bool dryRun, HttpContext http, ClientApplication app)
+    private static async Task<IResult> RespondAsync(BatchPlan plan, HttpContext http, ClientApplication app)
     {
-        BankWait wait = app.Wait(limit: TransferEndpoints.WaitLimit(http.Request));
-        IReadOnlyList<BatchItem>? ended = dryRun ? null : await app.Batches.PayAsync(plan, wait, http.RequestAborted);
         List<Payment> transfers = [];
-        foreach (BatchItem item in ended ?? plan.Items)
+        foreach (BatchItem item in plan.Items)
         {
-            TransferResult result = dryRun ? await app.Transfers.PreviewAsync(item.Order) : await FindAsync(item, app);
-            if (result is TransferResult.Rejected rejected)
+            if (item.Settled is { } told)
             {
-                return rejected.Reason.ToProblem();
+                app.Session.Told(told);
+            }
+
+            TransferResult result = item.Status switch
+            {
+                BatchStatus.Ready => await app.Transfers.PreviewAsync(item.Order),
+                BatchStatus.Refused => new TransferResult.Rejected(new(RejectionCode.Refused, item.Reason!)),
+                _ => await app.Transfers.StateOfAsync(item.Transfer) with { IsReplay = item.IsReplay },
+            };
+            if (result.ToProblem(http.Request) is { } problem)
+            {
+                return problem;
             }
 
             transfers.Add(result.ToPayment());
@@ -75,24 +87,5 @@ internal static class BatchEndpoint
             : transfers.Find(each => each.Status != "SUCCESS")?.Status ?? "SUCCESS";
         PaymentBatch batch = new(status, transfers, plan.Warnings.Lines);
         return status == "PENDING" ? TypedResults.Accepted((string?)null, batch) : TypedResults.Ok(batch);
-    }
-
-    private static async Task<TransferResult> FindAsync(BatchItem item, ClientApplication app)
-    {
-        if (item.Status == BatchStatus.Refused)
-        {
-            return new TransferResult.Rejected(new Rejection(RejectionCode.Refused, item.Reason!));
-        }
-
-        if (item.Id is { } told)
-        {
-            app.Session.Told(told);
-        }
-
-        bool isReplay = item.Status == BatchStatus.PaidBefore;
-        TransferId? id = (isReplay ? null : item.Id) ?? await app.Transfers.FindIdAsync(item.Order.Key);
-        return id is not null && await app.Transfers.FindAsync(id.Value) is { } found
-            ? found with { IsReplay = isReplay }
-            : new TransferResult.Rejected(Rejection.Of(SubmitFault.Cancelled));
     }
 }

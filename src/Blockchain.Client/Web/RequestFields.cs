@@ -63,7 +63,11 @@ internal sealed partial class RequestFields
             if (name.Contains("idempoten", StringComparison.OrdinalIgnoreCase))
             {
                 bool isKey = KeyHeaders.Any(header => Canonical(header) == Canonical(name));
-                fields.AddAll(isKey ? "key" : name, values.Select(Unquote), $"the header {Rejection.Excerpt(name)}");
+                string source = $"the header {Rejection.Excerpt(name)}";
+                fields.AddAll(isKey ? "key" : name, values.Select(Unquote), source);
+                fields.Error ??= isKey && values.Any(value => Parameters().IsMatch(value ?? string.Empty))
+                    ? $"{source} has parameters after its key. Remove them, or send the whole key in the body."
+                    : null;
             }
         }
 
@@ -159,4 +163,7 @@ internal sealed partial class RequestFields
 
     [GeneratedRegex(@"\\([""\\])")]
     private static partial Regex EscapedCharacter();
+
+    [GeneratedRegex(@"^""([^""\\]|\\.)*""\s*;")]
+    private static partial Regex Parameters();
 }

@@ -115,9 +115,9 @@ internal static partial class TransferEndpoints
 
     private static IResult Respond(TransferResult result, RequestFields fields, HttpContext http, ClientApplication app)
     {
-        if (result is TransferResult.Rejected rejected)
+        if (result.ToProblem(http.Request) is { } problem)
         {
-            return rejected.Reason.ToProblem();
+            return problem;
         }
 
         if (result is TransferResult.Settled settled)
@@ -162,10 +162,24 @@ internal static partial class TransferEndpoints
             : Problems.NotFound($"this account has no transfer with the key {Rejection.Excerpt(key)}.");
     }
 
-    private static async Task<IResult> FindAsync(string txid, ClientApplication app) =>
-        !TransferId.TryParse(txid, out TransferId id) ? Problems.BadRequest(BadId)
-        : await app.Transfers.FindAsync(id) is { } found ? TypedResults.Ok(found.ToPayment())
-        : Problems.NotFound($"this client has no record of transfer {id}.");
+    private static async Task<IResult> FindAsync(string txid, ClientApplication app, CancellationToken cancellation)
+    {
+        if (!TransferId.TryParse(txid, out TransferId id))
+        {
+            return Problems.BadRequest(BadId);
+        }
+
+        TransferResult? found = await app.Transfers.FindAsync(id);
+        if (found is null)
+        {
+            await app.Wait().ReadyAsync(Needs.Chain, cancellation);
+            found = await app.Transfers.FindAsync(id);
+        }
+
+        return found is null
+            ? Problems.NotFound($"this client has no record of transfer {id}.")
+            : TypedResults.Ok(found.ToPayment());
+    }
 
     private static async Task<IResult> CancelAsync(string txid, ClientApplication app) =>
         !TransferId.TryParse(txid, out TransferId id)

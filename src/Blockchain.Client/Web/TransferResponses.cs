@@ -1,5 +1,7 @@
+using System.Text.RegularExpressions;
 using Blockchain.Client.Application;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Payments;
 using Microsoft.AspNetCore.Http;
@@ -7,7 +9,7 @@ using Microsoft.AspNetCore.Http;
 namespace Blockchain.Client.Web;
 
 /// <summary>Renders the results of transfer operations for HTTP.</summary>
-internal static class TransferResponses
+internal static partial class TransferResponses
 {
     public static readonly string[] Statuses = ["SUCCESS", "ABORT", "PENDING", "READY", "CANCELLED"];
 
@@ -21,10 +23,22 @@ internal static class TransferResponses
             TransferResult.Cancelled cancelled => Of(cancelled.Transfer, "CANCELLED"),
             TransferResult.Preview { Outcome: Outcome.Success } preview => Of(preview.Transfer, "READY"),
             TransferResult.Preview preview => Of(preview.Transfer, "ABORT") with { Reason = preview.Outcome.Reason() },
+            TransferResult.Unrecorded ended => Of(ended.Transfer, "ABORT") with { Reason = ended.Outcome.Reason() },
             _ => throw new ArgumentOutOfRangeException(nameof(result)),
         };
         return payment with { Replayed = result.IsReplay, Warnings = result.Warnings is [] ? null : result.Warnings };
     }
+
+    /// <summary>The error response to a request that pays; null if the result is to be sent as a payment.</summary>
+    public static IResult? ToProblem(this TransferResult result, HttpRequest request) => result switch
+    {
+        TransferResult.Rejected rejected => rejected.Reason.ToProblem(),
+
+        // A retry layer may take 409 for "still running" and repeat the request, which would pay after all.
+        TransferResult.Cancelled when !CancelledAsResult().IsMatch(request.Headers["Prefer"].ToString()) =>
+            Rejection.Of(SubmitFault.Cancelled).ToProblem(),
+        _ => null,
+    };
 
     public static IResult ToProblem(this Rejection rejection) => rejection.Code switch
     {
@@ -60,4 +74,7 @@ internal static class TransferResponses
         RefundOf = transfer.RefundOf?.ToString(),
         Batch = (transfer.Terms as TransferTerms.Atomic)?.Batch.ToString(),
     };
+
+    [GeneratedRegex(@"\bcancell?ed\s*=\s*""?200\b", RegexOptions.IgnoreCase)]
+    private static partial Regex CancelledAsResult();
 }

@@ -155,7 +155,7 @@ public sealed class LedgerState
     public Outcome Decide(Transfer transfer) => Decide(transfer, reserved: 0);
 
     /// <summary>The outcome of a transfer whose idempotency key has already been paid.</summary>
-    internal static Outcome DecideRetry(Transfer retry, Transfer paid) =>
+    public static Outcome DecideRetry(Transfer retry, Transfer paid) =>
         (paid.To, paid.Amount, paid.Memo, paid.RefundOf) == (retry.To, retry.Amount, retry.Memo, retry.RefundOf)
             ? Outcome.AlreadyPaid
             : Outcome.PaymentKeyUsed;

@@ -38,8 +38,8 @@ public sealed record TransferAnswer(
 
 /// <summary>A transfer that has no block.</summary>
 /// <param name="Command">"transfer" or "cancel".</param>
-/// <param name="Txid">Null in a dry run.</param>
-/// <param name="Status">READY or ABORT in a dry run; otherwise PENDING or CANCELLED.</param>
+/// <param name="Txid">Null for a transfer that was not submitted.</param>
+/// <param name="Status">READY or ABORT in a dry run; otherwise PENDING, CANCELLED or ABORT.</param>
 public sealed record UnsettledAnswer(
     string Command, string? Txid, int From, int To, string Amount, string Status, string? Reason, string Memo,
     string? Key, bool DryRun);
@@ -60,7 +60,7 @@ public sealed record PaymentsAnswer(string Command, bool DryRun, PaymentLine[] P
 /// <param name="To">The account paid.</param>
 /// <param name="Amount">Two decimals.</param>
 /// <param name="Key">The payment key.</param>
-/// <param name="Status">SUCCESS, ABORT, PAID_BEFORE, REFUSED, or READY where it was only looked at.</param>
+/// <param name="Status">SUCCESS, ABORT, PAID_BEFORE, REFUSED, or in a dry run READY or PENDING.</param>
 /// <param name="Reason">Why it was aborted or refused, else null.</param>
 /// <param name="Index">Index of the block; null for none.</param>
 public sealed record PaymentLine(

@@ -36,8 +36,11 @@ public static class KeyForms
             : visible;
     }
 
-    /// <summary>Also equal for keys that differ in letter case or quotation marks.</summary>
-    public static string Similar(string key) => Resaved(key).Replace("'", null).Replace("\"", null).ToLowerInvariant();
+    /// <summary>Equal for keys that differ only invisibly, in letter case or in quotation marks.</summary>
+    public static string Retyped(string key) => Visible(key).Replace("'", null).Replace("\"", null).ToLowerInvariant();
+
+    /// <summary>Equal for keys that were retyped, or resaved by a spreadsheet.</summary>
+    public static string Similar(string key) => Retyped(Resaved(key));
 
     /// <summary>A long number as a spreadsheet saves it, with 15 significant digits; null for other keys.</summary>
     public static string? Truncated(string key) => key.Length > SpreadsheetDigits && key.All(char.IsAsciiDigit)

@@ -1,16 +1,31 @@
+using System.Runtime.CompilerServices;
+using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>Finds the account's paid and pending transfers by idempotency key, exact or similar. Use it only on the
-/// event loop, after <see cref="Refresh"/>.</summary>
-internal sealed class KeyIndex
+/// <summary>Knows the idempotency keys of an account's paid and pending transfers. Query it only on the event loop,
+/// after <see cref="Refresh"/>.</summary>
+internal sealed class IdempotencyResolver
 {
+    private static readonly ConditionalWeakTable<IClientSession, IdempotencyResolver> BySession = [];
     private readonly Dictionary<string, Entry> _paid = [];
+    private readonly Dictionary<string, Transfer> _aborted = [];
     private ILookup<string, Transfer>? _pending;
     private int _indexed;
+
+    private IdempotencyResolver()
+    {
+    }
+
+    /// <summary>Hold a key from resolving it until its transfer is submitted, or two retries both find it new.
+    /// </summary>
+    public KeyLocks Locks { get; } = new();
+
+    /// <summary>The session's only resolver, which its prompt, scripts and HTTP API share.</summary>
+    public static IdempotencyResolver Of(IClientSession session) => BySession.GetValue(session, static _ => new());
 
     /// <summary>Adds the transfers that have settled since the last call.</summary>
     public void Refresh(ClientProcess process)
@@ -27,11 +42,24 @@ internal sealed class KeyIndex
                     Add(truncated, transfer);
                 }
             }
+            else
+            {
+                _aborted[transfer.PaymentKey] = transfer;
+            }
         }
 
         _pending = process.Pending.Where(transfer => transfer.PaymentKey.Length > 0)
             .ToLookup(transfer => KeyForms.Similar(transfer.PaymentKey));
     }
+
+    /// <summary>Whether an order is new, pending, paid or in conflict with another.</summary>
+    public KeyUse Resolve(Transfer order, LedgerState ledger) => KeyUse.Of(order, ledger, FindFirst(order.PaymentKey));
+
+    /// <summary>The transfer that was paid under exactly this key, else the earliest pending one.</summary>
+    public Transfer? FindFirst(string key) => Matching(key).FirstOrDefault(each => each.PaymentKey == key);
+
+    /// <summary>The same, or else the latest transfer with this key that aborted.</summary>
+    public Transfer? FindLatest(string key) => FindFirst(key) ?? _aborted.GetValueOrDefault(key);
 
     /// <summary>Paid transfers, then pending ones, whose key is or resembles this one.</summary>
     public IEnumerable<Transfer> Matching(string key)

@@ -1,0 +1,57 @@
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>Detects a new idempotency key that may be a damaged copy of a used one.</summary>
+/// <param name="FromCsv">Whether a spreadsheet may have reformatted the key as a number.</param>
+/// <param name="Confirmed">Whether the user has overridden that guess, which leaves only a warning.</param>
+internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = false)
+{
+    /// <summary>For keys that were typed or sent by a program.</summary>
+    public static readonly KeyLookalikes Typed = new();
+
+    /// <summary>Equal for keys that deserve a warning.</summary>
+    public string FormOf(string key) => FromCsv ? KeyForms.Similar(key) : KeyForms.Retyped(key);
+
+    public (Rejection? Rejection, string? Warning) Check(Transfer order, IdempotencyResolver keys, LedgerState ledger)
+    {
+        string key = order.PaymentKey;
+        Transfer[] matches = [.. keys.Matching(key).Where(each => FromCsv || FormOf(each.PaymentKey) == FormOf(key))];
+        Transfer[] sameMoney = Array.FindAll(matches, each => (each.To, each.Amount) == (order.To, order.Amount));
+        if (Array.Find(sameMoney, each => KeyForms.Visible(each.PaymentKey) == KeyForms.Visible(key)) is { } twin)
+        {
+            return Refuse(
+                twin,
+                "The keys differ only in invisible or lookalike characters. Use the original key, or a clearly "
+                    + "different one to pay again.");
+        }
+
+        if (FromCsv && !Confirmed && Array.Find(sameMoney, each => IsResaved(each.PaymentKey, key)) is { } resaved)
+        {
+            return Refuse(
+                resaved,
+                "A spreadsheet may have reformatted the key. Use the original key, or add --yes to pay again.");
+        }
+
+        return (null, matches is [var similar, ..]
+            ? $"the key '{key}' resembles '{similar.PaymentKey}' ({Describe(similar, ledger)}), but counts as a new "
+                + "key."
+            : null);
+
+        (Rejection, string?) Refuse(Transfer first, string advice) => (
+            new Rejection(
+                RejectionCode.KeyLookalike,
+                $"'{key}' seems to be paid already as '{first.PaymentKey}' ({Describe(first, ledger)}). {advice}"),
+            null);
+    }
+
+    /// <summary>A paid or pending transfer, as messages about its key show it.</summary>
+    public static string Describe(Transfer transfer, LedgerState ledger) =>
+        $"{(ledger.TryFind(transfer.Id, out long at, out _) ? $"block {at}" : "pending")}: "
+            + Wording.With(ledger).Of(transfer);
+
+    private static bool IsResaved(string original, string key) =>
+        KeyForms.Resaved(original) == KeyForms.Resaved(key) || KeyForms.Truncated(original) == key;
+}
