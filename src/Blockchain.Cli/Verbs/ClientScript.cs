@@ -47,7 +47,9 @@ internal sealed class ClientScript : IDisposable
         }
 
         string folder = ClientFolder.PathOf(options.DataDirectory, options.Name);
-        RemoteTarget remote = new(folder, _script, _manner.Json);
+        RemoteTarget remote = new(
+            folder, _script, _manner.Json,
+            options.Bank is { } bank ? new RequestedBank(folder, bank, TimeProvider.System, _script.Notice) : null);
         Stopwatch waited = Stopwatch.StartNew();
         while (true)
         {
@@ -59,7 +61,7 @@ internal sealed class ClientScript : IDisposable
                     return await start(options with { JoinOnDemand = !Prompting.IsDumbTerminal || _console is null });
                 }
 
-                CheckOptions(options, folder);
+                CheckOptions(options);
                 return await _script.RunAsync(remote, cancellation);
             }
             catch (ClientGoneException)
@@ -96,7 +98,7 @@ internal sealed class ClientScript : IDisposable
         _console?.Dispose();
     }
 
-    private void CheckOptions(ClientOptions options, string folder)
+    private static void CheckOptions(ClientOptions options)
     {
         string? option = options.Hold > TimeSpan.Zero ? "--hold"
             : options.Delays.Longest > TimeSpan.Zero ? "--delay"
@@ -110,11 +112,6 @@ internal sealed class ClientScript : IDisposable
             throw new CliException(
                 ExitCode.Failed,
                 $"{options.Name} is already running, so {option} cannot be applied. Omit it, or stop that client.");
-        }
-
-        if (options.Bank is { } given && ClientFolder.FindBank(folder) is { } used && given.Authority != used.Authority)
-        {
-            _script.Notice($"warning: --bank is ignored: {options.Name} is already running with {used.Authority}.");
         }
     }
 }

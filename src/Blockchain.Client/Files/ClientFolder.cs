@@ -121,6 +121,14 @@ public sealed class ClientFolder : IDisposable
     internal static ClientIdentity? FindIdentity(string folder) =>
         ClientIdentity.Read(System.IO.Path.Combine(folder, IdentityName));
 
+    /// <summary>The key of a client that may be running.</summary>
+    internal static KeyPair ReadKeysOf(string folder) => ReadKeys(System.IO.Path.Combine(folder, KeyName));
+
+    /// <summary>The error for a bank that does not keep the ledger of the client in a folder.</summary>
+    internal static StoreFaultException OtherLedger(string folder, string bank) => new(
+        $"the data folder {folder} belongs to another ledger, not to the bank at {bank}. Use the address of its own "
+            + "bank, or another --name. To start over, run 'blockchain fresh'.");
+
     internal static ClientFolder OpenNew(
         string dataDirectory, string? bank, Func<int, string> nameOf, int above, out int number, TimeProvider? time)
     {

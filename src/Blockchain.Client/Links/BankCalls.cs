@@ -135,7 +135,8 @@ internal sealed class BankCalls : IDisposable
         }
     }
 
-    private async Task<Hash> AskLedgerAsync(CancellationToken cancellationToken)
+    /// <summary>The id of the ledger that the bank keeps.</summary>
+    public async Task<Hash> AskLedgerAsync(CancellationToken cancellationToken)
     {
         LedgerPageDto page = await _bank.GetLedgerAsync(0, 1, cancellationToken).ConfigureAwait(false);
         return page.Blocks is [{ Hash: var first }] && Hash.TryParse(first, out Hash ledger)

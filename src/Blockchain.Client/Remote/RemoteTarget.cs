@@ -14,7 +14,8 @@ namespace Blockchain.Client.Remote;
 internal sealed class ClientGoneException() : Exception("the running client has stopped");
 
 /// <summary>Sends each command of a script to the client that holds a data folder.</summary>
-internal sealed class RemoteTarget(string folder, Script script, bool json) : IScriptTarget
+/// <param name="bank">The bank that the script names; null for the client's own.</param>
+internal sealed class RemoteTarget(string folder, Script script, bool json, RequestedBank? bank) : IScriptTarget
 {
     public static readonly Reply Interrupted = Reply.Error(
         ExitCode.Unreachable, "unreachable",
@@ -49,6 +50,11 @@ internal sealed class RemoteTarget(string folder, Script script, bool json) : IS
     /// <exception cref="ClientGoneException">The command was not run.</exception>
     public async Task<Reply> RunAsync(Command command, string source, CancellationToken cancellation)
     {
+        if (bank is not null && await bank.CheckAsync(command.Needs, cancellation) is { } unreachable)
+        {
+            return Replies.Of(unreachable);
+        }
+
         Command.Pay? pay = command as Command.Pay;
 
         // With a new connection for each command, a failure to connect proves that nothing was sent.

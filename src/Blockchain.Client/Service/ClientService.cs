@@ -5,7 +5,6 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Core.Tracing;
-using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Host.Loop;
 using Microsoft.Extensions.Hosting;
@@ -200,9 +199,7 @@ internal sealed partial class ClientService(
             && (ledger != answer.Ledger || known.BankKey != answer.BankKey);
         if (isOther || input is ClientInput.JoinFailed { Reason: JoinRefusal.OtherLedger })
         {
-            throw new StoreFaultException(
-                $"the data folder {folder.Path} belongs to another ledger, not to the bank at {BankAddress}. Use the "
-                    + "address of its own bank, or another --name. To start over, run 'blockchain fresh'.");
+            throw ClientFolder.OtherLedger(folder.Path, BankAddress);
         }
 
         if (answer is null)

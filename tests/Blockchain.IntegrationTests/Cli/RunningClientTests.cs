@@ -99,6 +99,25 @@ public sealed class RunningClientTests : IAsyncLifetime
         result.Errors.Should().Contain("suspended");
     }
 
+    [Fact]
+    public async Task Another_ledgers_bank_is_refused_alike_whether_the_client_is_stopped_or_running()
+    {
+        using TempFolder elsewhere = new();
+        await using BankHost other = BankHost.Build(
+            new BankOptions { Listen = "127.0.0.1:0", DataDirectory = elsewhere.Path });
+        await other.StartAsync(CancellationToken.None);
+        await RunAsync("alice", "b");
+        string[] script = ["client", "--name", "alice", "--bank", other.Address.ToString(), "-c", "t bob 7"];
+        RunResult stopped = await InProcess.RunAsync(_data, script);
+        await using ProcessRunner alice = ProcessRunner.Start(_data, [.. Client("alice"), "--stay"]);
+        await alice.WaitForOutputAsync("view ");
+
+        RunResult running = await InProcess.RunAsync(_data, script);
+
+        (running.ExitCode, running.Output, running.Errors).Should().Be((1, stopped.Output, stopped.Errors));
+        (await RunAsync("alice", "b")).Output.Should().EndWith("alice  10.00");
+    }
+
     private string[] Client(string name) => ["client", "--name", name, "--bank", _bank.Address.ToString()];
 
     private Task<RunResult> RunAsync(string name, string commands) =>
