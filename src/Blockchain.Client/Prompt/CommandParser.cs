@@ -31,6 +31,7 @@ public static class CommandParser
             }
         }
 
+        OlderSyntax.Annotate(line, results);
         return results;
     }
 

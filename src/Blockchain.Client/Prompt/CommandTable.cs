@@ -40,6 +40,9 @@ public readonly record struct ReadResult(Command? Command, ParseFault? Fault)
     /// <summary>The command as it was written, without its comment.</summary>
     internal string? Source { get; init; }
 
+    /// <summary>What the user must be told about the line before this command runs.</summary>
+    internal string? Warning { get; init; }
+
     /// <summary>A command.</summary>
     public static implicit operator ReadResult(Command command) => new(command, null);
 

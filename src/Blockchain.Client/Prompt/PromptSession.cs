@@ -190,6 +190,11 @@ public sealed class PromptSession : IDisposable
     {
         foreach (ReadResult read in CommandParser.Parse(line))
         {
+            if (read.Warning is not null)
+            {
+                _editor.Notice($"  warning: {read.Warning}");
+            }
+
             switch (read.Command)
             {
                 case null:

@@ -89,7 +89,14 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
     {
         while (_unrun.Count == 0 && await target.AwaitInputAsync(ReadLineAsync(cancellation), cancellation) is { } line)
         {
-            CommandParser.Parse(line).ToList().ForEach(_unrun.Enqueue);
+            foreach (ReadResult read in CommandParser.Parse(line))
+            {
+                _unrun.Enqueue(read);
+                if (read.Warning is not null)
+                {
+                    Notice($"warning: {read.Warning}");
+                }
+            }
         }
 
         return _unrun.Count == 0 ? default(ReadResult?) : _unrun.Peek();

@@ -74,7 +74,8 @@ public sealed partial class Arguments
         ? _values[position].Text
         : string.Join(' ', _values.Skip(position).Select(word => word.Raw));
 
-    /// <summary>Refuses an amount that the next word might continue, as in <c>1 200.00</c>.</summary>
+    /// <summary>Refuses an amount that the next word might continue or scale, as in <c>1 200.00</c> and
+    /// <c>50 cents</c>.</summary>
     public ParseFault? CheckAmountEnds(int position)
     {
         if (position + 1 >= _values.Count || _values[position + 1].IsQuoted)
@@ -83,6 +84,14 @@ public sealed partial class Arguments
         }
 
         (string amount, string next) = (_values[position].Text, _values[position + 1].Text);
+        Match unit = ScaleWord().Match(string.Join(' ', _values.Skip(position + 1).Take(2).Select(word => word.Raw)));
+        if (unit.Success && FieldText.ParseAmount(amount, out _) is null)
+        {
+            return new ParseFault(
+                $"the amount {FieldText.Excerpt($"{amount} {unit.Value}")} is ambiguous. Write it as a plain number, "
+                    + "such as 0.50 or 1200.00, or put the memo in quotes.");
+        }
+
         return amount is [.., >= '0' and <= '9'] && !amount.Contains('.') && AmountTail().IsMatch(next)
             ? new ParseFault(
                 $"the amount {FieldText.Excerpt($"{amount} {next}")} is ambiguous. Write it without spaces, such as "
@@ -107,4 +116,10 @@ public sealed partial class Arguments
 
     [GeneratedRegex(@"^([0-9]{3}([.,\s][0-9-]*)*|[.,][0-9]+)(\p{Sc}|[A-Z]{3})?\z")]
     private static partial Regex AmountTail();
+
+    [GeneratedRegex(
+        @"^([%\u2030\u00a2ckmp]|per ?cent|pct|bps|cents?|cts?|centimes?|centavos?|pence|penny|pennies|pais[ae]"
+        + @"|(dozen|hundred|thousand|grand|lakh|crore|[mb]illion|trillion)s?|mi[lo]|ml?n|bn)(?=[.,:!)]*(\s|\z))",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex ScaleWord();
 }
