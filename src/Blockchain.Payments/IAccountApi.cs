@@ -43,6 +43,7 @@ public interface IAccountApi : IPaymentApi
 
     /// <summary>The account's settled transfers, past and future, until the client stops.</summary>
     /// <param name="after">The <see cref="Payment.Block"/> that you processed last; null to start at the first.</param>
+    /// <exception cref="IOException">The connection broke while the stream was open. Call this again.</exception>
     [Get("/transfers/stream")]
     IAsyncEnumerable<Payment> StreamAsync(
         [Header("Last-Event-ID")] long? after = null, CancellationToken cancellationToken = default);

@@ -40,14 +40,14 @@ public sealed record PaymentRequest(string To, string Amount, string? Memo = nul
 }
 
 /// <summary>A payment and what has become of it.</summary>
-/// <param name="Id">32 hexadecimal digits; empty in a dry run.</param>
+/// <param name="Id">32 hexadecimal digits; empty for a transfer that was not submitted, as in a dry run.</param>
 /// <param name="Status">SUCCESS, ABORT, PENDING, CANCELLED, or READY for a dry run that would succeed.</param>
 /// <param name="Reason">Why ABORT, else null.</param>
 /// <param name="From">Number of the paying account.</param>
 /// <param name="To">Number of the account paid.</param>
 /// <param name="Amount">With two decimals.</param>
 /// <param name="Key">The key under which it is made once at most; null for none.</param>
-/// <param name="Block">Index of its block; null while it is pending.</param>
+/// <param name="Block">Index of its block; null if it has none, as while it is pending.</param>
 public sealed record Payment(
     string Id, string Status, string? Reason, int From, int To, string Amount, string Memo, string? Key, long? Block)
 {

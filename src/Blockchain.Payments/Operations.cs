@@ -19,7 +19,7 @@ public sealed record RefundRequest(string Original, string? Amount = null, strin
 public sealed record BatchRequest(IReadOnlyList<PaymentRequest> Transfers, bool DryRun = false);
 
 /// <summary>The outcome of an atomic batch.</summary>
-/// <param name="Status">SUCCESS, ABORT, PENDING, or READY for a dry run that would succeed.</param>
+/// <param name="Status">SUCCESS, ABORT, PENDING, CANCELLED, or READY for a dry run that would succeed.</param>
 /// <param name="Transfers">In the order of the request.</param>
 /// <param name="Warnings">Keys that look like mistakes.</param>
 public sealed record PaymentBatch(string Status, IReadOnlyList<Payment> Transfers, IReadOnlyList<string> Warnings);

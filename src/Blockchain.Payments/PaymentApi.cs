@@ -41,8 +41,9 @@ public static class PaymentApi
                 && certificate.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(expected);
         }
 
+        WholeAnswerHandler limited = new(MostBytes) { InnerHandler = handler };
         return RestService.ForGenerated<IAccountApi>(
-            new HttpClient(new WholeAnswerHandler(MostBytes) { InnerHandler = handler })
+            new HttpClient(new KeyLookupHandler { InnerHandler = limited })
             {
                 BaseAddress = new Uri(address),
                 DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Bearer", token) },

@@ -52,6 +52,26 @@ public sealed class EventStreamTests
     }
 
     [Fact]
+    public async Task An_idle_stream_sends_comments_and_still_delivers_its_events()
+    {
+        Channel<SseItem<string>> source = Channel.CreateUnbounded<SseItem<string>>();
+        WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(
+            new IPEndPoint(IPAddress.Loopback, 0), WireJson.Default, Timeout.InfiniteTimeSpan);
+        builder.Logging.ClearProviders();
+        await using WebApplication app = builder.Build();
+        app.MapGet("/", () => EventStream.Of(source.Reader.ReadAllAsync(), TimeSpan.FromMilliseconds(10)));
+        await app.StartAsync();
+        using HttpClient http = new() { Timeout = SmallNetwork.Patience };
+        using StreamReader stream = new(await http.GetStreamAsync(app.Urls.Single()));
+
+        (await stream.ReadLineAsync()).Should().Be(": keep-alive");
+        source.Writer.TryWrite(new SseItem<string>("paid"));
+        source.Writer.Complete();
+
+        (await stream.ReadToEndAsync()).Replace(": keep-alive\n\n", null).Should().Be("\ndata: paid\n\n");
+    }
+
+    [Fact]
     public void Every_endpoint_streams_through_EventStream() =>
         Repository.Files("src", "*.cs")
             .Where(path => File.ReadAllText(Repository.PathOf(path)).Contains("Results.ServerSentEvents("))
