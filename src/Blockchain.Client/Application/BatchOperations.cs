@@ -100,7 +100,7 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
         await LedgerUpgrade.WouldAbortAsync(session, new Money(plan.Unpaid.Sum(item => item.Order.Amount.Minor)))
             ? new Rejection(
                 RejectionCode.Refused, "the batch needs more than the pending transfers leave. Nothing was paid.")
-            : await LedgerUpgrade.EnsureAsync(session, cancellation);
+            : await LedgerUpgrade.EnsureAsync(session, plan.Unpaid.Count(), cancellation);
 
     /// <param name="ends">What became of each unpaid row; null if the wait ended first.</param>
     private async Task<BatchResult> FinishAsync(BatchPlan plan, ClientEvent[]? ends)

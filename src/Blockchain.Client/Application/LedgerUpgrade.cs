@@ -1,5 +1,6 @@
 using Blockchain.Client.Links;
 using Blockchain.Client.Service;
+using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
@@ -29,13 +30,20 @@ internal static class LedgerUpgrade
                 : left));
     }
 
+    /// <param name="transfers">How many transfers are about to be submitted.</param>
     /// <returns>Null once this client's chain has format 3; otherwise why it does not.</returns>
-    public static async Task<Rejection?> EnsureAsync(IClientSession session, CancellationToken cancellation)
+    public static async Task<Rejection?> EnsureAsync(
+        IClientSession session, int transfers, CancellationToken cancellation)
     {
         using Broadcast<ClientEvent>.Listener views = session.Events.Follow(each => each is ClientEvent.Installed);
         if (await session.ReadAsync(IsUpgraded))
         {
             return null;
+        }
+
+        if (await session.ReadAsync(process => process.Pending.Count) + transfers > Limits.PendingTransfers)
+        {
+            return Rejection.Of(SubmitFault.TooManyPending);
         }
 
         try

@@ -137,7 +137,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             return new TransferResult.Unrecorded(order, Outcome.InsufficientFunds);
         }
 
-        if (order.Terms is not null && await LedgerUpgrade.EnsureAsync(session, cancellation) is { } outdated)
+        if (order.Terms is not null && await LedgerUpgrade.EnsureAsync(session, 1, cancellation) is { } outdated)
         {
             return new TransferResult.Rejected(outdated);
         }

@@ -31,14 +31,16 @@ internal static class ClientOpenApi
         {
             OpenApiParameter[] keys =
             [
-                Header("Idempotency-Key", "Makes the request safe to retry. 1 to 64 characters."),
+                Header("Idempotency-Key", "Makes the request safe to retry. 1 to 64 characters. Unlike in the IETF "
+                    + "draft, 409 means cancelled and not in progress, and repeating an ABORT may pay."),
                 Header("X-Idempotency-Key", "The same as Idempotency-Key."),
             ];
             operation.Parameters =
             [
                 .. operation.Parameters ?? [],
                 .. operation.OperationId == "createBatch" ? [] : keys,
-                Header("Prefer", "wait=SECONDS: how long to wait for the outcome before answering 202. Default 30."),
+                Header("Prefer", "wait=SECONDS: how long to wait for the outcome before answering 202. Default 30. "
+                    + "cancelled=200: answer a cancellation with 200 and the status CANCELLED instead of 409."),
             ];
         }
 

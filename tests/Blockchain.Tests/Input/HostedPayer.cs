@@ -38,6 +38,8 @@ internal sealed class HostedPayer : IAsyncDisposable
 
     public Task PendingAsync(int count) => SmallNetwork.UntilAsync(_alice, process => process.Pending.Count >= count);
 
+    public Task SubmitAsync(int count, long minor) => _alice.Service.SubmitAsync(1, new(minor), string.Empty, count);
+
     public Task<byte> FormatAsync() => Network.Bank.Service.ReadAsync(bank => bank.Ledger.Format, default);
 
     /// <summary>Every transfer of the account once none is pending, as "key status".</summary>

@@ -124,4 +124,14 @@ public sealed class RetryTests : IAsyncLifetime
         (await _alice.PostAsync("/batches", """{"transfers":[{"to":"bob","amount":"1","key":"a"}]}"""))
             .Status.Should().Be(422);
     }
+
+    [Fact]
+    public async Task An_operation_that_the_client_would_refuse_does_not_ask_for_an_upgrade()
+    {
+        await _alice.StopBankAsync();
+        await _alice.SubmitAsync(Core.Limits.PendingTransfers, 99_00);
+
+        // Asking the stopped bank would end with exit code 3.
+        (await _alice.RunAsync("withdraw 1")).Exit.Should().Be(1);
+    }
 }
