@@ -71,6 +71,12 @@ public static class BankServices
             options.ChosenDeposit ?? StoredPolicy.Parse(store.ReadPolicy()).Deposit, options.Lease,
             provider.GetRequiredService<BankReplay>());
         BankKeys.EnsureFits(provider.GetRequiredService<LedgerFolder>(), keys, start.Ledger);
+        if (options.Restored && store.Count > 0 && StoredPolicy.Parse(store.ReadPolicy()) is
+            { AwaitsAllAccounts: false } policy)
+        {
+            StoredPolicy.Save(store, policy.WithRestore(isAwaiting: true));
+        }
+
         return start;
     }
 

@@ -20,8 +20,8 @@ internal static class AdminCommands
             static line => line.Words is [var name] ? Suspend(name, suspended: false) : null),
         new("admission", "open|closed", "closed", "Allows or refuses new accounts.",
             static line => line.Words is [var word] ? Admission(word.ToLowerInvariant()) : null),
-        new("release", "", "", "After a restore, continues without the accounts that have not connected.",
-            static line => line.Words is [] ? ReleaseAsync : null),
+        new("release", "[NAME]", "", "After a restore, stops waiting for one account, or for all.",
+            static line => line.Words.Count <= 1 ? Release(line.Words.SingleOrDefault()) : null),
         .. BookingCommands.All,
     ];
 
@@ -47,13 +47,13 @@ internal static class AdminCommands
         ? async (bank, cancel) => new(await bank.SetAdmissionAsync(state == "open", cancel), $"admission is {state}")
         : null;
 
-    private static async Task<AdminReply> ReleaseAsync(IBankAdmin bank, CancellationToken cancel)
+    private static AdminAction Release(string? name) => async (bank, cancel) =>
     {
-        ReleaseDto result = await bank.ReleaseAsync(cancel);
+        ReleaseDto result = await (name is null ? bank.ReleaseAsync(cancel) : bank.ReleaseAccountAsync(name, cancel));
         return new(result, result.Skipped.Length > 0
             ? $"no longer waiting for {string.Join(", ", result.Skipped)}; transfers that only they hold will be lost"
-            : "the bank is not waiting for any account");
-    }
+            : $"the bank is not waiting for {name ?? "any account"}");
+    };
 
     private static async Task<AdminReply> StatusAsync(IBankAdmin bank, CancellationToken cancel)
     {
@@ -73,9 +73,10 @@ internal static class AdminCommands
                 account.Version ?? "-", string.Join("; ", notes.OfType<string>()));
         }
 
+        string? reason = status.Reason ?? BankStates.Explain(status.State);
         return new(status,
         [
-            $"state      {status.State}{(BankStates.Explain(status.State) is { } why ? $": {why}" : "")}",
+            $"state      {status.State}{(reason is null ? "" : $": {reason}")}",
             $"version    {status.Version}",
             $"ledger     {status.Blocks} blocks, view {status.Epoch}, format {status.Format}",
             $"admission  {(status.AdmissionOpen ? "open" : "closed")}, opening deposit {status.Deposit}",

@@ -58,9 +58,24 @@ internal sealed class BankAdmin(BankService service) : IBankAdmin
         {
             service.Log.AdminCommand("release", string.Empty);
             ReleaseDto result = new(bank.Policy.AwaitsAllAccounts, BankStatus.Names(bank, bank.Awaited));
-            return (new BankInput.SetPolicy(bank.Policy with { AwaitsAllAccounts = false }), result);
+            return (new BankInput.SetPolicy(bank.Policy.WithRestore(isAwaiting: false)), result);
         },
         cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<ReleaseDto> ReleaseAccountAsync(string account, CancellationToken cancellationToken) =>
+        service.ChangeAsync(
+            bank =>
+            {
+                Account found = Find(bank, account);
+                service.Log.AdminCommand("release", found.Name);
+                int[] released = bank.Policy.AwaitsAllAccounts && bank.Awaited.Contains(found.Id) ? [found.Id] : [];
+                return (
+                    new BankInput.SetPolicy(
+                        bank.Policy with { ReleasedAccounts = [.. bank.Policy.ReleasedAccounts, .. released] }),
+                    new ReleaseDto(released.Length > 0, BankStatus.Names(bank, released)));
+            },
+            cancellationToken);
 
     /// <inheritdoc/>
     public Task<SnapshotDto> GetSnapshotAsync(CancellationToken cancellationToken) => service.ReadAsync(

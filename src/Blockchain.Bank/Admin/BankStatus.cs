@@ -37,7 +37,10 @@ internal static class BankStatus
             BankStates.Of(bank), ProgramVersion.Current.Release, bank.DurableCount, bank.Ledger.Epoch,
             bank.Policy.Deposit.ToString(), bank.Policy.IsAdmissionOpen,
             Names(bank, locks.Keys.Where(HoldsLock)).FirstOrDefault(), Names(bank, bank.Awaited),
-            [.. bank.Ledger.Accounts.Take(bank.DurableAccounts).Select(DescribeAccount)], bank.Ledger.Format);
+            [.. bank.Ledger.Accounts.Take(bank.DurableAccounts).Select(DescribeAccount)], bank.Ledger.Format)
+        {
+            Reason = BankStates.Reason(bank),
+        };
 
         // A member that cannot answer is taken to hold the lock when it heads another member's queue.
         bool HoldsLock(int member) =>

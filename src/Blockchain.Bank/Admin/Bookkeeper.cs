@@ -10,9 +10,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Bank.Admin;
 
-/// <summary>Records the operator's orders in the chain. An order is decided only on a fully recovered ledger and
-/// acknowledged only when it is on disk, so a keyed deposit counts once across crashes, restores and failovers.
-/// </summary>
+/// <summary>Records the operator's orders in the chain. An order is booked only on a fully recovered ledger and
+/// acknowledged only when it is on disk, so a keyed deposit counts once across crashes, restores and failovers. An
+/// order that is refused or changes nothing writes nothing.</summary>
 /// <param name="find">Finds an account by name or number.</param>
 internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, Account> find)
 {
@@ -27,14 +27,14 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         TransferId id = new(BinaryPrimitives.ReadUInt128BigEndian(Guid.CreateVersion7().ToByteArray(bigEndian: true)));
         return RunAsync(Deposit, cancel);
 
-        BookingDto Deposit(BankProcess bank)
+        BookingDto? Deposit(BankProcess bank)
         {
             Account account = find(bank, body.Account);
             OperatorOrder.Deposit order = new(account.Id, amount, id, memo, body.Key ?? string.Empty);
             if (bank.Ledger.FindPaid(Limits.Bank, order.Key) is not { } first)
             {
                 ThrowIfLookalike(bank.Ledger, order);
-                return Book(bank, order, body.Confirm) with { Txid = id.ToString() };
+                return Book(bank, order, body.Confirm) is { } booked ? booked with { Txid = id.ToString() } : null;
             }
 
             bank.Ledger.TryFind(first.Id, out long index, out _);
@@ -66,10 +66,11 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
     public Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancel) => RunAsync(
         bank =>
         {
-            byte before = bank.Ledger.Format;
             RequireConfirmation(bank, confirm);
-            service.Step(new BankInput.Book(Order: null));
-            return new UpgradeDto(bank.Ledger.Format, bank.Ledger.Format != before);
+            bool isDue = bank.Ledger.Format < Block.BookkeepingFormat;
+            return !isDue || TryAppend(bank, new BankInput.Book(Order: null))
+                ? new UpgradeDto(bank.Ledger.Format, isDue)
+                : null;
         },
         cancel);
 
@@ -116,7 +117,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
     private static ApiException Conflict(string type, string message) =>
         new(StatusCodes.Status409Conflict, ProblemTypes.Prefix + type, "The order is refused", message);
 
-    private BookingDto Book(BankProcess bank, OperatorOrder order, bool isConfirmed)
+    private BookingDto? Book(BankProcess bank, OperatorOrder order, bool isConfirmed)
     {
         Account account = bank.Ledger.Find(order.Account)!;
         if (bank.Ledger.Check(order) is var fault and not LedgerFault.None)
@@ -128,13 +129,26 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
 
         RequireConfirmation(bank, isConfirmed);
         long index = bank.Ledger.Count;
+        if (!TryAppend(bank, new BankInput.Book(order)))
+        {
+            return null;
+        }
+
         service.Log.AdminCommand("book", Wording.With(bank.Ledger).Of(order));
-        service.Step(new BankInput.Book(order));
         return Unchanged(account) with { Changed = true, Block = index };
     }
 
-    /// <summary>Runs a change on the event loop as soon as the bank can make a view, and waits for the disk.</summary>
-    private async Task<T> RunAsync<T>(Func<BankProcess, T> change, CancellationToken cancel)
+    /// <returns>False if the bank was idle. It then gives its clients time to reconnect.</returns>
+    private bool TryAppend(BankProcess bank, BankInput order)
+    {
+        bool isComplete = bank.IsComplete;
+        service.Step(order);
+        return isComplete;
+    }
+
+    /// <summary>Runs a change on the event loop as soon as the bank can decide it, and waits for the disk.</summary>
+    /// <param name="change">Returns null to be run again later.</param>
+    private async Task<T> RunAsync<T>(Func<BankProcess, T?> change, CancellationToken cancel)
         where T : class
     {
         long started = service.Time.GetTimestamp();
@@ -154,9 +168,9 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
 
         T? TryChange(BankProcess bank)
         {
-            if (bank.IsComplete && !cancel.IsCancellationRequested)
+            if ((bank.IsComplete || bank.Gate == GateState.Idle) && !cancel.IsCancellationRequested)
             {
-                T changed = change(bank);
+                T? changed = change(bank);
                 count = bank.Ledger.Count;
                 return changed;
             }
@@ -165,11 +179,10 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             {
                 throw Conflict(
                     "not-ready",
-                    $"the bank is not accepting changes: {BankStates.Explain(BankStates.Of(bank)) ?? "it is busy"}. "
+                    $"the bank is not accepting changes: {BankStates.Reason(bank) ?? "it is busy"}. "
                         + "Nothing was changed.");
             }
 
-            service.Step(new BankInput.OperatorWaiting());
             return null;
         }
     }

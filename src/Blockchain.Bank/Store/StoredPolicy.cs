@@ -10,7 +10,8 @@ namespace Blockchain.Bank.Store;
 /// <summary>A <see cref="BankPolicy"/> as a store keeps it.</summary>
 internal sealed record StoredPolicy(
     int Version, long DepositMinor, bool AdmissionOpen, string[] Suspended, bool AwaitsAllAccounts,
-    int[]? UpgradedAccounts = null)
+    int[]? UpgradedAccounts = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? ReleasedAccounts = null)
 {
     private const int Format = 1;
     private const string Origin = "the policy stored with the ledger";
@@ -32,6 +33,7 @@ internal sealed record StoredPolicy(
                 Suspended = stored.Suspended,
                 AwaitsAllAccounts = stored.AwaitsAllAccounts,
                 UpgradedAccounts = stored.UpgradedAccounts ?? [],
+                ReleasedAccounts = stored.ReleasedAccounts ?? [],
             };
     }
 
@@ -39,7 +41,7 @@ internal sealed record StoredPolicy(
     public static string Serialize(BankPolicy policy) => JsonSerializer.Serialize(
         new StoredPolicy(
             Format, policy.Deposit.Minor, policy.IsAdmissionOpen, [.. policy.Suspended], policy.AwaitsAllAccounts,
-            [.. policy.UpgradedAccounts]),
+            [.. policy.UpgradedAccounts], policy.ReleasedAccounts.Count > 0 ? [.. policy.ReleasedAccounts] : null),
         StoreJson.Default.StoredPolicy);
 
     /// <summary>Stores a policy unless the store already has it.</summary>

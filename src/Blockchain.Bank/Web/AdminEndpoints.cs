@@ -38,6 +38,8 @@ internal static class AdminEndpoints
             .WithSummary("Allows or refuses new accounts.");
         routes.MapPost(AdminRoutes.Release, admin.ReleaseAsync).WithName("releaseWait")
             .WithSummary("Ends the wait after a restore.");
+        routes.MapPost(AdminRoutes.ReleaseAccount, admin.ReleaseAccountAsync).WithName("releaseAccount")
+            .WithSummary("Stops waiting for one account after a restore.");
         routes.MapGet(AdminRoutes.Snapshot, admin.GetSnapshotAsync).WithName("getSnapshot")
             .WithSummary("Where a backup taken now ends.");
         routes.MapPost(AdminRoutes.Deposit, (DepositBody body, HttpRequest request, CancellationToken cancel) =>

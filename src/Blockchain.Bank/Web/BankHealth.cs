@@ -12,7 +12,8 @@ internal sealed class BankHealth(BankService service, ILedgerStore store) : IHea
     /// <inheritdoc/>
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancel)
     {
-        string state = await service.ReadAsync(BankStates.Of, cancel);
+        (string state, string? reason) =
+            await service.ReadAsync(static bank => (BankStates.Of(bank), BankStates.Reason(bank)), cancel);
         Dictionary<string, object> data = new() { [BankStates.Header] = state };
         string remedy = state switch
         {
@@ -20,7 +21,7 @@ internal sealed class BankHealth(BankService service, ILedgerStore store) : IHea
             BankStates.Starting => "Ask again in a moment.",
             _ => "'blockchain admin status' shows whom it is waiting for.",
         };
-        return BankStates.Explain(state) is { } cause
+        return reason is { } cause
             ? HealthCheckResult.Unhealthy($"{cause}. {remedy}", data: data)
             : HealthCheckResult.Healthy(
                 store.Standbys is > 0 and int others ? $"this bank is active; standing by: {others}" : null, data);

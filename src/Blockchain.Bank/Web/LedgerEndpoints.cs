@@ -22,10 +22,10 @@ internal static class LedgerEndpoints
     public static void MapLedger(this IEndpointRouteBuilder app)
     {
         app.MapGet(BankRoutes.Accounts, AccountsAsync).WithName("listAccounts")
-            .WithSummary("Every account with its balance.");
+            .WithSummary("Every account with its balance.").ProducesProblem(503);
         app.MapGet(BankRoutes.Account, AccountAsync).WithName("getAccount")
             .WithSummary("One account with its balance.")
-            .ProducesProblem(404);
+            .ProducesProblem(404).ProducesProblem(503);
         app.MapGet(BankRoutes.History, HistoryAsync).WithName("getHistory")
             .WithSummary("An account's entries, in ledger order.")
             .ProducesProblem(400).ProducesProblem(404);
@@ -42,16 +42,26 @@ internal static class LedgerEndpoints
             .ProducesProblem(400).ProducesProblem(404);
     }
 
-    private static async Task<Ok<AccountDto[]>> AccountsAsync(BankService service, CancellationToken cancel) =>
-        TypedResults.Ok(await service.ReadAsync(
-            static bank =>
-                Enumerable.Range(1, bank.DurableAccounts).Select(id => Describe(bank, id)!).ToArray(), cancel));
+    private static Task<Results<Ok<AccountDto[]>, ProblemHttpResult>> AccountsAsync(
+        BankService service, CancellationToken cancel) =>
+        service.ReadAsync<Results<Ok<AccountDto[]>, ProblemHttpResult>>(
+            static bank => bank.IsOutdated
+                ? Outdated(bank)
+                : TypedResults.Ok(
+                    Enumerable.Range(1, bank.DurableAccounts).Select(id => Describe(bank, id)!).ToArray()),
+            cancel);
 
-    private static async Task<Results<Ok<AccountDto>, ProblemHttpResult>> AccountAsync(
+    private static Task<Results<Ok<AccountDto>, ProblemHttpResult>> AccountAsync(
         int id, BankService service, CancellationToken cancel) =>
-        await service.ReadAsync(bank => Describe(bank, id), cancel) is { } account
-            ? TypedResults.Ok(account)
-            : BankProblems.NoSuchAccount(id);
+        service.ReadAsync<Results<Ok<AccountDto>, ProblemHttpResult>>(
+            bank => bank.IsOutdated ? Outdated(bank)
+                : Describe(bank, id) is { } account ? TypedResults.Ok(account)
+                : BankProblems.NoSuchAccount(id),
+            cancel);
+
+    private static ProblemHttpResult Outdated(BankProcess bank) =>
+        Problems.Unavailable(
+            $"balances are not current yet: {BankStates.Reason(bank) ?? BankStates.Explain(BankStates.Recovering)}.");
 
     private static async Task<Results<Ok<HistoryDto>, ProblemHttpResult>> HistoryAsync(
         int id, BankService service, ILedgerStore store, CancellationToken cancel, [FromQuery] long from = 0,

@@ -65,7 +65,7 @@ internal static class BankBackup
         }
 
         // The wait is stored before the blocks and the key after them, so an interrupted restore cannot fork.
-        Copy(source, target, StoredPolicy.Parse(source.ReadPolicy()) with { AwaitsAllAccounts = true }, cancel);
+        Copy(source, target, StoredPolicy.Parse(source.ReadPolicy()).WithRestore(isAwaiting: true), cancel);
         target.Close();
         CopySecrets(backup, bank);
         return result with { Path = store?.ToString() ?? bank.Path };

@@ -62,12 +62,12 @@ public abstract record BankInput
     public sealed record SetPolicy(BankPolicy Policy) : BankInput;
 
     /// <summary>Moves the ledger to format 3 and records an order, in a view change within this step. Nothing is
-    /// recorded unless <see cref="BankProcess.IsComplete"/> and the ledger allows the order; the host retries.
-    /// </summary>
+    /// recorded unless <see cref="BankProcess.IsComplete"/> and the ledger allows the order; the host retries. An order
+    /// that the ledger allows ends the wait of an idle bank.</summary>
     /// <param name="Order">Null to change only the format.</param>
     public sealed record Book(OperatorOrder? Order) : BankInput;
 
-    /// <summary>The operator has an order, so a bank without members stops waiting for a first client.</summary>
+    /// <summary>Makes an idle bank stop waiting for a first client, without an order.</summary>
     public sealed record OperatorWaiting : BankInput;
 }
 

@@ -22,4 +22,11 @@ public sealed record BankPolicy(Money Deposit)
     /// <summary>Set by a restore: the bank appends nothing of its own until every account has reported and handed
     /// over the blocks that the backup lacks.</summary>
     public bool AwaitsAllAccounts { get; init; }
+
+    /// <summary>The accounts that the operator has stopped waiting for in the current restore.</summary>
+    public IReadOnlyList<int> ReleasedAccounts { get; init; } = [];
+
+    /// <summary>This policy at the start or the end of a restore.</summary>
+    public BankPolicy WithRestore(bool isAwaiting) =>
+        this with { AwaitsAllAccounts = isAwaiting, ReleasedAccounts = [] };
 }

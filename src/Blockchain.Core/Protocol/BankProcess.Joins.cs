@@ -51,7 +51,7 @@ public sealed partial class BankProcess
             _coalescer.Arrived(account.Id);
             presence.AskedMs =
                 _waitingJoins.Exists(other => other.Request.PublicKey == account.PublicKey) ? presence.AskedMs : _nowMs;
-            HearJoiner(join.Request);
+            _gate.Joining(join.Request);
             if (join.Request.Incarnation == presence.JoinedIncarnation
                 && View is { } view && view.Epoch == Ledger.Epoch && Ledger.IsMember(account.Id))
             {
@@ -65,7 +65,7 @@ public sealed partial class BankProcess
         Compare(
             owner?.Id ?? LedgerRecovery.UnknownClient, join.Request.PublicKey, join.Request.Endpoint, settled: null,
             join.Request.Checkpoint);
-        LeaveGatheringWhenHeard();
+        OpenGateIfDue();
         if (IsAdmissible(join))
         {
             WantView(join);
@@ -119,7 +119,7 @@ public sealed partial class BankProcess
         }
 
         // The client may hold missing blocks, and those may contain its account or its current key.
-        bool isDeferred = IsRecoveryOpen && (Policy.AwaitsAllAccounts || request.Checkpoint?.Index >= Ledger.Count);
+        bool isDeferred = _gate.CanRecover && (Policy.AwaitsAllAccounts || request.Checkpoint?.Index >= Ledger.Count);
         if (!isDeferred && Forbid(request) is { } forbidden)
         {
             return forbidden;

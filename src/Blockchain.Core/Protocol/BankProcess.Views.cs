@@ -12,12 +12,8 @@ public sealed partial class BankProcess
     private readonly List<BankInput.Join> _undurableJoins = [];
     private readonly Dictionary<int, string> _leavers = [];
     private readonly List<NewKey> _newKeys = [];
-    private readonly HashSet<int> _toHear = [];
-    private long _gatherUntilMs;
-    private long _linksBackMs;
     private bool _viewWanted;
     private bool _isViewUrgent;
-    private bool _hasOperatorAsked;
     private OperatorBlock? _order;
     private string _cause = string.Empty;
     private string _causeOfLast = string.Empty;
@@ -25,97 +21,27 @@ public sealed partial class BankProcess
     private void Start()
     {
         _started = true;
+        _gate.Start();
         if (Ledger.Count == 0)
         {
-            Phase = BankPhase.Serving;
             MakeView([], [], [], "the ledger begins");
-            return;
         }
-
-        if (Awaited is { Count: > 0 } awaited)
+        else if (Awaited is { Count: > 0 } awaited)
         {
             Tell(new BankEvent.Awaiting(awaited));
         }
-
-        HearMembers();
     }
 
-    /// <summary>Waits to hear the members before anything is written; their leases begin anew. One of them may hold
-    /// blocks that a restored backup has lost, and blocks that come back may name more members to hear. A member counts
-    /// as heard when it says hello on its new link. A join does not count: it may have been sent before the bank was
-    /// lost, and be out of date. If the view has no members, the bank waits for a first client and hears it like a
-    /// member.</summary>
-    private void HearMembers()
+    /// <summary>Requests are taken only in a view made after the start.</summary>
+    private void OpenGateIfDue()
     {
-        Phase = BankPhase.Gathering;
-        _gatherUntilMs = Ledger.Members.Count + _toHear.Count > 0 ? _nowMs + _state.LeaseMs : long.MaxValue;
-        _linksBackMs = _nowMs + FailureDetector.ReconnectMs;
-        foreach (int member in Ledger.Members)
+        if (_gate.TryOpen(DurableCount))
         {
-            _detector.Await(member);
-            _toHear.Add(member);
-        }
-
-        // Blocks that came back may have brought the accounts of those who wait to join.
-        foreach (BankInput.Join join in _waitingJoins)
-        {
-            HearJoiner(join.Request);
-        }
-
-        LeaveGatheringWhenHeard();
-    }
-
-    /// <summary>When the view has no members, a client that joins may hold blocks that a restored backup has
-    /// lost.</summary>
-    private void HearJoiner(JoinRequest request)
-    {
-        if (Phase is BankPhase.Gathering or BankPhase.Restoring && Ledger.Members.Count == 0
-            && Ledger.FindOwner(request.PublicKey) is { } account && _toHear.Add(account.Id))
-        {
-            _gatherUntilMs = Math.Min(_gatherUntilMs, _nowMs + _state.LeaseMs);
-        }
-    }
-
-    // It is enough to hear every member. Once those that are alive have had time to return, it is enough to hear one,
-    // unless the ledger may be a backup: then each member may hold blocks that the others lack.
-    private bool HasGathered
-    {
-        get
-        {
-            bool areLinksBack = _nowMs >= _linksBackMs;
-            if (Policy.AwaitsAllAccounts)
-            {
-                // Running clients whose accounts are newer than the backup need time to ask to join.
-                return areLinksBack && HasCompany && Ledger.Accounts.All(HasAppeared);
-            }
-
-            bool isEnough = _toHear.All(member => Of(member).HasSpoken)
-                ? areLinksBack || IsAnyHeard
-                : areLinksBack && !_state.MayBeBackup && _toHear.Any(member => Of(member).HasSpoken);
-            return HasCompany && (isEnough || _nowMs >= _gatherUntilMs);
-        }
-    }
-
-    private bool IsAnyHeard => _clients.Values.Any(presence => presence.HasSpoken);
-
-    // A hello counts as well: a client that was evicted and does not know it joins only when it sees the next view. So
-    // does a new key, whose owner joins only when the ledger has it, and an operator's order.
-    private bool HasCompany =>
-        Ledger.Members.Count + _waitingJoins.Count + _newKeys.Count > 0 || IsAnyHeard || _hasOperatorAsked;
-
-    /// <summary>Requests are taken only in a view made after the start. A view that came back must be durable before
-    /// the next one is made.</summary>
-    private void LeaveGatheringWhenHeard()
-    {
-        if (Phase == BankPhase.Gathering && HasGathered && !TryRestore() && Ledger.ViewIndex < DurableCount
-            && Awaited.Count == 0)
-        {
-            if (_state.MayBeBackup && Outstanding() is { Length: > 0 } unheard)
+            if (_state.MayBeBackup && _gate.Outstanding.ToArray() is { Length: > 0 } unheard)
             {
                 Tell(new BankEvent.Unheard(unheard));
             }
 
-            Phase = BankPhase.Serving;
             WantView("the bank restarted");
             RemoveSuspended();
         }
@@ -123,9 +49,8 @@ public sealed partial class BankProcess
 
     private void OnPolicy(BankPolicy policy)
     {
-        Policy = policy;
-        _recovery.IsExhaustive = policy.AwaitsAllAccounts;
-        LeaveGatheringWhenHeard();
+        _gate.Policy = policy;
+        OpenGateIfDue();
         if (Phase == BankPhase.Serving)
         {
             RemoveSuspended();
@@ -142,7 +67,7 @@ public sealed partial class BankProcess
 
     private void CheckLeases()
     {
-        LeaveGatheringWhenHeard();
+        OpenGateIfDue();
         if (Phase != BankPhase.Serving)
         {
             return;
@@ -205,7 +130,7 @@ public sealed partial class BankProcess
     private void OnHello(int client, ToBank.Hello hello)
     {
         Presence presence = Of(client);
-        presence.HasSpoken = true;
+        _gate.Reported(client);
         if (presence.IsSoleNewLink && hello.Incarnation < presence.Incarnation)
         {
             ForgetIncarnation(client);
@@ -220,7 +145,7 @@ public sealed partial class BankProcess
         }
 
         Compare(client, Ledger.Find(client)?.PublicKey ?? default, hello.Endpoint, hello.Settled, hello.Checkpoint);
-        LeaveGatheringWhenHeard();
+        OpenGateIfDue();
     }
 
     private void AnnounceAddresses(int changed)
@@ -239,6 +164,7 @@ public sealed partial class BankProcess
                 account.PublicKey, Block.KeyChange.Digest(Ledger.LedgerId, key.Account, key.PublicKey), key.Signature))
         {
             _newKeys.Add(key);
+            _gate.WantWrite();
             foreach (BankInput.Join join in _waitingJoins.FindAll(join => join.Request.PublicKey == account.PublicKey))
             {
                 _waitingJoins.Remove(join);
@@ -253,7 +179,7 @@ public sealed partial class BankProcess
     private void OnBook(OperatorOrder? order)
     {
         bool isDue = order is null ? Ledger.Format < Block.BookkeepingFormat : Ledger.Check(order) == LedgerFault.None;
-        if (!IsComplete || !isDue)
+        if (!isDue || !TryBeginOrder())
         {
             return;
         }
@@ -263,6 +189,17 @@ public sealed partial class BankProcess
             ? null
             : _rules.Sign(order, _state.SignOrder ?? throw new InvariantException("the host can sign orders"));
         WantView(order is null ? "the ledger moves to format 3" : Wording.With(Ledger).Of(order));
+    }
+
+    /// <summary>Call it only for an order that would change the ledger: it ends the wait of an idle bank.</summary>
+    private bool TryBeginOrder()
+    {
+        if (Gate == GateState.Idle)
+        {
+            _gate.WantWrite();
+        }
+
+        return IsComplete;
     }
 
     private void WantView(BankInput.Join join)

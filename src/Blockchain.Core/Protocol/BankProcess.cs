@@ -61,6 +61,7 @@ public sealed partial class BankProcess
     private readonly BankLedger _rules;
     private readonly LedgerRecovery _recovery;
     private readonly FailureDetector _detector;
+    private readonly WriteGate _gate;
     private readonly List<BankOutput> _outputs = [];
     private readonly Queue<Block> _undurable = new();
     private readonly Dictionary<int, Presence> _clients = [];
@@ -68,6 +69,7 @@ public sealed partial class BankProcess
     private readonly HashSet<int> _payers = [];
     private long _nowMs;
     private long _nextSignMs;
+    private long _recoveredCount;
     private bool _signing;
     private bool _started;
 
@@ -82,23 +84,30 @@ public sealed partial class BankProcess
         _rules = new BankLedger(state.Ledger, ReadAny, rules);
         DurableCount = state.Ledger.Count;
         _balances = new DurableBalances(state.Ledger.Accounts);
-        Policy = state.Policy with { Deposit = state.Deposit };
         _recovery = new LedgerRecovery(state.Ledger, signatures, Emit, OnRecovered)
         {
-            IsExhaustive = Policy.AwaitsAllAccounts,
-            AcceptsViews = Policy.AwaitsAllAccounts,
+            InsistsOn = client => _gate!.InsistsOn(client),
+            AcceptsViews = state.Policy.AwaitsAllAccounts,
         };
+        _gate = new WriteGate(state, _detector, _recovery, _waitingJoins);
     }
 
     /// <summary>What the operator has decided.</summary>
-    public BankPolicy Policy { get; private set; }
+    public BankPolicy Policy => _gate.Policy;
 
     /// <summary>Where the bank stands.</summary>
-    public BankPhase Phase { get; private set; } = BankPhase.Gathering;
+    public BankPhase Phase => _gate.Phase;
+
+    /// <summary>Whether the bank may append, and if not, why.</summary>
+    public GateState Gate => _gate.State;
 
     /// <summary>Whether it takes requests, or only waits for a first client.</summary>
-    public bool IsReady => Phase == BankPhase.Serving
-        || (_started && Phase == BankPhase.Gathering && !HasCompany && Awaited.Count == 0);
+    public bool IsReady => Gate is GateState.Serving or GateState.Idle;
+
+    /// <summary>Whether the ledger is known to be an older copy, so its balances must not be shown as current.
+    /// </summary>
+    public bool IsOutdated => Gate is GateState.ExplicitRestore or GateState.Recovering
+        || DurableCount < _recoveredCount;
 
     /// <summary>Whether a view that this life has made is durable, and with it all that members held more.</summary>
     public bool IsComplete => Phase == BankPhase.Serving && Ledger.ViewIndex < DurableCount;
@@ -171,7 +180,7 @@ public sealed partial class BankProcess
                 OnPolicy(change.Policy);
                 break;
             case BankInput.OperatorWaiting:
-                _hasOperatorAsked = true;
+                _gate.WantWrite();
                 break;
             case BankInput.Book book:
                 OnBook(book.Order);
@@ -191,6 +200,7 @@ public sealed partial class BankProcess
     {
         _nowMs = Math.Max(_nowMs, tick.NowMs);
         _detector.Tick(_nowMs);
+        _gate.Tick(_nowMs);
         _rules.UnixMs = _recovery.UnixMs = Math.Max(0, tick.UnixMs);
         if (!_started)
         {

@@ -45,8 +45,8 @@ internal sealed class LedgerRecovery(
     private Checkpoint? _target;
     private Source? _source;
 
-    /// <summary>Whether the operator is waiting for a complete recovery, so no source is given up on.</summary>
-    public bool IsExhaustive { get; set; }
+    /// <summary>Whether the operator is waiting for a client's blocks, so it is not given up on.</summary>
+    public Func<int, bool> InsistsOn { get; init; } = static _ => false;
 
     /// <summary>Whether the ledger was put in place by an explicit restore.</summary>
     public bool AcceptsViews { get; init; }
@@ -135,7 +135,8 @@ internal sealed class LedgerRecovery(
     }
 
     private bool IsUseful(Source source) => source.Settled > ledger.Count
-        && (IsBehindCheckpoint || FailuresOf(source) < MaxFailures || (IsExhaustive && !source.IsExhausted));
+        && (IsBehindCheckpoint || FailuresOf(source) < MaxFailures
+            || (InsistsOn(source.Client) && !source.IsExhausted));
 
     private int FailuresOf(Source source) => _failures.GetValueOrDefault(source.Client);
 

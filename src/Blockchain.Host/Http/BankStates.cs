@@ -24,19 +24,28 @@ public static class BankStates
     public const string Alarm = "alarm";
 
     /// <summary>The state of a bank.</summary>
-    public static string Of(BankProcess bank) => bank switch
+    public static string Of(BankProcess bank) => bank.Gate switch
     {
-        { IsReady: true } => Serving,
-        { Phase: BankPhase.Alarmed } => Alarm,
-        { Phase: BankPhase.Restoring } => Recovering,
-        { Policy.AwaitsAllAccounts: true } => Awaiting,
+        GateState.Serving or GateState.Idle => Serving,
+        GateState.Alarm => Alarm,
+        GateState.Recovering => Recovering,
+        GateState.ExplicitRestore => Awaiting,
         _ => Starting,
+    };
+
+    /// <summary>Why a bank accepts no transfers; null if it does.</summary>
+    public static string? Reason(BankProcess bank) => bank.Gate switch
+    {
+        GateState.NewLedger => "the bank is creating a new ledger",
+        GateState.Restart => "the bank has restarted and is waiting for its members to reconnect",
+        GateState.PossibleCopy => "the bank is waiting for its members, in case its ledger is an older copy",
+        _ => Explain(Of(bank)),
     };
 
     /// <summary>Why a bank in this state accepts no transfers; null if it does, or for an unknown code.</summary>
     public static string? Explain(string? state) => state switch
     {
-        Starting => "the bank is hearing from its members whether it lost blocks",
+        Starting => "the bank has just started and is waiting for its members to reconnect",
         Awaiting => "the bank was restored from a backup and is waiting for every account to connect",
         Recovering => "the bank is recovering missing blocks from its clients",
         Alarm => "a client holds a checkpoint that contradicts the ledger; writes have stopped",

@@ -27,6 +27,10 @@ public interface IBankAdmin
     [Post(AdminRoutes.Release)]
     Task<ReleaseDto> ReleaseAsync(CancellationToken cancellationToken);
 
+    /// <summary>Stops waiting for one account after a restore.</summary>
+    [Post(AdminRoutes.ReleaseAccount)]
+    Task<ReleaseDto> ReleaseAccountAsync(string account, CancellationToken cancellationToken);
+
     /// <summary>Credits an account, at most once per idempotency key.</summary>
     [Post(AdminRoutes.Deposit)]
     Task<BookingDto> DepositAsync([Body] DepositBody deposit, CancellationToken cancellationToken);
@@ -67,6 +71,10 @@ public static class AdminRoutes
     /// <summary>POST.</summary>
     public const string Release = "/admin/release";
 
+    /// <summary>POST, with <c>?account=</c>. An older bank would ignore a parameter of <see cref="Release"/>, and
+    /// release every account.</summary>
+    public const string ReleaseAccount = "/admin/release-account";
+
     /// <summary>POST, with a <see cref="DepositBody"/>.</summary>
     public const string Deposit = "/admin/deposit";
 
@@ -89,7 +97,11 @@ public static class AdminRoutes
 /// <param name="Awaited">Accounts that a restored bank is waiting for.</param>
 public sealed record BankStatusDto(
     string State, string Version, long Blocks, int Epoch, string Deposit, bool AdmissionOpen, string? LockHolder,
-    string[] Awaited, AccountStatusDto[] Accounts, int Format);
+    string[] Awaited, AccountStatusDto[] Accounts, int Format)
+{
+    /// <summary>Why the bank accepts no transfers; null if it does.</summary>
+    public string? Reason { get; init; }
+}
 
 /// <summary>One account in <see cref="BankStatusDto"/>.</summary>
 /// <param name="Version">Its client's release; null if it has not connected since the bank started.</param>

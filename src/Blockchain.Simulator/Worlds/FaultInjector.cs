@@ -1,5 +1,3 @@
-using Blockchain.Core.Ledger;
-
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>Lets those faults happen that are events: one after the other, at times and places that the seed
@@ -24,12 +22,12 @@ internal sealed class FaultInjector
         _events.Allow(Fault.Join, Join);
         _events.Allow(Fault.Leave, Leave);
         _events.Allow(Fault.Evict, Evict);
-        _events.Allow(Fault.Backup, RestoreBackup);
+        Rollbacks rollbacks = new(world);
+        _events.Allow(Fault.Backup, rollbacks.PutBackCopy);
         _events.Allow(Fault.Liar, Lie);
-        _events.Allow(Fault.LyingFlush, LosePower);
-        Maintenance maintenance = new(world);
-        _events.Allow(Fault.Restore, maintenance.Restore);
-        _events.Allow(Fault.Rotate, maintenance.RotateKey);
+        _events.Allow(Fault.LyingFlush, rollbacks.LosePower);
+        _events.Allow(Fault.Restore, rollbacks.Restore);
+        _events.Allow(Fault.Rotate, new Maintenance(world).RotateKey);
     }
 
     private Prng Random => _world.Random;
@@ -197,115 +195,6 @@ internal sealed class FaultInjector
             _world.Note(client, "is evicted by the operator");
             _world.Bank.Evict(client.Id);
         }
-    }
-
-    /// <summary>The database is replaced by an old copy.</summary>
-    private void RestoreBackup()
-    {
-        BankDisk disk = _world.Bank.Disk;
-        IReadOnlyList<int> lonely = Random.PerMille(300) ? disk.CommitsWithoutMembers() : [];
-        IReadOnlyList<int> commits = lonely.Count > 0 ? lonely : disk.Commits;
-        int backup = commits.Count == 0 ? 0 : Random.Pick(commits);
-        if (CanFallBackTo(backup))
-        {
-            if (disk.MembersAt(backup).Count == 0)
-            {
-                _world.Coverage.Count(Happening.LonelyRollback);
-            }
-
-            _world.Note(null,
-                $"(the bank's machine is lost; a backup of {backup} of its {disk.Count} blocks takes its place)");
-            _world.Coverage.Count(Happening.Rollback);
-            disk.MayBeBackup = true;
-            FallBackTo(backup, "its machine is lost");
-        }
-    }
-
-    /// <summary>The bank's machine loses power, and with it commits since the last flush that did not lie.</summary>
-    private void LosePower()
-    {
-        BankDisk disk = _world.Bank.Disk;
-        int[] ends = [.. disk.Commits.Where(end => end >= disk.Safe)];
-        int kept = ends.Length == 0 ? 0 : Random.Pick(ends);
-        if (CanFallBackTo(kept))
-        {
-            _world.Note(null,
-                $"(the bank loses power; its disk had lied, and {kept} of {disk.Count} durable blocks are left)");
-            _world.Coverage.Count(Happening.LostCommit);
-            FallBackTo(kept, "it loses power");
-        }
-    }
-
-    /// <summary>
-    /// What is promised when the bank's ledger falls back: nothing is lost if a member of the view that it then ends in
-    /// comes back within the lease and holds everything, up to a checkpoint and after it what clients have signed; or,
-    /// when that view names nobody, if whoever comes first does. So that is when it is done, others come later, and
-    /// nothing else goes wrong until the bank has its ledger back.
-    /// </summary>
-    private bool CanFallBackTo(int count)
-    {
-        BankDisk disk = _world.Bank.Disk;
-        bool losesKey = disk.Read(count, disk.Count).Any(block => block is Block.KeyChange);
-        if (_world.Bank.Process is null || count >= disk.Count || losesKey || _world.Clients.Any(one => one.Away))
-        {
-            return false;
-        }
-
-        HashSet<int> members = [.. disk.MembersAt(count)];
-        return members.Count > 0
-            ? _world.Clients.Any(client => members.Contains(client.Id) && HoldsAll(client, disk))
-            : _world.Liar is null
-                && _world.Clients.Any(client => disk.KnowsAt(count, client.Key) && HoldsAll(client, disk));
-    }
-
-    private void FallBackTo(int count, string why)
-    {
-        if (_world.Bank.Disk.MembersAt(count).Count == 0)
-        {
-            KeepOthersAway();
-        }
-
-        _world.Checks.BankFallsBack();
-        _world.Bank.Kill(why);
-        _world.Bank.Disk.FallBackTo(count);
-        _world.BeCalm();
-        _world.Schedule.After(4 * _world.LeaseMs, () => _world.Plan.Calm = false);
-    }
-
-    private void KeepOthersAway()
-    {
-        BankDisk disk = _world.Bank.Disk;
-        foreach (SimulatedClient client in _world.Clients.Where(client => !HoldsAll(client, disk)))
-        {
-            client.Kill("it holds less than was lost, and is to come later");
-            client.Away = true;
-            _world.Schedule.After(2 * _world.LeaseMs, () =>
-            {
-                client.Away = false;
-                client.Start();
-            });
-        }
-    }
-
-    private bool HoldsAll(SimulatedClient client, BankDisk disk)
-    {
-        bool isThere = client.Process is not null && !client.Paused && !client.Leaving && client.Liar is null;
-        if (!isThere || client.Disk.Blocks < disk.Count)
-        {
-            return false;
-        }
-
-        long covered = client.Disk.Checkpoint?.Index + 1 ?? 0;
-        for (long index = covered; index < disk.Count; index++)
-        {
-            // What a checkpoint does not vouch for, a liar could put other requests of its own in place of.
-            if (disk[index] is not Block.Payment || _world.Liar is not null)
-            {
-                return false;
-            }
-        }
-
-        return covered > 0;
     }
 
     private void Lie() => _world.Liar?.Liar?.LieNow();

@@ -8,12 +8,26 @@ namespace Blockchain.Simulator.Worlds;
 internal static class FinalCheck
 {
     /// <summary>Whether everything has come to rest where it should.</summary>
-    public static bool IsDone(World world) => Obstacle(world) is null;
+    public static bool IsDone(World world) => world.Checks.Fork is { } fork
+        ? fork.Undetected is null && world.Bank.Process?.Ledger.Count == world.Bank.Disk.Count
+        : Obstacle(world) is null;
 
     /// <summary>Checks the end.</summary>
     /// <exception cref="ViolationException">Something is unfinished, unequal or out of order.</exception>
     public static void Run(World world)
     {
+        if (world.Checks.Fork is { } fork)
+        {
+            world.Coverage.Count(Happening.DetectedFork, fork.IsDetected ? 1 : 0);
+            if (fork.Undetected is { } client)
+            {
+                throw new ViolationException(
+                    "detection", $"the chain of client {client.Id} contradicts the bank's, and there was no alarm");
+            }
+
+            return;
+        }
+
         if (Obstacle(world) is { } obstacle)
         {
             SimulatedClient? outsider = world.Clients.FirstOrDefault(

@@ -172,6 +172,9 @@ public enum Happening
 
     /// <summary>Withdrawals, refunds and batch rows that were retried under their key and not paid again.</summary>
     RepeatedOperation,
+
+    /// <summary>Forks after a loss that could not be recovered, which ended in an alarm.</summary>
+    DetectedFork,
 }
 
 /// <summary>Counts of what happened.</summary>

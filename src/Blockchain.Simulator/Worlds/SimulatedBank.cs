@@ -255,16 +255,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     public void ChangeKey(NewKey key) => Step(new BankInput.ChangeKey(key));
 
     /// <summary>The operator gives an order, or with null only moves the ledger to format 3.</summary>
-    public void Book(OperatorOrder? order)
-    {
-        // Like a new client, an order would end the wait of an old copy that was put in place without 'restore'.
-        if (Disk.AwaitsAllAccounts || !world.Checks.BehindBackup)
-        {
-            Step(new BankInput.OperatorWaiting());
-        }
-
-        Step(new BankInput.Book(order));
-    }
+    public void Book(OperatorOrder? order) => Step(new BankInput.Book(order));
 
     private bool SignatureHolds(int client, SignedRequest request)
     {
@@ -349,6 +340,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
             return;
         }
 
+        world.Checks.Loss?.BeforeBankStep(Process.Ledger, input);
         IReadOnlyList<BankOutput> outputs;
         try
         {

@@ -66,7 +66,7 @@ internal sealed class SimulatedClient
     public bool Retired { get; set; }
 
     /// <summary>It does not start again before others have come.</summary>
-    public bool Away { get; set; }
+    public bool Away { get; private set; }
 
     /// <summary>It lies.</summary>
     public Liar? Liar { get; set; }
@@ -148,6 +148,19 @@ internal sealed class SimulatedClient
         Disk.LoseUnflushed(_world.Random, _world.Plan.Has(Fault.Torn), clockMoved, _world.Coverage);
 
         _world.Note(this, $"dies: {why}");
+    }
+
+    /// <summary>Ends a life, and starts no other until <see cref="SwitchOn"/>.</summary>
+    public void SwitchOff(string why)
+    {
+        Kill(why);
+        Away = true;
+    }
+
+    public void SwitchOn()
+    {
+        Away = false;
+        Start();
     }
 
     /// <summary>Stands still for so long.</summary>

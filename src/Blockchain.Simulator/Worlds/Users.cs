@@ -57,7 +57,7 @@ internal sealed class Users(World world)
                 Find(client, rejected.Id).Rejected = true;
                 world.Coverage.Count(Happening.RejectedTransfer);
                 break;
-            case ClientEvent.Settled settled:
+            case ClientEvent.Settled settled when world.Checks.Fork is null:
                 Settled(client, settled);
                 break;
         }
@@ -191,32 +191,26 @@ internal sealed class Users(World world)
             answer =>
             {
                 SimulatedBank bank = world.Bank;
-                if (bank.Process is not { } process || bank.Paused || world.Checks.BehindBackup)
+                if (bank.Process is not { } process || bank.Paused || process.IsOutdated)
                 {
                     return false;
                 }
 
                 long blocks = process.DurableCount;
-                Check(account, process.DurableBalance(account)?.Minor, blocks);
-                answer(() => Seen(new ReadOperation(invoked, world.Schedule.Now, blocks)));
+                bool isOrdered = world.Checks.BalanceRead(account, process.DurableBalance(account)?.Minor, blocks);
+                answer(() => Seen(new ReadOperation(invoked, world.Schedule.Now, blocks), isOrdered));
                 return true;
             },
             () => { });
     }
 
-    private void Check(int account, long? seen, long blocks)
+    private void Seen(ReadOperation read, bool isOrdered)
     {
-        ReplayCheck durable = world.Checks.Durable;
-        if (blocks == durable.Hashes.Count && seen != durable.Balance(account))
+        if (isOrdered)
         {
-            throw new ViolationException(
-                "read", $"account {account} shows {seen}, the durable ledger gives {durable.Balance(account)}");
+            _reads.Add(read);
         }
-    }
 
-    private void Seen(ReadOperation read)
-    {
-        _reads.Add(read);
         world.Coverage.Count(Happening.BalanceRead);
     }
 

@@ -146,7 +146,7 @@ internal sealed class World
         }
 
         _injector.Begin();
-        RunUntil(Random.Between(6_000L, 14_000L), () => false);
+        RunUntil(Random.Between(6_000L, 14_000L), () => Checks.Fork is not null);
         Heal();
         Settle();
         FinalCheck.Run(this);

@@ -14,7 +14,6 @@ internal sealed class WorldChecks(World world)
     private readonly List<Hash> _agreed = [];
     private ReplayCheck _ordered = new();
     private ReplayCheck _durable = new();
-    private bool _behindBackup;
 
     /// <summary>Hashes of the ledger that was ever durable: what every settled chain is a prefix of.</summary>
     public IReadOnlyList<Hash> Agreed => _agreed;
@@ -22,13 +21,22 @@ internal sealed class WorldChecks(World world)
     /// <summary>The replay of the durable ledger.</summary>
     public ReplayCheck Durable => _durable;
 
-    /// <summary>The bank has lost what a backup did not have, and has not got it back yet.</summary>
-    public bool BehindBackup => _behindBackup;
+    /// <summary>The loss that the bank has not recovered from yet; null if it has every block.</summary>
+    public LedgerLoss? Loss { get; private set; }
+
+    /// <summary>Set once the bank has forked after a loss that it could not recover. It replaces all other checks.
+    /// </summary>
+    public ForkCheck? Fork { get; private set; }
 
     /// <summary>The bank is about to start with what its disk has.</summary>
     public void BankStarts(BankDisk disk)
     {
-        if (!_behindBackup && disk.Count < _agreed.Count)
+        if (Fork is not null)
+        {
+            return;
+        }
+
+        if (Loss is null && disk.Count < _agreed.Count)
         {
             throw new ViolationException(
                 "durability", $"{_agreed.Count} blocks were durable, {disk.Count} are there after the restart");
@@ -46,12 +54,12 @@ internal sealed class WorldChecks(World world)
     }
 
     /// <summary>The bank's ledger is about to be replaced by a backup.</summary>
-    public void BankFallsBack() => _behindBackup = true;
+    public void BankFallsBack(LedgerLoss loss) => Loss = Loss is { MayFork: true } ? Loss : loss;
 
     /// <summary>The bank's disk has more.</summary>
     public void BankCommitted(BankDisk disk)
     {
-        for (int i = _durable.Hashes.Count; i < disk.Count; i++)
+        for (int i = _durable.Hashes.Count; i < disk.Count && Fork is null; i++)
         {
             _durable.Append(disk[i], i, null);
             if (i < _agreed.Count && _durable.Hashes[i] != _agreed[i])
@@ -66,12 +74,23 @@ internal sealed class WorldChecks(World world)
         }
 
         _durable.CheckConservation();
-        _behindBackup &= disk.Count < _agreed.Count;
+        Loss = disk.Count < _agreed.Count ? Loss : null;
     }
 
     /// <summary>The bank has made a step.</summary>
     public void AfterBankStep(SimulatedBank host, IReadOnlyList<BankOutput> outputs)
     {
+        if (Fork is null && Loss is { MayFork: true } && outputs.OfType<BankOutput.Persist>().Any(Contradicts))
+        {
+            Fork = new ForkCheck(world);
+        }
+
+        if (Fork is not null)
+        {
+            Fork.AfterBankStep(outputs);
+            return;
+        }
+
         foreach (BankOutput output in outputs)
         {
             if (output is BankOutput.Persist persist)
@@ -101,6 +120,12 @@ internal sealed class WorldChecks(World world)
     /// <summary>A client has made a step.</summary>
     public void AfterClientStep(SimulatedClient host, IReadOnlyList<ClientOutput> outputs)
     {
+        if (Fork is not null)
+        {
+            Fork.AfterClientStep(host, outputs);
+            return;
+        }
+
         ClientProcess client = host.Process!;
         long count = client.Ledger.Count;
         if (count > host.SettledSeen)
@@ -126,6 +151,28 @@ internal sealed class WorldChecks(World world)
             Suspicious(host, "it stopped");
         }
     }
+
+    /// <summary>Checks a balance that the bank gave out.</summary>
+    /// <returns>Whether the read must be linearizable. A bank cannot know that a copy is old unless it is told.
+    /// </returns>
+    public bool BalanceRead(int account, long? seen, long blocks)
+    {
+        if (Fork is not null || Loss is { IsExplicit: false } or { MayFork: true })
+        {
+            return false;
+        }
+
+        if (blocks == _durable.Hashes.Count && seen != _durable.Balance(account))
+        {
+            throw new ViolationException(
+                "read", $"account {account} shows {seen}, the durable ledger gives {_durable.Balance(account)}");
+        }
+
+        return true;
+    }
+
+    private bool Contradicts(BankOutput.Persist persist) => persist.Hashes
+        .Where((hash, i) => persist.From + i < _agreed.Count && hash != _agreed[(int)persist.From + i]).Any();
 
     /// <summary>What is settled was compared with what is durable at the bank before.</summary>
     private static void Accepted(SimulatedClient host, ClientProcess client, Transfer transfer)

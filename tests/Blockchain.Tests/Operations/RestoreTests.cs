@@ -45,16 +45,57 @@ public sealed class RestoreTests
         long? restored = (await site.RestoreAsync()).Blocks;
         await site.StartBankAsync();
         await site.StopBankAsync();
-        await site.StartBankAsync(options => options.Lease = TimeSpan.FromSeconds(1));
+        await site.StartBankAsync();
         await site.ClientAsync("bob");
         await site.StatusAsync(status => status.Awaited is ["alice"]);
-        await Task.Delay(1_200);
 
+        // WriteGateTests shows that this state has no timeout.
         BankStatusDto waiting = await site.StatusAsync();
         (waiting.State, waiting.Blocks).Should().Be((BankStates.Awaiting, restored!.Value));
         await site.MemberAsync("alice");
         (await site.BalancesAsync()).Should().Be("bob 13.00, alice 7.00");
         site.Bank.Service.Policy.AwaitsAllAccounts.Should().BeFalse();
+    }
+
+    [Theory]
+    [InlineData("deposit nobody 5")]
+    [InlineData("close bob")]
+    [InlineData("limit bob 0")]
+    public async Task An_order_that_changes_nothing_does_not_fork_a_copy(string command)
+    {
+        await using Site site = await LoseATransferAsync();
+        site.RestoreByCopying();
+        await site.StartBankAsync();
+        long blocks = (await site.StatusAsync()).Blocks;
+
+        (await Record.ExceptionAsync(() => site.AdminAsync(command.Split())) is null)
+            .Should().Be(command.StartsWith("limit", StringComparison.Ordinal));
+
+        (await site.Bank.Service.ReadAsync(bank => (bank.Gate, bank.Ledger.Count), default))
+            .Should().Be((GateState.Idle, blocks));
+        await site.MemberAsync("alice");
+        (await site.BalancesAsync()).Should().Be("bob 13.00, alice 7.00");
+    }
+
+    [Fact]
+    public async Task The_restored_option_waits_for_every_account_that_is_not_released()
+    {
+        await using Site site = await LoseATransferAsync();
+        site.RestoreByCopying();
+        await site.StartBankAsync(options => options.Restored = true);
+        (await site.StatusAsync()).Awaited.Should().Equal("bob", "alice");
+        using IBankApi api = Rest.Bank(site.Invitation!);
+        await api.Awaiting(bank => bank.GetAccountAsync(1, default)).Should().ThrowAsync<ApiException>()
+            .WithMessage("*not current*restored*");
+
+        ((ReleaseDto)(await site.AdminAsync("release", "bob")).Json).Skipped.Should().Equal("bob");
+        await site.StopBankAsync();
+        await site.StartBankAsync();
+
+        (await site.StatusAsync()).Awaited.Should().Equal("alice");
+        await site.MemberAsync("alice");
+        (await site.BalancesAsync()).Should().Be("bob 13.00, alice 7.00");
+        site.Bank.Service.Policy.ReleasedAccounts.Should().BeEmpty();
     }
 
     [Fact]

@@ -1,0 +1,84 @@
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Simulator.Worlds;
+
+/// <summary>What rule 14 guarantees for one loss of durable blocks: recovery if a client that holds them is heard in
+/// time, and otherwise detection (<see cref="ForkCheck"/>).</summary>
+internal sealed class LedgerLoss
+{
+    private readonly SimulatedClient[] _holders;
+    private bool _dependsOnFirstCaller;
+
+    private LedgerLoss(IEnumerable<SimulatedClient> holders)
+    {
+        _holders = [.. holders];
+        MayFork = _holders.Length == 0;
+    }
+
+    /// <summary>Whether the bank was told that its ledger is a backup.</summary>
+    public bool IsExplicit { get; private init; }
+
+    /// <summary>Whether the conditions for recovery have not been met.</summary>
+    public bool MayFork { get; private set; }
+
+    /// <summary>A copy that was put in place silently. A member of its last view must be running and hold everything.
+    /// If that view is empty, the first caller must hold everything.</summary>
+    /// <param name="kept">How many blocks of the disk the copy has.</param>
+    public static LedgerLoss OfCopy(World world, int kept)
+    {
+        BankDisk disk = world.Bank.Disk;
+        IReadOnlyList<int> members = disk.MembersAt(kept);
+        bool losesKey = disk.Read(kept, disk.Count).Any(block => block is Block.KeyChange);
+        return new LedgerLoss(world.Clients.Where(client => !losesKey && HoldsAll(world, client) && (members.Count > 0
+            ? members.Contains(client.Id) && client is { Process: not null, Paused: false, Leaving: false }
+            : world.Liar is null && !client.Leaving && disk.KnowsAt(kept, client.Key))))
+        {
+            _dependsOnFirstCaller = members.Count == 0,
+        };
+    }
+
+    /// <summary>An explicit restore. Some open account must hold every block, and one that the backup knows must hold a
+    /// checkpoint that covers the accounts and keys that the backup lacks.</summary>
+    public static LedgerLoss OfRestore(World world, int kept)
+    {
+        BankDisk disk = world.Bank.Disk;
+        IReadOnlyList<Block> blocks = disk.Read(0, disk.Count);
+        int accounts = blocks.Take(kept).Count(block => block is Block.Open);
+        int last = Enumerable.Range(0, disk.Count).LastOrDefault(i => disk[i] is Block.Open or Block.KeyChange);
+        SimulatedClient[] open = [.. world.Clients.Where(client => !blocks.Any(
+            block => block is OperatorBlock { Order: OperatorOrder.Close close } && close.Account == client.Id))];
+        bool isCovered = open.Any(one => one.Id <= accounts
+            && (last < kept || (one.Disk.Checkpoint is { Index: var at } && at >= last && at < one.Disk.Blocks)));
+        return new LedgerLoss(open.Where(client => isCovered && client.Disk.Blocks == disk.Count))
+        {
+            IsExplicit = true,
+        };
+    }
+
+    /// <summary>Takes note of who reaches the bank first. An order that the ledger refuses excuses nothing.</summary>
+    public void BeforeBankStep(LedgerState ledger, BankInput input)
+    {
+        if (_dependsOnFirstCaller)
+        {
+            bool isHolder = input is BankInput.Received { Message: ToBank.Hello, Client: var client }
+                && _holders.Any(holder => holder.Id == client);
+            MayFork |= input switch
+            {
+                BankInput.Received { Message: ToBank.Hello } => !isHolder,
+                BankInput.Join join => _holders.All(holder => holder.Key != join.Request.PublicKey),
+                BankInput.Book { Order: { } order } => ledger.Check(order) == LedgerFault.None,
+                BankInput.Book => ledger.Format < Block.BookkeepingFormat,
+                _ => input is BankInput.ChangeKey,
+            };
+            _dependsOnFirstCaller = !isHolder;
+        }
+    }
+
+    // A Byzantine client could replace what no checkpoint covers with other requests of its own.
+    private static bool HoldsAll(World world, SimulatedClient client) =>
+        client.Liar is null && client.Disk.Blocks >= world.Bank.Disk.Count && client.Disk.Checkpoint is { } checkpoint
+        && world.Bank.Disk.Read(checkpoint.Index + 1, int.MaxValue)
+            .All(block => block is Block.Payment && world.Liar is null);
+}

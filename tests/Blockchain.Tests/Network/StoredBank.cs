@@ -1,0 +1,76 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Tests.Network;
+
+/// <summary>A bank that starts on a ledger with the accounts alice and bob. The test plays the clients.</summary>
+internal sealed class StoredBank
+{
+    /// <summary>The time of the stored blocks.</summary>
+    public const long StoredMs = 1_700_000_000_000;
+
+    private static readonly PublicKey Key = TestSignatures.KeyOf("bank");
+    private long _nowMs;
+
+    public BankProcess Process { get; private set; } = null!;
+
+    public List<BankEvent> Events { get; } = [];
+
+    /// <summary>The bank's wall clock.</summary>
+    public long WallMs { get; set; } = StoredMs;
+
+    /// <param name="isEmpty">Whether the last view has no members.</param>
+    /// <param name="closed">An account that is closed; 0 for none.</param>
+    public void Start(bool isEmpty = false, bool isCopy = true, bool isRestore = false, int closed = 0)
+    {
+        LedgerState ledger = new();
+        BankLedger rules = new(ledger, _ => null!) { UnixMs = StoredMs };
+        rules.ChangeView([], [], [], Key, StoredMs);
+        NewAccount[] accounts =
+            [.. "alice bob".Split().Select(name => new NewAccount(name, TestSignatures.KeyOf(name), default))];
+        rules.ChangeView([], [], accounts, Key, StoredMs);
+        rules.Upgrade();
+        OperatorBlock? order = closed == 0 ? null : rules.Sign(new OperatorOrder.Close(closed), Sign);
+        rules.ChangeView(isEmpty ? [] : [1, 2], [], [], Key, StoredMs, order);
+        BankState state = new(ledger, Key, default, 3_000, _ => null!, isCopy)
+        {
+            Policy = BankPolicy.Default with { AwaitsAllAccounts = isRestore },
+            SignOrder = Sign,
+        };
+        Process = new BankProcess(state, new TestSignatures());
+        Step(new BankInput.Tick(_nowMs, WallMs));
+    }
+
+    /// <summary>One step, with a disk that answers at once.</summary>
+    public void Step(BankInput input)
+    {
+        BankOutput[] outputs = [.. Process.Step(input)];
+        Events.AddRange(outputs.OfType<BankOutput.Tell>().Select(tell => tell.Event));
+        if (outputs.Any(output => output is BankOutput.Persist))
+        {
+            Step(new BankInput.Persisted(Process.Ledger.Count - 1));
+        }
+    }
+
+    public void Wait(long ms)
+    {
+        for (long end = _nowMs + ms; _nowMs < end;)
+        {
+            Step(new BankInput.Tick(_nowMs += 100, WallMs += 100));
+        }
+    }
+
+    public void Hello(int client, int extraBlocks = 0, Checkpoint? checkpoint = null)
+    {
+        Step(new BankInput.Connected(client));
+        Step(new BankInput.Received(client, new ToBank.Hello(1, "", Process.Ledger.Count + extraBlocks, checkpoint)));
+    }
+
+    /// <summary>The bank's signature on a hash that this ledger does not have.</summary>
+    public Checkpoint Checkpoint(long index) =>
+        new(index, Hash.Empty, Sign(Core.Ledger.Checkpoint.Digest(Process.Ledger.LedgerId, index, Hash.Empty)));
+
+    private static Signature Sign(Hash digest) => TestSignatures.Sign(Key, digest);
+}
