@@ -23,6 +23,7 @@ internal static class AdminCommands
         new("release", "[NAME]", "", "After a restore, stops waiting for one account, or for all.",
             static line => line.Words.Count <= 1 ? Release(line.Words.SingleOrDefault()) : null),
         .. BookingCommands.All,
+        .. ClockCommands.All,
     ];
 
     private static AdminAction Evict(string name) => async (bank, cancel) =>
@@ -82,6 +83,7 @@ internal static class AdminCommands
             $"admission  {(status.AdmissionOpen ? "open" : "closed")}, opening deposit {status.Deposit}",
             $"lock       {(status.LockHolder is { } holder ? $"held by {holder}" : "free")}",
             $"awaited    {string.Join(", ", status.Awaited.DefaultIfEmpty("none"))}",
+            .. (status.ClockWarnings ?? []).Select(warning => $"warning    {warning}"),
             "",
             .. table.Lines(),
         ]);

@@ -12,6 +12,7 @@ namespace Blockchain.Bank.Admin;
 internal sealed class BankAdmin(BankService service) : IBankAdmin
 {
     private readonly Bookkeeper _books = new(service, Find);
+    private readonly Timekeeper _time = new(service);
 
     /// <inheritdoc/>
     public Task<BankStatusDto> GetStatusAsync(CancellationToken cancellationToken) =>
@@ -99,6 +100,14 @@ internal sealed class BankAdmin(BankService service) : IBankAdmin
     /// <inheritdoc/>
     public Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancellationToken) =>
         _books.UpgradeAsync(confirm, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<FinalizedDto> FinalizeAsync(string date, CancellationToken cancellationToken) =>
+        _time.FinalizeAsync(date, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<ConfirmedTimeDto> ConfirmDateAsync(string date, CancellationToken cancellationToken) =>
+        _time.ConfirmAsync(date, cancellationToken);
 
     private static Account Find(BankProcess bank, string account)
     {

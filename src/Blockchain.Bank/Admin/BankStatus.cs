@@ -40,6 +40,7 @@ internal static class BankStatus
             [.. bank.Ledger.Accounts.Take(bank.DurableAccounts).Select(DescribeAccount)], bank.Ledger.Format)
         {
             Reason = BankStates.Reason(bank),
+            ClockWarnings = [.. bank.ClockWarnings],
         };
 
         // A member that cannot answer is taken to hold the lock when it heads another member's queue.

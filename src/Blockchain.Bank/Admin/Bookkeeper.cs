@@ -11,13 +11,12 @@ using Microsoft.AspNetCore.Http;
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Records the operator's orders in the chain. An order is booked only on a fully recovered ledger and
-/// acknowledged only when it is on disk, so a keyed deposit counts once across crashes, restores and failovers. An
-/// order that is refused or changes nothing writes nothing.</summary>
+/// acknowledged only when it is on disk, so a keyed deposit counts once across crashes, restores and failovers.
+/// </summary>
 /// <param name="find">Finds an account by name or number.</param>
 internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, Account> find)
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
+    private readonly OrderRunner _orders = new(service);
 
     public Task<BookingDto> DepositAsync(DepositBody body, CancellationToken cancel)
     {
@@ -25,7 +24,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         ThrowIfInvalid(FieldText.ParseAmount(body.Amount, out Money amount)
             ?? FieldText.CheckMemo(memo) ?? FieldText.CheckKey(body.Key));
         TransferId id = new(BinaryPrimitives.ReadUInt128BigEndian(Guid.CreateVersion7().ToByteArray(bigEndian: true)));
-        return RunAsync(Deposit, cancel);
+        return _orders.RunAsync(Deposit, cancel);
 
         BookingDto? Deposit(BankProcess bank)
         {
@@ -40,7 +39,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             bank.Ledger.TryFind(first.Id, out long index, out _);
             return (first.To, first.Amount, first.Memo) == (account.Id, amount, memo)
                 ? Unchanged(account) with { Block = index, Txid = first.Id.ToString() }
-                : throw Conflict(
+                : throw OrderRunner.Conflict(
                     "payment-key-used",
                     $"the idempotency key {order.Key} belongs to another deposit (block {index}: "
                         + $"{Wording.With(bank.Ledger).Of(first)}, memo \"{first.Memo}\"). Choose another key.");
@@ -50,25 +49,25 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
     public Task<BookingDto> SetLimitAsync(LimitBody body, CancellationToken cancel)
     {
         ThrowIfInvalid(FieldText.ParseAmount(body.Amount, out Money limit, allowZero: true));
-        return RunAsync(
+        return _orders.RunAsync(
             bank => find(bank, body.Account) is var account && account.CreditLimit == limit && !account.IsClosed
                 ? Unchanged(account)
                 : Book(bank, new OperatorOrder.Limit(account.Id, limit), body.Confirm),
             cancel);
     }
 
-    public Task<BookingDto> CloseAsync(CloseBody body, CancellationToken cancel) => RunAsync(
+    public Task<BookingDto> CloseAsync(CloseBody body, CancellationToken cancel) => _orders.RunAsync(
         bank => find(bank, body.Account) is var account && account.IsClosed
             ? Unchanged(account)
             : Book(bank, new OperatorOrder.Close(account.Id), body.Confirm),
         cancel);
 
-    public Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancel) => RunAsync(
+    public Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancel) => _orders.RunAsync(
         bank =>
         {
             RequireConfirmation(bank, confirm);
             bool isDue = bank.Ledger.Format < Block.BookkeepingFormat;
-            return !isDue || TryAppend(bank, new BankInput.Book(Order: null))
+            return !isDue || _orders.TryAppend(bank, new BankInput.Book(Order: null))
                 ? new UpgradeDto(bank.Ledger.Format, isDue)
                 : null;
         },
@@ -83,7 +82,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         IEnumerable<int> older = bank.Ledger.Accounts.Select(each => each.Id).Except(bank.Policy.UpgradedAccounts);
         if (bank.Ledger.Format < Block.BookkeepingFormat && !isConfirmed && older.Any())
         {
-            throw Conflict(
+            throw OrderRunner.Conflict(
                 "confirmation-required",
                 "this moves the ledger to format 3, which clients before 0.4.0 cannot read. Last seen with an older "
                     + $"client: {string.Join(", ", BankStatus.Names(bank, older))}. Upgrade and start those clients "
@@ -99,7 +98,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         if (ledger.KeyedDeposits.FirstOrDefault(each => (each.To, each.Amount) == (order.Account, order.Amount)
             && KeyForms.Similar(each.PaymentKey) == form) is { } first)
         {
-            throw Conflict(
+            throw OrderRunner.Conflict(
                 "key-lookalike",
                 $"'{order.Key}' seems to be deposited already as '{first.PaymentKey}'. Use that key, or a clearly "
                     + "different one to deposit again.");
@@ -114,76 +113,24 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         }
     }
 
-    private static ApiException Conflict(string type, string message) =>
-        new(StatusCodes.Status409Conflict, ProblemTypes.Prefix + type, "The order is refused", message);
-
     private BookingDto? Book(BankProcess bank, OperatorOrder order, bool isConfirmed)
     {
         Account account = bank.Ledger.Find(order.Account)!;
         if (bank.Ledger.Check(order) is var fault and not LedgerFault.None)
         {
-            throw Conflict("refused", account.IsClosed
+            throw OrderRunner.Conflict("refused", account.IsClosed
                 ? $"the account of {account.Name} is closed."
                 : $"{fault.Describe()}; {account.Name} has {account.Balance}.");
         }
 
         RequireConfirmation(bank, isConfirmed);
         long index = bank.Ledger.Count;
-        if (!TryAppend(bank, new BankInput.Book(order)))
+        if (!_orders.TryAppend(bank, new BankInput.Book(order)))
         {
             return null;
         }
 
         service.Log.AdminCommand("book", Wording.With(bank.Ledger).Of(order));
         return Unchanged(account) with { Changed = true, Block = index };
-    }
-
-    /// <returns>False if the bank was idle. It then gives its clients time to reconnect.</returns>
-    private bool TryAppend(BankProcess bank, BankInput order)
-    {
-        bool isComplete = bank.IsComplete;
-        service.Step(order);
-        return isComplete;
-    }
-
-    /// <summary>Runs a change on the event loop as soon as the bank can decide it, and waits for the disk.</summary>
-    /// <param name="change">Returns null to be run again later.</param>
-    private async Task<T> RunAsync<T>(Func<BankProcess, T?> change, CancellationToken cancel)
-        where T : class
-    {
-        long started = service.Time.GetTimestamp();
-        long count = 0;
-        T? result;
-        while ((result = await service.ReadAsync(TryChange, cancel)) is null)
-        {
-            await Task.Delay(PollInterval, service.Time, cancel);
-        }
-
-        while (await service.ReadAsync(bank => bank.DurableCount < count, cancel))
-        {
-            await Task.Delay(PollInterval, service.Time, cancel);
-        }
-
-        return result;
-
-        T? TryChange(BankProcess bank)
-        {
-            if ((bank.IsComplete || bank.Gate == GateState.Idle) && !cancel.IsCancellationRequested)
-            {
-                T? changed = change(bank);
-                count = bank.Ledger.Count;
-                return changed;
-            }
-
-            if (bank.Phase == BankPhase.Alarmed || service.Time.GetElapsedTime(started) > Timeout)
-            {
-                throw Conflict(
-                    "not-ready",
-                    $"the bank is not accepting changes: {BankStates.Reason(bank) ?? "it is busy"}. "
-                        + "Nothing was changed.");
-            }
-
-            return null;
-        }
     }
 }

@@ -40,6 +40,9 @@ internal sealed partial class BankLog(ILogger logger)
             case BankEvent.Stalled stalled:
                 MemberStalled(names.Client(stalled.Client), stalled.Epoch);
                 break;
+            case BankEvent.ClockWarning warning:
+                ClockInDoubt(warning.Explanation);
+                break;
             case BankEvent.Alarm { Evidence: var evidence } alarm:
                 ForkDetected(
                     names.Giver(alarm.Client), evidence.Proof?.Index ?? evidence.Index, evidence.Other,
@@ -89,4 +92,7 @@ internal sealed partial class BankLog(ILogger logger)
 
     [LoggerMessage(1012, LogLevel.Warning, "refused an admin request from {Caller}: wrong or missing token")]
     public partial void AdminDenied(string? caller);
+
+    [LoggerMessage(1015, LogLevel.Warning, "{Explanation}")]
+    private partial void ClockInDoubt(string explanation);
 }

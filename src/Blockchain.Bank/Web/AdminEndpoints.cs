@@ -51,6 +51,10 @@ internal static class AdminEndpoints
             .WithSummary("Closes an account whose balance is zero.");
         routes.MapPost(AdminRoutes.Upgrade, admin.UpgradeAsync).WithName("upgradeLedger")
             .WithSummary("Moves the ledger to format 3.");
+        routes.MapPost(AdminRoutes.Finalize, admin.FinalizeAsync).WithName("finalizePeriod")
+            .WithSummary("Makes statements final up to a past day.");
+        routes.MapPost(AdminRoutes.ConfirmDate, admin.ConfirmDateAsync).WithName("confirmDate")
+            .WithSummary("Confirms a clock that the bank doubts.");
         app.MapPost(BankRoutes.Upgrade, UpgradeForClientAsync).AddEndpointFilter(RunAsync).WithName("requestUpgrade")
             .WithSummary("Moves the ledger to format 3, unless that would lock out older clients.")
             .Produces(204).ProducesProblem(403).ProducesProblem(409).ProducesProblem(503);

@@ -85,6 +85,7 @@ internal static class EventEndpoints
         BankEvent.Awaiting awaiting => Item("awaiting", ("accounts", awaiting.Accounts)),
         BankEvent.Unheard unheard => Item("unheard", ("accounts", unheard.Accounts)),
         BankEvent.Stalled stalled => Item("stalled", ("client", stalled.Client), ("epoch", stalled.Epoch)),
+        BankEvent.ClockWarning warning => Item("clock", ("explanation", warning.Explanation)),
         BankEvent.Alarm alarm => Item("alarm", ("client", alarm.Client), ("explanation", alarm.Evidence.Explanation)),
         _ => throw new InvariantException("the events of the bank are closed"),
     };

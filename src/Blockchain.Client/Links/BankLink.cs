@@ -29,6 +29,7 @@ internal sealed partial class BankLink(
     // from a backup counts on it (rule 14): it goes by what members say that they hold, and one that then settled more
     // would know of blocks that the bank has given up.
     private LinkConnection? _heard;
+    private ClockReports? _clock;
 
     /// <summary>Whether the link is up.</summary>
     public bool IsUp => _isUp;
@@ -39,7 +40,15 @@ internal sealed partial class BankLink(
 
     /// <summary>Sends a message with the next <see cref="Flush"/>; dropped when the link is down, and said again by the
     /// process when it is up. On the loop only.</summary>
-    public void Send(ToBank message) => _heard?.Post(MessageCodec.Encode(message));
+    public void Send(ToBank message)
+    {
+        if (_clock?.Before(message) is { } report)
+        {
+            _heard?.Post(MessageCodec.Encode(report));
+        }
+
+        _heard?.Post(MessageCodec.Encode(message));
+    }
 
     /// <summary>Writes what was sent. On the loop only.</summary>
     public void Flush() => _heard?.Flush();
@@ -183,6 +192,7 @@ internal sealed partial class BankLink(
     private ClientInput Hear(LinkConnection? connection, ClientInput input)
     {
         _heard = connection;
+        _clock = input is ClientInput.BankConnected up ? new ClockReports(up.Version, time) : null;
         return input;
     }
 

@@ -57,7 +57,8 @@ internal sealed partial class ClientService
                 peers.Keep(connect.Peers, _process.Ledger);
                 break;
             case ClientOutput.Join join:
-                _ = Task.Run(() => CallAsync(() => JoinAsync(join.Request, stoppingToken)), CancellationToken.None);
+                JoinRequest request = join.Request with { UnixMs = time.GetUtcNow().ToUnixTimeMilliseconds() };
+                _ = Task.Run(() => CallAsync(() => JoinAsync(request, stoppingToken)), CancellationToken.None);
                 break;
             case ClientOutput.Fetch fetch:
                 PublicKey source = _process.Ledger.Find(fetch.Source)?.PublicKey ?? default;

@@ -6,12 +6,26 @@ namespace Blockchain.Core.Ledger;
 /// </summary>
 public sealed class BookingIndex
 {
+    /// <summary>How far two clocks may differ and still agree.</summary>
+    public const long ClockToleranceMs = 5 * 60_000;
+
     private const int SegmentBlocks = 1_024;
+    private const long DayMs = 86_400_000;
+    private readonly List<long> _firstOfEachDay = [];
     private readonly List<Segment> _segments = [];
     private readonly List<BookingTimes.Gap> _gaps = [];
 
     /// <summary>The bank's latest time in the chain. No later block is booked before it.</summary>
     public long LatestMs { get; private set; }
+
+    /// <summary>The latest payer's clock among the transfers that no bank time follows yet; 0 for none.</summary>
+    public long LatestPayerMs { get; private set; }
+
+    /// <summary>Whether a period is over and the chain has a bank time after it. A time in the future does not count:
+    /// it came from a wrong clock, and entries of the period may be booked under it.</summary>
+    /// <param name="untilMs">The end of the period, exclusive: midnight in UTC.</param>
+    public bool IsFinal(long untilMs, long nowMs) =>
+        nowMs >= untilMs && _firstOfEachDay.Exists(time => time >= untilMs && time <= nowMs + ClockToleranceMs);
 
     /// <summary>A snapshot that gives the booking time of each block so far.</summary>
     public BookingTimes Times() => new([.. _gaps]);
@@ -52,7 +66,12 @@ public sealed class BookingIndex
         bool inGap = _gaps is [.., { End: long.MaxValue }];
         if (block.BookedMs is { } booked && booked >= LatestMs)
         {
-            LatestMs = booked;
+            if (_firstOfEachDay.Count == 0 || booked / DayMs > LatestMs / DayMs)
+            {
+                _firstOfEachDay.Add(booked);
+            }
+
+            (LatestMs, LatestPayerMs) = (booked, 0);
             if (inGap)
             {
                 CloseGap(index);
@@ -63,6 +82,7 @@ public sealed class BookingIndex
             _gaps.Add(new BookingTimes.Gap(index, long.MaxValue, LatestMs, long.MaxValue));
         }
 
+        LatestPayerMs = block.BookedMs is null ? Math.Max(LatestPayerMs, block.UnixMs) : LatestPayerMs;
         long time = Math.Max(block.BookedMs ?? block.UnixMs, LatestMs);
         Segment last = _segments[^1];
         (last.MinMs, last.MaxMs) = (Math.Min(last.MinMs, time), Math.Max(last.MaxMs, time));

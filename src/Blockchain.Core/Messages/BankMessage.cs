@@ -36,6 +36,13 @@ public abstract record ToBank
     /// <summary>"I am leaving."</summary>
     public sealed record Leave : ToBank;
 
+    /// <summary>The client's wall clock, against which the bank checks its own (rule 17).</summary>
+    public sealed record WallClock(long UnixMs) : ToBank
+    {
+        /// <summary>The first <see cref="ProgramVersion.Protocol"/> that has this message.</summary>
+        public const int SinceProtocol = 4;
+    }
+
     /// <summary>The answer to the <see cref="FromBank.Query"/> with the same id.</summary>
     public abstract record Answer(long Id) : ToBank;
 
@@ -124,6 +131,9 @@ public sealed record JoinRequest(
 {
     /// <summary>What the client supports.</summary>
     public ProgramVersion Version { get; init; } = ProgramVersion.Current;
+
+    /// <summary>The client's wall clock, if it gave one. A new client has no link to report it on.</summary>
+    public long? UnixMs { get; init; }
 
     /// <summary>Whether it was made later than another of the same client.</summary>
     public bool IsLaterThan(long incarnation, long attempt) =>

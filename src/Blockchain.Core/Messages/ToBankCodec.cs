@@ -13,6 +13,7 @@ internal static class ToBankCodec
     private const byte LeaveKind = 20;
     private const byte BlocksKind = 21;
     private const byte LockStateKind = 22;
+    private const byte WallClockKind = 23;
 
     private delegate T ReadItem<T>(ref CanonicalReader reader);
 
@@ -59,6 +60,10 @@ internal static class ToBankCodec
                 writer.U32(state.FirstInQueue);
                 WriteList(writer, state.WaitingFor, static (to, member) => to.U32(member));
                 break;
+            case ToBank.WallClock clock:
+                writer.U8(WallClockKind);
+                writer.U64(clock.UnixMs);
+                break;
             default:
                 throw new InvariantException($"{message.GetType().Name} has no number");
         }
@@ -84,6 +89,7 @@ internal static class ToBankCodec
             LockStateKind => new ToBank.LockState(
                 reader.U64(), MessageFields.ReadFlag(ref reader), reader.U32(),
                 ReadList(ref reader, Limits.Members, static (ref at) => at.U32())),
+            WallClockKind => new ToBank.WallClock(reader.U64()),
             _ => throw new FormatFaultException($"{kind} is not a known kind of message to the bank"),
         };
     }

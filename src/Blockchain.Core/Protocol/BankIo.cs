@@ -13,7 +13,7 @@ public abstract record BankInput
 
     /// <summary>Time has passed. Hosts send one several times a second.</summary>
     /// <param name="NowMs">Milliseconds on a clock that never goes back.</param>
-    /// <param name="UnixMs">Wall clock, for the blocks that the bank makes; nothing is decided by it.</param>
+    /// <param name="UnixMs">Wall clock, for booking times only.</param>
     public sealed record Tick(long NowMs, long UnixMs) : BankInput;
 
     /// <summary>A client wants to be a member; the host has checked that it holds the key.</summary>
@@ -69,6 +69,13 @@ public abstract record BankInput
 
     /// <summary>Makes an idle bank stop waiting for a first client, without an order.</summary>
     public sealed record OperatorWaiting : BankInput;
+
+    /// <summary>Makes a view in order to record the bank's time, under the same conditions as <see cref="Book"/>.
+    /// </summary>
+    public sealed record RecordTime : BankInput;
+
+    /// <summary>The operator vouches that this time has been reached.</summary>
+    public sealed record ConfirmClock(long UnixMs) : BankInput;
 }
 
 /// <summary>Everything a <see cref="BankProcess"/> can want of its host. Closed.</summary>
@@ -147,4 +154,7 @@ public abstract record BankEvent
 
     /// <summary>A member is making no progress installing a view, and is kept out until it has caught up.</summary>
     public sealed record Stalled(int Client, int Epoch) : BankEvent;
+
+    /// <summary>The bank's clock disagrees with the ledger or with a client.</summary>
+    public sealed record ClockWarning(string Explanation) : BankEvent;
 }

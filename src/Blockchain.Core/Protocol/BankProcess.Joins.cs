@@ -43,6 +43,11 @@ public sealed partial class BankProcess
         }
 
         Account? owner = Ledger.FindOwner(join.Request.PublicKey);
+        if (join.Request.UnixMs is { } clientMs)
+        {
+            _clock.Report(owner?.Id ?? LedgerRecovery.UnknownClient, clientMs);
+        }
+
         if (owner is { } account)
         {
             Presence presence = Of(account.Id);

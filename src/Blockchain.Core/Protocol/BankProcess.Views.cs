@@ -185,21 +185,30 @@ public sealed partial class BankProcess
         }
 
         _rules.Upgrade();
+        _rules.UnixMs = _clock.UnixMs;
         _order = order is null
             ? null
             : _rules.Sign(order, _state.SignOrder ?? throw new InvariantException("the host can sign orders"));
         WantView(order is null ? "the ledger moves to format 3" : Wording.With(Ledger).Of(order));
     }
 
+    private void OnRecordTime()
+    {
+        if (TryBeginOrder())
+        {
+            WantView("the operator finalized a period");
+        }
+    }
+
     /// <summary>Call it only for an order that would change the ledger: it ends the wait of an idle bank.</summary>
     private bool TryBeginOrder()
     {
-        if (Gate == GateState.Idle)
+        if (Gate == GateState.Idle && !_clock.IsUnconfirmed)
         {
             _gate.WantWrite();
         }
 
-        return IsComplete;
+        return IsComplete && !_clock.IsUnconfirmed;
     }
 
     private void WantView(BankInput.Join join)
@@ -294,7 +303,7 @@ public sealed partial class BankProcess
     {
         long from = Ledger.Count;
         (IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes) =
-            _rules.ChangeView(members, keys, opened, _state.BankKey, _rules.UnixMs, _order);
+            _rules.ChangeView(members, keys, opened, _state.BankKey, _clock.UnixMs, _order);
         _order = null;
         Persist(from, blocks, hashes);
         _causeOfLast = cause;

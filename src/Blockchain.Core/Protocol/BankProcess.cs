@@ -62,6 +62,7 @@ public sealed partial class BankProcess
     private readonly LedgerRecovery _recovery;
     private readonly FailureDetector _detector;
     private readonly WriteGate _gate;
+    private readonly BookingClock _clock;
     private readonly List<BankOutput> _outputs = [];
     private readonly Queue<Block> _undurable = new();
     private readonly Dictionary<int, Presence> _clients = [];
@@ -90,6 +91,7 @@ public sealed partial class BankProcess
             AcceptsViews = state.Policy.AwaitsAllAccounts,
         };
         _gate = new WriteGate(state, _detector, _recovery, _waitingJoins);
+        _clock = new BookingClock(state.Ledger, _detector.IsConnected);
     }
 
     /// <summary>What the operator has decided.</summary>
@@ -108,6 +110,15 @@ public sealed partial class BankProcess
     /// </summary>
     public bool IsOutdated => Gate is GateState.ExplicitRestore or GateState.Recovering
         || DurableCount < _recoveredCount;
+
+    /// <summary>The time that the bank would book now. It is behind the wall clock while that is in doubt.</summary>
+    public long BookingMs => _clock.UnixMs;
+
+    /// <summary>Whether the operator's orders are refused until somebody confirms the bank's clock.</summary>
+    public bool IsClockUnconfirmed => _clock.IsUnconfirmed;
+
+    /// <summary>What is wrong with the clocks of the bank and its clients.</summary>
+    public IEnumerable<string> ClockWarnings => _clock.Warnings(Wording.With(Ledger)).Select(warning => warning.Text);
 
     /// <summary>Whether a view that this life has made is durable, and with it all that members held more.</summary>
     public bool IsComplete => Phase == BankPhase.Serving && Ledger.ViewIndex < DurableCount;
@@ -185,6 +196,12 @@ public sealed partial class BankProcess
             case BankInput.Book book:
                 OnBook(book.Order);
                 break;
+            case BankInput.RecordTime:
+                OnRecordTime();
+                break;
+            case BankInput.ConfirmClock confirmed:
+                _clock.Confirm(confirmed.UnixMs);
+                break;
             case BankInput.Evict evict:
                 RemoveMember(evict.Client, "evicted by the operator");
                 break;
@@ -201,7 +218,8 @@ public sealed partial class BankProcess
         _nowMs = Math.Max(_nowMs, tick.NowMs);
         _detector.Tick(_nowMs);
         _gate.Tick(_nowMs);
-        _rules.UnixMs = _recovery.UnixMs = Math.Max(0, tick.UnixMs);
+        _recovery.UnixMs = Math.Max(0, tick.UnixMs);
+        _clock.Tick(_nowMs, _recovery.UnixMs);
         if (!_started)
         {
             Start();
@@ -210,6 +228,7 @@ public sealed partial class BankProcess
         CheckLeases();
         RetryFetch();
         SignIfDue();
+        Array.ForEach(_clock.TakeNewWarnings(), warning => Tell(new BankEvent.ClockWarning(warning)));
     }
 
     private void SignIfDue()
@@ -273,6 +292,9 @@ public sealed partial class BankProcess
                 break;
             case ToBank.Relay relay:
                 OnRelay(client, relay.Frame);
+                break;
+            case ToBank.WallClock clock:
+                _clock.Report(client, clock.UnixMs);
                 break;
             case ToBank.Answer:
                 // Queries are between the hosts.
@@ -344,6 +366,13 @@ public sealed partial class BankProcess
             return;
         }
 
+        if (_clock.IsUnconfirmed && signatureHolds && request.Transfers is [.., var last])
+        {
+            // A client before 0.5.0 reports no clock. Its transfer may be old, so it can confirm but not dispute.
+            _clock.Confirm(last.UnixMs);
+        }
+
+        _rules.UnixMs = _clock.UnixMs;
         switch (_rules.Apply(client, request, signatureHolds))
         {
             case ApplyResult.Applied applied:

@@ -95,6 +95,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
             $"continuing without {List(unheard.Accounts)}. If this ledger is an older copy, they may hold transfers "
                 + "that it lacks.",
         BankEvent.Stalled stalled => $"{Client(stalled.Client)} is making no progress installing view {stalled.Epoch}",
+        BankEvent.ClockWarning warning => $"warning: {warning.Explanation}",
         BankEvent.Alarm alarm =>
             $"ALARM: writes have stopped. {Giver(alarm.Client)} contradicts the ledger: {alarm.Evidence.Explanation}.",
         _ => throw new InvariantException("the events of a bank are closed"),

@@ -48,6 +48,14 @@ public interface IBankAdmin
     [Post(AdminRoutes.Upgrade)]
     Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancellationToken);
 
+    /// <summary>Records the bank's time, so that statements up to a past day or month are final.</summary>
+    [Post(AdminRoutes.Finalize)]
+    Task<FinalizedDto> FinalizeAsync(string date, CancellationToken cancellationToken);
+
+    /// <summary>Confirms the bank's clock, provided that it shows this day.</summary>
+    [Post(AdminRoutes.ConfirmDate)]
+    Task<ConfirmedTimeDto> ConfirmDateAsync(string date, CancellationToken cancellationToken);
+
     /// <summary>Where a backup taken now ends.</summary>
     [Get(AdminRoutes.Snapshot)]
     Task<SnapshotDto> GetSnapshotAsync(CancellationToken cancellationToken);
@@ -87,6 +95,12 @@ public static class AdminRoutes
     /// <summary>POST, with <c>?confirm=</c>.</summary>
     public const string Upgrade = "/admin/upgrade";
 
+    /// <summary>POST, with <c>?date=</c>.</summary>
+    public const string Finalize = "/admin/finalize";
+
+    /// <summary>POST, with <c>?date=</c>.</summary>
+    public const string ConfirmDate = "/admin/confirm-date";
+
     /// <summary>GET.</summary>
     public const string Snapshot = "/admin/snapshot";
 }
@@ -101,6 +115,9 @@ public sealed record BankStatusDto(
 {
     /// <summary>Why the bank accepts no transfers; null if it does.</summary>
     public string? Reason { get; init; }
+
+    /// <summary>What is wrong with the clocks of the bank and its clients; null from a bank before 0.5.0.</summary>
+    public string[]? ClockWarnings { get; init; }
 }
 
 /// <summary>One account in <see cref="BankStatusDto"/>.</summary>
@@ -123,6 +140,14 @@ public sealed record AdmissionDto(bool AdmissionOpen);
 /// <param name="Skipped">The accounts that it was still waiting for.</param>
 public sealed record ReleaseDto(bool Changed, string[] Skipped);
 
+/// <summary>The result of finalizing a period.</summary>
+/// <param name="Through">Its last day.</param>
+/// <param name="Changed">False if it was already final.</param>
+public sealed record FinalizedDto(string Through, bool Changed);
+
+/// <summary>The bank's time, which the operator has confirmed.</summary>
+public sealed record ConfirmedTimeDto(string Time);
+
 /// <summary>The end of the durable ledger, with the stored policy at that moment.</summary>
 public sealed record SnapshotDto(CheckpointDto Checkpoint, string Policy);
 
@@ -140,5 +165,7 @@ public sealed record SnapshotDto(CheckpointDto Checkpoint, string Policy);
 [JsonSerializable(typeof(CloseBody))]
 [JsonSerializable(typeof(BookingDto))]
 [JsonSerializable(typeof(UpgradeDto))]
+[JsonSerializable(typeof(FinalizedDto))]
+[JsonSerializable(typeof(ConfirmedTimeDto))]
 [JsonSerializable(typeof(SnapshotDto))]
 public sealed partial class AdminJson : JsonSerializerContext;

@@ -27,6 +27,9 @@ public sealed record JoinBody(
     /// version can still check the join.</summary>
     public string? VersionSignature { get; init; }
 
+    /// <summary>The client's wall clock, in milliseconds since 1970; absent before 0.5.0.</summary>
+    public long? UnixMs { get; init; }
+
     /// <summary>Signs a request and the version that it declares.</summary>
     public static JoinBody Signed(Hash ledger, JoinRequest request, Func<Hash, Signature> sign)
     {
@@ -35,6 +38,7 @@ public sealed record JoinBody(
         return From(ledger, request, sign(join)) with
         {
             Version = version,
+            UnixMs = request.UnixMs,
             VersionSignature = sign(JoinProof.VersionDigest(join, version)).ToString(),
         };
     }
@@ -64,6 +68,7 @@ public sealed record JoinBody(
             Checkpoint is null ? null : WireConvert.ToCheckpoint(Checkpoint))
         {
             Version = VersionText.Read(Version),
+            UnixMs = UnixMs is { } time ? Math.Max(0, time) : null,
         };
     }
 }

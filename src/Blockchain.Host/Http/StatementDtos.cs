@@ -10,6 +10,12 @@ public sealed record Statement(
 {
     /// <summary>"statement".</summary>
     public string Command => "statement";
+
+    /// <summary>Whether no later block can fall into the period.</summary>
+    public bool Final { get; init; }
+
+    /// <summary>Says that the statement is not final, and why; null if it is final.</summary>
+    public string? Note { get; init; }
 }
 
 /// <summary>One posting of a <see cref="Statement"/>.</summary>

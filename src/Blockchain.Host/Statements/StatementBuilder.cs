@@ -14,6 +14,7 @@ public sealed class StatementBuilder
     private readonly string _ledger;
     private readonly int _account;
     private readonly Period _period;
+    private readonly Finality _finality;
     private long _opening;
 
     /// <summary>Starts a statement of an existing account.</summary>
@@ -24,12 +25,9 @@ public sealed class StatementBuilder
         _names = [.. ledger.Accounts.Select(each => each.Name)];
         (Ranges, Money earlier) = ledger.Bookings.Find(account, count, period.FromMs, period.UntilMs);
         _opening = earlier.Minor;
-        string latest = "the bank's latest time in this copy of the ledger is "
-            + $"{Period.TimeOf(ledger.Bookings.LatestMs):yyyy-MM-dd HH:mm} UTC";
-        Extent = $"up to block {count - 1}: {latest}.";
-        Caveat = period.To is null || ledger.Bookings.LatestMs >= period.UntilMs
-            ? null
-            : $"not final: {latest}, before the end of {period.To:O}.";
+        _finality = new Finality(ledger.Bookings, period, TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds());
+        Extent = $"up to block {count - 1}: {_finality.Latest}.{_finality.ClockWarning?.Insert(0, " Warning: ")}";
+        Caveat = _finality.Caveat;
     }
 
     /// <summary>The blocks to add, in ascending order.</summary>
@@ -38,8 +36,7 @@ public sealed class StatementBuilder
     /// <summary>Says how far this copy of the ledger reaches.</summary>
     public string Extent { get; }
 
-    /// <summary>Set if later blocks could still fall into the period. It is kept out of the statement, whose content
-    /// must not depend on when it was made.</summary>
+    /// <summary>What to tell the user if a period with an end is not final, or if a clock is wrong.</summary>
     public string? Caveat { get; }
 
     /// <summary>Adds one block of the ranges.</summary>
@@ -81,6 +78,10 @@ public sealed class StatementBuilder
 
         return new Statement(
             _ledger, _account, _names[_account - 1], _period.From, _period.To, new Money(_opening).ToString(), entries,
-            new Money(balance).ToString());
+            new Money(balance).ToString())
+        {
+            Final = _finality.Reason is null,
+            Note = _finality.Reason is { } reason ? $"not final: {reason}" : null,
+        };
     }
 }

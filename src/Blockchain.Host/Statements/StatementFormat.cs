@@ -47,16 +47,17 @@ public sealed class StatementFormat
     private static string Title(Statement statement) =>
         $"Statement of {statement.Name} (account {statement.Account})"
             + (statement.From is null ? string.Empty : $" from {statement.From:O}")
-            + (statement.To is null ? string.Empty : $" to {statement.To:O}") + ", dates in UTC";
+            + (statement.To is null ? string.Empty : $" to {statement.To:O}") + ", dates in UTC"
+            + (statement.Note is null ? string.Empty : $" ({statement.Note})");
 
-    private static IEnumerable<string[]> Rows(Statement statement) => statement.Entries
+    private static IEnumerable<string[]> Rows(Statement statement, string closingMemo = "") => statement.Entries
         .Select(entry => new[]
         {
             Day(entry.Time), $"{entry.Block}", entry.Operation, entry.Counterparty ?? "", entry.Amount, entry.Balance,
             Wording.Plain(entry.Memo),
         })
         .Prepend([$"{statement.From:O}", "", "opening balance", "", "", statement.OpeningBalance, ""])
-        .Append([$"{statement.To:O}", "", "closing balance", "", "", statement.ClosingBalance, ""]);
+        .Append([$"{statement.To:O}", "", "closing balance", "", "", statement.ClosingBalance, closingMemo]);
 
     private static void WriteText(Statement statement, TextWriter writer)
     {
@@ -79,7 +80,7 @@ public sealed class StatementFormat
     {
         writer.WriteLine("date,block,operation,counterparty,amount,balance,memo");
         using CsvWriter csv = new(writer, new CsvConfiguration(CultureInfo.InvariantCulture) { NewLine = "\n" }, true);
-        foreach (string[] row in Rows(statement))
+        foreach (string[] row in Rows(statement, closingMemo: statement.Note ?? ""))
         {
             Array.ForEach(row[..^1], csv.WriteField);
 

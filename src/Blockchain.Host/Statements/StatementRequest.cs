@@ -38,7 +38,8 @@ public sealed record StatementRequest(
             return Problems.NotFound("there is no such account.");
         }
 
-        http.Response.Headers["Statement-Final"] = period.To is not null && statement.Caveat is null ? "true" : "false";
-        return TypedResults.Text(format.Render(statement.Build()), format.ContentType);
+        Statement document = statement.Build();
+        http.Response.Headers["Statement-Final"] = document.Final ? "true" : "false";
+        return TypedResults.Text(format.Render(document), format.ContentType);
     }
 }

@@ -4,6 +4,9 @@ namespace Blockchain.Simulator.Worlds;
 /// gives.</summary>
 internal sealed class FaultInjector
 {
+    /// <summary>The largest error of the bank's clock that can reach the ledger. Larger ones are years.</summary>
+    public const long DayMs = 86_400_000;
+
     private const int MaxClients = 6;
     private readonly World _world;
     private readonly FaultEvents _events;
@@ -137,8 +140,10 @@ internal sealed class FaultInjector
         _world.Coverage.Count(Happening.SkewedClock);
         if (Random.PerMille(200))
         {
-            const long DayMs = 86_400_000;
-            _world.Bank.WallClockErrorMs = Random.Between(-DayMs, DayMs);
+            // A ledger's first block has nothing to be checked against.
+            long errorMs = Random.Between(-DayMs, DayMs);
+            bool isYears = errorMs % 2 == 0 && _world.Bank.Disk.Safe > 0;
+            _world.Bank.WallClockErrorMs = isYears ? Math.Sign(errorMs) * 3_650 * DayMs : errorMs;
         }
         else if (Random.PerMille(300))
         {

@@ -13,7 +13,6 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
 {
     private const int TickMs = 50;
     private const int StoreLeaseMs = 1_500;
-    private const long UnixEpochMs = 1_700_000_000_000;
     private readonly Dictionary<int, Connection> _links = [];
     private readonly Dictionary<long, Action<ClientInput>> _calls = [];
     private readonly List<BankInput> _held = [];
@@ -49,7 +48,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     private bool IsShutOut => _term != Disk.Term && world.Options.Rules.HasFlag(ProtocolRules.OneBank);
 
     /// <summary>Its monotonic clock never runs wrong: what skew does to a lease, the clients' clocks show.</summary>
-    private BankInput.Tick Now => new(world.Schedule.Now, UnixEpochMs + world.Schedule.Now + WallClockErrorMs);
+    private BankInput.Tick Now => new(world.Schedule.Now, world.UnixMs + WallClockErrorMs);
 
     /// <summary>What this bank is for a client: a bank that lies has a second process, with the same key and a ledger
     /// of its own.</summary>
@@ -204,6 +203,11 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
             _links[client.Id] = connection;
             connection.Set(0, true);
             Hear(client.Id, new BankInput.Connected(client.Id));
+        }
+
+        if (life == Life && world.Plan.Chosen.HasFlag(Fault.Skew))
+        {
+            Hear(client.Id, new BankInput.Received(client.Id, new ToBank.WallClock(world.UnixMs)));
         }
     }
 

@@ -10,7 +10,6 @@ namespace Blockchain.Simulator.Worlds;
 /// </summary>
 internal sealed class Users(World world)
 {
-    private const long UnixEpochMs = 1_700_000_000_000;
     private const int MaxTransfers = 400;
     private readonly Dictionary<TransferId, TransferOperation> _transfers = [];
     private readonly List<ReadOperation> _reads = [];
@@ -137,9 +136,8 @@ internal sealed class Users(World world)
     private void Pay(SimulatedClient client)
     {
         Prng random = world.Random;
-        long now = world.Schedule.Now;
         TransferId id = new(
-            ((UInt128)(ulong)(UnixEpochMs + now) << 80) | ((UInt128)random.Bits() << 16) | (UInt128)_transfers.Count);
+            ((UInt128)(ulong)world.UnixMs << 80) | ((UInt128)random.Bits() << 16) | (UInt128)_transfers.Count);
         int to = random.PerMille(30) ? random.Between(0, 99) : random.Between(1, world.Clients.Count);
         long deposit = Math.Max(1, world.Deposit.Minor);
         long amount = random.Between(0, 19) switch
@@ -177,7 +175,7 @@ internal sealed class Users(World world)
     {
         long now = world.Schedule.Now;
         _transfers.Add(id, new TransferOperation(client, to, amount, now));
-        client.Step(new ClientInput.Submit(id, to, amount, string.Empty, UnixEpochMs + now, paymentKey));
+        client.Step(new ClientInput.Submit(id, to, amount, string.Empty, world.UnixMs, paymentKey));
     }
 
     private void ReadBalance(SimulatedClient client)

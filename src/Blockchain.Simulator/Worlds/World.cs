@@ -77,6 +77,9 @@ internal sealed class World
     /// <summary>Milliseconds since the world began, or since its script did.</summary>
     public long NowMs => Schedule.Now - (Player?.BeginMs ?? 0);
 
+    /// <summary>The true wall-clock time.</summary>
+    public long UnixMs => 1_700_000_000_000 + Schedule.Now;
+
     /// <summary>Plays the script; null when there is none.</summary>
     public ScriptPlayer? Player { get; }
 

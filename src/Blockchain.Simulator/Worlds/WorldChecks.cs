@@ -202,6 +202,11 @@ internal sealed class WorldChecks(World world)
         {
             Block block = persist.Blocks[i];
             _ordered.Append(block, persist.From + i, persist.Hashes[i]);
+            if (block.BookedMs > world.UnixMs + FaultInjector.DayMs)
+            {
+                throw new ViolationException("booking time", $"block {persist.From + i} is dated years ahead");
+            }
+
             Treasurer.Count(block, world.Coverage);
             if (block is Block.View view)
             {

@@ -13,7 +13,7 @@ public sealed class MessageCodecTests
     [
         "request", "reply", "release", "release without rows", "head", "ack", "hello", "hello with checkpoint",
         "heartbeat", "apply", "relay", "leave", "view", "receipt", "refused", "durable", "signed",
-        "relayed", "blocks", "lock state", "get blocks", "get lock state",
+        "relayed", "blocks", "lock state", "get blocks", "get lock state", "wall clock",
     ];
 
     public static TheoryData<string> Kinds => new(AllKinds);
@@ -121,7 +121,7 @@ public sealed class MessageCodecTests
         "request" or "reply" or "release" or "release without rows" or "head" or "ack" =>
             MessageCodec.Encode(MessageCodec.DecodeFrame(bytes)),
         "hello" or "hello with checkpoint" or "heartbeat" or "apply" or "relay" or "leave"
-            or "blocks" or "lock state" =>
+            or "blocks" or "lock state" or "wall clock" =>
             MessageCodec.Encode(MessageCodec.DecodeToBank(bytes)),
         _ => MessageCodec.Encode(MessageCodec.DecodeFromBank(bytes)),
     };
@@ -140,6 +140,7 @@ public sealed class MessageCodecTests
         "lock state" => MessageCodec.Encode(new ToBank.LockState(random.NextInt64(), true, random.Next(), [1, 7])),
         "get blocks" => MessageCodec.Encode(new FromBank.GetBlocks(random.NextInt64(), random.NextInt64())),
         "get lock state" => MessageCodec.Encode(new FromBank.GetLockState(random.NextInt64())),
+        "wall clock" => MessageCodec.Encode(new ToBank.WallClock(random.NextInt64())),
         "leave" => MessageCodec.Encode(new ToBank.Leave()),
         "view" => MessageCodec.Encode(new FromBank.NewView(new ViewInfo(
             random.Next(),

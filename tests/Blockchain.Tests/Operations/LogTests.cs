@@ -50,6 +50,7 @@ public sealed class LogTests
                 new BankEvent.Alarm(1, Fork), new BankEvent.Refused(1, default, Refusal.BadSignature),
                 new BankEvent.Refused(1, default, Refusal.Epoch), new BankEvent.Restored(1, 2, 3),
                 new BankEvent.Awaiting([1]), new BankEvent.Unheard([1]), new BankEvent.Stalled(1, 2),
+                new BankEvent.ClockWarning("ahead"),
             ];
             BankLog log = new(logger);
             bank.ForEach(happened => log.Write(happened, Wording.Numbers));

@@ -24,6 +24,8 @@ internal sealed class Site : IAsyncDisposable
 
     public PostgresAddress? Store { get; set; }
 
+    public TimeProvider BankClock { get; set; } = TimeProvider.System;
+
     public BankHost Bank => _bank!;
 
     public Uri? Invitation { get; private set; }
@@ -52,7 +54,8 @@ internal sealed class Site : IAsyncDisposable
         };
         configure?.Invoke(options);
         _bank = BankHost.Build(
-            options, taken: Store is null ? null : await BankStandby.TakeAsync(options, _ => { }, default));
+            options, time: BankClock,
+            taken: Store is null ? null : await BankStandby.TakeAsync(options, _ => { }, default));
         await Bank.StartAsync(default);
         Invitation = Bank.Invitation ?? Bank.Address;
     }

@@ -26,6 +26,7 @@ public sealed class StatementTests
         Pay(1, 999_00, 40 * Day);
         Pay(1, 4_00, (59 * Day) - 1, "last");
         Pay(1, 8_00, 59 * Day);
+        View(60 * Day);
 
         Render("1970-02", "csv").Should().Be("""
             date,block,operation,counterparty,amount,balance,memo
@@ -54,6 +55,45 @@ public sealed class StatementTests
         Render("1970-01", "json").Should().Be(january);
         Read(Period.Parse(null, "1970-01")).Caveat.Should().BeNull();
         Read(Period.Parse("1970-02", "1970-02")).Build().Entries.Select(entry => entry.Time.Day).Should().Equal(2, 10);
+    }
+
+    [Theory]
+    [InlineData("text", "*dates in UTC (not final: *1970-01-20 00:00 UTC, before the end of 1970-01-31)*")]
+    [InlineData("hledger", "; Statement *(not final: *1970-01-20*")]
+    [InlineData("csv", "*closing balance,,,100.00,*not final: *1970-01-20*")]
+    [InlineData("json", "*\"final\":false,\"note\":\"not final: *1970-01-20*")]
+    public void An_old_copy_says_inside_the_statement_that_it_is_not_final(string format, string expected)
+    {
+        View(19 * Day);
+        Render("1970-01", format).Should().Match(expected);
+
+        View(31 * Day);
+        Render("1970-01", format).Should().NotContain("not final");
+    }
+
+    [Fact]
+    public void A_bank_time_in_the_future_finalizes_nothing()
+    {
+        View(31 * Day);
+        View(DateTimeOffset.UtcNow.AddYears(10).ToUnixTimeMilliseconds());
+
+        Read(Period.Parse(null, "1970-01")).Build().Final.Should().BeTrue();
+        foreach (string month in new[] { "1970-02", $"{DateTime.UtcNow:yyyy-MM}" })
+        {
+            StatementBuilder statement = Read(Period.Parse(month, month));
+            statement.Build().Final.Should().BeFalse();
+            statement.Caveat.Should().Match("not final*ahead of this machine's clock*");
+        }
+    }
+
+    [Fact]
+    public void A_payer_whose_clock_is_ahead_causes_a_warning_until_the_bank_records_its_time()
+    {
+        Pay(1, 1_00, DateTimeOffset.UtcNow.AddDays(400).ToUnixTimeMilliseconds());
+        Read(default).Caveat.Should().Match("a payer's clock*in the future*");
+
+        View(Day);
+        Read(default).Caveat.Should().BeNull();
     }
 
     [Fact]

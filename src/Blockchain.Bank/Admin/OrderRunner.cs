@@ -1,0 +1,75 @@
+using Blockchain.Bank.Service;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
+using Microsoft.AspNetCore.Http;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>Runs the operator's commands that append to the chain. One that is refused or changes nothing writes
+/// nothing.</summary>
+internal sealed class OrderRunner(BankService service)
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
+
+    public static ApiException Conflict(string type, string message) =>
+        new(StatusCodes.Status409Conflict, ProblemTypes.Prefix + type, "The order is refused", message);
+
+    public static ApiException ClockInDoubt(BankProcess bank) =>
+        Conflict("clock-in-doubt", string.Join(' ', bank.ClockWarnings.Append("Nothing was changed.")));
+
+    /// <summary>Gives the bank an order that the ledger allows. Call it only from <see cref="RunAsync"/>.</summary>
+    /// <returns>False if the bank was idle. It then gives its clients time to reconnect.</returns>
+    public bool TryAppend(BankProcess bank, BankInput order)
+    {
+        if (bank.IsClockUnconfirmed)
+        {
+            throw ClockInDoubt(bank);
+        }
+
+        bool isComplete = bank.IsComplete;
+        service.Step(order);
+        return isComplete;
+    }
+
+    /// <summary>Runs a change on the event loop as soon as the bank can decide it, and waits for the disk.</summary>
+    /// <param name="change">Returns null to be run again later.</param>
+    public async Task<T> RunAsync<T>(Func<BankProcess, T?> change, CancellationToken cancel)
+        where T : class
+    {
+        long started = service.Time.GetTimestamp();
+        long count = 0;
+        T? result;
+        while ((result = await service.ReadAsync(TryChange, cancel)) is null)
+        {
+            await Task.Delay(PollInterval, service.Time, cancel);
+        }
+
+        while (await service.ReadAsync(bank => bank.DurableCount < count, cancel))
+        {
+            await Task.Delay(PollInterval, service.Time, cancel);
+        }
+
+        return result;
+
+        T? TryChange(BankProcess bank)
+        {
+            if ((bank.IsComplete || bank.Gate == GateState.Idle) && !cancel.IsCancellationRequested)
+            {
+                T? changed = change(bank);
+                count = bank.Ledger.Count;
+                return changed;
+            }
+
+            if (bank.Phase == BankPhase.Alarmed || service.Time.GetElapsedTime(started) > Timeout)
+            {
+                throw Conflict(
+                    "not-ready",
+                    $"the bank is not accepting changes: {BankStates.Reason(bank) ?? "it is busy"}. "
+                        + "Nothing was changed.");
+            }
+
+            return null;
+        }
+    }
+}

@@ -1,0 +1,141 @@
+using Blockchain.Core.Ledger;
+
+namespace Blockchain.Core.Protocol;
+
+/// <summary>
+/// Rule 17: chooses the time of the bank's next block. Booking times never go backwards, so one block from a clock that
+/// is ahead would misdate every block until real time catches up.
+/// </summary>
+/// <remarks>A <em>leap</em> is wall-clock time that the bank did not see pass: since the ledger's last time at a start,
+/// or a jump while it runs. One client that agrees confirms a leap. Clients can never move the time past the bank's own
+/// clock, and a disputed leap delays no transfer.</remarks>
+internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnected)
+{
+    /// <summary>The longest leap that is booked with no client to confirm it. It allows for a bank that runs once a
+    /// quarter, and catches a wrong year.</summary>
+    public const long MaxUnconfirmedMs = 180 * DayMs;
+
+    private const long DayMs = 86_400_000;
+    private const long ToleranceMs = BookingIndex.ClockToleranceMs;
+    private const long MaxUnixMs = long.MaxValue / 4;
+    private const long WarnEveryMs = 1_000;
+
+    // Wall clocks are kept as offsets from the monotonic clock, so they advance between reports.
+    private readonly Dictionary<int, long> _clients = [];
+    private long? _trusted;
+    private long _nowMs;
+    private long _nextWarningMs;
+    private string[] _seen = [];
+    private string[] _told = [];
+
+    /// <summary>The bank's own wall clock.</summary>
+    public long WallMs { get; private set; }
+
+    /// <summary>The time to book.</summary>
+    public long UnixMs { get; private set; }
+
+    /// <summary>Whether a very long leap is waiting for a client or the operator to confirm it.</summary>
+    public bool IsUnconfirmed => UnixMs < WallMs && _clients.Count == 0;
+
+    public void Tick(long nowMs, long wallMs)
+    {
+        if (Math.Abs(wallMs - WallMs - (nowMs - _nowMs)) > ToleranceMs)
+        {
+            // The machine may have been suspended, which outdates all reports. Connected clients will report again.
+            foreach (int client in _clients.Keys.Where(client => !isConnected(client)).ToArray())
+            {
+                _clients.Remove(client);
+            }
+        }
+
+        (_nowMs, WallMs) = (nowMs, wallMs);
+        _trusted ??= (ledger.Count == 0 ? wallMs : LedgerMs()) - nowMs;
+        Decide();
+    }
+
+    /// <summary>Records a client's wall clock.</summary>
+    public void Report(int client, long unixMs)
+    {
+        _clients[client] = Math.Min(unixMs, MaxUnixMs) - _nowMs;
+        Decide();
+    }
+
+    /// <summary>Trusts the bank's clock if it is not ahead of a time that has certainly been reached.</summary>
+    public void Confirm(long reachedMs)
+    {
+        if (reachedMs >= WallMs - ToleranceMs)
+        {
+            (_trusted, UnixMs) = (WallMs - _nowMs, WallMs);
+        }
+    }
+
+    /// <summary>What is wrong with the clocks now, each with a key that stays the same while it lasts.</summary>
+    public IEnumerable<(string Key, string Text)> Warnings(Wording names)
+    {
+        long ledgerAheadMs = ledger.Bookings.LatestMs - WallMs;
+        if (ledgerAheadMs > ToleranceMs)
+        {
+            yield return ("ledger", $"the ledger is {Span(ledgerAheadMs)} ahead of the bank's clock. Booking times "
+                + "never go backwards, so new entries get the ledger's time. Check this machine's clock.");
+        }
+
+        if (UnixMs < WallMs)
+        {
+            string basis = IsUnconfirmed
+                ? "the ledger, and no client has confirmed it. Deposits, limits and closings are refused"
+                : "every client's. Entries get the earlier time";
+            yield return ($"leap {IsUnconfirmed}", $"the bank's clock is {Span(WallMs - UnixMs)} ahead of {basis} "
+                + "until you correct the clock, or confirm it with 'admin confirm-date' and today's date.");
+            yield break;
+        }
+
+        foreach ((int client, long offset) in _clients.Where(each => each.Key != LedgerRecovery.UnknownClient))
+        {
+            long skewMs = offset + _nowMs - WallMs;
+            if (Math.Abs(skewMs) > ToleranceMs)
+            {
+                yield return ($"client {client}", $"the clock of {names.Client(client)} is {Span(Math.Abs(skewMs))} "
+                    + $"{(skewMs > 0 ? "ahead of" : "behind")} the bank's. Check both clocks.");
+            }
+        }
+    }
+
+    /// <summary>The warnings to announce: each once, after it has outlasted a reconnect.</summary>
+    public string[] TakeNewWarnings()
+    {
+        if (_nowMs < _nextWarningMs)
+        {
+            return [];
+        }
+
+        _nextWarningMs = _nowMs + WarnEveryMs;
+        (string Key, string Text)[] current = [.. Warnings(Wording.With(ledger))];
+        (string Key, string Text)[] lasting = Array.FindAll(current, each => _seen.Contains(each.Key));
+        string[] fresh = [.. lasting.Where(each => !_told.Contains(each.Key)).Select(each => each.Text)];
+        (_seen, _told) = ([.. current.Select(each => each.Key)], [.. lasting.Select(each => each.Key)]);
+        return fresh;
+    }
+
+    private static string Span(long ms) => ms switch
+    {
+        >= 2 * DayMs => $"{(ms + (DayMs / 2)) / DayMs} days",
+        >= 2 * 3_600_000 => $"{(ms + 1_800_000) / 3_600_000} hours",
+        _ => $"{(ms + 30_000) / 60_000} minutes",
+    };
+
+    // Before format 3, the next block of the bank caps the dates of the transfers before it, so it must not be earlier.
+    private long LedgerMs() => Math.Max(ledger.Bookings.LatestMs, Math.Min(ledger.Bookings.LatestPayerMs, WallMs));
+
+    private void Decide()
+    {
+        long reachedMs = Math.Max(LedgerMs(), _trusted!.Value + _nowMs);
+        if (reachedMs < WallMs - ToleranceMs && _clients.Count > 0)
+        {
+            reachedMs = Math.Max(reachedMs, _clients.Values.Max() + _nowMs);
+        }
+
+        // A leap that nobody disputes is not trusted before it is booked: the clients may be about to connect.
+        UnixMs = _clients.Count == 0 && WallMs - reachedMs <= MaxUnconfirmedMs ? WallMs : reachedMs;
+        Confirm(reachedMs);
+    }
+}

@@ -1,0 +1,47 @@
+using Blockchain.Core.Ledger;
+
+namespace Blockchain.Host.Statements;
+
+/// <summary>Explains whether a copy of the ledger has the whole of a period.</summary>
+internal sealed class Finality
+{
+    public Finality(BookingIndex bookings, Period period, long nowMs)
+    {
+        Latest = $"the bank's latest time in this copy of the ledger is {Format(bookings.LatestMs)}";
+        if (bookings.IsFinal(period.UntilMs, nowMs))
+        {
+            return;
+        }
+
+        bool isAhead = bookings.LatestMs > nowMs + BookingIndex.ClockToleranceMs;
+        ClockWarning = isAhead
+            ? "the ledger is ahead of this machine's clock, so recent entries may have later dates and be missing."
+            : bookings.LatestPayerMs > nowMs + BookingIndex.ClockToleranceMs
+                ? $"a payer's clock has dated a transfer {Format(bookings.LatestPayerMs)}, which is in the future. "
+                    + "It gets the bank's time when a client next joins or leaves."
+                : null;
+        bool hasEnded = nowMs >= period.UntilMs;
+        Reason = period.To is null ? Latest
+            : !hasEnded ? $"{period.To:O} has not ended, and {Latest}"
+            : isAhead ? $"{Latest}, which is in the future"
+            : $"{Latest}, before the end of {period.To:O}";
+        string? advice = ClockWarning is not null ? $" Warning: {ClockWarning}"
+            : hasEnded ? $" If the copy is current, ask the operator to run 'admin finalize {period.To:O}'."
+            : null;
+        Caveat = period.To is null ? ClockWarning : $"not final: {Reason}.{advice}";
+    }
+
+    /// <summary>How far the copy reaches.</summary>
+    public string Latest { get; }
+
+    /// <summary>Why the period is not final; null if it is.</summary>
+    public string? Reason { get; }
+
+    /// <summary>Set if a wrong clock may have moved entries out of the period.</summary>
+    public string? ClockWarning { get; }
+
+    /// <summary>What to tell the user beside the statement; null for nothing.</summary>
+    public string? Caveat { get; }
+
+    private static string Format(long unixMs) => $"{Period.TimeOf(unixMs):yyyy-MM-dd HH:mm} UTC";
+}

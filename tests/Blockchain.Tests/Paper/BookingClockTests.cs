@@ -1,0 +1,129 @@
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
+using Blockchain.Tests.Network;
+
+namespace Blockchain.Tests.Paper;
+
+/// <summary>Rule 17: which time the bank books.</summary>
+public sealed class BookingClockTests
+{
+    private const long Day = 86_400_000;
+    private const long Stored = StoredBank.StoredMs;
+    private readonly StoredBank _bank = new();
+
+    private double BookedDays => Math.Round((double)(_bank.Process.Ledger.Bookings.LatestMs - Stored) / Day);
+
+    private IEnumerable<string> Warnings => _bank.Events.OfType<BankEvent.ClockWarning>().Select(w => w.Explanation);
+
+    // All times are days after the stored ledger's last block.
+    [Theory]
+    [InlineData(3_650, 2, 2, 2, "*3648 days ahead of every client's*")]
+    [InlineData(10, 1, 2, 2, "*8 days ahead of every client's*")]
+    [InlineData(10, -9_000, -9_000, 0, "*10 days ahead of every client's*")]
+    [InlineData(3_650, 3_650, 2, 3_650, "*clock of bob is 3648 days behind*")]
+    [InlineData(2, 400, 2, 2, "*clock of alice is 398 days ahead*")]
+    [InlineData(-5, -5, -5, 0, "*ledger is 5 days ahead of the bank's clock*")]
+    public void The_bank_books_no_leap_that_all_clients_dispute_and_keeps_serving(
+        int bank, int alice, int bob, int booked, string warning)
+    {
+        _bank.WallMs += bank * Day;
+        _bank.Start();
+
+        Connect(1, alice);
+        Connect(2, bob);
+        _bank.Wait(2_500);
+        Order();
+
+        BookedDays.Should().Be(booked);
+        _bank.Process.Ledger.Find(1)!.CreditLimit.Should().Be(new Money(1));
+        Warnings.Should().ContainSingle().Which.Should().Match(warning);
+    }
+
+    [Fact]
+    public void A_jump_while_the_bank_runs_is_not_booked_and_ends_with_the_clock_being_corrected()
+    {
+        _bank.Start();
+        Connect(1, 0);
+        Connect(2, 0);
+
+        _bank.WallMs += 30 * Day;
+        _bank.Wait(100);
+        Order();
+        BookedDays.Should().Be(0);
+
+        _bank.WallMs -= 30 * Day;
+        _bank.Wait(100);
+        _bank.Process.ClockWarnings.Should().BeEmpty();
+    }
+
+    [Theory]
+    [InlineData(179, 179)]
+    [InlineData(181, 0)]
+    public void With_no_client_a_very_long_leap_waits_for_the_operator(int bank, int booked)
+    {
+        _bank.WallMs += bank * Day;
+        _bank.Start();
+        _bank.Wait(10_000);
+        Order();
+
+        _bank.Process.Ledger.Members.Should().BeEmpty("absent members are still removed");
+        BookedDays.Should().Be(booked);
+        _bank.Process.Ledger.Find(1)!.CreditLimit.Minor.Should().Be(booked == 0 ? 0 : 1);
+        Warnings.Should().HaveCount(booked == 0 ? 1 : 0);
+
+        _bank.Step(new BankInput.ConfirmClock(_bank.WallMs));
+        Order();
+        BookedDays.Should().Be(bank);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(400)]
+    public void A_new_client_dates_its_own_account(int client)
+    {
+        _bank.WallMs += 400 * Day;
+        _bank.Start(isEmpty: true);
+
+        JoinRequest join = new("new", TestSignatures.KeyOf("new"), 1, 1, "", null) { UnixMs = Stored + (client * Day) };
+        _bank.Step(new BankInput.Join(1, join));
+        _bank.Wait(2_000);
+
+        BookedDays.Should().Be(client);
+    }
+
+    [Fact]
+    public void Reports_from_before_a_suspend_do_not_dispute_the_time_after_it()
+    {
+        _bank.Start(isEmpty: true);
+        Connect(1, 0);
+        _bank.Step(new BankInput.Disconnected(1));
+
+        _bank.WallMs += 3 * Day;
+        _bank.Wait(2_500);
+        Order();
+
+        BookedDays.Should().Be(3);
+        Warnings.Should().BeEmpty();
+    }
+
+    [Fact]
+    public void An_absurd_report_cannot_move_the_time()
+    {
+        _bank.WallMs += Day;
+        _bank.Start();
+        _bank.Step(new BankInput.Received(1, new ToBank.WallClock(long.MaxValue)));
+
+        _bank.Wait(10_000);
+
+        BookedDays.Should().Be(1);
+    }
+
+    private void Connect(int client, int days)
+    {
+        _bank.Step(new BankInput.Received(client, new ToBank.WallClock(Stored + (days * Day))));
+        _bank.Hello(client);
+    }
+
+    private void Order() => _bank.Step(new BankInput.Book(new OperatorOrder.Limit(1, new Money(1))));
+}
