@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using Blockchain.Host.Terminal;
 
@@ -11,6 +12,12 @@ internal readonly partial record struct CellAmount(string Plain, string Currency
 {
     private const int MaxLength = 64;
     private const string CurrencyPattern = $"(?<currency>[{FieldText.CurrencySigns}]|USD|EUR|GBP|CHF|JPY|INR)";
+
+    /// <summary>Null if the cell is not a number.</summary>
+    public decimal? Value =>
+        decimal.TryParse(Plain, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal value)
+            ? value
+            : null;
 
     public static CellAmount Of(string cell)
     {

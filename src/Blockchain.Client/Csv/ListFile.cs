@@ -1,8 +1,6 @@
-using System.Text;
-
 namespace Blockchain.Client.Csv;
 
-/// <summary>Loads the text of a transfer list from a file or a pipe.</summary>
+/// <summary>Loads the bytes of a transfer list from a file or a pipe.</summary>
 internal static class ListFile
 {
     public const int MaxBytes = 16 << 20;
@@ -36,32 +34,6 @@ internal static class ListFile
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
             throw new InvalidDataException(error.Message, error);
-        }
-    }
-
-    /// <summary>Decodes UTF-8, UTF-16 or UTF-32, and turns every line ending into LF.</summary>
-    /// <exception cref="InvalidDataException">The bytes are not valid in any of these.</exception>
-    public static string Decode(ReadOnlySpan<byte> bytes)
-    {
-        Encoding encoding = bytes switch
-        {
-            [(byte)'P', (byte)'K', 3, 4, ..] or [0xD0, 0xCF, 0x11, 0xE0, ..] =>
-                throw new InvalidDataException("it is a workbook, not a CSV file. Save it as 'CSV UTF-8'."),
-            [0xFF, 0xFE, 0, 0, ..] => new UTF32Encoding(false, false, throwOnInvalidCharacters: true),
-            [0, 0, 0xFE, 0xFF, ..] => new UTF32Encoding(true, false, throwOnInvalidCharacters: true),
-            [0xFF, 0xFE, ..] or [not 0, 0, ..] => new UnicodeEncoding(false, false, throwOnInvalidBytes: true),
-            [0xFE, 0xFF, ..] or [0, not 0, ..] => new UnicodeEncoding(true, false, throwOnInvalidBytes: true),
-            _ => new UTF8Encoding(false, throwOnInvalidBytes: true),
-        };
-        try
-        {
-            return encoding.GetString(bytes).TrimStart('\ufeff').TrimEnd('\u001a')
-                .Replace("\r\n", "\n").Replace('\r', '\n');
-        }
-        catch (DecoderFallbackException error)
-        {
-            int line = bytes[..Math.Clamp(error.Index, 0, bytes.Length)].Count((byte)'\n') + 1;
-            throw new InvalidDataException($"it is not UTF-8 or UTF-16 (line {line}). Save it as 'CSV UTF-8'.");
         }
     }
 

@@ -42,6 +42,10 @@ internal sealed class ListHeader
     /// <summary>-1 if there is no such column. It is only checked for mixed values.</summary>
     public int Currency => At("currency");
 
+    /// <summary>The named columns that are not part of a transfer.</summary>
+    public IEnumerable<int> Extra =>
+        Enumerable.Range(0, Width).Where(column => IsNamed(column) && !Known.Contains(_names[column]));
+
     /// <exception cref="InvalidDataException">There is no usable heading row.</exception>
     public static ListHeader Find(string text)
     {
@@ -89,11 +93,10 @@ internal sealed class ListHeader
     {
         string[] ignored =
         [
-            .. Enumerable.Range(0, Width).Where(column => IsNamed(column) && !Known.Contains(_names[column]))
-                .Select(column => $"'{Rejection.Excerpt(Record[column])}'"
-                    + (Memo < 0 && Suggestion.Nearest(_names[column], ["memo"]) is not null
-                        ? " (did you mean memo?)"
-                        : string.Empty)),
+            .. Extra.Select(column => $"'{Rejection.Excerpt(Record[column])}'"
+                + (Memo < 0 && Suggestion.Nearest(_names[column], ["memo"]) is not null
+                    ? " (did you mean memo?)"
+                    : string.Empty)),
         ];
         return ignored.Length == 0 ? null : $"ignored columns: {string.Join(", ", ignored)}";
     }

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using Blockchain.Client.Application;
 using Blockchain.Host.Terminal;
@@ -5,10 +6,11 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Csv;
 
 /// <summary>Turns the data rows of one file into orders, and detects rows that saving or typing has damaged.</summary>
-internal sealed partial class RowReader(ListHeader header)
+/// <param name="isAssumed">Whether the file's encoding is a guess.</param>
+internal sealed partial class RowReader(ListHeader header, bool isAssumed)
 {
     private const string FormatAsText = "Format the key column as text and enter the original keys.";
-    private readonly HashSet<int> _splitLines = [];
+    private readonly Dictionary<int, string> _splitLines = [];
     private (string Sign, int Line)? _currency;
     private bool _hasTextAfterAmount;
 
@@ -21,8 +23,11 @@ internal sealed partial class RowReader(ListHeader header)
         }
 
         string key = record[header.Key];
+        string memo = Breaks().IsMatch(record[header.Memo])
+            ? string.Join(' ', Breaks().Split(record[header.Memo]).Select(part => part.Trim(' ')).Where(p => p != ""))
+            : record[header.Memo];
         if (!TransferOrder.TryCreate(
-            record[header.To].Trim(), amount.Plain, record[header.Memo], key, out var order, out var rejection))
+            record[header.To].Trim(), amount.Plain, memo, key, out var order, out var rejection))
         {
             return new BatchRow(record.Line, null, rejection.Message);
         }
@@ -31,7 +36,7 @@ internal sealed partial class RowReader(ListHeader header)
         _hasTextAfterAmount |= record[header.Amount + 1].Any(char.IsLetter) && splitWarning is null;
         if (splitWarning is not null)
         {
-            _splitLines.Add(record.Line);
+            _splitLines.Add(record.Line, splitWarning);
         }
 
         string? keyError = MangledKey().IsMatch(key)
@@ -42,24 +47,25 @@ internal sealed partial class RowReader(ListHeader header)
             : null;
         string from = record[header.From].Trim();
         return new BatchRow(
-            record.Line, order, splitError ?? keyError, splitWarning ?? keyWarning, from.Length == 0 ? null : from);
+            record.Line, order, splitError ?? keyError, Join(splitWarning ?? keyWarning, CheckMemo(record, memo)),
+            from.Length == 0 ? null : from);
     }
+
+    /// <summary>Two warnings about one row as one; either may be null.</summary>
+    public static string? Join(string? first, string? second) =>
+        first is null || second is null ? first ?? second : $"{first} Also, {second}";
 
     /// <summary>Once all rows are read: a possibly split amount is an error if other rows show that the next column
     /// does not hold numbers.</summary>
     public BatchRow Review(BatchRow row) =>
-        _hasTextAfterAmount && _splitLines.Contains(row.Line) ? row with { Error = row.Warning } : row;
+        _hasTextAfterAmount && _splitLines.TryGetValue(row.Line, out string? split) ? row with { Error = split } : row;
 
     /// <summary>How many lines of a record have a payee, an amount and a key when read on their own.</summary>
     public int CountTransferLines(CsvRecord record) =>
         record.Raw.Split('\n').Count(line => IsTransfer(line) || IsTransfer(line.Replace("\"", null)));
 
-    private bool IsTransfer(string line) => CsvRecords.Read(line, header.Delimiter)
-        .Any(record => TransferOrder.TryCreate(
-            record[header.To].Trim(), CellAmount.Of(record[header.Amount]).Plain, string.Empty, record[header.Key],
-            out _, out _));
-
-    private string? CheckShape(CsvRecord record)
+    /// <summary>Checks that a record is one row, whose cells all have headings.</summary>
+    public string? CheckCells(CsvRecord record)
     {
         if (record.HasBadQuote)
         {
@@ -75,14 +81,37 @@ internal sealed partial class RowReader(ListHeader header)
             }
         }
 
-        // Two ditto marks in an ignored column form one valid quoted cell around the rows between them.
-        return record.Raw.AsSpan().TrimEnd().Contains('\n') && CountTransferLines(record) > 1
+        // Two ditto marks form one valid quoted cell around the rows between them.
+        return record.Raw.AsSpan().TrimEnd().Contains('\n')
+            && (CountTransferLines(record) > 1 || HoldsPartOfRow(record[header.Memo]))
                 ? "a quoted cell runs over the transfers below it. Remove the stray quotes."
-            : header.IsRepeatedBy(record) ? "the headings are repeated. Remove this row."
-            : string.IsNullOrWhiteSpace(record[header.Key])
-                ? "the row has no key. Each needs a unique one, such as an invoice number. Remove any totals row."
-            : null;
+                : null;
     }
+
+    private bool IsTransfer(string line) => CsvRecords.Read(line, header.Delimiter)
+        .Any(record => TransferOrder.TryCreate(
+            record[header.To].Trim(), CellAmount.Of(record[header.Amount]).Plain, string.Empty, record[header.Key],
+            out _, out _));
+
+    // A swallowed row may be invalid itself, so a delimited number is evidence enough.
+    private bool HoldsPartOfRow(string memo) => memo.Contains('\n') && memo.Split('\n').Any(line =>
+        line.Split(header.Delimiter) is { Length: > 1 } cells
+            && cells.Any(cell => CellAmount.Of(cell.Trim('"')).Value is not null));
+
+    private string? CheckShape(CsvRecord record) => CheckCells(record)
+        ?? (header.IsRepeatedBy(record) ? "the headings are repeated. Remove this row."
+            : string.IsNullOrWhiteSpace(record[header.Key])
+                ? "the row has no key. Each needs a unique one, such as an invoice number."
+            : isAssumed && !Ascii.IsValid(record[header.Key])
+                ? "the key is not ASCII, and the file is not UTF-8. A misread key could be paid twice. Save the file "
+                    + "as 'CSV UTF-8'."
+            : null);
+
+    private string? CheckMemo(CsvRecord record, string memo) => Join(
+        memo == record[header.Memo] ? null : "each line break or tab in the memo was replaced with a space.",
+        isAssumed && !Ascii.IsValid(memo)
+            ? $"the file is not UTF-8. Read as {ListText.Assumed}, the memo is '{Rejection.Excerpt(memo)}'."
+            : null);
 
     private string? CheckAmount(CsvRecord record, CellAmount amount)
     {
@@ -92,16 +121,13 @@ internal sealed partial class RowReader(ListHeader header)
                 + "decimals. Write it with two decimals, such as 1200.00 or 1.20.";
         }
 
-        string currency = record[header.Currency].Trim() is { Length: > 0 } named
-            ? Rejection.Excerpt(named.ToUpperInvariant())
-            : amount.Currency;
-        if (currency.Length == 0)
+        if (Currencies.Of(amount.Currency) is not { } currency)
         {
             return null;
         }
 
         (string sign, int line) = _currency ??= (currency, record.Line);
-        return sign == currency
+        return Currencies.Agree(sign, currency)
             ? null
             : $"the amount is in {currency}, but line {line} is in {sign}. A ledger has one currency.";
     }
@@ -129,6 +155,9 @@ internal sealed partial class RowReader(ListHeader header)
         bool isLikely = next.Contains('.') || next is "00" or "000" || record.Cells.Length > header.Record.Cells.Length;
         return isLikely ? (message, null) : (null, message);
     }
+
+    [GeneratedRegex(@"[\n\t\v\u0085\u2028\u2029]")]
+    private static partial Regex Breaks();
 
     [GeneratedRegex(@"^[^0-9.,]*([0-9]+,[0-9]{1,2}|[0-9]{1,3},[0-9]{3}(\.[0-9]{1,2})?)\s*(\p{Sc}|[A-Z]{3})?\z")]
     private static partial Regex SplitAmount();

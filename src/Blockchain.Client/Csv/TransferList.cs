@@ -1,37 +1,39 @@
+using System.Text;
 using Blockchain.Client.Application;
 using Blockchain.Core;
 
 namespace Blockchain.Client.Csv;
 
 /// <summary>A CSV file of transfers, as spreadsheets save it and people type it.</summary>
-/// <param name="Rows">Every data row, valid or not.</param>
+/// <param name="Rows">Every data row, valid or not, except totals that are right.</param>
 /// <param name="Notes">Which parts of the file are ignored.</param>
 internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<string> Notes)
 {
     /// <exception cref="InvalidDataException">The file as a whole is unusable; the message says why.</exception>
     public static TransferList Parse(ReadOnlySpan<byte> content)
     {
-        string text = ListFile.Decode(content);
+        (string text, bool isAssumed) = ListText.Decode(content);
         ListHeader header = ListHeader.Find(text);
-        RowReader reader = new(header);
-        List<BatchRow> rows = [];
+        RowReader reader = new(header, isAssumed);
+        List<CsvRecord> data = [];
+        List<BatchRow> misplaced = [];
         List<int> titles = [];
         foreach (CsvRecord record in CsvRecords.Read(text, header.Delimiter))
         {
             if (record.Line > header.Record.Line)
             {
-                rows.Add(reader.Read(record));
+                data.Add(record);
             }
             else if (reader.CountTransferLines(record) > 0)
             {
-                rows.Add(new BatchRow(record.Line, null, "this looks like a transfer, but it is above the headings."));
+                misplaced.Add(new(record.Line, null, "this looks like a transfer, but it is above the headings."));
             }
             else if (record.Line < header.Record.Line && ListHeader.DeclaredDelimiter(record.Raw) is null)
             {
                 titles.Add(record.Line);
             }
 
-            if (rows.Count > Limits.PendingTransfers)
+            if (misplaced.Count + data.Count > Limits.PendingTransfers)
             {
                 throw new InvalidDataException($"it has more than {Limits.PendingTransfers:N0} rows. Split it.");
             }
@@ -41,7 +43,26 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
         [
             titles.Count == 0 ? null : $"ignored lines above the headings: {string.Join(", ", titles)}",
             header.DescribeIgnored(),
+            isAssumed && data.TrueForAll(record => Ascii.IsValid(record[header.Memo]))
+                ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
+                : null,
         ];
-        return new TransferList(rows.ConvertAll(reader.Review), [.. notes.OfType<string>()]);
+        return new TransferList([.. misplaced, .. ReadRows(header, reader, data)], [.. notes.OfType<string>()]);
+    }
+
+    private static IEnumerable<BatchRow> ReadRows(ListHeader header, RowReader reader, List<CsvRecord> data)
+    {
+        ILookup<bool, CsvRecord> byIsTotal =
+            data.ToLookup(record => TotalRows.IsOne(header, record) && reader.CheckCells(record) is null);
+        List<CsvRecord> transfers = [.. byIsTotal[false]];
+        ILookup<int, string> conflicts = ExtraColumns.FindConflicts(header, transfers);
+        List<BatchRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(reader.Review)
+            .ConvertAll(row => row with { Error = row.Error ?? conflicts[row.Line].FirstOrDefault() });
+        if (rows.Count > 0 && rows[^1].Line == data[^1].Line && CutRow.Check(header, transfers) is { } cut)
+        {
+            rows[^1] = rows[^1] with { Warning = RowReader.Join(rows[^1].Warning, cut) };
+        }
+
+        return rows.Concat(TotalRows.Check(header, [.. byIsTotal[true]], rows)).OrderBy(row => row.Line);
     }
 }

@@ -72,6 +72,9 @@ public abstract record Command
         /// </summary>
         public bool Yes { get; init; }
 
+        /// <summary>Pay nothing if a row has a warning.</summary>
+        public bool Strict { get; init; }
+
         /// <summary>The bytes of the file, once they have been read.</summary>
         internal byte[]? Content { get; set; }
 

@@ -19,9 +19,9 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     private const int LongList = 1_000;
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
-        "pay", [], "FILE.csv [--atomic] [--dry-run] [--yes]", "pay a list of transfers", Read,
-        "The columns are to, amount, key and memo. --atomic pays all rows or none, --dry-run only checks, and --yes "
-            + "accepts warnings.");
+        "pay", [], "FILE.csv [--atomic] [--dry-run] [--strict] [--yes]", "pay a list of transfers", Read,
+        "The columns are to, amount, key and memo. --atomic pays all rows or none, --dry-run only checks, "
+            + "--strict refuses a doubtful list, and --yes accepts it.");
 
     /// <summary>The part that runs where the user is: reads the file once, and asks about any warnings.</summary>
     /// <param name="run">Runs the command, in this process or in a running client.</param>
@@ -71,6 +71,8 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
             case BatchEnd.Uncovered:
                 return Refuse(
                     $"{pay.File} needs {Total(plan.Unpaid)} and the account has {plan.Available}: nothing was paid.");
+            case BatchEnd.Unconfirmed or BatchEnd.Done when pay.Strict && plan.Warnings.Count > 0:
+                return Refuse($"{pay.File} has warnings, which --strict does not accept: nothing was paid.");
             case BatchEnd.Unconfirmed:
                 notice?.Invoke(Summary(plan));
                 return Reply.Error(ExitCode.Failed, Unconfirmed, $"{pay.File} was not confirmed; nothing was paid.");
@@ -91,7 +93,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         IsAtomic = pay.Atomic,
         DryRun = pay.DryRun,
         Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: pay.Yes),
-        StopsOnWarning = pay.Warnings == OnWarning.Stop,
+        StopsOnWarning = pay.Strict || pay.Warnings == OnWarning.Stop,
         Checked = plan =>
         {
             string[] warnings = pay.Warnings == OnWarning.Confirmed ? [] : [.. list.Notes, .. plan.Warnings.Lines];
@@ -114,7 +116,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     private static ReadResult Read(CommandWords words)
     {
         // "pay bob 5" and "pay 5 to bob" are transfers.
-        Arguments either = new("pay", words, ["--key"], ["--wait", "--dry-run", "--yes", "--atomic"]);
+        Arguments either = new("pay", words, ["--key"], ["--wait", "--dry-run", "--yes", "--atomic", "--strict"]);
         if (either.Values is [var first, var second, ..]
             && (second.Text.Any(char.IsAsciiDigit) || WordOrder.IsAmount(first))
             && !either.Values.Take(2).Any(word => word.Text.EndsWith(".csv", StringComparison.OrdinalIgnoreCase)))
@@ -122,11 +124,13 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
             return TransferCommand.Read(words);
         }
 
-        Arguments arguments = new("pay", words, [], ["--dry-run", "--yes", "--atomic"]);
+        Arguments arguments = new("pay", words, [], ["--dry-run", "--yes", "--atomic", "--strict"]);
         return arguments.Fault is { } fault ? fault
+            : arguments.Has("--strict") && arguments.Has("--yes")
+                ? new ParseFault("pay: --strict refuses a doubtful list and --yes accepts it. Give only one of them.")
             : arguments.Values is [{ Text: { Length: > 0 } file }]
                 ? new Command.Pay(file, arguments.Has("--dry-run"))
-                { Yes = arguments.Has("--yes"), Atomic = arguments.Has("--atomic") }
+                { Yes = arguments.Has("--yes"), Atomic = arguments.Has("--atomic"), Strict = arguments.Has("--strict") }
                 : new ParseFault(
                     $"pay: name one file, in quotes if it has spaces. Usage: {Spec.Usage}, or pay TO AMOUNT [MEMO]");
     }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
@@ -41,20 +42,40 @@ public static partial class FieldText
             ? "the idempotency key is empty. Use a unique value, such as an invoice number."
             : CheckText("idempotency key", key, Limits.PaymentKeyCharacters);
 
-    /// <summary>User input as a message shows it: shortened, and on one line.</summary>
+    /// <summary>User input as a message shows it: shortened, on one line, and with directional marks spelled out.
+    /// </summary>
     public static string Excerpt(string text)
     {
         const int Shown = 40;
-        return text.Length == 0 ? "\"\"" : Wording.Plain(text.Length <= Shown ? text : $"{text[..Shown]}...");
+        string shortened = text.Length <= Shown ? text : $"{text[..Shown]}...";
+        return text.Length == 0
+            ? "\"\""
+            : Wording.Plain(string.Concat(shortened.Select(c => IsDirectional(c) ? $"<U+{(int)c:X4}>" : $"{c}")));
     }
 
     private static string? CheckText(string field, string text, int limit) =>
         PlainText.IsDamaged(text) ? $"the {field} is not valid UTF-8. Convert the input."
-        : !Characters.ArePlain(text)
-            ? $"the {field} has a line break or control character; write plain text on one line."
+        : !Characters.ArePlain(text) ? $"the {field} has {DescribeUnwanted(text)}"
         : Characters.Count(text) is var count && count > limit
             ? $"the {field} has {count} characters; the limit is {limit}."
         : null;
+
+    private static string DescribeUnwanted(string text)
+    {
+        int index = text.TakeWhile(Characters.IsPlain).Count();
+        if (index == text.Length)
+        {
+            return "an unpaired surrogate; write valid Unicode.";
+        }
+
+        string place = $"U+{(int)text[index]:X4} at position {Characters.Count(text[..index]) + 1}";
+        return IsDirectional(text[index])
+            ? $"the invisible directional mark {place}; remove it."
+            : $"a line break or control character ({place}); write plain text on one line.";
+    }
+
+    private static bool IsDirectional(char character) =>
+        !Characters.IsPlain(character) && char.GetUnicodeCategory(character) == UnicodeCategory.Format;
 
     [GeneratedRegex(@"^[1-9][0-9]{0,2}(,[0-9]{3})+\.[0-9]{1,2}\z")]
     private static partial Regex Grouped();

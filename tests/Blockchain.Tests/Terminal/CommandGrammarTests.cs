@@ -125,7 +125,9 @@ public sealed class CommandGrammarTests
     [InlineData("b b/b", "b/b is not a client name or number. 'balance all' shows the clients.")]
     [InlineData("history ''", "\"\" is not a client name or number. 'balance all' shows the clients.")]
     [InlineData("t 2 1 M\ufffdrz", "the memo is not valid UTF-8. Convert the input.")]
-    [InlineData("t 2 1 \"a\u001bb\"", "the memo has a line break or control character; write plain text on one line.")]
+    [InlineData(
+        "t 2 1 \"a\u001bb\"",
+        "the memo has a line break or control character (U+001B at position 2); write plain text on one line.")]
     public void A_value_that_is_refused_is_named(string line, string message) =>
         Fault(line).Should().Be(new ParseFault(message));
 
@@ -142,7 +144,7 @@ public sealed class CommandGrammarTests
         "transfer has no option --now; it has --key, --wait, --dry-run. If it is text, put the whole text in quotes.")]
     [InlineData("pay --dry-run",
         "pay: name one file, in quotes if it has spaces. Usage: pay FILE.csv [--atomic] "
-            + "[--dry-run] [--yes], "
+            + "[--dry-run] [--strict] [--yes], "
         + "or pay TO AMOUNT [MEMO]")]
     [InlineData("balance 1 2", "balance: too many arguments. Usage: balance [CLIENT|all] [--at DATE]")]
     [InlineData("queue 1", "queue: too many arguments. Usage: queue")]

@@ -1,0 +1,109 @@
+using Blockchain.Client.Application;
+
+namespace Blockchain.Client.Csv;
+
+/// <summary>Finds rows that the otherwise ignored columns set apart: another currency, or the opposite direction. A
+/// column is judged by its values, because its heading can be anything.</summary>
+internal static class ExtraColumns
+{
+    private static readonly string[] Debit =
+        "debit|debits|débit|dbit|dr|db|d|soll|s|out|outgoing|outflow|sent|withdrawal|expense|payable|-".Split('|');
+
+    private static readonly string[] Credit =
+        "credit|credits|crédit|crdt|cr|c|haben|h|in|incoming|inflow|received|deposit|income|receivable|+".Split('|');
+
+    /// <summary>An error for each line that conflicts with an earlier one, or with its own amount.</summary>
+    /// <param name="records">The rows that are transfers.</param>
+    public static ILookup<int, string> FindConflicts(ListHeader header, IReadOnlyList<CsvRecord> records)
+    {
+        HashSet<int> extra = [.. header.Extra];
+        IEnumerable<IGrouping<int, Cell>> columns =
+            from record in records
+            from column in Enumerable.Range(0, record.Cells.Length)
+            where extra.Contains(column) && !string.IsNullOrWhiteSpace(record[column])
+            group new Cell(record, record[column].Trim()) by column;
+        return columns.SelectMany(column =>
+            {
+                // A lone dash usually stands for an empty cell, unless other rows have a plus sign.
+                bool hasSigns = column.Any(cell => cell.Text == "+");
+                Cell[] cells = [.. column.Where(cell => hasSigns || cell.Text != "-")];
+                return CurrencyConflicts(header, records, cells, isDeclared: column.Key == header.Currency)
+                    .Concat(Opposites(Directions(header, cells)));
+            })
+            .Concat(Opposites(FilledSides(header, records)))
+            .ToLookup(conflict => conflict.Line, conflict => conflict.Error);
+    }
+
+    private static IEnumerable<(int Line, string Error)> CurrencyConflicts(
+        ListHeader header, IReadOnlyList<CsvRecord> records, Cell[] cells, bool isDeclared)
+    {
+        (int Line, string Currency)[] found =
+        [
+            .. cells.Select(cell => (cell.Record.Line, Currency: Currencies.Of(cell.Text)
+                    ?? (isDeclared ? Rejection.Excerpt(cell.Text.ToUpperInvariant()) : string.Empty)))
+                .Where(each => each.Currency.Length > 0),
+        ];
+        if (2 * found.Length <= cells.Length || (!isDeclared && found.All(f => Currencies.IsWordlike(f.Currency))))
+        {
+            return [];
+        }
+
+        // "$" agrees with both USD and CAD, so the reference is a code if there is one.
+        (int line, string expected) = found.FirstOrDefault(each => each.Currency.Length > 1, found[0]);
+        return records
+            .Select(record => (record.Line, Currency: Currencies.Of(CellAmount.Of(record[header.Amount]).Currency)))
+            .Concat(found.Select(each => (each.Line, Currency: (string?)each.Currency)))
+            .Where(each => each.Currency is not null && !Currencies.Agree(expected, each.Currency))
+            .Select(each => (
+                each.Line,
+                $"the amount is in {each.Currency}, but line {line} says {expected}. A ledger has one currency."));
+    }
+
+    private static Side[] Directions(ListHeader header, Cell[] cells)
+    {
+        Side[] sides = [.. cells.Select(cell => SideOf(cell.Record, cell.Text) ?? SignOf(header, cell)).OfType<Side>()];
+
+        // Single letters could be grades or categories, so they count only in a column with nothing else.
+        bool isDirection = sides.Length == cells.Length
+            || 2 * sides.Count(side => side.Text.Length > 1) > cells.Length;
+        return isDirection ? sides : [];
+    }
+
+    // Bank exports often have a debit and a credit column, and fill one of them in each row.
+    private static Side[] FilledSides(ListHeader header, IReadOnlyList<CsvRecord> records)
+    {
+        int[] columns = [.. header.Extra.Where(column => header.Record[column].Length > 1
+            && SideOf(header.Record, header.Record[column]) is not null)];
+        return
+        [
+            .. records.SelectMany(record =>
+                columns.Where(column => record[column].Any(c => c is (>= '1' and <= '9') or 'x' or 'X')).ToArray()
+                    is [var only] ? [SideOf(record, header.Record[only])!] : Array.Empty<Side>()),
+        ];
+    }
+
+    private static Side? SideOf(CsvRecord record, string text)
+    {
+        string word = text.Trim().TrimEnd('.').ToLowerInvariant();
+        return Debit.Contains(word) || Credit.Contains(word) ? new Side(record.Line, text, Debit.Contains(word)) : null;
+    }
+
+    // A column that repeats the amount with a sign.
+    private static Side? SignOf(ListHeader header, Cell cell)
+    {
+        string magnitude = cell.Text.Trim('-', '\u2212', '(', ')');
+        return CellAmount.Of(magnitude).Value is { } value && value == CellAmount.Of(cell.Record[header.Amount]).Value
+            ? new Side(cell.Record.Line, cell.Text, magnitude != cell.Text)
+            : null;
+    }
+
+    private static IEnumerable<(int Line, string Error)> Opposites(Side[] sides) =>
+        sides.Where(side => side.IsDebit != sides[0].IsDebit).Select(side => (
+            side.Line,
+            $"this row says '{Rejection.Excerpt(side.Text)}' and line {sides[0].Line} says "
+                + $"'{Rejection.Excerpt(sides[0].Text)}': they go in opposite directions. Keep only the rows to pay."));
+
+    private readonly record struct Cell(CsvRecord Record, string Text);
+
+    private sealed record Side(int Line, string Text, bool IsDebit);
+}

@@ -1,0 +1,73 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Blockchain.Client.Application;
+
+namespace Blockchain.Client.Csv;
+
+/// <summary>Recognizes the total and subtotal rows of a list, and checks them against its transfers.</summary>
+internal static partial class TotalRows
+{
+    /// <summary>Whether a row has an amount, but at most a label in place of its payee and key. A row with both is a
+    /// transfer, even to an account named total.</summary>
+    public static bool IsOne(ListHeader header, CsvRecord record) =>
+        (record[header.To].Trim(), record[header.Key].Trim()) switch
+        {
+            _ when string.IsNullOrWhiteSpace(record[header.Amount]) => false,
+            ("", "") => true,
+            ("", var label) => Label().IsMatch(label),
+            (var label, "") => Label().IsMatch(label),
+            _ => false,
+        };
+
+    /// <summary>An error for each total that is wrong, and for a transfer that the totals leave out.</summary>
+    /// <param name="transfers">In the order of their lines.</param>
+    public static IEnumerable<BatchRow> Check(ListHeader header, List<CsvRecord> totals, List<BatchRow> transfers)
+    {
+        // An unreadable row has its own error, and no sum is known.
+        if (totals.Count == 0 || transfers.Exists(row => row.Order is null))
+        {
+            yield break;
+        }
+
+        decimal all = transfers.Sum(AmountOf);
+        (decimal above, int next) = (0, 0);
+        foreach (CsvRecord total in totals)
+        {
+            decimal section = 0;
+            for (; next < transfers.Count && transfers[next].Line < total.Line; next++)
+            {
+                section += AmountOf(transfers[next]);
+            }
+
+            above += section;
+            decimal[] sums = next == 0 ? [all] : section == 0 ? [above] : [above, section];
+            if (!Readings(CellAmount.Of(total[header.Amount])).Any(sums.Contains))
+            {
+                yield return new BatchRow(total.Line, null, string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"the total is {Rejection.Excerpt(total[header.Amount])}, but the rows add up to {sums[0]:0.00}."));
+            }
+        }
+
+        if (next > 0 && next < transfers.Count)
+        {
+            yield return new BatchRow(
+                transfers[next].Line, null,
+                $"this row is below the total on line {totals[^1].Line}. Move the total to the end, or remove it.");
+        }
+    }
+
+    private static decimal AmountOf(BatchRow row) => row.Order!.Amount.Minor / 100m;
+
+    // The rows themselves settle whether a total of 1,200 has decimals or thousands.
+    private static decimal[] Readings(CellAmount total) =>
+        total.Value is not { } value ? []
+        : total.IsAmbiguous && value < long.MaxValue ? [value, value * 1000]
+        : [value];
+
+    [GeneratedRegex(
+        @"^(grand |sub[- ]?)?(totals?|totale|totaal|totalt|sum|suma|summa|somme|(gesamt|zwischen)?summe|gesamt)"
+            + @"(\s.*|:)?\z",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Label();
+}

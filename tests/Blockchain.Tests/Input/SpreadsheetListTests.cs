@@ -1,0 +1,144 @@
+using System.Text;
+
+namespace Blockchain.Tests.Input;
+
+/// <summary>Lists with extra columns, totals, wrapped memos, legacy encodings and missing ends.</summary>
+public sealed class SpreadsheetListTests : IDisposable
+{
+    private readonly InMemoryPayer _alice = new();
+
+    public void Dispose() => _alice.Dispose();
+
+    [Theory]
+    [InlineData("currency-code-column.csv", "*line 3: *JPY*line 2*EUR*one currency*")]
+    [InlineData("direction-column.csv", "*line 3: *Credit*line 2*Debit*opposite directions*")]
+    [InlineData("memo-rtl-mark.csv", "line 2: *U+200F at position 1*")]
+    public async Task A_sample_is_refused_with_its_cause(string file, string message) =>
+        ShouldRefuse(await _alice.PayFixtureAsync(file), message);
+
+    [Theory]
+    [InlineData("eur", "jpy", "one currency")]
+    [InlineData("SEK", "NOK", "one currency")]
+    [InlineData("€", "$", "one currency")]
+    [InlineData("Euro", "US Dollar", "one currency")]
+    [InlineData("EUR", "TRY", "one currency")]
+    [InlineData("DR", "cr.", "opposite directions")]
+    [InlineData("D", "C", "opposite directions")]
+    [InlineData("Soll", "Haben", "opposite directions")]
+    [InlineData("out", "In", "opposite directions")]
+    [InlineData("-1.00", "2.00", "opposite directions")]
+    [InlineData("EUR", "€", null)]
+    [InlineData("USD", "$", null)]
+    [InlineData("EUR", "", null)]
+    [InlineData("OPS", "FIN", null)]
+    [InlineData("cup", "pen", null)]
+    [InlineData("Debit", "DR", null)]
+    [InlineData("A", "C", null)]
+    [InlineData("-7.00", "3.00", null)]
+    public async Task An_extra_column_is_judged_by_its_values(string first, string second, string? cause)
+    {
+        (int Exit, string Output) result =
+            await _alice.PayAsync($"to,amount,key,x\nbob,1.00,a,{first}\ncarol,2.00,b,{second}\n");
+
+        if (cause is null)
+        {
+            _alice.Recorded.Should().Equal("2|1.00|a|", "3|2.00|b|");
+        }
+        else
+        {
+            ShouldRefuse(result, $"*line 3: *{cause}*");
+        }
+    }
+
+    [Theory]
+    [InlineData("to,amount,key,x\nbob,$1,a,EUR\n", "*line 2: *one currency*")]
+    [InlineData("to,amount,key,currency\nbob,1,a,EUR\nbob,$1,b,\n", "*line 3: *one currency*")]
+    [InlineData("to,amount,key,x\nbob,1,a,EUR\nbob,1,b,n/a\nbob,1,c,GBP\n", "*line 4: *one currency*")]
+    [InlineData("to,amount,key,Debit,Credit\nbob,1,a,1,0.00\nbob,2,b,,2\n", "*line 3: *opposite directions*")]
+    [InlineData("to,amount,key\nbob,1,a\nbob,2,b\nTotal,3.01,\n", "line 4: *3.01*3.00*")]
+    [InlineData("to,amount,key\nbob,1,a\nTotal,1,\nbob,2,b\n", "line 4: *below the total*")]
+    [InlineData("to,amount,key\nbob,1,a\nTotal,=SUM(B2),\n", "line 3: *total*")]
+    [InlineData("to,amount,key\nbob,1,a\ncarol,1,\n", "line 3: *no key*")]
+    [InlineData("to,amount,key,memo\nbob,1,a,\"\ncarol,1,b,\"\n", "line 2: *stray quotes*")]
+    [InlineData("to,amount,key,memo\nbob,1,a,\"\ncarol,1,,\"\n", "line 2: *stray quotes*")]
+    [InlineData("to,amount,key,memo\nbob,1,a,\"x\ncarol,1\"\n", "line 2: *stray quotes*")]
+    [InlineData("to,memo,amount,key\nbob,\",1,\ncarol,\",1,b\n", "line 2: *stray quotes*")]
+    [InlineData("to,amount,key\nbob,\u200f1.00,a\n", "line 2: <U+200F>1.00 *")]
+    [InlineData("to,amount,key\nbob,1.00,😀\u202ea\n", "line 2: *U+202E at position 2*")]
+    public async Task A_list_that_contradicts_itself_or_hides_rows_pays_nothing(string csv, string message) =>
+        ShouldRefuse(await _alice.PayAsync(csv), message);
+
+    [Theory]
+    [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\nTotal,3.50,\n")]
+    [InlineData("to;amount;key\nbob;1;a\ncarol;2,50;b\n;;\nSumme:;3,50 €")]
+    [InlineData("key,to,amount\na,bob,1\nb,carol,2.50\nGrand Total,,3.5\n")]
+    [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\n,3.50,\n")]
+    [InlineData("to,amount,key\nTOTAL,3.50,\nbob,1,a\ncarol,2.50,b\n")]
+    [InlineData("to,amount,key\nbob,1,a\nSubtotal,1,\ncarol,2.50,b\nSubtotal,2.50,\nTotal,3.50,\n")]
+    public async Task A_total_that_matches_is_not_paid(string csv)
+    {
+        (await _alice.PayAsync(csv)).Output.Should().NotContain("warning");
+        _alice.Recorded.Should().Equal("2|1.00|a|", "3|2.50|b|");
+    }
+
+    [Theory]
+    [InlineData("totals-row.csv", "*needs 12.50*")]
+    [InlineData("cut-last-row.csv", "warning: line 3: *cut off*needs 137.00*")]
+    public async Task A_sample_that_exceeds_the_balance_shows_how_it_was_read(string file, string message) =>
+        (await _alice.PayFixtureAsync(file)).Output.Should().Match(message);
+
+    [Theory]
+    [InlineData("memo-two-lines.csv", "warning: line 2: *space*", "2|1.00|nl-1|eggs and milk")]
+    [InlineData("windows-1252.csv", "warning: line 2: *Windows-1252*", "2|2.50|w-3|März")]
+    public async Task A_sample_is_paid_with_a_warning(string file, string warning, string transfer)
+    {
+        (await _alice.PayFixtureAsync(file)).Output.Should().Match(warning);
+        _alice.Recorded.Should().Equal(transfer);
+    }
+
+    [Theory]
+    [InlineData("key,to,amount,memo\na,bob,1.25,May\nb,carol,1", true)]
+    [InlineData("key,to,amount\na,bob,1.25\nb,carol,1.", false, 1)]
+    [InlineData("key,to,amount\na,bob,1.25\nb,carol,1.2", true)]
+    [InlineData("to,amount,key\nbob,1,inv-15\nbob,1,inv-16\nbob,1,inv-2", true)]
+    [InlineData("key,to,amount,memo\na,bob,1.25,May\nb,carol,1\n", false)]
+    [InlineData("key,to,amount,memo\na,bob,1.25\nb,carol,1.50", false)]
+    [InlineData("key,to,amount\na,bob,1.25\nb,carol,1.50", false)]
+    [InlineData("key,to,amount\na,bob,2\nb,carol,1", false)]
+    public async Task A_last_row_is_doubtful_if_it_alone_looks_cut_off(string csv, bool isDoubtful, int exit = 0)
+    {
+        (int Exit, string Output) result = await _alice.PayAsync(csv);
+
+        (result.Exit, result.Output.Contains("cut off")).Should().Be((exit, isDoubtful));
+    }
+
+    [Theory]
+    [InlineData("bob,1,M\u00e4rz,x\n", "*line 2: *key*UTF-8*")]
+    [InlineData("bob,1,a,M\u00c3\u00a4rz\nbob,1,b,M\u00e4rz\n", "*not UTF-8*line 3*")]
+    [InlineData("bob,1,a,\u00cf\u00f0\u00e8\u00e2\u00e5\u00f2\n", "*not UTF-8*")]
+    [InlineData("bob,1,a,M\u0081ller\n", "*not UTF-8*")]
+    public async Task Bytes_that_Windows_1252_could_misread_are_refused(string rows, string message) =>
+        ShouldRefuse(await _alice.PayAsync(Encoding.Latin1.GetBytes($"to,amount,key,memo\n{rows}")), message);
+
+    [Theory]
+    [InlineData("memo-two-lines.csv", 1)]
+    [InlineData("windows-1252.csv", 1)]
+    [InlineData("decimal-comma-no-memo.csv", 1)]
+    [InlineData("empty-columns.csv", 0)]
+    public async Task Strict_refuses_exactly_the_doubtful_lists(string file, int exit)
+    {
+        _alice.Answer = "y";
+
+        (await _alice.PayFixtureAsync(file, "--strict --yes")).Exit.Should().Be(2);
+        (await _alice.PayFixtureAsync(file, "--strict --dry-run")).Exit.Should().Be(exit);
+        (await _alice.PayFixtureAsync(file, "--strict")).Exit.Should().Be(exit);
+        _alice.Recorded.Should().HaveCount(1 - exit);
+    }
+
+    private void ShouldRefuse((int Exit, string Output) result, string message)
+    {
+        _alice.Recorded.Should().BeEmpty();
+        result.Exit.Should().Be(1);
+        result.Output.Should().Match(message);
+    }
+}
