@@ -72,7 +72,17 @@ public sealed partial class PostgresAddress
 
     /// <summary>Says in words what went wrong with a server.</summary>
     internal StoreFaultException Explain(Exception fault) => new(
-        $"{this}: {fault.GetBaseException().Message.TrimEnd('.')}. Check the database server, then try again.", fault);
+        $"{this}: {fault.GetBaseException().Message.TrimEnd('.')}. " + (IsPoolerFault(fault)
+            ? "A connection pooler such as PgBouncer is switching the bank's session. Connect to PostgreSQL directly."
+            : "Check the database server, then try again."),
+        fault);
+
+    /// <summary>Whether a prepared statement has vanished or already exists, as happens behind a pooler in
+    /// transaction mode. Trying again cannot help.</summary>
+    internal static bool IsPoolerFault(Exception fault) => fault.GetBaseException() is PostgresException
+    {
+        SqlState: PostgresErrorCodes.InvalidSqlStatementName or PostgresErrorCodes.DuplicatePreparedStatement,
+    };
 
     /// <summary>Connections to whichever of the servers takes writes at the time.</summary>
     /// <param name="purpose">What the server calls them.</param>

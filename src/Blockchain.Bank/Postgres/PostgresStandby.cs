@@ -67,7 +67,7 @@ public sealed class PostgresStandby(
     }
 
     private static bool MayPass(Exception fault) => fault is NpgsqlException or StoreFaultException
-        && fault.GetBaseException() is not StoreFaultException
+        && fault.GetBaseException() is not StoreFaultException && !PostgresAddress.IsPoolerFault(fault)
         && (fault is not NoPrimaryException all || all.Faults.Any(MayPass))
         && !(fault.GetBaseException() is PostgresException refused
             && Lasting.Any(kind => refused.SqlState.StartsWith(kind, StringComparison.Ordinal)));

@@ -39,6 +39,32 @@ public sealed class PostgresSetupTests(PostgresFixture server)
     }
 
     [PostgresFact]
+    public async Task A_bank_whose_prepared_statement_vanishes_stops_and_names_the_pooler()
+    {
+        string ledger = $"{server.Server};Search Path=pooled";
+        (await TakeAsync(ledger)).Close();
+
+        // What a pooler in transaction mode does to every commit of a bank that has taken the ledger.
+        server.Query(
+            """
+            CREATE FUNCTION pooled.forget() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                RAISE 'prepared statement "_p1" does not exist' USING ERRCODE = '26000';
+            END $$;
+            CREATE TRIGGER forget BEFORE UPDATE ON pooled.writer
+            FOR EACH ROW WHEN (NEW.epoch = OLD.epoch) EXECUTE FUNCTION pooled.forget()
+            """);
+        using (PostgresLedgerStore store = await TakeAsync(ledger))
+        {
+            Assert.Throws<StoreFaultException>(() => store.Append(new LedgerBatch(0, [], [], null)))
+                .Message.Should().Contain("pooler");
+        }
+
+        using TemporaryFolder data = new();
+        string[] bank = ["bank", "--store", ledger, "--data", data.Path, "--listen", "127.0.0.1:0", "--json"];
+        (await Cli.CommandLine.RunAsync(bank).WaitAsync(Timeout)).Should().Be(1);
+    }
+
+    [PostgresFact]
     public async Task Owning_an_existing_schema_is_enough()
     {
         server.Query("CREATE ROLE tenant LOGIN; CREATE SCHEMA rented AUTHORIZATION tenant");
