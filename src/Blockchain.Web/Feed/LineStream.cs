@@ -17,15 +17,17 @@ internal sealed class LineStream(StepLog log, TimeProvider time)
     /// <summary>A page that reconnects to another run of the server begins anew.</summary>
     private readonly string _run = Guid.NewGuid().ToString("N");
 
-    /// <summary>Answers a page.</summary>
+    /// <summary>Answers a page. One that reopens the stream itself cannot set the header, and uses the query.</summary>
     public IResult Follow(HttpRequest request, CancellationToken cancel) =>
-        EventStream.Of(FollowAsync(request.Headers["Last-Event-ID"], cancel));
+        EventStream.Of(FollowAsync((string?)request.Headers["Last-Event-ID"] ?? request.Query["after"], cancel));
 
     private async IAsyncEnumerable<SseItem<string>> FollowAsync(
         string? last, [EnumeratorCancellation] CancellationToken cancel)
     {
         long seen = SeenBy(last);
-        if (seen == 0)
+
+        // A page that has missed more than the log keeps begins anew, too.
+        if (seen == 0 || log.After(seen).First > seen + 1)
         {
             yield return new SseItem<string>(EventJson.Write(("event", "begin")));
         }

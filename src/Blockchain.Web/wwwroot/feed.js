@@ -6,9 +6,13 @@ const LONGEST_BEAT_MS = 2000;
 export class Feed {
     #ahead = -Infinity;
     #heard = performance.now();
+    /** @type {EventSource | undefined} */
+    #source;
+    #lastId = "";
 
     /** @param onLine Hears every line; after "begin" all come anew. */
     constructor(path, onLine) {
+        document.addEventListener("visibilitychange", () => this.#open(path, onLine));
         this.#open(path, onLine);
     }
 
@@ -18,8 +22,14 @@ export class Feed {
     }
 
     #open(path, onLine) {
-        const source = new EventSource(path);
+        this.#source?.close();
+        // A browser has six connections per server for all its tabs, so a hidden tab gives its own back.
+        if (document.hidden) {
+            return;
+        }
+        const source = this.#source = new EventSource(`${path}?after=${this.#lastId}`);
         source.onmessage = event => {
+            this.#lastId = event.lastEventId || this.#lastId;
             const line = JSON.parse(event.data);
             if (line.event === "now") {
                 this.#heard = performance.now();
@@ -30,7 +40,7 @@ export class Feed {
         source.onerror = () => {
             // Some browsers try again by themselves, and some give up.
             if (source.readyState === EventSource.CLOSED) {
-                setTimeout(() => this.#open(path, onLine), RETRY_MS);
+                setTimeout(() => this.#source === source && this.#open(path, onLine), RETRY_MS);
             }
         };
     }

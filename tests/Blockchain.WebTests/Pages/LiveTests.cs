@@ -63,6 +63,41 @@ public sealed class LiveTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task A_hidden_tab_closes_its_feed_and_later_continues_where_it_was()
+    {
+        await using FakeBank bank = await FakeBank.StartAsync();
+        await using Site site = await Site.StartAsync(new UiOptions { Bank = bank.Address });
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/api/lessons"));
+
+        // Headless tabs are always visible. Six open feeds would use up the browser's connections.
+        await tab.Page.EvaluateAsync(
+            """
+            async () => {
+                const { Feed } = await import("/feed.js");
+                window.heard = Array.from({ length: 6 }, () => []);
+                window.heard.forEach(lines => new Feed("/api/feed", line => lines.push(line.event)));
+                window.allHear = async event => {
+                    while (!window.heard.every(lines => lines.includes(event))) {
+                        await new Promise(resolve => setTimeout(resolve, 20));
+                    }
+                };
+                window.hide = value => {
+                    Object.defineProperty(document, "hidden", { value, configurable: true });
+                    document.dispatchEvent(new Event("visibilitychange"));
+                };
+            }
+            """);
+        await RunAsync("allHear('hello')");
+        await RunAsync("hide(true), fetch('/api/about').then(response => response.status)");
+        Tell(bank);
+        await RunAsync("hide(false), allHear('step')");
+
+        (await tab.Page.EvaluateAsync<int>("heard.flat().filter(event => event === 'begin').length")).Should().Be(6);
+
+        Task RunAsync(string script) => tab.Page.EvaluateAsync(script).WaitAsync(TimeSpan.FromSeconds(30));
+    }
+
+    [BrowserFact]
     public async Task A_page_that_is_open_for_long_does_not_grow()
     {
         await using Site site = await Site.StartAsync(new UiOptions());
