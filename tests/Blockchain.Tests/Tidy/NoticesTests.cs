@@ -1,0 +1,63 @@
+using System.Text.Json.Nodes;
+using System.Xml.Linq;
+
+namespace Blockchain.Tests.Tidy;
+
+public sealed class NoticesTests
+{
+    private const string Preamble = """
+        Third-party notices
+
+        The blockchain tool is released under the MIT license. It bundles the packages
+        below, each under its own license. The license and notice files that they
+        provide are in the folder "licenses", next to the installed program.
+        """;
+
+    private static readonly string[] Permissive =
+        ["MIT", "Apache-2.0", "MS-PL OR Apache-2.0", "BSD-3-Clause", "ISC", "PostgreSQL"];
+
+    [Fact]
+    public void The_notices_list_exactly_the_bundled_packages()
+    {
+        string path = Repository.PathOf("src", "Blockchain.Cli", "THIRD-PARTY-NOTICES.txt");
+        IEnumerable<string> entries = Packages().GroupBy(package => Terms(package), package => Field(package, "id"))
+            .Select(group => $"{string.Join('\n', group)}\n{group.Key}\n");
+        string expected = $"{Preamble.ReplaceLineEndings("\n")}\n\n{string.Join('\n', entries)}";
+        if (Environment.GetEnvironmentVariable("BLOCKCHAIN_UPDATE") == "1")
+        {
+            File.WriteAllText(path, expected);
+        }
+
+        File.ReadAllText(path).Should().Be(expected, "BLOCKCHAIN_UPDATE=1 rewrites the file");
+    }
+
+    private static string Terms(XElement package)
+    {
+        string holder = Field(package, "copyright") ?? $"By {Field(package, "authors")}";
+        if (Field(package, "id") == "SQLite")
+        {
+            return $"    {holder}\n    Public domain: see licenses/SQLite";
+        }
+
+        string? license = Field(package, "license");
+        Permissive.Should().Contain(license, "the terms of {0} must allow bundling", Field(package, "id"));
+        return $"    {holder}\n    {license}: https://spdx.org/licenses/{license!.Split(' ')[^1]}.html";
+    }
+
+    private static string? Field(XElement package, string name) =>
+        package.Elements().FirstOrDefault(element => element.Name.LocalName == name)?.Value;
+
+    // The metadata of every package that the program's dependency manifest names.
+    private static IEnumerable<XElement> Packages()
+    {
+        string cache = Read(Repository.PathOf("src", "Blockchain.Cli", "obj", "project.assets.json"))["packageFolders"]!
+            .AsObject().First().Key;
+        return Read(Path.Combine(AppContext.BaseDirectory, "blockchain.deps.json"))["libraries"]!.AsObject()
+            .Where(library => (string?)library.Value!["type"] == "package")
+            .Select(library => Directory.GetFiles(Path.Combine(cache, (string)library.Value!["path"]!), "*.nuspec")[0])
+            .Select(nuspec => XDocument.Load(nuspec).Root!.Elements().First())
+            .OrderBy(package => Field(package, "id"), StringComparer.OrdinalIgnoreCase);
+    }
+
+    private static JsonNode Read(string path) => JsonNode.Parse(File.ReadAllText(path))!;
+}
