@@ -4,7 +4,7 @@
 #   export BLOCKCHAIN__CLIENT__BANK=$(docker compose -f scripts/compose.yaml exec -T bank-1 cat /data/bank/invitation)
 #   docker compose -f scripts/compose.yaml up -d
 # Later start order does not matter, so nothing depends on anything. The prompt of a client:
-#   docker compose -f scripts/compose.yaml run --rm client-4
+#   docker compose -f scripts/compose.yaml run --rm --use-aliases client-4
 # When database-1 is gone for good, its copy takes its place by hand; Patroni does it by itself:
 #   docker compose -f scripts/compose.yaml exec -u postgres database-2 pg_ctl promote
 services:
@@ -36,9 +36,9 @@ services:
     volumes: [database-2:/var/lib/postgresql/data]
 
   # Both have the name "bank", and the same key and invitation in their common folder.
-  bank-1: &bank
-    build: { context: .., dockerfile: scripts/Dockerfile }
+  bank-2: &bank
     image: blockchain
+    pull_policy: never
     command:
       - bank
       - --store=Host=database-1,database-2;Database=ledger;Username=bank
@@ -51,10 +51,14 @@ services:
     stop_grace_period: 30s
     restart: on-failure
 
-  bank-2: *bank
+  # The only service that builds the image: two parallel builds of one tag can fail.
+  bank-1:
+    <<: *bank
+    build: { context: .., dockerfile: scripts/Dockerfile }
 
   client-1: &client
     image: blockchain
+    pull_policy: never
     command: client --name client-1 --listen 0.0.0.0:8100 --advertise client-1 --allow-remote --stay
     environment: [BLOCKCHAIN__CLIENT__BANK]
     volumes: [client-1:/data]
