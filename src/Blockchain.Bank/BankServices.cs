@@ -58,6 +58,7 @@ public static class BankServices
     {
         LedgerFolder folder = provider.GetRequiredService<LedgerFolder>();
         BankOptions options = OptionsOf(provider);
+        folder.EnsureNoInterruptedRestore();
         return SqliteLedgerStore.Open(folder, options.NewLedger || !File.Exists(folder.Key), options.Restored);
     }
 

@@ -31,6 +31,7 @@ public static class BankStandby
         OptionsValidator.Check(options);
         ThreadPool.SetMinThreads(LeastThreads, LeastThreads);
         LedgerFolder folder = new(options.Folder);
+        folder.EnsureNoInterruptedRestore();
         Directory.CreateDirectory(folder.Path);
         BankReplay replay = new();
         PostgresAddress address = options.Store!;

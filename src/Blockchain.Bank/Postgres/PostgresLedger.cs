@@ -30,6 +30,10 @@ public sealed class PostgresLedger : ILedgerReader
         PostgresAddress address, Func<string, NpgsqlCommand> command, params IDisposable[] owned) =>
         (_address, _command, _owned) = (address, command, owned);
 
+    /// <summary>Number of blocks, if none is missing.</summary>
+    internal long Count =>
+        Query($"SELECT coalesce(max(idx) + 1, 0) FROM {Schema}.ledger", static row => row.GetInt64(0))[0];
+
     private string Schema => _address.QuotedSchema;
 
     /// <summary>Opens a ledger as it is at this moment, and changes nothing.</summary>

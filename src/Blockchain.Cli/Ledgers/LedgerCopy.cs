@@ -32,12 +32,7 @@ public static class LedgerCopy
     public static LedgerState Run(ILedgerStore source, ILedgerStore target, CancellationToken cancel)
     {
         ThrowIfEmpty(source);
-        if (target.Count > 0)
-        {
-            throw new CliException(
-                ExitCode.Failed, $"the target already holds {target.Count} blocks. Specify an empty one.");
-        }
-
+        ThrowIfUsed(target);
         StoredPolicy.Save(target, StoredPolicy.Parse(source.ReadPolicy()));
         List<Block> blocks = [];
         List<Hash> hashes = [];
@@ -55,8 +50,24 @@ public static class LedgerCopy
                 (blocks, hashes) = ([], []);
             }
         });
+        return ReadBack(target, ledger.Count, ledger.Head);
+    }
+
+    /// <exception cref="CliException">The target holds a ledger.</exception>
+    internal static void ThrowIfUsed(ILedgerStore target)
+    {
+        if (target.Count > 0)
+        {
+            throw new CliException(
+                ExitCode.Failed, $"the target already holds {target.Count} blocks. Specify an empty one.");
+        }
+    }
+
+    /// <summary>Replays a target, and checks that it holds what was written.</summary>
+    internal static LedgerState ReadBack(ILedgerStore target, long count, Hash head)
+    {
         LedgerState copy = LedgerReplay.Run(target);
-        return copy.Count == ledger.Count && copy.Head == ledger.Head
+        return copy.Count == count && copy.Head == head
             ? copy
             : throw new IntegrityException(copy.Count,
                 "the copy differs from what was written. Check the target's disk");

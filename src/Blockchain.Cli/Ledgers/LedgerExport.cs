@@ -66,6 +66,7 @@ public static class LedgerExport
         {
             request.WriteTo(output);
             request.SetLength(0);
+            source.LastExportedMs = group[^1].BookedMs ?? group[^1].UnixMs;
             group.Clear();
             (written, head) = (next, previous);
         }

@@ -11,8 +11,8 @@ public abstract class LedgerSource(string title)
     /// <summary>The source as the user named it.</summary>
     public string Title { get; } = title;
 
-    /// <summary>"bank", "client", "file" for one that was exported, or "receipt"; of the open network "node", or
-    /// "chain" for one that was exported.</summary>
+    /// <summary>"bank", "client", "file" for one that was exported, "receipt" or "client backup"; of the open
+    /// network "node", or "chain" for one that was exported.</summary>
     public abstract string Kind { get; }
 
     /// <summary>What an audit could not vouch for, in words; null for nothing. Known once it has ended.</summary>
@@ -27,6 +27,12 @@ public abstract class LedgerSource(string title)
 
     /// <summary>Hash of every block, where the source knows better than the audit; null otherwise.</summary>
     public virtual IReadOnlyList<Hash>? Hashes => null;
+
+    /// <summary>When the source was backed up; null if it is not a backup.</summary>
+    internal virtual DateTimeOffset? BackupTime => null;
+
+    /// <summary>The Unix time of the last block that was exported; null before that, and for a node.</summary>
+    internal long? LastExportedMs { get; set; }
 
     /// <summary>The line of an audited file on which a block starts; null for other sources.</summary>
     public virtual long? LineOf(long index) => null;

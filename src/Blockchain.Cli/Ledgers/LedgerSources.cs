@@ -122,7 +122,7 @@ public static partial class LedgerSources
         string shown = text.Split('#')[0];
         try
         {
-            return new UrlSource(shown, KnownBanks.Complete(Texts.Url(text), folders), folders);
+            return new UrlSource(shown, Texts.Url(text), folders);
         }
         catch (FormatException fault)
         {
@@ -132,6 +132,11 @@ public static partial class LedgerSources
 
     private static List<LedgerSource> FromFolder(string title, string folder)
     {
+        if (BackupSource.IsOne(folder))
+        {
+            return [new BackupSource(title, folder)];
+        }
+
         if (IsBank(folder))
         {
             return [StoredLedgerSource.Of(title, new LedgerFolder(folder))];
@@ -151,7 +156,7 @@ public static partial class LedgerSources
         List<LedgerSource> all = [];
         if (IsBank(data.Bank))
         {
-            all.Add(StoredLedgerSource.Of(data.Bank, new LedgerFolder(data.Bank)));
+            all.AddRange(FromFolder(data.Bank, data.Bank));
         }
 
         if (Directory.Exists(data.Clients))
@@ -175,7 +180,7 @@ public static partial class LedgerSources
 
     // A key without its database is a bank that lost its ledger: `verify` says so.
     private static bool IsBank(string folder) =>
-        File.Exists(Path.Combine(folder, Database)) || File.Exists(new LedgerFolder(folder).Key);
+        new LedgerFolder(folder) is var bank && new[] { bank.Database, bank.Key, bank.RestoreMarker }.Any(File.Exists);
 
     [GeneratedRegex(@"^(localhost|[\w.\-]+|\[[0-9a-fA-F:]+\]):\d{1,5}$", RegexOptions.CultureInvariant)]
     private static partial Regex HostAndPort();

@@ -28,6 +28,8 @@ public sealed record SourceResult(
 {
     /// <summary>The line of a file on which the faulty block starts; null if there is none.</summary>
     public long? FaultLine { get; init; }
+
+    internal Recency Recency { get; init; }
 }
 
 /// <summary>Sources that hold the same block where others hold another.</summary>
@@ -87,6 +89,9 @@ public static class Verification
                 Finding: source.Finding, BankKey: hash)
             {
                 FaultLine = report.Fault is { } found ? source.LineOf(found.Index) : null,
+                Recency = Recency.Of(source, audit.Ledger.Ledger is { Count: > 0, Bookings: var times }
+                    ? Math.Max(times.LatestMs, times.LatestPayerMs)
+                    : null),
             };
         }
         catch (Exception fault) when (fault is not OperationCanceledException and not InvariantException)

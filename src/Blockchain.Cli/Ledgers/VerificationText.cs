@@ -77,7 +77,8 @@ public static class VerificationText
             return $"{result.Title}: BAD{place}: {fault.Explanation}";
         }
 
-        string note = result.Note is null ? string.Empty : $"{Environment.NewLine}  {result.Note}";
+        string note = string.Concat(result.Recency.Describe(TimeProvider.System.GetUtcNow()).Append(result.Note)
+            .OfType<string>().Select(line => $"{Environment.NewLine}  {line}"));
         if (result.Finding is { } finding)
         {
             return $"{result.Title}: good: {finding}{note}";
@@ -147,6 +148,8 @@ public static class VerificationText
         json.WriteString("failure", result.Failure);
         json.WriteString("note", result.Note);
         json.WriteString("bankKey", result.BankKey);
+        json.WriteString("lastBlockTime", result.Recency.LastBlock?.UtcDateTime.ToString("O"));
+        json.WriteString("backupTime", result.Recency.Backup?.UtcDateTime.ToString("O"));
         if (report is not null)
         {
             json.WriteNumber("blocks", report.Count);

@@ -1,16 +1,9 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using System.Text.Json.Serialization;
+using Blockchain.Cli.Ledgers;
 using Blockchain.Host;
 using Blockchain.Host.Files;
 
 namespace Blockchain.Cli.Operations;
-
-/// <summary>What a backup holds. It is written last, so a folder without it is an unfinished backup.</summary>
-/// <param name="Client">The name of the client; null for a bank.</param>
-/// <param name="Files">The SHA-256 of each file.</param>
-internal sealed record BackupManifest(
-    int Version, DateTimeOffset Created, string? Client, Dictionary<string, string> Files);
 
 /// <summary>The result of <c>backup</c> or <c>restore</c>.</summary>
 /// <param name="Path">What was written.</param>
@@ -21,8 +14,6 @@ internal sealed record BackupResult(string Path, string? Client, long? Blocks = 
 /// <summary>An owner-only folder with the files of a backup and their manifest.</summary>
 internal static class BackupFolder
 {
-    private const int Format = 1;
-    private const string ManifestName = "backup.json";
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>Creates a backup. If that fails, no files are left behind.</summary>
@@ -36,22 +27,25 @@ internal static class BackupFolder
         }
 
         Directory.CreateDirectory(path);
-        Restrict(path, OwnerOnly | UnixFileMode.UserExecute);
+        try
+        {
+            Restrict(path, OwnerOnly | UnixFileMode.UserExecute);
+        }
+        catch (CliException) when (!existed)
+        {
+            Directory.Delete(path);
+            throw;
+        }
 
         // Only one of two concurrent backups can create this, so neither cleans up the other's files.
-        string claim = Path.Combine(path, "backup.incomplete");
+        string claim = Path.Combine(path, BackupManifest.ClaimName);
         File.Open(claim, FileMode.CreateNew).Dispose();
         try
         {
             BackupResult result = await fill();
             string[] files = [.. Directory.GetFiles(path).Where(file => file != claim).Order(StringComparer.Ordinal)];
             Array.ForEach(files, file => Restrict(file, OwnerOnly));
-            BackupManifest manifest = new(
-                Format, TimeProvider.System.GetUtcNow(), result.Client,
-                files.ToDictionary(file => Path.GetFileName(file), Digest));
-            DurableFile.Replace(
-                Path.Combine(path, ManifestName),
-                JsonSerializer.SerializeToUtf8Bytes(manifest, OperationsJson.Default.BackupManifest), isPrivate: true);
+            BackupManifest.Write(path, result.Client, files);
             File.Delete(claim);
             return result;
         }
@@ -67,32 +61,6 @@ internal static class BackupFolder
         }
     }
 
-    /// <summary>Checks that a backup is complete, unchanged, and of the expected owner.</summary>
-    /// <param name="client">The expected client; null for a bank.</param>
-    public static void Check(string path, string? client)
-    {
-        string file = Path.Combine(path, ManifestName);
-        BackupManifest manifest = File.Exists(file)
-            ? VersionedJson.Parse(File.ReadAllText(file), OperationsJson.Default.BackupManifest, Format, file)
-            : throw new CliException(
-                ExitCode.Failed, $"{path} has no {ManifestName}. Name a folder that 'blockchain backup' completed.");
-        if (manifest.Client != client)
-        {
-            throw new CliException(ExitCode.Usage, manifest.Client is { } name
-                ? $"{path} is a backup of a client. Restore it with --name {name}."
-                : $"{path} is a backup of a bank. Restore it without --name.");
-        }
-
-        foreach ((string name, string digest) in manifest.Files)
-        {
-            string member = Path.Combine(path, Path.GetFileName(name));
-            if (!File.Exists(member) || Digest(member) != digest)
-            {
-                throw new IntegrityException(-1, $"{member} is missing or has changed. Use another backup.");
-            }
-        }
-    }
-
     /// <summary>Durably copies a small file as owner-only, if the source exists and the target does not.</summary>
     public static void CopySecret(string source, string target)
     {
@@ -105,7 +73,7 @@ internal static class BackupFolder
     /// <summary>Refuses a target that exists with other contents than the source.</summary>
     public static void EnsureSameOrAbsent(string source, string target)
     {
-        if (File.Exists(target) && Digest(source) != Digest(target))
+        if (File.Exists(target) && BackupManifest.Digest(source) != BackupManifest.Digest(target))
         {
             throw WouldOverwrite(target);
         }
@@ -120,16 +88,23 @@ internal static class BackupFolder
     private static void Restrict(string path, UnixFileMode mode)
     {
         // On Windows, each secret gets its own access list when it is written.
-        if (!OperatingSystem.IsWindows())
+        if (OperatingSystem.IsWindows())
+        {
+            return;
+        }
+
+        try
         {
             File.SetUnixFileMode(path, mode);
         }
-    }
-
-    private static string Digest(string file)
-    {
-        using FileStream stream = File.OpenRead(file);
-        return Convert.ToHexStringLower(SHA256.HashData(stream));
+        catch (Exception fault) when (fault is UnauthorizedAccessException or IOException)
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                $"{path} cannot be made private, and a backup holds keys. Name a new folder, or one that you own, on a "
+                    + "file system with Unix permissions.",
+                fault);
+        }
     }
 }
 
@@ -137,7 +112,6 @@ internal static class BackupFolder
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     RespectNullableAnnotations = true,
     RespectRequiredConstructorParameters = true)]
-[JsonSerializable(typeof(BackupManifest))]
 [JsonSerializable(typeof(BackupResult))]
 [JsonSerializable(typeof(LedgerDifference))]
 internal sealed partial class OperationsJson : JsonSerializerContext;

@@ -10,8 +10,6 @@ using Blockchain.Host;
 using Blockchain.Host.Audit;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
-using Npgsql;
 
 namespace Blockchain.Cli.Operations;
 
@@ -25,6 +23,7 @@ internal static class BankBackup
         LedgerFolder bank, PostgresAddress? store, string path, CancellationToken cancel) =>
         BackupFolder.CreateAsync(path, async () =>
         {
+            bank.EnsureNoInterruptedRestore();
             if (!File.Exists(bank.Key))
             {
                 throw new CliException(ExitCode.Failed, $"there is no bank.key in {bank.Path}. Check --data.");
@@ -39,37 +38,49 @@ internal static class BankBackup
 
             Array.ForEach(Directory.GetFiles(path, "lock*"), File.Delete);
             CopySecrets(bank, backup);
-            return await VerifyAsync(backup, cancel);
+            AuditReport report = await BackupContents.AuditBankAsync(backup, new ParallelAudit(), cancel);
+            return report.Fault is { } fault
+                ? throw new IntegrityException(fault.Index, fault.Explanation)
+                : ResultOf(path, report);
         });
 
-    /// <summary>Restores a backup to a place that has no ledger. The bank will wait for every account.</summary>
+    /// <summary>Restores a backup to a place that has no ledger, or continues an interrupted restore. The bank will
+    /// wait for every account.</summary>
     /// <param name="store">PostgreSQL for the ledger; null for the folder.</param>
     public static async Task<BackupResult> RestoreAsync(
         string path, LedgerFolder bank, PostgresAddress? store, CancellationToken cancel)
     {
         LedgerFolder backup = new(path);
-        BackupFolder.Check(path, client: null);
+        AuditReport report = await new BackupSource(path, path).EnsureUsableAsync(client: null, cancel);
         BackupFolder.EnsureSameOrAbsent(backup.Key, bank.Key);
-        if (Array.Find([bank.Database, bank.Log], LedgerFolder.IsWritten) is { } existing)
-        {
-            throw BackupFolder.WouldOverwrite(existing);
-        }
-
-        BackupResult result = await VerifyAsync(backup, cancel);
-        Directory.CreateDirectory(bank.Path);
         using ILedgerReader source = SqliteLedger.OpenStopped(backup);
-        using ILedgerStore target = store is null ? SqliteLedgerStore.Open(bank) : await TakeEmptyAsync(store, cancel);
-        if (target.Count > 0)
-        {
-            throw new CliException(ExitCode.Failed, "a bank has started on the target. Stop it and try again.");
-        }
+        using ILedgerStore target = await RestoreTarget.OpenAsync(bank, store, source, cancel);
 
         // The wait is stored before the blocks and the key after them, so an interrupted restore cannot fork.
         Copy(source, target, StoredPolicy.Parse(source.ReadPolicy()).WithRestore(isAwaiting: true), cancel);
         target.Close();
         CopySecrets(backup, bank);
-        return result with { Path = store?.ToString() ?? bank.Path };
+        RestoreTarget.Finish(bank);
+        return ResultOf(store?.ToString() ?? bank.Path, report);
     }
+
+    /// <summary>Copies only the ledger of a backup into an empty store. The backup stays unchanged, which it would
+    /// not if it were opened as a store.</summary>
+    public static async Task<AuditReport> CopyLedgerAsync(
+        string path, Func<Task<ILedgerStore>> openTarget, CancellationToken cancel)
+    {
+        AuditReport report = await new BackupSource(path, path).EnsureUsableAsync(client: null, cancel);
+        using ILedgerReader source = SqliteLedger.OpenStopped(new LedgerFolder(path));
+        using ILedgerStore target = await openTarget();
+        LedgerCopy.ThrowIfUsed(target);
+        Copy(source, target, StoredPolicy.Parse(source.ReadPolicy()), cancel);
+        LedgerCopy.ReadBack(target, report.Count, report.Head);
+        target.Close();
+        return report;
+    }
+
+    private static BackupResult ResultOf(string path, AuditReport report) =>
+        new(path, null, report.Count, report.Head.ToString());
 
     private static async Task ReadIntoAsync(
         ILedgerStore target, LedgerFolder bank, PostgresAddress? store, CancellationToken cancel)
@@ -117,7 +128,7 @@ internal static class BankBackup
     {
         StoredPolicy.Save(target, policy);
         LedgerState ledger = new();
-        while (source.Read(target.Count, Limits.FetchBlocks) is { Count: > 0 } page)
+        while (source.Read(ledger.Count, Limits.FetchBlocks) is { Count: > 0 } page)
         {
             cancel.ThrowIfCancellationRequested();
             Append(target, ledger, [.. page.Select(Decode)]);
@@ -146,36 +157,11 @@ internal static class BankBackup
             throw new IntegrityException(ledger.Count, "it is missing or invalid. Run verify on the ledger.");
         }
 
-        target.Append(new LedgerBatch(target.Count, blocks, hashes, null));
-    }
-
-    private static async Task<ILedgerStore> TakeEmptyAsync(PostgresAddress store, CancellationToken cancel)
-    {
-        // Checked before taking the ledger, which would wait for an active bank and then change its term.
-        if (HasBlocks(store))
+        // An interrupted restore has stored some of them already.
+        int stored = (int)Math.Min(blocks.Count, target.Count - (ledger.Count - blocks.Count));
+        if (stored < blocks.Count)
         {
-            throw new CliException(
-                ExitCode.Failed,
-                $"{store} holds a ledger, and restore never overwrites data. Name another database or Search Path.");
-        }
-
-        PostgresStandby standby = new(
-            store, "blockchain restore", static _ => { },
-            static what => Console.Error.WriteLine($"{CliException.Prefix}restore {what}"));
-        return await standby.TakeAsync(isBackup: true, cancel);
-    }
-
-    private static bool HasBlocks(PostgresAddress store)
-    {
-        try
-        {
-            using PostgresLedger ledger = PostgresLedger.Open(store);
-            return ledger.Read(0, 1).Count > 0;
-        }
-        catch (StoreFaultException fault) when (fault.InnerException is PostgresException
-        { SqlState: PostgresErrorCodes.UndefinedTable or PostgresErrorCodes.InvalidSchemaName })
-        {
-            return false;
+            target.Append(new LedgerBatch(target.Count, [.. blocks.Skip(stored)], hashes[stored..], null));
         }
     }
 
@@ -183,20 +169,5 @@ internal static class BankBackup
     {
         BackupFolder.CopySecret(from.Invitation, to.Invitation);
         BackupFolder.CopySecret(from.Key, to.Key);
-    }
-
-    private static async Task<BackupResult> VerifyAsync(LedgerFolder backup, CancellationToken cancel)
-    {
-        ParallelAudit audit = new();
-        AuditReport report = await StoredLedgerSource.Of(backup.Path, backup).AuditAsync(audit, cancel);
-        if (report.Fault is { } fault)
-        {
-            throw new IntegrityException(fault.Index, fault.Explanation);
-        }
-
-        using KeyPair keys = BankKeys.LoadOrCreate(backup, isNew: false);
-        return keys.PublicKey == audit.Ledger.Ledger.BankKey
-            ? new BackupResult(backup.Path, null, report.Count, report.Head.ToString())
-            : throw new IntegrityException(-1, "bank.key is not the key of this ledger. Check --data and --store.");
     }
 }

@@ -27,7 +27,7 @@ internal static class BackupVerbs
         "restore",
         "Restores a backup of a bank or a client. It never overwrites data.",
         static (job, cancel) => job.Client is { } name
-            ? Task.FromResult(ClientBackup.Restore(job.Path, job.Data.Root, name))
+            ? ClientBackup.RestoreAsync(job.Path, job.Data.Root, name, cancel)
             : BankBackup.RestoreAsync(job.Path, new LedgerFolder(job.Data.Bank), job.Store, cancel),
         static result => $"restored {Contents(result)} to {result.Path}" + (result.Client is null
             ? Environment.NewLine + Invocation.Here(

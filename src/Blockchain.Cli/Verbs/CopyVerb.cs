@@ -3,7 +3,10 @@ using System.Globalization;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
+using Blockchain.Cli.Operations;
 using Blockchain.Commands;
+using Blockchain.Core.Audit;
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
 using Blockchain.Host.Files;
@@ -37,14 +40,26 @@ public static class CopyVerb
 
     private static async Task<int> RunAsync(string from, string to, CancellationToken cancel)
     {
+        if (BackupSource.IsOne(from))
+        {
+            AuditReport report =
+                await BankBackup.CopyLedgerAsync(from, () => OpenAsync(to, isTarget: true, cancel), cancel);
+            return Report(report.Count, report.Head);
+        }
+
         using ILedgerStore source = await OpenAsync(from, isTarget: false, cancel);
         LedgerCopy.ThrowIfEmpty(source);
         using ILedgerStore target = await OpenAsync(to, isTarget: true, cancel);
         LedgerState copy = await Task.Run(() => LedgerCopy.Run(source, target, cancel), cancel);
         source.Close();
         target.Close();
+        return Report(copy.Count, copy.Head);
+    }
+
+    private static int Report(long count, Hash head)
+    {
         Console.Out.WriteLine(string.Create(
-            CultureInfo.InvariantCulture, $"{copy.Count:N0} blocks were copied and checked; head {copy.Head.Short}"));
+            CultureInfo.InvariantCulture, $"{count:N0} blocks were copied and checked; head {head.Short}"));
         return ExitCode.Done;
     }
 

@@ -46,11 +46,18 @@ public static class ExportVerb
         if (path is not null)
         {
             await OutputFile.WriteAsync(path, text, file => source.ExportAsync(file, cancellation));
-            return ExitCode.Done;
+        }
+        else
+        {
+            await using BufferedStream output = new(Console.OpenStandardOutput(), 1 << 16);
+            await source.ExportAsync(output, cancellation);
         }
 
-        await using BufferedStream output = new(Console.OpenStandardOutput(), 1 << 16);
-        await source.ExportAsync(output, cancellation);
+        foreach (string line in Recency.Of(source, source.LastExportedMs).Describe(TimeProvider.System.GetUtcNow()))
+        {
+            await Console.Error.WriteLineAsync(line);
+        }
+
         return ExitCode.Done;
     }
 }

@@ -22,7 +22,7 @@ public static class VerifyVerb
         {
             Description = "A folder of a stopped bank or node, or of a client, the data folder with all of them, the "
                 + "name of a client or node in it, the address of a running bank, client or node, PostgreSQL as bank "
-                + "--store names it, or a file of 'export' or 'receipt' (- for standard input).",
+                + "--store names it, a backup, or a file of 'export' or 'receipt' (- for standard input).",
             Arity = ArgumentArity.OneOrMore,
         };
         Setting<string> data = CommonSettings.Data();
@@ -49,7 +49,12 @@ public static class VerifyVerb
     private static async Task<int> RunAsync(
         string[] texts, DataFolders folders, string? bankKey, bool asJson, CancellationToken cancellation)
     {
-        LedgerSource[] sources = [.. texts.SelectMany(text => LedgerSources.Find(text, folders))];
+        // Restore refuses a backup that has lost its manifest. Other readers need only its ledger, and accept it.
+        LedgerSource[] sources =
+        [
+            .. texts.SelectMany(text =>
+                BackupSource.LacksManifest(text) ? [new BackupSource(text, text)] : LedgerSources.Find(text, folders)),
+        ];
         SourceResult[] results = new SourceResult[sources.Length];
         for (int i = 0; i < sources.Length; i++)
         {

@@ -160,7 +160,7 @@ public sealed class DurableFile : IDisposable
     public void Dispose() => _handle.Dispose();
 
     /// <summary>Makes the names in a folder durable; on Windows the file system does so by itself.</summary>
-    internal static void FlushFolder(string folder)
+    public static void FlushFolder(string folder)
     {
         if (OperatingSystem.IsWindows())
         {

@@ -21,9 +21,10 @@ public sealed class VerifyTests(LedgerFixture fixture) : IClassFixture<LedgerFix
         RunResult result = await InProcess.RunAsync(_data, "verify", _data.Path);
 
         result.ExitCode.Should().Be(0, result.ToString());
-        result.Lines.Should().HaveCount(5, result.ToString());
-        result.Lines[..4].Should().OnlyContain(line => line.Contains(": good: ") && line.Contains("30.00"));
-        result.Lines[4].Should().StartWith("All 4 ");
+        result.Lines.Should().HaveCount(9, result.ToString());
+        result.Lines[..8].Chunk(2).Should().OnlyContain(lines =>
+            lines[0].Contains(": good: ") && lines[0].Contains("30.00") && lines[1].StartsWith("  last block dated "));
+        result.Lines[8].Should().StartWith("All 4 ");
     }
 
     [Fact]
@@ -45,6 +46,7 @@ public sealed class VerifyTests(LedgerFixture fixture) : IClassFixture<LedgerFix
 
         bank.ExitCode.Should().Be(0, bank.ToString());
         bank.Lines.Length.Should().BeGreaterThanOrEqualTo(LedgerFixture.LeastBlocks);
+        bank.Errors.Should().Match("last block dated 20??-??-?? ??:?? UTC*");
         for (int i = 1; i <= 3; i++)
         {
             RunResult client = await ProcessRunner.RunAsync(_data, "export", $"client-{i}");

@@ -1,0 +1,61 @@
+using System.Security.Cryptography;
+using Blockchain.Bank.Store;
+using Blockchain.Client.Files;
+using Blockchain.Core.Audit;
+using Blockchain.Core.Bytes;
+using Blockchain.Host;
+using Blockchain.Host.Audit;
+using Blockchain.Host.Files;
+using Blockchain.Host.Keys;
+
+namespace Blockchain.Cli.Ledgers;
+
+/// <summary>Checks that a bank or client could run on the files of a backup, whatever its manifest says.</summary>
+internal static class BackupContents
+{
+    public const string ClientKey = "key.pem";
+    public const string ClientIdentityFile = "identity.json";
+
+    /// <summary>The files of a client's backup. Key rotation moves the next key over the current one, so copying in
+    /// this order cannot miss it.</summary>
+    public static readonly string[] ClientFiles = ["key.next.pem", ClientKey, ClientIdentityFile, "token"];
+
+    /// <summary>Audits a bank's ledger, and checks its policy and key.</summary>
+    public static async Task<AuditReport> AuditBankAsync(
+        LedgerFolder backup, ParallelAudit audit, CancellationToken cancel)
+    {
+        AuditReport report = await StoredLedgerSource.Of(backup.Path, backup).AuditAsync(audit, cancel);
+        if (!report.Holds)
+        {
+            return report;
+        }
+
+        using SqliteLedger ledger = SqliteLedger.OpenStopped(backup);
+        StoredPolicy.Parse(ledger.ReadPolicy());
+        using KeyPair keys = BankKeys.LoadOrCreate(backup, isNew: false);
+        return keys.PublicKey == audit.Ledger.Ledger.BankKey
+            ? report
+            : throw new IntegrityException(-1, "bank.key is not the key of this ledger. Check --data and --store.");
+    }
+
+    /// <summary>Checks a client's key, and returns its identity.</summary>
+    public static ClientIdentity CheckClient(string folder)
+    {
+        string key = Path.Combine(folder, ClientKey);
+        if (ClientIdentity.Read(Path.Combine(folder, ClientIdentityFile)) is not { } identity || !File.Exists(key))
+        {
+            throw new CliException(
+                ExitCode.Failed, $"{folder} lacks {ClientKey} or {ClientIdentityFile}. Check --name and --data.");
+        }
+
+        try
+        {
+            KeyPair.Load(File.ReadAllText(key)).Dispose();
+            return identity;
+        }
+        catch (Exception fault) when (fault is FormatFaultException or CryptographicException)
+        {
+            throw new IntegrityException(-1, $"{key} is not a valid key.");
+        }
+    }
+}

@@ -1,0 +1,66 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Blockchain.Host;
+using Blockchain.Host.Files;
+
+namespace Blockchain.Cli.Ledgers;
+
+/// <summary>What a backup holds. It is written last, so a folder without it is an incomplete backup.</summary>
+/// <param name="Client">The name of the client; null for a bank.</param>
+/// <param name="Files">The SHA-256 of each file.</param>
+internal sealed record BackupManifest(
+    int Version, DateTimeOffset Created, string? Client, Dictionary<string, string> Files)
+{
+    public const string FileName = "backup.json";
+
+    /// <summary>The file that exists while a backup is being written.</summary>
+    public const string ClaimName = "backup.incomplete";
+
+    private const int Format = 1;
+
+    /// <summary>Reads the manifest of a backup folder.</summary>
+    /// <exception cref="CliException">It has none.</exception>
+    public static BackupManifest Read(string folder)
+    {
+        string file = Path.Combine(folder, FileName);
+        return File.Exists(file)
+            ? VersionedJson.Parse(File.ReadAllText(file), ManifestJson.Default.BackupManifest, Format, file)
+            : throw new CliException(ExitCode.Failed, File.Exists(Path.Combine(folder, ClaimName))
+                ? $"{folder} is an incomplete backup: 'blockchain backup' was interrupted or is still running. Use "
+                    + "another backup."
+                : $"{folder} has no {FileName}. Name a folder that 'blockchain backup' completed.");
+    }
+
+    /// <summary>Durably writes the manifest for these files.</summary>
+    public static void Write(string folder, string? client, IEnumerable<string> files)
+    {
+        BackupManifest manifest = new(
+            Format, TimeProvider.System.GetUtcNow(), client,
+            files.ToDictionary(file => Path.GetFileName(file), Digest));
+        DurableFile.Replace(
+            Path.Combine(folder, FileName),
+            JsonSerializer.SerializeToUtf8Bytes(manifest, ManifestJson.Default.BackupManifest), isPrivate: true);
+    }
+
+    /// <summary>The SHA-256 of a file, as the manifest lists it.</summary>
+    public static string Digest(string file)
+    {
+        using FileStream stream = File.OpenRead(file);
+        return Convert.ToHexStringLower(SHA256.HashData(stream));
+    }
+
+    /// <summary>Describes the first listed file that is missing or has changed; null if there is none.</summary>
+    public string? FindChange(string folder) => Files
+        .Select(entry => (Path: Path.Combine(folder, Path.GetFileName(entry.Key)), Digest: entry.Value))
+        .Where(file => !File.Exists(file.Path) || Digest(file.Path) != file.Digest)
+        .Select(file => $"{file.Path} is missing or has changed. Use another backup.")
+        .FirstOrDefault();
+}
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(BackupManifest))]
+internal sealed partial class ManifestJson : JsonSerializerContext;
