@@ -2,6 +2,7 @@ using System.Net;
 using Blockchain.Core.Bytes;
 using Blockchain.Host;
 using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
 using Blockchain.Web.Access;
 using Blockchain.Web.Chains;
 using Blockchain.Web.Export;
@@ -26,6 +27,12 @@ public sealed record UiOptions : ICheckedOptions
 
     /// <summary>The bank that is followed, with its members.</summary>
     public Uri Bank { get; init; } = new("http://127.0.0.1:8000");
+
+    /// <summary>An account's key, which a TLS bank and its members accept without an invitation.</summary>
+    public KeyPair? Key { get; init; }
+
+    /// <summary>Finds new credentials when the bank refuses the current ones; null to keep trying those.</summary>
+    public Func<CancellationToken, Task<ReadAccess>>? RenewAccess { get; init; }
 
     /// <summary>A file of steps to show on the first page instead of a running ledger; null for none.</summary>
     public string? File { get; init; }
@@ -168,9 +175,11 @@ public sealed class UiHost : IAsyncDisposable
         services.AddSingleton<RequestGuard>();
         services.AddSingleton<StepLog>().AddSingleton<FeedEndpoints>();
         services.AddSingleton(provider => new StepCollector(
-            options.Bank, provider.GetRequiredService<StepLog>(), provider.GetRequiredService<TimeProvider>()));
+            new ReadAccess(options.Bank, options.Key), options.RenewAccess, provider.GetRequiredService<StepLog>(),
+            provider.GetRequiredService<TimeProvider>()));
         services.AddSingleton(provider => new HeldChainReader(
-            options.Bank, () => provider.GetRequiredService<StepCollector>().Members));
+            () => provider.GetRequiredService<StepCollector>().Bank,
+            () => provider.GetRequiredService<StepCollector>().Members));
         services.AddSingleton<ChainEndpoints>();
         services.AddSingleton<BlockArchive>().AddSingleton<NodeEndpoints>();
         services.AddSingleton(provider => new NodeCollector(

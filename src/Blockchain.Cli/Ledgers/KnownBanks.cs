@@ -13,26 +13,87 @@ public static class KnownBanks
     /// <summary>Completes an https address that does not say whose it is with what is known here.</summary>
     public static Uri Complete(Uri address, DataFolders folders) =>
         address is { Scheme: "https", Fragment: "" }
-            ? In(folders).FirstOrDefault(known => known.Authority == address.Authority && known.Fragment.Length > 0)
-                ?? address
+            ? In(folders).Select(known => known.Bank)
+                .FirstOrDefault(known => known.Authority == address.Authority && known.Fragment.Length > 0) ?? address
             : address;
 
     /// <summary>Completes the https address of a client with the key that one of these banks has for it.</summary>
     /// <returns>Null when no bank that answers has a member there.</returns>
-    public static async Task<Uri?> FindMemberAsync(Uri address, DataFolders folders, CancellationToken cancellation)
+    public static async Task<Uri?> FindMemberAsync(Uri address, DataFolders folders, CancellationToken cancellation) =>
+        (await FindMemberAccessAsync(address, folders, cancellation))?.Address;
+
+    /// <summary>Finds credentials for reading at the address of a bank or client. An invitation can be revoked, so a
+    /// member also presents the key of its account.</summary>
+    internal static async Task<ReadAccess> FindAccessAsync(
+        Uri address, DataFolders folders, CancellationToken cancellation)
     {
-        foreach (Uri known in In(folders).Where(known => known.Scheme == address.Scheme).DistinctBy(Pin.Of))
+        if (address.Scheme != Uri.UriSchemeHttps)
+        {
+            return new ReadAccess(address);
+        }
+
+        Uri bank = Complete(address, folders);
+        return Pin.Of(bank) is null
+            ? await FindMemberAccessAsync(address, folders, cancellation) ?? new ReadAccess(address)
+            : await FindBankAccessAsync(bank, folders, cancellation);
+    }
+
+    /// <summary>The invitation of the bank in this data folder; null if it has none.</summary>
+    internal static Uri? Own(DataFolders folders) => new Invitation(new LedgerFolder(folders.Bank)).Find();
+
+    private static async Task<ReadAccess> FindBankAccessAsync(
+        Uri bank, DataFolders folders, CancellationToken cancellation)
+    {
+        // The address as given comes first, and is all that a folder without this bank can offer.
+        IEnumerable<ReadAccess> candidates = In(folders).Where(known => Pin.Of(known.Bank) == Pin.Of(bank))
+            .Select(known => new ReadAccess(
+                new UriBuilder(bank) { Fragment = known.Bank.Fragment }.Uri, KeyOf(known.Client)))
+            .Prepend(new ReadAccess(bank));
+        foreach (ReadAccess candidate in candidates)
+        {
+            if (!await IsRefusedAsync(candidate, cancellation))
+            {
+                return candidate;
+            }
+
+            candidate.Key?.Dispose();
+        }
+
+        return new ReadAccess(bank);
+    }
+
+    private static async Task<bool> IsRefusedAsync(ReadAccess access, CancellationToken cancellation)
+    {
+        using IBankApi bank = access.Bank();
+        try
+        {
+            await bank.GetMembersAsync(cancellation);
+            return false;
+        }
+        catch (Exception fault) when (fault is HttpRequestException or ApiException)
+        {
+            // Other credentials would not help with any other failure. The reader meets it again and reports it.
+            return ReadAccess.IsRefusal(fault);
+        }
+    }
+
+    private static async Task<ReadAccess?> FindMemberAccessAsync(
+        Uri address, DataFolders folders, CancellationToken cancellation)
+    {
+        foreach (Uri known in In(folders).Select(known => known.Bank).Where(known => known.Scheme == address.Scheme)
+            .DistinctBy(Pin.Of))
         {
             try
             {
-                using IBankApi bank = Rest.Bank(known);
+                ReadAccess access = await FindBankAccessAsync(known, folders, cancellation);
+                using IBankApi bank = access.Bank();
                 MemberDto? member = (await bank.GetMembersAsync(cancellation)).Members.FirstOrDefault(
                     member => Uri.TryCreate(member.Endpoint, UriKind.Absolute, out Uri? at)
                         && at.Authority == address.Authority);
                 if (member is not null && PublicKey.TryParse(
                     (await bank.GetAccountAsync(member.Id, cancellation)).PublicKey, out PublicKey key))
                 {
-                    return Pin.Member(member.Endpoint, key, Pin.RightOf(known));
+                    return access.ToMember(member.Endpoint, key);
                 }
             }
             catch (Exception fault) when (fault is HttpRequestException or ApiException)
@@ -44,19 +105,34 @@ public static class KnownBanks
         return null;
     }
 
-    private static IEnumerable<Uri> In(DataFolders folders)
+    private static KeyPair? KeyOf(string? client)
     {
-        if (new Invitation(new LedgerFolder(folders.Bank)).Find() is { } own)
+        try
         {
-            yield return own;
+            return client is null
+                ? null
+                : KeyPair.Load(File.ReadAllText(Path.Combine(client, BackupContents.ClientKey)));
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or FormatFaultException)
+        {
+            // Its invitation, or another client's key, may still be accepted.
+            return null;
+        }
+    }
+
+    private static IEnumerable<(Uri Bank, string? Client)> In(DataFolders folders)
+    {
+        if (Own(folders) is { } own)
+        {
+            yield return (own, null);
         }
 
         string[] clients = Directory.Exists(folders.Clients) ? Directory.GetDirectories(folders.Clients) : [];
-        foreach (string client in clients)
+        foreach (string client in clients.Order(StringComparer.Ordinal))
         {
             if (ClientFolder.FindBank(client) is { } bank)
             {
-                yield return bank;
+                yield return (bank, client);
             }
         }
     }

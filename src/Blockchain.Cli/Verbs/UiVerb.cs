@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Diagnostics;
 using System.Net;
 using Blockchain.Cli.Demo;
-using Blockchain.Cli.Ledgers;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
@@ -82,7 +81,7 @@ public static class UiVerb
         bool isRecording = open is not null && open.EndsWith(Steps, StringComparison.OrdinalIgnoreCase);
         UiOptions options = new()
         {
-            Bank = settings.Read(Bank) is { } bank ? KnownBanks.Complete(bank, DataFolders.Find(null)) : null!,
+            Bank = settings.Read(Bank)!,
             Listen = settings.Read(Listen)!,
             Node = settings.Read(Node)!,
             File = isRecording ? open : null,
@@ -109,9 +108,9 @@ public static class UiVerb
             : open is not null ? PageOf(open)
             : settings.IsGiven(Node) ? "work" : string.Empty;
         bool isTold = open is not null || settings.IsGiven(Bank) || settings.IsGiven(Node);
-        if (isTold || await AnswersAsync(options.Bank, context.Stopping))
+        if (await WatchedBank.FindAsync(options, isTold, DataFolders.Find(null), context.Stopping) is { } watching)
         {
-            return await ServeAsync(options, page, isFixed, isBrowserWanted, context);
+            return await ServeAsync(watching, page, isFixed, isBrowserWanted, context);
         }
 
         DataFolders folders = new(DataFolders.Find(null).Picture);
@@ -144,20 +143,6 @@ public static class UiVerb
         UiHost.HasPage(open) && !File.Exists(open)
         ? open
         : $"worlds?script={Uri.EscapeDataString(SoakRecordings.ReadScenario(open))}";
-
-    private static async Task<bool> AnswersAsync(Uri bank, CancellationToken cancel)
-    {
-        using IBankApi api = Rest.Bank(bank);
-        try
-        {
-            await api.GetMembersAsync(cancel);
-            return true;
-        }
-        catch (Exception fault) when (fault is HttpRequestException or ApiException)
-        {
-            return false;
-        }
-    }
 
     private static async Task<int> ServeAsync(
         UiOptions options, string page, bool isFixed, bool isBrowserWanted, VerbContext context)

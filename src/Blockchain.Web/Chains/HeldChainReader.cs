@@ -12,7 +12,7 @@ internal sealed record HeldChain(int Holder, IReadOnlyList<Block> Blocks, Checkp
 
 /// <summary>Reads the ledger from whoever holds it: the bank and every client that can be reached.</summary>
 /// <param name="members">Where the clients are, by number.</param>
-internal sealed class HeldChainReader(Uri bank, Func<IReadOnlyDictionary<int, Uri>> members)
+internal sealed class HeldChainReader(Func<ReadAccess> bank, Func<IReadOnlyDictionary<int, ReadAccess>> members)
 {
     /// <summary>A page shows whole ledgers of at most this many blocks.</summary>
     public const int MostBlocks = 10_000;
@@ -25,7 +25,7 @@ internal sealed class HeldChainReader(Uri bank, Func<IReadOnlyDictionary<int, Ur
     {
         IEnumerable<Task<HeldChain?>> readings =
         [
-            TryReadAsync(0, bank, cancel),
+            TryReadAsync(0, bank(), cancel),
             .. members().Select(member => TryReadAsync(member.Key, member.Value, cancel)),
         ];
         return [.. (await Task.WhenAll(readings)).OfType<HeldChain>()];
@@ -34,13 +34,13 @@ internal sealed class HeldChainReader(Uri bank, Func<IReadOnlyDictionary<int, Ur
     /// <summary>The bank's ledger; when the bank is gone, the longest that a client has.</summary>
     /// <returns>Null when nobody can be reached.</returns>
     public async Task<HeldChain?> ReadAsync(CancellationToken cancel) =>
-        await TryReadAsync(0, bank, cancel)
+        await TryReadAsync(0, bank(), cancel)
             ?? (await ReadAllAsync(cancel)).MaxBy(chain => chain.Blocks.Count);
 
-    private static async Task<HeldChain?> TryReadAsync(int holder, Uri address, CancellationToken cancel)
+    private static async Task<HeldChain?> TryReadAsync(int holder, ReadAccess access, CancellationToken cancel)
     {
-        using IBankApi asBank = Rest.Bank(address);
-        using IClientApi asClient = Rest.Client(address);
+        using IBankApi asBank = access.Bank();
+        using IClientApi asClient = access.Client();
         try
         {
             // First the checkpoint, then the blocks: a running process moves both forward.

@@ -3,7 +3,6 @@ using System.Text.Json;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Tracing;
 using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
 using Microsoft.Extensions.Hosting;
 
 namespace Blockchain.Web.Feed;
@@ -13,9 +12,12 @@ namespace Blockchain.Web.Feed;
 /// the log outlives all of them.
 /// </summary>
 /// <param name="bank">The bank.</param>
+/// <param name="renew">Finds other credentials when the bank refuses these; null if there are none.</param>
 /// <param name="log">Takes the steps.</param>
 /// <param name="time">The clock.</param>
-internal sealed class StepCollector(Uri bank, StepLog log, TimeProvider time) : BackgroundService
+internal sealed class StepCollector(
+    ReadAccess bank, Func<CancellationToken, Task<ReadAccess>>? renew, StepLog log, TimeProvider time)
+    : BackgroundService
 {
     /// <summary>The balances of at most so many members are shown.</summary>
     private const int MostBalances = 16;
@@ -32,8 +34,11 @@ internal sealed class StepCollector(Uri bank, StepLog log, TimeProvider time) : 
     /// <summary>When the bank last ordered something whose balances are not yet told; 0 for never.</summary>
     private double _ordered;
 
+    /// <summary>The bank, with the credentials in use.</summary>
+    public ReadAccess Bank { get; private set; } = bank;
+
     /// <summary>Where the members of the last view listen that the bank told, by number.</summary>
-    public IReadOnlyDictionary<int, Uri> Members { get; private set; } = new Dictionary<int, Uri>();
+    public IReadOnlyDictionary<int, ReadAccess> Members { get; private set; } = new Dictionary<int, ReadAccess>();
 
     private double NowMs => (time.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalMilliseconds;
 
@@ -43,12 +48,23 @@ internal sealed class StepCollector(Uri bank, StepLog log, TimeProvider time) : 
     /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken cancel)
     {
-        using IBankApi api = Rest.Bank(bank);
         while (!cancel.IsCancellationRequested)
         {
-            Follow(bank, cancel);
-            await AskBankAsync(api, cancel);
-            foreach (Uri member in Members.Values)
+            await PollUntilRefusedAsync(cancel);
+            await RenewAsync(cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        await Task.WhenAll(_followed.Values);
+    }
+
+    private async Task PollUntilRefusedAsync(CancellationToken cancel)
+    {
+        using IBankApi api = Bank.Bank();
+        for (bool isAdmitted = true; isAdmitted && !cancel.IsCancellationRequested;)
+        {
+            Follow(Bank, cancel);
+            isAdmitted = await AskBankAsync(api, cancel);
+            foreach (ReadAccess member in Members.Values)
             {
                 Follow(member, cancel);
             }
@@ -56,29 +72,38 @@ internal sealed class StepCollector(Uri bank, StepLog log, TimeProvider time) : 
             _stroboscope.Conclude(NowMs);
             await Task.Delay(LookAgain, time, cancel).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
+    }
 
-        await Task.WhenAll(_followed.Values);
+    // The invitation was replaced, or the account's key rotated. If this fails, the next refusal tries again.
+    private async Task RenewAsync(CancellationToken cancel)
+    {
+        if (renew is not null && !cancel.IsCancellationRequested)
+        {
+            Bank = await renew(cancel);
+        }
     }
 
     private TaskCompletionSource Subscription(int process) =>
         _subscribed.GetOrAdd(process, static _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
 
-    private async Task AskBankAsync(IBankApi api, CancellationToken cancel)
+    /// <returns>False if the bank refused the credentials.</returns>
+    private async Task<bool> AskBankAsync(IBankApi api, CancellationToken cancel)
     {
         try
         {
             ViewDto view = await api.GetMembersAsync(cancel);
             await LearnKeysAsync(api, view, cancel);
             Members = view.Members
-                .Select(member => (member.Id, At: Pin.Member(
-                    member.Endpoint, _keys.GetValueOrDefault(member.Id), Pin.RightOf(bank))))
+                .Select(member => (member.Id, At: Bank.ToMember(member.Endpoint, _keys.GetValueOrDefault(member.Id))))
                 .Where(member => member.At is not null)
                 .ToDictionary(member => member.Id, member => member.At!);
             await TellBalancesAsync(api, cancel);
+            return true;
         }
         catch (Exception fault) when (fault is HttpRequestException or ApiException or OperationCanceledException)
         {
             // The bank is gone or only begins. Its members go on, and so does the picture of them.
+            return !ReadAccess.IsRefusal(fault);
         }
     }
 
@@ -116,28 +141,29 @@ internal sealed class StepCollector(Uri bank, StepLog log, TimeProvider time) : 
             ("balances", found.Select(account => account.Balance))));
     }
 
-    private void Follow(Uri process, CancellationToken cancel)
+    private void Follow(ReadAccess process, CancellationToken cancel)
     {
-        if (!_followed.TryGetValue(process, out Task? following) || following.IsCompleted)
+        if (!_followed.TryGetValue(process.Address, out Task? following) || following.IsCompleted)
         {
-            _followed[process] = FollowAsync(process, cancel);
+            _followed[process.Address] = FollowAsync(process, cancel);
         }
     }
 
-    private async Task FollowAsync(Uri process, CancellationToken cancel)
+    private async Task FollowAsync(ReadAccess process, CancellationToken cancel)
     {
         int? number = null;
         double asked = NowMs;
 
         // No timeout: the stream lasts as long as the process.
-        using HttpClient http = new(new DirectHandler(process)) { Timeout = Timeout.InfiniteTimeSpan };
+        using HttpClient http = new(new DirectHandler(process.Address, process.Key));
+        http.Timeout = Timeout.InfiniteTimeSpan;
         try
         {
             double ahead = 0;
-            await using Stream stream = await http.GetStreamAsync(new Uri(process, SharedRoutes.Steps), cancel);
+            await using Stream stream = await http.GetStreamAsync(new Uri(process.Address, SharedRoutes.Steps), cancel);
             await foreach (StepLine line in StepLine.ReadAllAsync(stream, cancel))
             {
-                if (line is { Event: "hello", Process: 0 } && process != bank)
+                if (line is { Event: "hello", Process: 0 } && process.Address != Bank.Address)
                 {
                     // A client that does not know its number yet would be drawn as the bank. The next poll retries.
                     return;
