@@ -28,6 +28,12 @@ internal sealed class StatementVerb
 
     private readonly Setting<string> _to = new("--to", "Last day or month, inclusive.", "DATE", null, text => text);
     private readonly Setting<string> _format = new("--format", "text, csv, json or hledger.", "FORMAT", "text", t => t);
+
+    private readonly Option<bool> _bom = new("--bom")
+    {
+        Description = "Start a CSV statement with a byte order mark, so that Excel reads it as UTF-8.",
+    };
+
     private readonly Setting<string?> _output = OutputFile.Setting();
     private readonly Setting<string> _data = CommonSettings.Data();
 
@@ -35,12 +41,18 @@ internal sealed class StatementVerb
 
     private Command Build() => Verb.Create(
         "statement", "Verifies a ledger and prints an account's statement.", Examples,
-        [_name, _source, _from.Option, _to.Option, _format.Option, _output.Option, _data.Option], RunAsync);
+        [_name, _source, _from.Option, _to.Option, _format.Option, _bom, _output.Option, _data.Option], RunAsync);
 
     private async Task<int> RunAsync(VerbContext context)
     {
         (Period period, StatementFormat format) = ReadRequest(context.Settings);
         (string? path, string? data) = (context.Settings.Read(_output), context.Settings.Read(_data));
+        bool withBom = context.Settings.Read(_bom);
+        if (withBom && format != StatementFormat.Parse("csv"))
+        {
+            context.Settings.Fault("--bom requires --format csv.");
+        }
+
         context.Settings.ThrowIfFaulty();
         LedgerSource source = await LedgerSources
             .FindOne(context.Parsed.GetRequiredValue(_source), DataFolders.Find(data)).ResolveAsync(context.Stopping);
@@ -52,7 +64,7 @@ internal sealed class StatementVerb
             await Console.Error.WriteLineAsync(note);
         }
 
-        string text = format.Render(statement.Build());
+        string text = (withBom ? "\ufeff" : string.Empty) + format.Render(statement.Build());
         await (path is null
             ? Console.Out.WriteAsync(text)
             : OutputFile.WriteAsync(

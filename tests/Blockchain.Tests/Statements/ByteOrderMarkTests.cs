@@ -1,0 +1,22 @@
+using Blockchain.Cli;
+using Blockchain.Tests.Releases;
+
+namespace Blockchain.Tests.Statements;
+
+public sealed class ByteOrderMarkTests
+{
+    [Fact]
+    public async Task Only_a_CSV_statement_that_asks_for_the_mark_starts_with_it()
+    {
+        using TemporaryFolder folder = new();
+        string[] statement = ["statement", "alice", new Release("0.4.0").PathOf("export.jsonl"), "--output"];
+
+        await CommandLine.RunAsync([.. statement, folder.File("plain"), "--format", "csv"]);
+        await CommandLine.RunAsync([.. statement, folder.File("marked"), "--format", "csv", "--bom"]);
+
+        byte[] plain = File.ReadAllBytes(folder.File("plain"));
+        plain[0].Should().BeLessThan(0x80);
+        File.ReadAllBytes(folder.File("marked")).Should().Equal([0xEF, 0xBB, 0xBF, .. plain]);
+        (await CommandLine.RunAsync([.. statement, folder.File("other"), "--format", "json", "--bom"])).Should().Be(2);
+    }
+}
