@@ -32,7 +32,7 @@ public static class CommonSettings
     /// <summary>Addresses other than this machine's own.</summary>
     public static Option<bool> AllowRemote() => new("--allow-remote")
     {
-        Description = "Accept connections from other machines. Otherwise only loopback addresses are allowed.",
+        Description = "Allow a --listen address that other machines can reach. Otherwise it must be loopback.",
     };
 
     /// <summary>Additional names that are accepted in the Host header.</summary>

@@ -54,7 +54,9 @@ internal sealed class NodeSettings
 
     private readonly Option<bool> _alone = new("--alone", "--no-discovery")
     {
-        Description = "Disable peer discovery. Incoming connections are still accepted.",
+        Description =
+            "Do not join or start the local tracker. The node still accepts connections, and dials peers that it "
+                + "remembers or learns of.",
     };
 
     private readonly Option<bool> _mine = new("--mine") { Description = "Mine blocks." };

@@ -19,8 +19,8 @@ internal static class OpenDemoVerb
 
     private static readonly Setting<int> Blocks = new(
         "--blocks",
-        $"Number of blocks to mine, {FewestBlocks} to {MostBlocks}. If omitted, a slow machine may stop before the "
-            + "default.",
+        $"Minimum number of blocks to mine, {FewestBlocks} to {MostBlocks}. If omitted, a slow machine may stop "
+            + "before the default.",
         "N",
         "20",
         Texts.Number(FewestBlocks, MostBlocks));

@@ -49,7 +49,7 @@ public static class OpenSettings
     /// <summary>Nothing is printed while it runs.</summary>
     public static Option<bool> Quiet() => new("--quiet")
     {
-        Description = "Print only the first line, for running as a service.",
+        Description = "Do not print activity after startup, for running as a service.",
     };
 
     /// <summary>Confirmations that are waited for.</summary>

@@ -136,7 +136,10 @@ internal static class WalletVerb
         Setting<Coins?> fee = OpenSettings.Fee();
         Setting<int> confirmations = OpenSettings.Confirmations();
         Setting<TimeSpan> patience = OpenSettings.Patience();
-        Option<bool> wait = new("--wait") { Description = "Wait until the transfer is confirmed." };
+        Option<bool> wait = new("--wait")
+        {
+            Description = "Wait until the transfer is confirmed. --confirmations has no effect without it.",
+        };
         return Asking(
             "send", "Sends coins to an address or a local wallet.",
             "blockchain wallet send bob 12.5 --name alice --wait\n"
