@@ -22,6 +22,7 @@ internal static class BankOpenApi
         else if (!PartyGuard.IsOpen(path))
         {
             operation.Security = [BearerSchemes.RequireInvitation(context)];
+            BearerSchemes.DeclareForbidden(operation, context);
         }
 
         return Task.CompletedTask;

@@ -21,11 +21,9 @@ internal static class EventEndpoints
     public static void MapEvents(this IEndpointRouteBuilder app)
     {
         app.MapGet(SharedRoutes.Events, Events).WithName("streamEvents")
-            .WithSummary("Streams events as server-sent events.")
-            .Produces(200, contentType: "text/event-stream").ProducesProblem(503);
+            .WithSummary("Streams events as server-sent events.").ProducesEvents();
         app.MapGet(SharedRoutes.Steps, Steps).WithName("streamSteps")
-            .WithSummary("Streams each protocol step as server-sent events.")
-            .Produces(200, contentType: "text/event-stream").ProducesProblem(503);
+            .WithSummary("Streams each protocol step as server-sent events.").ProducesEvents();
     }
 
     private static IResult Steps(BankService service, CancellationToken cancel) =>

@@ -31,7 +31,7 @@ internal static class LedgerEndpoints
             .ProducesProblem(400).ProducesProblem(404);
         app.MapGet(BankRoutes.Ledger, Ledger).WithName("getLedger")
             .WithSummary($"Blocks of the ledger: JSON, or canonical bytes when {BlockStream.ContentType} is accepted.")
-            .Produces<LedgerPageDto>().ProducesProblem(400);
+            .ProducesBlocks();
         app.MapGet(BankRoutes.Members, MembersAsync).WithName("getMembers")
             .WithSummary("The current view.").ProducesProblem(503);
         app.MapGet(BankRoutes.Checkpoint, CheckpointAsync).WithName("getCheckpoint")

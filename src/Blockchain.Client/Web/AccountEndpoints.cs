@@ -29,7 +29,8 @@ internal static class AccountEndpoints
             .Produces<PaymentPage>().ProducesProblem(400);
         group.MapGet("/statement", StatementAsync).WithName("getStatement")
             .WithSummary("An account's statement for a period, as json, text, csv or hledger.")
-            .Produces<Statement>().ProducesProblem(400).ProducesProblem(404);
+            .Produces<Statement>().AlsoProduces("text/plain").AlsoProduces("text/csv")
+            .ProducesProblem(400).ProducesProblem(404);
         group.MapGet($"{ClientRoutes.Transfers}/stream", Stream).ValidatePaging().WithName("streamTransfers")
             .WithSummary("The account's settled transfers as server-sent events. The event id is the block index.")
             .Produces<Payment>(200, "text/event-stream").ProducesProblem(400);

@@ -23,16 +23,19 @@ internal static class ClientEndpoints
     public static void MapClient(this IEndpointRouteBuilder routes)
     {
         routes.MapGet(ClientRoutes.Chain, ChainAsync).ValidatePaging().WithName("getChain")
-            .WithSummary($"Blocks of the chain: JSON, or canonical bytes when {BlockStream.ContentType} is accepted.");
-        routes.MapGet(ClientRoutes.Queue, QueueAsync).WithName("getQueue").WithSummary("The request queue.");
-        routes.MapGet(ClientRoutes.Clock, ClockAsync).WithName("getClock")
+            .WithSummary($"Blocks of the chain: JSON, or canonical bytes when {BlockStream.ContentType} is accepted.")
+            .ProducesBlocks();
+        routes.MapGet(ClientRoutes.Queue, QueueAsync).WithName("getQueue").WithTags(ClientOpenApi.StateTags)
+            .WithSummary("The request queue.");
+        routes.MapGet(ClientRoutes.Clock, ClockAsync).WithName("getClock").WithTags(ClientOpenApi.StateTags)
             .WithSummary("The Lamport clock, and whether the client is a member.");
         routes.MapGet(ClientRoutes.Checkpoint, CheckpointAsync).WithName("getCheckpoint")
-            .WithSummary("The latest checkpoint of the bank that this client has.");
+            .WithSummary("The latest checkpoint of the bank that this client has.")
+            .Produces<LedgerCheckpointDto>().ProducesProblem(404);
         routes.MapGet(SharedRoutes.Events, Events).WithName("streamEvents")
-            .WithSummary("Streams events as server-sent events.");
+            .WithSummary("Streams events as server-sent events.").ProducesEvents();
         routes.MapGet(SharedRoutes.Steps, Steps).WithName("streamSteps")
-            .WithSummary("Streams each protocol step as server-sent events.");
+            .WithSummary("Streams each protocol step as server-sent events.").ProducesEvents();
         routes.MapTransfers();
         routes.MapAccount();
     }

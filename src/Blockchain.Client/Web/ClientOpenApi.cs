@@ -14,12 +14,17 @@ internal static class ClientOpenApi
 {
     private const string Scheme = "clientToken";
 
+    // Code generators name classes after tags, and releases tagged these operations differently. They keep both tags.
+    public static readonly string[] StateTags = ["ClientEndpoints", "blockchain"];
+    public static readonly string[] CreateTransferTags = ["blockchain", "TransferEndpoints"];
+
     public static void Describe(OpenApiOptions options) =>
         options.AddOperationTransformer(DescribeOperation).AddSchemaTransformer(DescribeEnums);
 
     private static Task DescribeOperation(
         OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellation)
     {
+        BearerSchemes.DeclareForbidden(operation, context);
         if (!context.Description.ActionDescriptor.EndpointMetadata.OfType<OwnerAccess.OwnerOnly>().Any())
         {
             operation.Security = [BearerSchemes.RequireInvitation(context)];

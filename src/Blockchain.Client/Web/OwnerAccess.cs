@@ -11,7 +11,7 @@ internal static class OwnerAccess
 {
     public static T RequireOwner<T>(this T routes)
         where T : IEndpointConventionBuilder =>
-        routes.WithMetadata(new OwnerOnly()).AddEndpointFilter(CheckTokenAsync);
+        routes.WithMetadata(new OwnerOnly()).ProducesProblem(401).AddEndpointFilter(CheckTokenAsync);
 
     private static async ValueTask<object?> CheckTokenAsync(
         EndpointFilterInvocationContext context, EndpointFilterDelegate next)

@@ -23,7 +23,7 @@ internal static partial class TransferEndpoints
     {
         RouteGroupBuilder group = routes.MapGroup(ClientRoutes.Transfers).RequireOwner().ProducesProblem(400);
         routes.MapOrder<PaymentRequest, Payment>(ClientRoutes.Transfers, PayAsync).WithName("createTransfer")
-            .WithSummary(
+            .WithTags(ClientOpenApi.CreateTransferTags).WithSummary(
                 "Pays from the client's account, at most once per idempotency key, and waits for the outcome.");
         routes.MapOrder<WithdrawalRequest, Payment>("/withdrawals", WithdrawAsync).WithName("createWithdrawal")
             .WithSummary("Takes money out of the ledger.");

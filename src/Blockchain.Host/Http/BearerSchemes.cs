@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 
@@ -12,6 +13,18 @@ public static class BearerSchemes
         "invitationToken",
         "The output of 'blockchain token'. Required only over HTTPS, where a client certificate with an account's key "
             + "is also accepted.");
+
+    /// <summary>Declares the response with which <see cref="PartyGuard"/> refuses a caller.</summary>
+    public static void DeclareForbidden(OpenApiOperation operation, OpenApiOperationTransformerContext context) =>
+        operation.Responses!["403"] = new OpenApiResponse
+        {
+            Description = "Forbidden",
+            Content = new Dictionary<string, OpenApiMediaType>
+            {
+                ["application/problem+json"] =
+                    new() { Schema = new OpenApiSchemaReference(nameof(ProblemDetails), context.Document) },
+            },
+        };
 
     /// <summary>Adds a scheme to the document, and returns a requirement that refers to it.</summary>
     public static OpenApiSecurityRequirement Require(

@@ -20,8 +20,7 @@ internal sealed class OperationEndpoints(NodeService service, PeerNetwork peers)
     /// <summary>Adds the routes.</summary>
     public void Map(WebApplication app)
     {
-        app.MapGet(SharedRoutes.Events, Events).WithSummary("Streams events as server-sent events.")
-            .Produces(200, contentType: "text/event-stream").ProducesProblem(503);
+        app.MapGet(SharedRoutes.Events, Events).WithSummary("Streams events as server-sent events.").ProducesEvents();
         app.MapGet(NodeRoutes.Nodes, () => TypedResults.Ok(new NodesDto(service.Book.List())))
             .WithSummary("Known peer addresses.");
         app.MapGet(NodeRoutes.Peers, PeersAsync).WithSummary("Connected peers.");

@@ -28,7 +28,7 @@ public sealed class TrackerHost : IAsyncDisposable
         ILoggerFactory loggers = app.Services.GetRequiredService<ILoggerFactory>();
         _service = new TrackerService(options.Silence, time, loggers.CreateLogger("Blockchain.Tracker"));
         app.MapGet(TrackerRoutes.Nodes, Nodes).WithSummary("The members of the network given as ?network=ID.")
-            .Produces(200, contentType: "application/json").ProducesProblem(400);
+            .Produces<NodesDto>().ProducesProblem(400);
         app.Map(TrackerRoutes.Track, ServeAsync).ExcludeFromDescription();
         app.Services.GetRequiredService<IMeterFactory>().Create(NodeWeb.Meter).CreateObservableGauge(
             "blockchain_tracker_members", () => _service.Count, description: "Registered nodes.");
