@@ -15,9 +15,6 @@ public sealed partial class TextTests
     private static readonly string[] LeftOvers =
         ["TO" + "DO", "FIX" + "ME", "XX" + "X:", "NotImplemented" + "Exception", "Thread." + "Sleep("];
 
-    private static readonly string[] MachinePaths =
-        ["/wo" + "rk/", "/ho" + "me/", "/ro" + "ot/", "/tmp/br" + "ief", "C:" + "\\Users"];
-
     private static IEnumerable<string> Sources =>
         Repository.Files("src", "*.cs").Concat(Repository.Files("tests", "*.cs"));
 
@@ -71,7 +68,21 @@ public sealed partial class TextTests
 
     [Fact]
     public void No_text_names_a_place_on_somebody_s_machine() =>
-        Offences(Texts, static line => MachinePaths.Any(line.Contains)).Should().BeEmpty();
+        Offences(Texts, MachinePath().IsMatch).Should().BeEmpty();
+
+    // A bar stands for the separator, so that this file does not break the rule.
+    [Theory]
+    [InlineData("cd |home|ann|ledger", '/', true)]
+    [InlineData("file:|||Users|ann|ledger", '/', true)]
+    [InlineData("--data=|tmp|run-1", '/', true)]
+    [InlineData("'|workspace|ledger'", '/', true)]
+    [InlineData("D:|code|ledger", '\\', true)]
+    [InlineData("C:||Users||ann", '\\', true)]
+    [InlineData("--data |var|lib|blockchain", '/', false)]
+    [InlineData("GET |accounts|1|history", '/', false)]
+    [InlineData("$data|tmp|file", '/', false)]
+    public void A_machine_path_is_told_from_a_system_path_and_a_route(string text, char separator, bool expected) =>
+        MachinePath().IsMatch(text.Replace('|', separator)).Should().Be(expected);
 
     [Fact]
     public void Comments_name_only_pages_that_are_there()
@@ -123,6 +134,10 @@ public sealed partial class TextTests
 
     [GeneratedRegex("\"(?:[^\"\\\\]|\\\\.)*\"")]
     private static partial Regex Literal();
+
+    // An absolute path in a home, scratch or mounted directory, or on a Windows drive.
+    [GeneratedRegex(@"(?<![\w.})])/(?:home|Users|root|tmp|work\w*|mnt|media|Volumes)/|\b[A-Z]:\\+\w+\\")]
+    private static partial Regex MachinePath();
 
     [GeneratedRegex("[\\w-]+\\.md\\b")]
     private static partial Regex Page();
