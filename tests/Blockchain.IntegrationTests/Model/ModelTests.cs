@@ -1,0 +1,156 @@
+using System.Text.Json.Nodes;
+using Blockchain.IntegrationTests.Faults;
+using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
+using Xunit.Abstractions;
+
+namespace Blockchain.IntegrationTests.Model;
+
+/// <summary>Compares real processes with <see cref="Books"/> after every step. A round takes each kind of step once,
+/// in random order.</summary>
+[Collection(ProcessFaults.Name)]
+public sealed class ModelTests : IAsyncLifetime
+{
+    private readonly Random _random = new(ProcessFaults.Seed);
+    private readonly Books _books = new(Deployment.Clients, openingBalance: 10m);
+    private readonly Deployment _deployment = new();
+    private readonly ITestOutputHelper _output;
+    private readonly OrderGenerator _orders;
+    private readonly Teller _teller;
+    private int _backups;
+    private int _paidBeforeBackup;
+
+    public ModelTests(ITestOutputHelper output) =>
+        (_output, _orders, _teller) = (output, new(_random, _books), new(_deployment));
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public Task DisposeAsync() => _deployment.DisposeAsync().AsTask();
+
+    [TerminalFact]
+    public async Task Every_route_agrees_with_the_model_through_kills_and_restores()
+    {
+        int rounds = LongRun.Amount(usual: 1, full: 5, "BLOCKCHAIN_MODEL_ROUNDS");
+        _output.WriteLine($"BLOCKCHAIN_FAULT_SEED={ProcessFaults.Seed} BLOCKCHAIN_MODEL_ROUNDS={rounds}");
+        foreach (string name in Deployment.Processes)
+        {
+            await _deployment.StartAsync(name);
+        }
+
+        await _deployment.WaitUntilReadyAsync();
+
+        // Later steps need a backup to restore, and a transfer and a deposit to repeat.
+        await BackUpAsync();
+        await SubmitAsync(Route.Csv, Outcome.Paid);
+        await SubmitAsync(Route.Admin, Outcome.Paid);
+        foreach (Func<Task> step in Enumerable.Range(0, rounds).SelectMany(_ => Round()))
+        {
+            await step();
+            (await _deployment.BalancesAsync()).Should().Equal(_books.Balances);
+        }
+
+        await _deployment.RunAsync(["verify", .. Deployment.Processes.Select(_deployment.UrlOf)]);
+    }
+
+    private Func<Task>[] Round()
+    {
+        Func<Task>[] steps =
+        [
+            .. from route in Enum.GetValues<Route>()
+               from goal in Enum.GetValues<Outcome>()
+               where (route, goal) != (Route.Admin, Outcome.NoFunds)
+               select new Func<Task>(() => SubmitAsync(route, goal)),
+            () => KillWhilePayingAsync(killsBank: true),
+            () => KillWhilePayingAsync(killsBank: false),
+            BackUpAsync,
+            RestoreBankAsync,
+            RestoreClientAsync,
+        ];
+        _random.Shuffle(steps);
+        return steps;
+    }
+
+    private Task SubmitAsync(Route route, Outcome goal) => SubmitAsync(route, _orders.Draw(route, goal));
+
+    private async Task SubmitAsync(Route route, params Order[] orders)
+    {
+        Outcome[] expected = _books.Apply(orders);
+        _output.WriteLine($"{route}: {string.Join<Order>(", ", orders)}; expecting {string.Join(", ", expected)}");
+        (await _teller.SubmitAsync(route, orders)).Should().Equal(expected);
+    }
+
+    private async Task KillWhilePayingAsync(bool killsBank)
+    {
+        Order order = _orders.NewTransfer();
+        string victim = killsBank ? Deployment.Bank : order.From;
+        _output.WriteLine($"Kill {victim} during {order}");
+        _books.Apply(order).Should().Equal(Outcome.Paid);
+
+        // The kill races with the transfer, or precedes it so that the transfer stays pending.
+        bool killsFirst = killsBank && _random.Next(2) == 0;
+        await (killsFirst ? _deployment.KillAsync(victim) : Task.CompletedTask);
+        JsonNode accepted = await _teller.PostAsync(order, waitSeconds: 0);
+        $"{accepted["status"]}".Should().BeOneOf(["PENDING", "SUCCESS"], "{0}", accepted);
+        await (killsFirst ? Task.CompletedTask : _deployment.KillAsync(victim));
+        if (killsBank)
+        {
+            JsonNode repeated = await _teller.PostAsync(order, waitSeconds: 0);
+            ((string?)repeated["id"]).Should().NotBeNull("{0}", repeated).And.Be((string?)accepted["id"]);
+        }
+
+        await _deployment.StartAsync(victim);
+        await _deployment.WaitUntilReadyAsync();
+        await Conditions.UntilAsync(
+            async () => (await _deployment.BalancesAsync())[order.To] >= _books.Balances[order.To],
+            "the accepted transfer is paid without a retry", ProcessRunner.Patience);
+        (await _teller.SubmitAsync(Route.Http, order)).Should().Equal(Outcome.Replayed);
+    }
+
+    private async Task BackUpAsync()
+    {
+        _output.WriteLine("Back up the bank and the clients");
+        (_backups, _paidBeforeBackup) = (_backups + 1, _books.Paid.Count);
+        foreach (string name in Deployment.Processes)
+        {
+            await _deployment.RunAsync(["backup", .. BackupArguments(name)]);
+        }
+    }
+
+    private async Task RestoreBankAsync()
+    {
+        string absent = _orders.Pick(Deployment.Clients);
+        _output.WriteLine($"Restore the bank while {absent} is down");
+        await _deployment.KillAsync(absent);
+        await ReplaceAsync(Deployment.Bank);
+        JsonNode status = JsonNode.Parse(await _deployment.RunAsync("admin", "status", "--json"))!;
+        status["awaited"]!.AsArray().GetValues<string>().Should().Contain(absent);
+        await _deployment.StartAsync(absent);
+        await _deployment.WaitUntilReadyAsync();
+
+        // As the operations guide requires: a deposit that has reached no client is lost with the bank's disk.
+        foreach (Order deposit in _books.Paid.Skip(_paidBeforeBackup).Where(order => order.From == Books.Outside))
+        {
+            (await _teller.SubmitAsync(Route.Admin, deposit)).Should().BeSubsetOf([Outcome.Paid, Outcome.Replayed]);
+        }
+    }
+
+    private async Task RestoreClientAsync()
+    {
+        Order paid = _orders.Draw(Route.Script, Outcome.Replayed)[0];
+        _output.WriteLine($"Restore {paid.From}");
+        await ReplaceAsync(paid.From);
+        await _deployment.WaitUntilReadyAsync();
+        await SubmitAsync(_orders.Pick([Route.Prompt, Route.Script, Route.Http]), paid);
+    }
+
+    private async Task ReplaceAsync(string name)
+    {
+        await _deployment.KillAsync(name);
+        Directory.Delete(_deployment.FolderOf(name), recursive: true);
+        await _deployment.RunAsync(["restore", .. BackupArguments(name)]);
+        await _deployment.StartAsync(name);
+    }
+
+    private string[] BackupArguments(string name) =>
+        [_deployment.Data.Sub($"backup-{_backups}-{name}"), .. name == Deployment.Bank ? [] : new[] { "--name", name }];
+}
