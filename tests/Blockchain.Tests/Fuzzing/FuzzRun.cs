@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace Blockchain.Tests.Fuzzing;
@@ -42,17 +43,20 @@ internal static partial class FuzzRun
         files.Should().NotBeEmpty("every decoder has inputs that were nasty once");
         foreach (string file in files)
         {
-            string path = Repository.PathOf(file);
-            byte[] input = target.IsText
-                ? FuzzTarget.ToBytes(Unescape(File.ReadAllText(path)))
-                : File.ReadAllBytes(path);
+            byte[] input = FromFile(target, File.ReadAllBytes(Repository.PathOf(file)));
             Task.Run(() => Judge(target, input, file)).Wait(Patience).Should().BeTrue("{0} must come to an end", file);
         }
     }
 
     public static string FolderOf(string name) => $"{Repository.TestProject}/Fuzzing/corpus/{name}";
 
-    private static bool Judge(FuzzTarget target, byte[] input, string origin)
+    public static byte[] FromFile(FuzzTarget target, byte[] file) =>
+        target.IsText ? FuzzTarget.ToBytes(Unescape(Encoding.UTF8.GetString(file))) : file;
+
+    public static byte[] ToFile(FuzzTarget target, byte[] input) =>
+        target.IsText ? Encoding.ASCII.GetBytes(Escape(FuzzTarget.ToText(input))) : input;
+
+    public static bool Judge(FuzzTarget target, byte[] input, string origin)
     {
         try
         {
@@ -65,20 +69,20 @@ internal static partial class FuzzRun
         catch (Exception fault)
         {
             string shown = target.IsText ? Escape(FuzzTarget.ToText(input)) : Convert.ToHexStringLower(input);
-            Keep(target, shown, input, origin);
+            Keep(target, input, origin);
             throw new InvalidOperationException(
                 $"{target.Name}, {origin}: {fault.GetType().Name}: {fault.Message}\ninput: {shown}", fault);
         }
     }
 
-    private static void Keep(FuzzTarget target, string shown, byte[] input, string origin)
+    private static void Keep(FuzzTarget target, byte[] input, string origin)
     {
         if (Environment.GetEnvironmentVariable("BLOCKCHAIN_FUZZ_KEEP") == "1"
             && !origin.Contains('/', StringComparison.Ordinal))
         {
             string folder = Directory.CreateDirectory(Repository.PathOf(FolderOf(target.Name))).FullName;
             string path = Path.Combine(folder, origin.Replace(' ', '-') + (target.IsText ? ".txt" : ".bin"));
-            File.WriteAllBytes(path, target.IsText ? System.Text.Encoding.ASCII.GetBytes(shown) : input);
+            File.WriteAllBytes(path, ToFile(target, input));
         }
     }
 
