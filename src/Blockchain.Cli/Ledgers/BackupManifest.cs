@@ -27,8 +27,7 @@ internal sealed record BackupManifest(
         return File.Exists(file)
             ? VersionedJson.Parse(File.ReadAllText(file), ManifestJson.Default.BackupManifest, Format, file)
             : throw new CliException(ExitCode.Failed, File.Exists(Path.Combine(folder, ClaimName))
-                ? $"{folder} is an incomplete backup: 'blockchain backup' was interrupted or is still running. Use "
-                    + "another backup."
+                ? $"{folder} is an incomplete backup: it was interrupted, or is still being written. Use another one."
                 : $"{folder} has no {FileName}. Name a folder that 'blockchain backup' completed.");
     }
 

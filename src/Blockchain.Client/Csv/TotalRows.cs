@@ -9,15 +9,11 @@ internal static partial class TotalRows
 {
     /// <summary>Whether a row has an amount, but at most a label in place of its payee and key. A row with both is a
     /// transfer, even to an account named total.</summary>
-    public static bool IsOne(ListHeader header, CsvRecord record) =>
-        (record[header.To].Trim(), record[header.Key].Trim()) switch
-        {
-            _ when string.IsNullOrWhiteSpace(record[header.Amount]) => false,
-            ("", "") => true,
-            ("", var label) => Label().IsMatch(label),
-            (var label, "") => Label().IsMatch(label),
-            _ => false,
-        };
+    public static bool IsOne(ListHeader header, CsvRecord record) => LabelOf(header, record) is { } label
+        && (label.Length == 0 || Label().IsMatch(label));
+
+    /// <summary>Whether a total could also be a transfer whose payee and key were forgotten.</summary>
+    public static bool IsUnlabeled(ListHeader header, CsvRecord record) => LabelOf(header, record) is "";
 
     /// <summary>An error for each total that is wrong, and for a transfer that the totals leave out.</summary>
     /// <param name="transfers">In the order of their lines.</param>
@@ -55,6 +51,12 @@ internal static partial class TotalRows
                 transfers[next].Line, null,
                 $"this row is below the total on line {totals[^1].Line}. Move the total to the end, or remove it.");
         }
+    }
+
+    private static string? LabelOf(ListHeader header, CsvRecord record)
+    {
+        (string to, string key) = (record[header.To].Trim(), record[header.Key].Trim());
+        return string.IsNullOrWhiteSpace(record[header.Amount]) || (to.Length > 0 && key.Length > 0) ? null : to + key;
     }
 
     private static decimal AmountOf(BatchRow row) => row.Order!.Amount.Minor / 100m;

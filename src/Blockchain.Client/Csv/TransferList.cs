@@ -43,6 +43,9 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
         [
             titles.Count == 0 ? null : $"ignored lines above the headings: {string.Join(", ", titles)}",
             header.DescribeIgnored(),
+            data.Find(record => TotalRows.IsUnlabeled(header, record)) is { } total
+                ? $"line {total.Line} has no payee and no key, so it was read as a total."
+                : null,
             isAssumed && data.TrueForAll(record => Ascii.IsValid(record[header.Memo]))
                 ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
                 : null,

@@ -72,12 +72,12 @@ public sealed class SpreadsheetListTests : IDisposable
     [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\nTotal,3.50,\n")]
     [InlineData("to;amount;key\nbob;1;a\ncarol;2,50;b\n;;\nSumme:;3,50 €")]
     [InlineData("key,to,amount\na,bob,1\nb,carol,2.50\nGrand Total,,3.5\n")]
-    [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\n,3.50,\n")]
+    [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\n,3.50,\n", "warning: line 4 *read as a total*")]
     [InlineData("to,amount,key\nTOTAL,3.50,\nbob,1,a\ncarol,2.50,b\n")]
     [InlineData("to,amount,key\nbob,1,a\nSubtotal,1,\ncarol,2.50,b\nSubtotal,2.50,\nTotal,3.50,\n")]
-    public async Task A_total_that_matches_is_not_paid(string csv)
+    public async Task A_total_that_matches_is_not_paid(string csv, string output = "line  to *")
     {
-        (await _alice.PayAsync(csv)).Output.Should().NotContain("warning");
+        (await _alice.PayAsync(csv)).Output.Should().Match(output);
         _alice.Recorded.Should().Equal("2|1.00|a|", "3|2.50|b|");
     }
 
