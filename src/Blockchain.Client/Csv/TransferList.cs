@@ -59,8 +59,10 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
             data.ToLookup(record => TotalRows.IsOne(header, record) && reader.CheckCells(record) is null);
         List<CsvRecord> transfers = [.. byIsTotal[false]];
         ILookup<int, string> conflicts = ExtraColumns.FindConflicts(header, transfers);
-        List<BatchRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(reader.Review)
-            .ConvertAll(row => row with { Error = row.Error ?? conflicts[row.Line].FirstOrDefault() });
+
+        // A conflicting row loses its order, so that the error stands even if that row is the one already paid.
+        List<BatchRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(reader.Review).ConvertAll(row =>
+            conflicts[row.Line].FirstOrDefault() is { } conflict ? new(row.Line, null, row.Error ?? conflict) : row);
         if (rows.Count > 0 && rows[^1].Line == data[^1].Line && CutRow.Check(header, transfers) is { } cut)
         {
             rows[^1] = rows[^1] with { Warning = RowReader.Join(rows[^1].Warning, cut) };

@@ -50,6 +50,15 @@ public sealed class SpreadsheetListTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task A_row_that_was_paid_before_still_contradicts_a_new_one()
+    {
+        await _alice.PayAsync("to,amount,key,x\nbob,1,old,Debit\n");
+
+        (await _alice.PayAsync("to,amount,key,x\nbob,2,new,Credit\nbob,1,old,Debit\n")).Exit.Should().Be(1);
+        _alice.Recorded.Should().Equal("2|1.00|old|");
+    }
+
     [Theory]
     [InlineData("to,amount,key,x\nbob,$1,a,EUR\n", "*line 2: *one currency*")]
     [InlineData("to,amount,key,currency\nbob,1,a,EUR\nbob,$1,b,\n", "*line 3: *one currency*")]
