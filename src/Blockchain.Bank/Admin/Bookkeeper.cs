@@ -30,14 +30,14 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         {
             Account account = find(bank, body.Account);
             OperatorOrder.Deposit order = new(account.Id, amount, id, memo, body.Key ?? string.Empty);
-            if (bank.Ledger.FindPaid(Limits.Bank, order.Key) is not { } first)
+            KeyUse use = KeyUse.Of(new Transfer(id, Limits.Bank, account.Id, amount, memo, 0, order.Key), bank.Ledger);
+            if (use is not { First: { } first, Block: var index })
             {
-                ThrowIfLookalike(bank.Ledger, order);
+                ThrowIfLookalike(bank.Ledger, order, body.Confirm);
                 return Book(bank, order, body.Confirm) is { } booked ? booked with { Txid = id.ToString() } : null;
             }
 
-            bank.Ledger.TryFind(first.Id, out long index, out _);
-            return (first.To, first.Amount, first.Memo) == (account.Id, amount, memo)
+            return use.IsRetry
                 ? Unchanged(account) with { Block = index, Txid = first.Id.ToString() }
                 : throw OrderRunner.Conflict(
                     "payment-key-used",
@@ -91,17 +91,21 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         }
     }
 
-    // The bank cannot take a deposit back, so any resemblance is an error and not just a warning.
-    private static void ThrowIfLookalike(LedgerState ledger, OperatorOrder.Deposit order)
+    // The bank cannot take a deposit back, so a key that was probably retyped needs confirmation, not just a warning.
+    private static void ThrowIfLookalike(LedgerState ledger, OperatorOrder.Deposit order, bool isConfirmed)
     {
-        string form = KeyForms.Similar(order.Key);
-        if (ledger.KeyedDeposits.FirstOrDefault(each => (each.To, each.Amount) == (order.Account, order.Amount)
-            && KeyForms.Similar(each.PaymentKey) == form) is { } first)
+        Func<string, string> formOf = isConfirmed ? KeyForms.Visible : KeyForms.Retyped;
+        string form = formOf(order.Key);
+        if (order.Key.Length > 0 && ledger.KeyedDeposits.FirstOrDefault(each =>
+            (each.To, each.Amount) == (order.Account, order.Amount) && formOf(each.PaymentKey) == form) is { } first)
         {
+            string remedy = KeyForms.Visible(first.PaymentKey) == KeyForms.Visible(order.Key)
+                ? "a clearly different one"
+                : "add --yes";
             throw OrderRunner.Conflict(
                 "key-lookalike",
-                $"'{order.Key}' seems to be deposited already as '{first.PaymentKey}'. Use that key, or a clearly "
-                    + "different one to deposit again.");
+                $"'{order.Key}' seems to be deposited already as '{first.PaymentKey}'. Use that key, or {remedy} to "
+                    + "deposit again.");
         }
     }
 
