@@ -7,7 +7,7 @@ namespace Blockchain.IntegrationTests.Cli;
 public sealed class InstallTests
 {
     /// <summary>Tests the last commit, not the working tree.</summary>
-    [LongFact]
+    [CommitFact("HEAD")]
     public async Task The_installed_tool_runs_the_demo_after_its_clone_is_deleted()
     {
         using TempFolder folder = new();

@@ -15,7 +15,7 @@ public sealed class RollingUpgradeTests
     private static readonly Dictionary<string, string> NoVariables = [];
     private static readonly Lazy<Task<string>> OldProgram = new(BuildAsync);
 
-    [LongFact]
+    [CommitFact(Commit)]
     public async Task A_rolling_upgrade_under_load_loses_nothing()
     {
         await using FaultNetwork network = new(ProcessFaults.Seed, TimeSpan.FromSeconds(3));
@@ -55,7 +55,7 @@ public sealed class RollingUpgradeTests
         }
     }
 
-    [LongFact]
+    [CommitFact(Commit)]
     public async Task An_old_client_joins_a_new_bank_unless_it_cannot_replay_the_ledger()
     {
         (await JoinAsync(new Release("0.3.1"))).ExitCode.Should().Be(0);
@@ -75,7 +75,7 @@ public sealed class RollingUpgradeTests
         }
     }
 
-    [LongFact]
+    [CommitFact(Commit)]
     public async Task A_confirmed_move_to_format_3_stops_a_running_old_client_and_no_other()
     {
         await using FaultNetwork network = new(ProcessFaults.Seed, TimeSpan.FromSeconds(3));

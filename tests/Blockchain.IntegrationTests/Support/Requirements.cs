@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Blockchain.Benchmarks.Peers;
 using Blockchain.Tests;
 
@@ -47,5 +48,27 @@ public sealed class NetworkSpacesFactAttribute : FactAttribute
     public NetworkSpacesFactAttribute()
     {
         Skip = LongRun.IsWanted ? NetworkSpaces.WhyNot() : new LongFactAttribute().Skip;
+    }
+}
+
+/// <summary>A long test that needs a commit, which a shallow clone or a source archive may lack.</summary>
+public sealed class CommitFactAttribute : FactAttribute
+{
+    public CommitFactAttribute(string commit)
+    {
+        Skip = !LongRun.IsWanted ? new LongFactAttribute().Skip
+            : Exists(commit) ? null
+            : $"this checkout has no git history for {commit}";
+    }
+
+    private static bool Exists(string commit)
+    {
+        using Process git = Process.Start(
+            new ProcessStartInfo("git", ["-C", Repository.Root, "cat-file", "-e", commit])
+            {
+                RedirectStandardError = true,
+            })!;
+        git.WaitForExit();
+        return git.ExitCode == 0;
     }
 }
