@@ -22,6 +22,9 @@ internal sealed record DemoOptions(
 {
     /// <summary>If set, the first client is a <see cref="PromptClient"/>.</summary>
     public PromptLauncher? Prompt { get; init; }
+
+    /// <summary>Whether the data is deleted afterward, so the processes need not stop cleanly.</summary>
+    public bool IsThrowaway { get; init; }
 }
 
 /// <summary>A bank and its clients, each a process of its own.</summary>
@@ -110,6 +113,12 @@ internal sealed class DemoNetwork : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
+        if (_options.IsThrowaway)
+        {
+            await Task.WhenAll(_clients.Select(client => client.Process).Append(_bank).OfType<ChildProcess>()
+                .Select(process => process.KillAsync()));
+        }
+
         await Task.WhenAll(_clients.Select(client => client.DisposeAsync().AsTask()));
         _clients = [];
         if (_bank is not null)

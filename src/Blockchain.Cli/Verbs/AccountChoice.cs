@@ -25,9 +25,13 @@ internal sealed class AccountChoice(string dataDirectory, Uri bank, Cancellation
             Say($"This machine already uses this bank as {string.Join(", ", known)}.");
         }
 
-        if (known is [var only] && await ConfirmAsync($"Continue as {only}?", usual: true))
+        if (known is [var only] && FolderLock.IsHeld(ClientFolder.PathOf(dataDirectory, only)))
         {
-            return Resume(only);
+            Say($"{only} is already running here. Quit with q and use that client, or open another account.");
+        }
+        else if (known.Length == 1 && await ConfirmAsync($"Continue as {known[0]}?", usual: true))
+        {
+            return Resume(known[0]);
         }
 
         while (true)
@@ -47,7 +51,7 @@ internal sealed class AccountChoice(string dataDirectory, Uri bank, Cancellation
             }
             else if (!ClientName.IsFree(name))
             {
-                Say($"Invalid name: {ClientName.Rule}.");
+                Say(name.Length == 0 ? "Type a name, such as dana." : $"Invalid name: {ClientName.Rule}.");
             }
             else if (await IsTakenAsync(name))
             {

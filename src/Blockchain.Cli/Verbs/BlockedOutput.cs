@@ -3,7 +3,7 @@ namespace Blockchain.Cli.Verbs;
 /// <summary>Lets a signal stop a client when nobody reads its output.</summary>
 internal static class BlockedOutput
 {
-    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Runs a task that writes to the console, where a blocked write cannot be canceled.</summary>
     /// <returns>Its result; null if it did not end soon after <paramref name="stopping"/>.</returns>

@@ -23,6 +23,9 @@ public static class ClientVerb
         blockchain client --name alice --json < commands.txt
         """;
 
+    // A bank that misses the leave removes the client a second after its link closes.
+    private static readonly TimeSpan QuickLeaveTimeout = TimeSpan.FromMilliseconds(300);
+
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
@@ -47,6 +50,13 @@ public static class ClientVerb
         {
             AccountChoice choice = new(options.DataDirectory, bank, context.Stopping);
             options = options with { Name = await choice.AskAsync() };
+        }
+
+        if (GeneratedNames.FindMeant(options) is { } meant)
+        {
+            Console.Error.WriteLine(
+                $"warning: {options.Name} is a new account. If you meant the one that was opened here without a name, "
+                    + $"it is {meant}.");
         }
 
         return await RunAsync(options with { LetteredName = manner.IsAttended }, manner, context);
@@ -114,7 +124,12 @@ public static class ClientVerb
             await host.Completion;
         }
 
-        await (result is null
+        if (manner.IsInteractive || context.Stopping.IsCancellationRequested)
+        {
+            host.Service.LeaveTimeout = QuickLeaveTimeout;
+        }
+
+        await (result is null || (manner.IsThrowaway && exitCode != PromptSession.Suspended)
             ? host.LeaveAsync()
             : LeaveAsync(host, manner, exitCode, context.Stopping.IsCancellationRequested));
         await tracing.WaitAsync(context.Stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

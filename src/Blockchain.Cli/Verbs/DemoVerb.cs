@@ -61,7 +61,8 @@ public static class DemoVerb
             settings.Read(Port),
             settings.IsGiven(Port))
         {
-            Prompt = Prompting.IsTerminal ? Launcher(context) : null,
+            Prompt = Prompting.IsTerminal ? Launcher(context, isThrowaway: data is null) : null,
+            IsThrowaway = data is null,
         };
         if (options.Delay > ClientOptions.LongestDelay)
         {
@@ -116,6 +117,7 @@ public static class DemoVerb
         return await network.Clients.OfType<PromptClient>().Single().PromptAsync();
     }
 
-    private static PromptLauncher Launcher(VerbContext context) =>
-        (client, started) => ClientVerb.RunAsync(client, ClientManner.AtPrompt with { Started = started }, context);
+    private static PromptLauncher Launcher(VerbContext context, bool isThrowaway) => (client, started) =>
+        ClientVerb.RunAsync(
+            client, ClientManner.AtPrompt with { Started = started, IsThrowaway = isThrowaway }, context);
 }

@@ -79,7 +79,8 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
         BookingTimes times = await queries.BookingTimesAsync();
         List<string> lines = count == 0
             ? [$"nothing about {wording.Client(id)}"]
-            : columns is not null ? [.. ChainTable.History(shown, wording, columns(), DateOf)]
+            : columns is not null
+                ? [$"History of {wording.Client(id)}", .. ChainTable.History(shown, wording, columns(), DateOf)]
             : [.. Table(shown, wording, DateOf)];
         if (shown.Count < count)
         {

@@ -37,7 +37,7 @@ public sealed class CommandRunner
         (_app, _notice) = (app, notice);
         _chain = new ChainCommands(app.Session, app.Queries, columns);
         _state = new StateCommands(app.Session, app.Queries, isAtPrompt: columns is not null);
-        _statement = new StatementCommand(app, notice);
+        _statement = new StatementCommand(app, notice, columns);
         _transfer = new TransferCommand(app, notice, isAtPrompt: columns is not null);
         _list = new ListCommand(app, notice, listed);
     }

@@ -239,7 +239,10 @@ public sealed class PromptSession : IDisposable
 
     private void Show(Reply reply)
     {
-        _editor.Notice(string.Join('\n', reply.Lines.Select(line => line.Length == 0 ? line : $"  {line}")));
+        // Wrapping would move amounts into other columns, and break the rows of a CSV statement.
+        Action<string> print = reply.Json is Statement or PaymentsAnswer ? _editor.Verbatim : _editor.Notice;
+        print(string.Join('\n', reply.Lines.Select(
+            line => line.Length == 0 || reply.Json is Statement ? line : $"  {line}")));
         reply.Outcomes.ToList().ForEach(_session.Told);
     }
 }

@@ -285,8 +285,13 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         else if (standsAt is not null && _stall is null && session.BankReachable && !IsCommandWaiting
             && time.GetElapsedTime(_standsSince) >= BankWait.StallAfter)
         {
-            _stall = await _queries.ExplainWaitAsync(cancellationToken);
-            Notice(_stall + await Notices.DelaysAsync(session));
+            _stall = await _queries.ExplainWaitAsync(cancellationToken) + await Notices.DelaysAsync(session);
+
+            // Asking the bank takes time, in which the transfer may have settled.
+            if ((await _queries.StatusAsync()).Settled == standsAt)
+            {
+                Notice(_stall);
+            }
         }
     }
 

@@ -7,7 +7,8 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Prompt;
 
 /// <summary><c>statement</c> and <c>balance --at</c>: their grammar, handlers and output.</summary>
-internal sealed class StatementCommand(ClientApplication app, Action<string>? notice)
+/// <param name="columns">The width available at a prompt; null for scripts.</param>
+internal sealed class StatementCommand(ClientApplication app, Action<string>? notice, Func<int>? columns)
 {
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "statement", [], "[CLIENT] [--from DATE] [--to DATE]",
@@ -39,7 +40,10 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
             return NotFound(command.Account);
         }
 
-        return new Reply(ExitCode.Done, command.Format.Render(statement).TrimEnd('\n').Split('\n'), statement);
+        string[] lines = command.Format.Render(statement).TrimEnd('\n').Split('\n');
+        bool wrapsTitle = columns is not null && command.Format == StatementFormat.Parse("text");
+        return new Reply(
+            ExitCode.Done, wrapsTitle ? [.. TextWrap.Lines(lines[0], columns!()), .. lines[1..]] : lines, statement);
     }
 
     public async Task<Reply> RunAsync(Command.BalanceAt command, CancellationToken cancellation)

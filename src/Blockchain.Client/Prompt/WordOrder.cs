@@ -38,16 +38,16 @@ internal static class WordOrder
         command.IsAmountFirst && await queries.ResolveAsync(Preposition) is not null
             ? $"this is ambiguous, because an account is named '{Preposition}'. Put the payee first: "
                 + $"t {command.To} {command.Amount}"
-        : command.OtherPayee is { } other
-            && (MayContinueANumber(command.Amount) || await ExistsAsync(other, queries))
+        : command.OtherPayee is { } other && await FindMeantAsync(other, command.Amount, queries) is { } meant
             ? $"this is ambiguous: it reads as {command.Amount} for account {command.To}, with 'to {other}' in the "
-                + $"memo. Put the memo in quotes, or write: t {other} AMOUNT"
+                + $"memo. Put the memo in quotes, or write: t {meant} AMOUNT"
         : null;
 
-    private static bool MayContinueANumber(Money amount) => amount.Minor is >= 100_00 and < 1000_00;
-
-    private static async Task<bool> ExistsAsync(string account, ClientQueries queries) =>
-        await queries.ResolveAsync(account) <= (await queries.StatusAsync()).Accounts;
+    // Three digits may continue a number, as in "1 200". Then even a mistyped name makes the line ambiguous.
+    private static async Task<string?> FindMeantAsync(string word, Money amount, ClientQueries queries) =>
+        await queries.ResolveAsync(word) <= (await queries.StatusAsync()).Accounts ? word
+        : amount.Minor is >= 100_00 and < 1000_00 ? Suggestion.Nearest(word, (await queries.AccountNamesAsync()).Values)
+        : null;
 
     private static bool IsTo(CommandWord word) => word.Text.Equals(Preposition, StringComparison.OrdinalIgnoreCase);
 

@@ -12,7 +12,6 @@ namespace Blockchain.Client.Service;
 /// <content>What the user of the client asks for.</content>
 internal sealed partial class ClientService
 {
-    private static readonly TimeSpan LeavePatience = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LeaveCheckInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan SyncTimeout = TimeSpan.FromSeconds(3);
 
@@ -215,6 +214,9 @@ internal sealed partial class ClientService
         return await OwnAudit.RunAsync(folder.Path, count, calls, cancellationToken).ConfigureAwait(false);
     }
 
+    /// <summary>How long <see cref="LeaveAsync"/> waits for the bank's confirmation.</summary>
+    internal TimeSpan LeaveTimeout { get; set; } = TimeSpan.FromSeconds(2);
+
     /// <summary>Leaves the view. Completes when the bank has heard it or after a few seconds.</summary>
     /// <exception cref="OperationCanceledException">The client has stopped.</exception>
     public async Task LeaveAsync()
@@ -226,7 +228,7 @@ internal sealed partial class ClientService
         if (phase is ClientPhase.Member or ClientPhase.Installing)
         {
             // Waiting longer is pointless if the bank is down or --hold keeps this client in the critical section.
-            Task done = Task.WhenAny(told.Reader.WaitToReadAsync().AsTask(), Task.Delay(LeavePatience, time));
+            Task done = Task.WhenAny(told.Reader.WaitToReadAsync().AsTask(), Task.Delay(LeaveTimeout, time));
             while (await Task.WhenAny(done, Task.Delay(LeaveCheckInterval, time)) != done && bank.IsUp
                 && !await ReadAsync(process => process.InCriticalSection && options.Value.Hold > TimeSpan.Zero))
             {

@@ -95,9 +95,13 @@ public sealed class LineEditor
 
     /// <summary>Prints lines above the line that is being typed, wrapped between words. Control characters in them are
     /// shown as question marks.</summary>
-    public void Notice(string text)
+    public void Notice(string text) => Print(text, _terminal.Columns);
+
+    /// <summary>The same without wrapping, for tables and for data that may be copied.</summary>
+    public void Verbatim(string text) => Print(text, int.MaxValue);
+
+    private void Print(string text, int columns)
     {
-        int columns = _terminal.Columns;
         string lines = string.Join(
             "\r\n",
             PlainText.Of(text.ReplaceLineEndings("\n")).Split('\n').SelectMany(line => TextWrap.Lines(line, columns)));
@@ -207,10 +211,7 @@ public sealed class LineEditor
 
         if (_pasted.Count > 0)
         {
-            string more = _pasted.Count == 1 ? "1 more pasted line is "
-                + "waiting" : $"{_pasted.Count} more pasted lines are "
-                + "waiting";
-            Notice($"  {more}: each Enter runs one line, Ctrl-C discards them all");
+            Notice($"  Pasted {_pasted.Count + 1} lines. Each Enter runs one; Ctrl-C discards them all.");
         }
     }
 

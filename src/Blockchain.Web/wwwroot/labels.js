@@ -4,6 +4,8 @@
 
 const LETTER_WIDTH = 7.4;
 const LINE_HEIGHT = 11;
+/** Between two labels on one line, so that they do not read as one word. */
+const GAP = 4;
 /** Baselines stay clear of the request band below a process's line and of the clock values above the next line. */
 const BELOW_LINE = 36;
 const ABOVE_LINE = 18;
@@ -57,4 +59,4 @@ function placesOn(line, width, lane, left) {
  * @param {Place} a
  * @param {Place} b
  */
-const overlap = (a, b) => Math.abs(a.y - b.y) < LINE_HEIGHT && Math.abs(a.x - b.x) < (a.width + b.width) / 2;
+const overlap = (a, b) => Math.abs(a.y - b.y) < LINE_HEIGHT && Math.abs(a.x - b.x) < (a.width + b.width) / 2 + GAP;

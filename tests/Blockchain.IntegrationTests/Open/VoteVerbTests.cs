@@ -20,7 +20,7 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
         await vote.TypeAsync("red\r");
         await vote.Screen.UntilRowAsync("Vote added: block ");
         await vote.TypeAsync("a\r17\rblue\r");
-        await vote.Screen.UntilRowAsync("2 more pasted lines are waiting");
+        await vote.Screen.UntilRowAsync("Pasted 3 lines");
         await LineAsync(vote, Option + "a");
         await vote.TypeAsync("\r");
         await LineAsync(vote, "Enter voter id: 17");

@@ -88,7 +88,7 @@ public sealed class PromptTests : IAsyncLifetime
         await using PseudoTerminal alice = await ClientAsync("alice");
         await using PseudoTerminal bob = await ClientAsync("bob");
         await bob.TypeAsync($"{start}t 1 1\t2\rt\t1\t2\t7\r{end}");
-        await bob.Screen.UntilRowAsync("1 more pasted line is waiting");
+        await bob.Screen.UntilRowAsync("Pasted 2 lines");
         await LineAsync(bob, "> t 1 1 2|");
         await bob.TypeAsync("\r");
         await bob.Screen.UntilRowAsync("balance 10.00 -> 9.00");
@@ -106,7 +106,7 @@ public sealed class PromptTests : IAsyncLifetime
         await using PseudoTerminal alice = await ClientAsync("alice");
         string[] lines = [.. Enumerable.Range(1, 400).Select(number => $"help clock # {number}.")];
         await alice.TypeAsync(PasteStart + string.Join('\r', lines) + PasteEnd);
-        await alice.Screen.UntilRowAsync("399 more pasted lines are waiting");
+        await alice.Screen.UntilRowAsync("Pasted 400 lines");
         foreach (string line in lines.Take(3))
         {
             await LineAsync(alice, $"> {line}|");

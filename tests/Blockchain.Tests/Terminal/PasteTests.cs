@@ -47,8 +47,7 @@ public sealed class PasteTests : IDisposable
     {
         Task<string?> first = ReadAsync();
         _terminal.Burst($"{start}one\r\r\ntwo\rthree\r{end}");
-        await Screen.UntilRowAsync(
-            "  2 more pasted lines are waiting: each Enter runs one line, Ctrl-C discards them all");
+        await Screen.UntilRowAsync("  Pasted 3 lines. Each Enter runs one; Ctrl-C discards them all.");
         await Screen.UntilLineAsync("> one|");
         first.IsCompleted.Should().BeFalse();
         _terminal.Type("\r");

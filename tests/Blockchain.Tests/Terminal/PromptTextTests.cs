@@ -1,8 +1,13 @@
 using Blockchain.Client;
 using Blockchain.Client.Application;
+using Blockchain.Client.Files;
+using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
+using Blockchain.Client.Service;
+using Blockchain.Core.Bytes;
 using Blockchain.Host.Terminal;
 using Blockchain.Tests.Client;
+using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Terminal;
 
@@ -46,7 +51,8 @@ public sealed class PromptTextTests
         (await RunAsync(payer, "t 1 200 to bob")).Should().StartWith("this is ambiguous");
         (await RunAsync(payer, "t 1 2 'to bob' --dry-run")).Should().Contain("READY");
         (await RunAsync(payer, "t 1 2 to bob --dry-run", atPrompt: false)).Should().Match("warning: this is*READY*");
-        (await RunAsync(payer, "t 1 200 to bbo")).Should().StartWith("this is ambiguous");
+        (await RunAsync(payer, "t 1 200 to bbo")).Should().Match("this is ambiguous*t bob AMOUNT");
+        (await RunAsync(payer, "t 1 150 to cover rent --dry-run")).Should().Contain("pays bob 150.00");
         (await RunAsync(payer, "t 1 2 to bob, rent")).Should().StartWith("this is ambiguous");
         (await RunAsync(payer, "t 1 2 to 2026 --dry-run")).Should().Contain("READY");
         string list = Path.Combine(network.DataDirectory, "list.csv");
@@ -61,6 +67,21 @@ public sealed class PromptTextTests
         await SmallNetwork.UntilAsync(payer, process => process.Ledger.Accounts.Count == 3);
         (await RunAsync(payer, "t 1 to bob")).Should().StartWith("this is ambiguous");
         (await RunAsync(payer, "b")).Should().EndWith("5.00");
+    }
+
+    [Fact]
+    public void Options_that_name_the_wrong_client_are_pointed_out()
+    {
+        using TemporaryFolder data = new();
+        string folder = Directory.CreateDirectory(Path.Combine(data.Path, "clients", "client-3")).FullName;
+        new ClientIdentity("client-3", ClientIdentity.UsualBank, 3, Hash.Empty, TestSignatures.KeyOf("bank"))
+            .Write(Path.Combine(folder, "identity.json"));
+        ClientOptions options = new() { Name = "client-1", DataDirectory = data.Path };
+
+        GeneratedNames.FindMeant(options).Should().Be("client-3");
+        GeneratedNames.FindMeant(options with { Name = "client-3" }).Should().BeNull();
+        GeneratedNames.FindMeant(options with { Name = "client-4" }).Should().BeNull();
+        (options with { Delays = PeerDelays.Parse("Client-1=5s") }).Faults().Should().ContainMatch("*is this client*");
     }
 
     [Fact]
