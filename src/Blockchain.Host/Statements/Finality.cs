@@ -21,21 +21,21 @@ internal sealed class Finality
                     + "It gets the bank's time when a client next joins or leaves."
                 : null;
         bool hasEnded = nowMs >= period.UntilMs;
-        Reason = period.To is null ? Latest
-            : !hasEnded ? $"{period.To:O} has not ended, and {Latest}"
+        Note = $"not final: latest bank time {Format(bookings.LatestMs)}";
+        string reason = !hasEnded ? $"{period.To:O} has not ended"
             : isAhead ? $"{Latest}, which is in the future"
             : $"{Latest}, before the end of {period.To:O}";
         string? advice = ClockWarning is not null ? $" Warning: {ClockWarning}"
             : hasEnded ? $" If the copy is current, ask the operator to run 'admin finalize {period.To:O}'."
             : null;
-        Caveat = period.To is null ? ClockWarning : $"not final: {Reason}.{advice}";
+        Caveat = period.To is null ? ClockWarning : $"not final: {reason}.{advice}";
     }
 
     /// <summary>How far the copy reaches.</summary>
     public string Latest { get; }
 
-    /// <summary>Why the period is not final; null if it is.</summary>
-    public string? Reason { get; }
+    /// <summary>The remark for the statement itself; null if the period is final.</summary>
+    public string? Note { get; }
 
     /// <summary>Set if a wrong clock may have moved entries out of the period.</summary>
     public string? ClockWarning { get; }

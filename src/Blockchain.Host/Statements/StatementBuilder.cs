@@ -80,8 +80,8 @@ public sealed class StatementBuilder
             _ledger, _account, _names[_account - 1], _period.From, _period.To, new Money(_opening).ToString(), entries,
             new Money(balance).ToString())
         {
-            Final = _finality.Reason is null,
-            Note = _finality.Reason is { } reason ? $"not final: {reason}" : null,
+            Final = _finality.Note is null,
+            Note = _finality.Note,
         };
     }
 }

@@ -58,7 +58,7 @@ public sealed class StatementTests
     }
 
     [Theory]
-    [InlineData("text", "*dates in UTC (not final: *1970-01-20 00:00 UTC, before the end of 1970-01-31)*")]
+    [InlineData("text", "*dates in UTC (not final: latest bank time 1970-01-20 00:00 UTC)*")]
     [InlineData("hledger", "; Statement *(not final: *1970-01-20*")]
     [InlineData("csv", "*closing balance,,,100.00,*not final: *1970-01-20*")]
     [InlineData("json", "*\"final\":false,\"note\":\"not final: *1970-01-20*")]
