@@ -62,6 +62,7 @@ public sealed class ModelTests : IAsyncLifetime
                select new Func<Task>(() => SubmitAsync(route, goal)),
             () => KillWhilePayingAsync(killsBank: true),
             () => KillWhilePayingAsync(killsBank: false),
+            RetryWhilePendingAsync,
             BackUpAsync,
             RestoreBankAsync,
             RestoreClientAsync,
@@ -84,26 +85,37 @@ public sealed class ModelTests : IAsyncLifetime
         Order order = _orders.NewTransfer();
         string victim = killsBank ? Deployment.Bank : order.From;
         _output.WriteLine($"Kill {victim} during {order}");
-        _books.Apply(order).Should().Equal(Outcome.Paid);
+        await SubmitWithoutWaitingAsync(order);
+        await _deployment.KillAsync(victim);
+        await RestartAndSettleAsync(victim, order);
+    }
 
-        // The kill races with the transfer, or precedes it so that the transfer stays pending.
-        bool killsFirst = killsBank && _random.Next(2) == 0;
-        await (killsFirst ? _deployment.KillAsync(victim) : Task.CompletedTask);
-        JsonNode accepted = await _teller.PostAsync(order, waitSeconds: 0);
-        $"{accepted["status"]}".Should().BeOneOf(["PENDING", "SUCCESS"], "{0}", accepted);
-        await (killsFirst ? Task.CompletedTask : _deployment.KillAsync(victim));
-        if (killsBank)
-        {
-            JsonNode repeated = await _teller.PostAsync(order, waitSeconds: 0);
-            ((string?)repeated["id"]).Should().NotBeNull("{0}", repeated).And.Be((string?)accepted["id"]);
-        }
+    private async Task RetryWhilePendingAsync()
+    {
+        Order order = _orders.NewTransfer();
+        _output.WriteLine($"Kill the bank, then submit {order} twice");
+        await _deployment.KillAsync(Deployment.Bank);
+        string id = await SubmitWithoutWaitingAsync(order);
+        (await SubmitWithoutWaitingAsync(order)).Should().Be(id, "a retry must find the pending transfer");
+        await RestartAndSettleAsync(Deployment.Bank, order);
+    }
 
-        await _deployment.StartAsync(victim);
+    private async Task<string> SubmitWithoutWaitingAsync(Order order)
+    {
+        JsonNode answer = await _teller.PostAsync(order, waitSeconds: 0);
+        $"{answer["status"]}".Should().BeOneOf(["PENDING", "SUCCESS"], "{0}", answer);
+        return answer["id"]!.ToString();
+    }
+
+    private async Task RestartAndSettleAsync(string name, Order accepted)
+    {
+        _books.Apply(accepted).Should().Equal(Outcome.Paid);
+        await _deployment.StartAsync(name);
         await _deployment.WaitUntilReadyAsync();
         await Conditions.UntilAsync(
-            async () => (await _deployment.BalancesAsync())[order.To] >= _books.Balances[order.To],
+            async () => (await _deployment.BalancesAsync())[accepted.To] >= _books.Balances[accepted.To],
             "the accepted transfer is paid without a retry", ProcessRunner.Patience);
-        (await _teller.SubmitAsync(Route.Http, order)).Should().Equal(Outcome.Replayed);
+        await SubmitAsync(Route.Http, accepted);
     }
 
     private async Task BackUpAsync()
