@@ -12,6 +12,9 @@ namespace Blockchain.Cli;
 /// <summary>The command line as a whole: its verbs, and how errors leave the process.</summary>
 public static class CommandLine
 {
+    // '@FILE' is for the verb. The parser would put the words of the file in its place.
+    internal static readonly ParserConfiguration Parser = new() { ResponseFileTokenReplacer = null };
+
     /// <summary>Runs one command line to its end.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public static async Task<int> RunAsync(string[] arguments)
@@ -25,9 +28,7 @@ public static class CommandLine
 
         RootCommand root = Create(arguments.FirstOrDefault());
         arguments = arguments is ["help", .. string[] verb] ? [.. verb, "--help"] : arguments;
-
-        // '@FILE' is for the verb. The parser would put the words of the file in its place.
-        ParseResult parsed = root.Parse(arguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
+        ParseResult parsed = root.Parse(arguments, Parser);
 
         // Help that is asked for something unknown is no help.
         if ((parsed.UnmatchedTokens.Count > 0 && parsed.Action is HelpAction)

@@ -13,8 +13,19 @@ internal static partial class FuzzRun
     private const int FirstSeed = 1;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
+    /// <summary>Runs static initializers, such as the Unicode tables, whose memory and coverage belong to no
+    /// input.</summary>
+    public static void WarmUp(FuzzTarget target)
+    {
+        foreach (byte[] sample in target.Samples)
+        {
+            target.Takes(sample);
+        }
+    }
+
     public static void Seeds(FuzzTarget target)
     {
+        WarmUp(target);
         int first = LongRun.Amount(FirstSeed, FirstSeed, "BLOCKCHAIN_FUZZ_SEED");
         int cases = checked(target.Cases * LongRun.Amount(1, 20, "BLOCKCHAIN_FUZZ_FACTOR"));
         int taken = 0;
@@ -39,6 +50,7 @@ internal static partial class FuzzRun
 
     public static void Corpus(FuzzTarget target)
     {
+        WarmUp(target);
         string[] files = [.. Repository.Files(FolderOf(target.Name))];
         files.Should().NotBeEmpty("every decoder has inputs that were nasty once");
         foreach (string file in files)

@@ -12,12 +12,7 @@ public sealed class GuidedFuzzing : IDisposable
     public GuidedFuzzing(string name)
     {
         _target = _targets.All.Single(target => target.Name == name);
-
-        // Static initialization and compilation must not count as the coverage or the time of an input.
-        foreach (byte[] sample in _target.Samples)
-        {
-            _target.Takes(sample);
-        }
+        FuzzRun.WarmUp(_target);
     }
 
     /// <summary>Writes each target's valid inputs and corpus to a subfolder with the target's name.</summary>

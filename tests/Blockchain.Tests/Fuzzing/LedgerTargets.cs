@@ -9,7 +9,7 @@ public sealed class LedgerTargets : IFuzzTargets
 
     public LedgerTargets()
     {
-        All = [.. WireTargets.All, .. JsonTargets.All, .. TextTargets.All, .. _files.All];
+        All = [.. WireTargets.All, .. JsonTargets.All, .. TextTargets.All, ListTarget.Target, .. _files.All];
     }
 
     public IReadOnlyList<FuzzTarget> All { get; }

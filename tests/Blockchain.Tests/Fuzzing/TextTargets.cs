@@ -56,7 +56,7 @@ internal static class TextTargets
         amount.IsTransferable.Should().BeTrue();
         Money.Parse(amount.ToString(), out Money again).Should().Be(AmountFault.None);
         again.Should().Be(amount);
-        decimal.Parse(text, System.Globalization.CultureInfo.InvariantCulture).Should().Be(amount.Minor / 100m);
+        decimal.Parse(text.Trim(), System.Globalization.CultureInfo.InvariantCulture).Should().Be(amount.Minor / 100m);
         return true;
     }
 
@@ -150,7 +150,7 @@ internal static class TextTargets
         ClientSettings settings = new();
         System.CommandLine.Command verb = new("client");
         settings.Symbols.OfType<Option>().ToList().ForEach(verb.Options.Add);
-        ParseResult parsed = verb.Parse(line.Split(' '));
+        ParseResult parsed = verb.Parse(line.Split(' '), Blockchain.Cli.CommandLine.Parser);
         if (parsed.Errors.Count > 0)
         {
             return false;
