@@ -21,9 +21,13 @@ internal static class BankProblems
         ProblemTypes.StatusOf(reason), ProblemTypes.Of(reason), "The bank refused the join",
         Wording.Of(reason));
 
-    public static ProblemHttpResult TooManyAccounts() => Problems.Of(
-        StatusCodes.Status429TooManyRequests, ProblemTypes.Prefix + "too-many-accounts",
-        "Account creation is rate limited", "too many accounts were opened recently. Try again in a minute.");
+    public static ProblemHttpResult TooManyAccounts(HttpResponse response)
+    {
+        response.Headers.RetryAfter = "60";
+        return Problems.Of(
+            StatusCodes.Status429TooManyRequests, ProblemTypes.Prefix + "too-many-accounts",
+            "Account creation is rate limited", "too many accounts were opened recently. Try again in a minute.");
+    }
 
     /// <summary>The page for an exception of the bank's; null for those of others.</summary>
     public static IResult? Of(Exception? fault) => fault switch

@@ -115,7 +115,9 @@ internal static class MembershipEndpoints
             return BankProblems.Refused(JoinRefusal.Uninvited);
         }
 
-        return limit.Allows(context.Connection.RemoteIpAddress) ? null : BankProblems.TooManyAccounts();
+        return limit.Allows(context.Connection.RemoteIpAddress)
+            ? null
+            : BankProblems.TooManyAccounts(context.Response);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> LeaveAsync(

@@ -73,6 +73,7 @@ internal static class NodeWeb
                 return;
             }
 
+            context.Response.Headers.RetryAfter = "60";
             await Problems.Of(
                 StatusCodes.Status429TooManyRequests, ProblemTypes.Prefix + "too-many-requests", "Too many requests",
                 "too many requests from this address. Try again in a minute.").ExecuteAsync(context);
