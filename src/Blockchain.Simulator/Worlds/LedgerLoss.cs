@@ -1,5 +1,4 @@
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 
 namespace Blockchain.Simulator.Worlds;
@@ -57,22 +56,17 @@ internal sealed class LedgerLoss
         };
     }
 
-    /// <summary>Takes note of who reaches the bank first. An order that the ledger refuses excuses nothing.</summary>
-    public void BeforeBankStep(LedgerState ledger, BankInput input)
+    /// <summary>Takes note of who reaches the bank first.</summary>
+    /// <param name="input">A hello, or a join, order or key rotation that the bank may act on.</param>
+    public void Called(BankInput input)
     {
         if (_dependsOnFirstCaller)
         {
-            bool isHolder = input is BankInput.Received { Message: ToBank.Hello, Client: var client }
-                && _holders.Any(holder => holder.Id == client);
-            MayFork |= input switch
-            {
-                BankInput.Received { Message: ToBank.Hello } => !isHolder,
-                BankInput.Join join => _holders.All(holder => holder.Key != join.Request.PublicKey),
-                BankInput.Book { Order: { } order } => ledger.Check(order) == LedgerFault.None,
-                BankInput.Book => ledger.Format < Block.BookkeepingFormat,
-                _ => input is BankInput.ChangeKey,
-            };
-            _dependsOnFirstCaller = !isHolder;
+            bool isHolder = _holders.Any(holder => input is BankInput.Join join
+                ? join.Request.PublicKey == holder.Key
+                : (input as BankInput.Received)?.Client == holder.Id);
+            MayFork |= !isHolder;
+            _dependsOnFirstCaller = !isHolder || input is BankInput.Join;
         }
     }
 

@@ -344,7 +344,11 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
             return;
         }
 
-        world.Checks.Loss?.BeforeBankStep(Process.Ledger, input);
+        if (!IsReplaced)
+        {
+            world.Checks.BeforeBankStep(Process.Ledger, input);
+        }
+
         IReadOnlyList<BankOutput> outputs;
         try
         {

@@ -14,6 +14,7 @@ internal sealed class WorldChecks(World world)
     private readonly List<Hash> _agreed = [];
     private ReplayCheck _ordered = new();
     private ReplayCheck _durable = new();
+    private bool _isIdle;
 
     /// <summary>Hashes of the ledger that was ever durable: what every settled chain is a prefix of.</summary>
     public IReadOnlyList<Hash> Agreed => _agreed;
@@ -22,7 +23,7 @@ internal sealed class WorldChecks(World world)
     public ReplayCheck Durable => _durable;
 
     /// <summary>The loss that the bank has not recovered from yet; null if it has every block.</summary>
-    public LedgerLoss? Loss { get; private set; }
+    private LedgerLoss? Loss { get; set; }
 
     /// <summary>Set once the bank has forked after a loss that it could not recover. It replaces all other checks.
     /// </summary>
@@ -49,6 +50,7 @@ internal sealed class WorldChecks(World world)
         }
 
         _durable = new ReplayCheck();
+        _isIdle = disk.Count > 0 && disk.MembersAt(disk.Count).Count == 0;
         _exclusion.NewView(0);
         BankCommitted(disk);
     }
@@ -77,9 +79,31 @@ internal sealed class WorldChecks(World world)
         Loss = disk.Count < _agreed.Count ? Loss : null;
     }
 
+    /// <summary>The bank is about to make a step. An order that the ledger refuses gives it no reason to write.
+    /// </summary>
+    public void BeforeBankStep(LedgerState ledger, BankInput input)
+    {
+        bool isCall = input switch
+        {
+            BankInput.Book { Order: { } order } => ledger.Check(order) == LedgerFault.None,
+            BankInput.Book => ledger.Format < Block.BookkeepingFormat,
+            _ => input is BankInput.Join or BankInput.ChangeKey or BankInput.Received { Message: ToBank.Hello },
+        };
+        if (isCall)
+        {
+            _isIdle = false;
+            Loss?.Called(input);
+        }
+    }
+
     /// <summary>The bank has made a step.</summary>
     public void AfterBankStep(SimulatedBank host, IReadOnlyList<BankOutput> outputs)
     {
+        if (_isIdle && outputs.Any(output => output is BankOutput.Persist))
+        {
+            throw new ViolationException("write gate", "the bank wrote although no client or valid order had arrived");
+        }
+
         if (Fork is null && Loss is { MayFork: true } && outputs.OfType<BankOutput.Persist>().Any(Contradicts))
         {
             Fork = new ForkCheck(world);
