@@ -36,8 +36,12 @@ internal static class BookingCommands
             string details = (memo.Length > 0 ? $"   memo \"{memo}\"" : "")
                 + (key is null ? "" : result.Changed ? $"   key {key}" : $"   deposited before as {key}");
             return new(
-                result, $"{result.Name} receives a deposit of {amount}   {Place(result)}{details}",
-                $"balance {result.Balance}");
+                result,
+                [
+                    $"{result.Name} receives a deposit of {amount}   {Place(result)}{details}",
+                    $"balance {result.Balance}",
+                    .. result.ClockWarning is { } doubt ? [$"warning: {doubt}"] : (string[])[],
+                ]);
         };
     }
 

@@ -203,12 +203,21 @@ public sealed partial class BankProcess
     /// <summary>Call it only for an order that would change the ledger: it ends the wait of an idle bank.</summary>
     private bool TryBeginOrder()
     {
-        if (Gate == GateState.Idle && !_clock.IsUnconfirmed)
+        if (_clock.IsUnconfirmed)
+        {
+            return false;
+        }
+
+        if (Gate == GateState.Idle)
         {
             _gate.WantWrite();
         }
+        else if (IsComplete)
+        {
+            _clock.Confirm(_clock.UnixMs);
+        }
 
-        return IsComplete && !_clock.IsUnconfirmed;
+        return IsComplete;
     }
 
     private void WantView(BankInput.Join join)
@@ -302,8 +311,9 @@ public sealed partial class BankProcess
         IReadOnlyList<int> members, IReadOnlyList<NewKey> keys, IReadOnlyList<NewAccount> opened, string cause)
     {
         long from = Ledger.Count;
+        long unixMs = _clock.ForView(isAttended: opened.Count + keys.Count > 0 || _clients.Keys.Any(IsConnected));
         (IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes) =
-            _rules.ChangeView(members, keys, opened, _state.BankKey, _clock.UnixMs, _order);
+            _rules.ChangeView(members, keys, opened, _state.BankKey, unixMs, _order);
         _order = null;
         Persist(from, blocks, hashes);
         _causeOfLast = cause;

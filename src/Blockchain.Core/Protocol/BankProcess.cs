@@ -200,7 +200,7 @@ public sealed partial class BankProcess
                 OnRecordTime();
                 break;
             case BankInput.ConfirmClock confirmed:
-                _clock.Confirm(confirmed.UnixMs);
+                _clock.Vouch(confirmed.UnixMs);
                 break;
             case BankInput.Evict evict:
                 RemoveMember(evict.Client, "evicted by the operator");
@@ -366,7 +366,7 @@ public sealed partial class BankProcess
             return;
         }
 
-        if (_clock.IsUnconfirmed && signatureHolds && request.Transfers is [.., var last])
+        if (_clock.UnixMs < _clock.WallMs && signatureHolds && request.Transfers is [.., var last])
         {
             // A client before 0.5.0 reports no clock. Its transfer may be old, so it can confirm but not dispute.
             _clock.Confirm(last.UnixMs);

@@ -19,10 +19,14 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
     private const long ToleranceMs = BookingIndex.ClockToleranceMs;
     private const long MaxUnixMs = long.MaxValue / 4;
     private const long WarnEveryMs = 1_000;
+    private const string Refused = "Deposits, limits and closings are refused";
+    private const string Remedy =
+        "until you correct the clock, or confirm it with 'admin confirm-date' and today's date.";
 
     // Wall clocks are kept as offsets from the monotonic clock, so they advance between reports.
     private readonly Dictionary<int, long> _clients = [];
     private long? _trusted;
+    private bool _isVouchedFor;
     private long _nowMs;
     private long _nextWarningMs;
     private string[] _seen = [];
@@ -34,13 +38,25 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
     /// <summary>The time to book.</summary>
     public long UnixMs { get; private set; }
 
-    /// <summary>Whether a very long leap is waiting for a client or the operator to confirm it.</summary>
-    public bool IsUnconfirmed => UnixMs < WallMs && _clients.Count == 0;
+    /// <summary>Whether the clock is in doubt and no connected client supplies a time instead, so that the operator
+    /// must confirm it before giving orders.</summary>
+    public bool IsUnconfirmed => IsBehindPayers || (UnixMs < WallMs && !Witnesses.Any(each => isConnected(each.Key)));
+
+    /// <summary>Before format 3, a bank time caps the dates of the transfers before it for good. Unless somebody agrees
+    /// with the bank, it is not known whether a payer's clock was ahead or the bank's is behind.</summary>
+    private bool IsBehindPayers => ledger.Bookings.LatestPayerMs > WallMs + ToleranceMs && !_isVouchedFor
+        && !_clients.Values.Any(offset => Math.Abs(offset + _nowMs - WallMs) <= ToleranceMs);
+
+    // A clock that is behind the ledger says nothing about the time since.
+    private IEnumerable<KeyValuePair<int, long>> Witnesses =>
+        _clients.Where(each => each.Value + _nowMs >= ledger.Bookings.LatestMs - ToleranceMs);
 
     public void Tick(long nowMs, long wallMs)
     {
         if (Math.Abs(wallMs - WallMs - (nowMs - _nowMs)) > ToleranceMs)
         {
+            _isVouchedFor = false;
+
             // The machine may have been suspended, which outdates all reports. Connected clients will report again.
             foreach (int client in _clients.Keys.Where(client => !isConnected(client)).ToArray())
             {
@@ -52,6 +68,15 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
         _trusted ??= (ledger.Count == 0 ? wallMs : LedgerMs()) - nowMs;
         Decide();
     }
+
+    /// <summary>The time for a view. Before format 3, one that is earlier than the ledger's counts as no bank time.
+    /// </summary>
+    /// <param name="isAttended">False if the bank only removes absent members, which is no reason to book a leap.
+    /// </param>
+    public long ForView(bool isAttended) =>
+        IsBehindPayers ? Math.Max(0, Math.Min(UnixMs, ledger.Bookings.LatestMs - 1))
+        : isAttended ? UnixMs
+        : Math.Min(UnixMs, Math.Max(LedgerMs(), _trusted!.Value + _nowMs));
 
     /// <summary>Records a client's wall clock.</summary>
     public void Report(int client, long unixMs)
@@ -69,6 +94,13 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
         }
     }
 
+    /// <summary>The operator says that the clock is right.</summary>
+    public void Vouch(long unixMs)
+    {
+        _isVouchedFor = Math.Abs(unixMs - WallMs) <= ToleranceMs;
+        Confirm(unixMs);
+    }
+
     /// <summary>What is wrong with the clocks now, each with a key that stays the same while it lasts.</summary>
     public IEnumerable<(string Key, string Text)> Warnings(Wording names)
     {
@@ -79,13 +111,19 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
                 + "never go backwards, so new entries get the ledger's time. Check this machine's clock.");
         }
 
+        if (IsBehindPayers)
+        {
+            yield return ("payers", $"the bank's clock is {Span(ledger.Bookings.LatestPayerMs - WallMs)} behind a "
+                + $"payer's, and no client agrees with it. {Refused} {Remedy}");
+        }
+
         if (UnixMs < WallMs)
         {
             string basis = IsUnconfirmed
-                ? "the ledger, and no client has confirmed it. Deposits, limits and closings are refused"
+                ? $"the last trusted time, and no client has confirmed it. {Refused}"
                 : "every client's. Entries get the earlier time";
-            yield return ($"leap {IsUnconfirmed}", $"the bank's clock is {Span(WallMs - UnixMs)} ahead of {basis} "
-                + "until you correct the clock, or confirm it with 'admin confirm-date' and today's date.");
+            yield return (
+                $"leap {IsUnconfirmed}", $"the bank's clock is {Span(WallMs - UnixMs)} ahead of {basis} {Remedy}");
             yield break;
         }
 
@@ -124,18 +162,18 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
     };
 
     // Before format 3, the next block of the bank caps the dates of the transfers before it, so it must not be earlier.
-    private long LedgerMs() => Math.Max(ledger.Bookings.LatestMs, Math.Min(ledger.Bookings.LatestPayerMs, WallMs));
+    private long LedgerMs() => ledger.Bookings is var times && times.LatestPayerMs <= WallMs + ToleranceMs
+        ? Math.Max(times.LatestMs, times.LatestPayerMs)
+        : times.LatestMs;
 
     private void Decide()
     {
         long reachedMs = Math.Max(LedgerMs(), _trusted!.Value + _nowMs);
-        if (reachedMs < WallMs - ToleranceMs && _clients.Count > 0)
-        {
-            reachedMs = Math.Max(reachedMs, _clients.Values.Max() + _nowMs);
-        }
+        long? witnessedMs = reachedMs < WallMs - ToleranceMs ? Witnesses.Max(each => (long?)each.Value) + _nowMs : null;
+        reachedMs = Math.Max(reachedMs, witnessedMs ?? 0);
 
         // A leap that nobody disputes is not trusted before it is booked: the clients may be about to connect.
-        UnixMs = _clients.Count == 0 && WallMs - reachedMs <= MaxUnconfirmedMs ? WallMs : reachedMs;
+        UnixMs = witnessedMs is null && WallMs - reachedMs <= MaxUnconfirmedMs ? WallMs : reachedMs;
         Confirm(reachedMs);
     }
 }

@@ -24,7 +24,11 @@ public sealed record CloseBody(string Account, bool Confirm = false);
 /// <param name="Block">The block that records it; null for an unchanged limit or closing.</param>
 /// <param name="Txid">The id of a deposit.</param>
 public sealed record BookingDto(
-    int Id, string Name, bool Changed, long? Block, string? Txid, string Balance, string CreditLimit, bool Closed);
+    int Id, string Name, bool Changed, long? Block, string? Txid, string Balance, string CreditLimit, bool Closed)
+{
+    /// <summary>Set if a clock was in doubt when the block was booked.</summary>
+    public string? ClockWarning { get; init; }
+}
 
 /// <summary>The ledger's format after an upgrade.</summary>
 /// <param name="Changed">False if it already had that format.</param>

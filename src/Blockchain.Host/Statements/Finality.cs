@@ -18,7 +18,7 @@ internal sealed class Finality
             ? "the ledger is ahead of this machine's clock, so recent entries may have later dates and be missing."
             : bookings.LatestPayerMs > nowMs + BookingIndex.ClockToleranceMs
                 ? $"a payer's clock has dated a transfer {Format(bookings.LatestPayerMs)}, which is in the future. "
-                    + "It gets the bank's time when a client next joins or leaves."
+                    + "It gets the bank's time when a client with a correct clock next joins or leaves."
                 : null;
         bool hasEnded = nowMs >= period.UntilMs;
         Note = $"not final: latest bank time {Format(bookings.LatestMs)}";

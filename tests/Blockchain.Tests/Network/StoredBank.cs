@@ -23,7 +23,9 @@ internal sealed class StoredBank
 
     /// <param name="isEmpty">Whether the last view has no members.</param>
     /// <param name="closed">An account that is closed; 0 for none.</param>
-    public void Start(bool isEmpty = false, bool isCopy = true, bool isRestore = false, int closed = 0)
+    /// <param name="paidMs">If given, the ledger has format 2 and ends with a transfer at this time.</param>
+    public void Start(
+        bool isEmpty = false, bool isCopy = true, bool isRestore = false, int closed = 0, long? paidMs = null)
     {
         LedgerState ledger = new();
         BankLedger rules = new(ledger, _ => null!) { UnixMs = StoredMs };
@@ -31,9 +33,20 @@ internal sealed class StoredBank
         NewAccount[] accounts =
             [.. "alice bob".Split().Select(name => new NewAccount(name, TestSignatures.KeyOf(name), default))];
         rules.ChangeView([], [], accounts, Key, StoredMs);
-        rules.Upgrade();
+        if (paidMs is null)
+        {
+            rules.Upgrade();
+        }
+
         OperatorBlock? order = closed == 0 ? null : rules.Sign(new OperatorOrder.Close(closed), Sign);
         rules.ChangeView(isEmpty ? [] : [1, 2], [], [], Key, StoredMs, order);
+        if (paidMs is { } time)
+        {
+            Transfer transfer = new(new TransferId(1), 1, 2, new Money(1), "", time);
+            rules.Apply(1, new SignedRequest(ledger.Epoch, new Token(9, 1), [transfer], default), signatureHolds: true)
+                .Should().BeOfType<ApplyResult.Applied>();
+        }
+
         BankState state = new(ledger, Key, default, 3_000, _ => null!, isCopy)
         {
             Policy = BankPolicy.Default with { AwaitsAllAccounts = isRestore },

@@ -20,7 +20,7 @@ public sealed class BookingClockTests
     [Theory]
     [InlineData(3_650, 2, 2, 2, "*3648 days ahead of every client's*")]
     [InlineData(10, 1, 2, 2, "*8 days ahead of every client's*")]
-    [InlineData(10, -9_000, -9_000, 0, "*10 days ahead of every client's*")]
+    [InlineData(10, -9_000, 2, 2, "*8 days ahead of every client's*")]
     [InlineData(3_650, 3_650, 2, 3_650, "*clock of bob is 3648 days behind*")]
     [InlineData(2, 400, 2, 2, "*clock of alice is 398 days ahead*")]
     [InlineData(-5, -5, -5, 0, "*ledger is 5 days ahead of the bank's clock*")]
@@ -65,9 +65,10 @@ public sealed class BookingClockTests
         _bank.WallMs += bank * Day;
         _bank.Start();
         _bank.Wait(10_000);
-        Order();
-
         _bank.Process.Ledger.Members.Should().BeEmpty("absent members are still removed");
+        BookedDays.Should().Be(0, "removing them books no leap");
+
+        Order();
         BookedDays.Should().Be(booked);
         _bank.Process.Ledger.Find(1)!.CreditLimit.Minor.Should().Be(booked == 0 ? 0 : 1);
         Warnings.Should().HaveCount(booked == 0 ? 1 : 0);
@@ -107,12 +108,79 @@ public sealed class BookingClockTests
         Warnings.Should().BeEmpty();
     }
 
+    [Theory]
+    [InlineData(-400, 40)]
+    [InlineData(20, 20)]
+    public void A_slow_client_that_has_left_does_not_date_the_operators_orders(int client, int booked)
+    {
+        _bank.WallMs += 40 * Day;
+        _bank.Start(isEmpty: true);
+        Connect(1, client);
+        _bank.Step(new BankInput.Disconnected(1));
+
+        Order();
+
+        BookedDays.Should().Be(booked);
+        _bank.Process.Ledger.Find(1)!.CreditLimit.Minor.Should().Be(booked == 40 ? 1 : 0);
+        _bank.Process.IsClockUnconfirmed.Should().Be(booked != 40);
+    }
+
+    [Fact]
+    public void A_bank_that_is_behind_does_not_cap_the_dates_of_earlier_transfers()
+    {
+        _bank.WallMs += 10 * Day;
+        _bank.Start(paidMs: Stored + (40 * Day));
+        Connect(1, 40);
+        Connect(2, 40);
+        _bank.Wait(2_500);
+        Order();
+
+        _bank.Process.IsComplete.Should().BeTrue();
+        (BookedDays, _bank.Process.Ledger.Format).Should().Be((0, 2));
+        Warnings.Should().ContainMatch("*30 days behind a payer's*");
+
+        _bank.WallMs += 30 * Day;
+        _bank.Wait(100);
+        Order();
+        BookedDays.Should().Be(40);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_payer_that_was_ahead_is_capped_once_a_client_or_the_operator_agrees_with_the_bank(bool byClient)
+    {
+        _bank.WallMs += Day;
+        _bank.Start(paidMs: Stored + (400 * Day));
+        _bank.Wait(10_000);
+        BookedDays.Should().Be(0);
+
+        _bank.Step(byClient
+            ? new BankInput.Received(2, new ToBank.WallClock(_bank.WallMs))
+            : new BankInput.ConfirmClock(_bank.WallMs));
+        Order();
+
+        (BookedDays, _bank.Process.Ledger.Bookings.LatestPayerMs).Should().Be((1, 0));
+    }
+
+    [Fact]
+    public void A_transfer_dated_in_the_future_does_not_confirm_a_leap()
+    {
+        _bank.WallMs += 10 * Day;
+        _bank.Start(paidMs: Stored + (400 * Day));
+        Connect(1, 1);
+        Connect(2, 1);
+
+        BookedDays.Should().BeLessThanOrEqualTo(1);
+    }
+
     [Fact]
     public void An_absurd_report_cannot_move_the_time()
     {
         _bank.WallMs += Day;
         _bank.Start();
         _bank.Step(new BankInput.Received(1, new ToBank.WallClock(long.MaxValue)));
+        _bank.Hello(1);
 
         _bank.Wait(10_000);
 
