@@ -51,7 +51,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         ThrowIfInvalid(FieldText.ParseAmount(body.Amount, out Money limit, allowZero: true));
         return _orders.RunAsync(
             bank => find(bank, body.Account) is var account && account.CreditLimit == limit && !account.IsClosed
-                ? Unchanged(account)
+                ? KeepLimit(bank, account)
                 : Book(bank, new OperatorOrder.Limit(account.Id, limit), body.Confirm),
             cancel);
     }
@@ -117,6 +117,18 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         }
     }
 
+    // Unlike a closing or a deposit, a limit may have been changed again in blocks that an idle copy lacks.
+    private BookingDto? KeepLimit(BankProcess bank, Account account)
+    {
+        if (bank.IsComplete)
+        {
+            return Unchanged(account);
+        }
+
+        service.Step(new BankInput.OperatorWaiting());
+        return null;
+    }
+
     private BookingDto? Book(BankProcess bank, OperatorOrder order, bool isConfirmed)
     {
         Account account = bank.Ledger.Find(order.Account)!;
@@ -135,6 +147,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         }
 
         service.Log.AdminCommand("book", Wording.With(bank.Ledger).Of(order));
-        return Unchanged(account) with { Changed = true, Block = index };
+        string? warning = string.Join(' ', bank.ClockWarnings) is { Length: > 0 } text ? text : null;
+        return Unchanged(account) with { Changed = true, Block = index, ClockWarning = warning };
     }
 }

@@ -164,6 +164,11 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
 
     private async Task PrintTableAsync(string account, CancellationToken cancel)
     {
+        if (await service.ReadAsync(BankStates.WhyOutdated, cancel) is { } reason)
+        {
+            throw new CliException(ExitCode.Failed, reason);
+        }
+
         TextTable table = new(">client_id", "name", ">balance");
         string[][] rows = await service.ReadAsync(
             static bank => Enumerable.Range(1, bank.DurableAccounts).Select(id => new[]

@@ -28,7 +28,7 @@ internal static class LedgerEndpoints
             .ProducesProblem(404).ProducesProblem(503);
         app.MapGet(BankRoutes.History, HistoryAsync).WithName("getHistory")
             .WithSummary("An account's entries, in ledger order.")
-            .ProducesProblem(400).ProducesProblem(404);
+            .ProducesProblem(400).ProducesProblem(404).ProducesProblem(503);
         app.MapGet(BankRoutes.Ledger, Ledger).WithName("getLedger")
             .WithSummary($"Blocks of the ledger: JSON, or canonical bytes when {BlockStream.ContentType} is accepted.")
             .ProducesBlocks();
@@ -45,8 +45,8 @@ internal static class LedgerEndpoints
     private static Task<Results<Ok<AccountDto[]>, ProblemHttpResult>> AccountsAsync(
         BankService service, CancellationToken cancel) =>
         service.ReadAsync<Results<Ok<AccountDto[]>, ProblemHttpResult>>(
-            static bank => bank.IsOutdated
-                ? Outdated(bank)
+            static bank => BankStates.WhyOutdated(bank) is { } reason
+                ? Problems.Unavailable(reason)
                 : TypedResults.Ok(
                     Enumerable.Range(1, bank.DurableAccounts).Select(id => Describe(bank, id)!).ToArray()),
             cancel);
@@ -54,14 +54,10 @@ internal static class LedgerEndpoints
     private static Task<Results<Ok<AccountDto>, ProblemHttpResult>> AccountAsync(
         int id, BankService service, CancellationToken cancel) =>
         service.ReadAsync<Results<Ok<AccountDto>, ProblemHttpResult>>(
-            bank => bank.IsOutdated ? Outdated(bank)
+            bank => BankStates.WhyOutdated(bank) is { } reason ? Problems.Unavailable(reason)
                 : Describe(bank, id) is { } account ? TypedResults.Ok(account)
                 : BankProblems.NoSuchAccount(id),
             cancel);
-
-    private static ProblemHttpResult Outdated(BankProcess bank) =>
-        Problems.Unavailable(
-            $"balances are not current yet: {BankStates.Reason(bank) ?? BankStates.Explain(BankStates.Recovering)}.");
 
     private static async Task<Results<Ok<HistoryDto>, ProblemHttpResult>> HistoryAsync(
         int id, BankService service, ILedgerStore store, CancellationToken cancel, [FromQuery] long from = 0,
@@ -70,6 +66,11 @@ internal static class LedgerEndpoints
         if (CheckPage(from, limit) is { } problem)
         {
             return problem;
+        }
+
+        if (await service.ReadAsync(BankStates.WhyOutdated, cancel) is { } reason)
+        {
+            return Problems.Unavailable(reason);
         }
 
         // One more than asked for tells where the next page starts.

@@ -42,6 +42,10 @@ public static class BankStates
         _ => Explain(Of(bank)),
     };
 
+    /// <summary>Why a bank's balances must not be shown; null if they may be.</summary>
+    public static string? WhyOutdated(BankProcess bank) =>
+        bank.IsOutdated ? $"balances are not current yet: {Reason(bank) ?? Explain(Recovering)}." : null;
+
     /// <summary>Why a bank in this state accepts no transfers; null if it does, or for an unknown code.</summary>
     public static string? Explain(string? state) => state switch
     {

@@ -60,21 +60,39 @@ public sealed class RestoreTests
     [Theory]
     [InlineData("deposit nobody 5")]
     [InlineData("close bob")]
-    [InlineData("limit bob 0")]
-    public async Task An_order_that_changes_nothing_does_not_fork_a_copy(string command)
+    public async Task A_refused_order_does_not_fork_a_copy(string command)
     {
         await using Site site = await LoseATransferAsync();
         site.RestoreByCopying();
         await site.StartBankAsync();
         long blocks = (await site.StatusAsync()).Blocks;
 
-        (await Record.ExceptionAsync(() => site.AdminAsync(command.Split())) is null)
-            .Should().Be(command.StartsWith("limit", StringComparison.Ordinal));
+        await Assert.ThrowsAnyAsync<Exception>(() => site.AdminAsync(command.Split()));
 
         (await site.Bank.Service.ReadAsync(bank => (bank.Gate, bank.Ledger.Count), default))
             .Should().Be((GateState.Idle, blocks));
         await site.MemberAsync("alice");
         (await site.BalancesAsync()).Should().Be("bob 13.00, alice 7.00");
+    }
+
+    [Fact]
+    public async Task A_limit_that_matches_an_old_copy_is_not_reported_as_unchanged()
+    {
+        await using Site site = await Site.StartAsync();
+        await Site.QuitAsync(await site.MemberAsync("alice"));
+        await site.BackupAsync();
+        ClientHost alice = await site.MemberAsync("alice");
+        await site.AdminAsync("limit", "alice", "100");
+        await SmallNetwork.UntilAsync(alice, process => process.Ledger.Find(1)!.CreditLimit == new Money(100_00));
+        await Site.QuitAsync(alice);
+        await site.LoseBankAsync();
+        site.RestoreByCopying();
+        await site.StartBankAsync();
+
+        await site.AdminAsync("limit", "alice", "0");
+
+        (await site.Bank.Service.ReadAsync(bank => bank.Gate, default))
+            .Should().Be(GateState.Serving, "blocks that are recovered later could bring the limit back");
     }
 
     [Fact]
