@@ -12,6 +12,11 @@ internal static class ExtraColumns
     private static readonly string[] Credit =
         "credit|credits|crédit|crdt|cr|c|haben|h|in|incoming|inflow|received|deposit|income|receivable|+".Split('|');
 
+    private static readonly string[] Unmistakable = "debit|credit|débit|crédit|dbit|crdt|soll|haben".Split('|');
+
+    private static readonly string[] Scales =
+        "cent|cents|pence|centimes|thousand|thousands|million|millions".Split('|');
+
     /// <summary>An error for each line that conflicts with an earlier one, or with its own amount.</summary>
     /// <param name="records">The rows that are transfers.</param>
     public static ILookup<int, string> FindConflicts(ListHeader header, IReadOnlyList<CsvRecord> records)
@@ -28,7 +33,10 @@ internal static class ExtraColumns
                 bool hasSigns = column.Any(cell => cell.Text == "+");
                 Cell[] cells = [.. column.Where(cell => hasSigns || cell.Text != "-")];
                 return CurrencyConflicts(header, records, cells, isDeclared: column.Key == header.Currency)
-                    .Concat(Opposites(Directions(header, cells)));
+                    .Concat(Opposites(Directions(header, cells)))
+                    .Concat(cells.Where(cell => Scales.Contains(cell.Text.ToLowerInvariant())).Select(cell => (
+                        cell.Record.Line,
+                        Error: $"the row says '{cell.Text}', which would change its amount. Write a plain amount.")));
             })
             .Concat(Opposites(FilledSides(header, records)))
             .ToLookup(conflict => conflict.Line, conflict => conflict.Error);
@@ -43,7 +51,9 @@ internal static class ExtraColumns
                     ?? (isDeclared ? Rejection.Excerpt(cell.Text.ToUpperInvariant()) : string.Empty)))
                 .Where(each => each.Currency.Length > 0),
         ];
-        if (2 * found.Length <= cells.Length || (!isDeclared && found.All(f => Currencies.IsWordlike(f.Currency))))
+        bool areWords = !isDeclared && found.All(each => Currencies.IsWordlike(each.Currency))
+            && (found.Length < cells.Length || cells.Any(cell => cell.Text.Any(char.IsLower)));
+        if (2 * found.Length <= cells.Length || areWords)
         {
             return [];
         }
@@ -65,6 +75,8 @@ internal static class ExtraColumns
 
         // Single letters could be grades or categories, so they count only in a column with nothing else.
         bool isDirection = sides.Length == cells.Length
+            || sides.Where(side => Unmistakable.Contains(side.Text.ToLowerInvariant()))
+                .DistinctBy(side => side.IsDebit).Count() == 2
             || 2 * sides.Count(side => side.Text.Length > 1) > cells.Length;
         return isDirection ? sides : [];
     }

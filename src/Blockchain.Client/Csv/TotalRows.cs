@@ -7,8 +7,8 @@ namespace Blockchain.Client.Csv;
 /// <summary>Recognizes the total and subtotal rows of a list, and checks them against its transfers.</summary>
 internal static partial class TotalRows
 {
-    /// <summary>Whether a row has an amount, but at most a label in place of its payee and key. A row with both is a
-    /// transfer, even to an account named total.</summary>
+    /// <summary>Whether a row has an amount, but at most a label in place of its payee, key and memo. A row with more
+    /// is a transfer, even to an account named total.</summary>
     public static bool IsOne(ListHeader header, CsvRecord record) => LabelOf(header, record) is { } label
         && (label.Length == 0 || Label().IsMatch(label));
 
@@ -55,8 +55,9 @@ internal static partial class TotalRows
 
     private static string? LabelOf(ListHeader header, CsvRecord record)
     {
-        (string to, string key) = (record[header.To].Trim(), record[header.Key].Trim());
-        return string.IsNullOrWhiteSpace(record[header.Amount]) || (to.Length > 0 && key.Length > 0) ? null : to + key;
+        string[] cells = [.. new[] { header.To, header.Key, header.Memo }
+            .Select(column => record[column].Trim()).Where(cell => cell.Length > 0)];
+        return string.IsNullOrWhiteSpace(record[header.Amount]) || cells.Length > 1 ? null : string.Concat(cells);
     }
 
     private static decimal AmountOf(BatchRow row) => row.Order!.Amount.Minor / 100m;
@@ -69,7 +70,7 @@ internal static partial class TotalRows
 
     [GeneratedRegex(
         @"^(grand |sub[- ]?)?(totals?|totale|totaal|totalt|sum|suma|summa|somme|(gesamt|zwischen)?summe|gesamt)"
-            + @"(\s.*|:)?\z",
+            + @"(\s.*|:)?\z|\stotal\z",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Label();
 }

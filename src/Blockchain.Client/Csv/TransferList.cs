@@ -43,8 +43,9 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
         [
             titles.Count == 0 ? null : $"ignored lines above the headings: {string.Join(", ", titles)}",
             header.DescribeIgnored(),
-            data.Find(record => TotalRows.IsUnlabeled(header, record)) is { } total
-                ? $"line {total.Line} has no payee and no key, so it was read as a total."
+            data.FindAll(record => TotalRows.IsOne(header, record)) is { Count: > 0 } totals
+                ? "lines read as totals, and not paid: "
+                    + Rejection.Excerpt(string.Join(", ", totals.Select(total => total.Line)))
                 : null,
             isAssumed && data.TrueForAll(record => Ascii.IsValid(record[header.Memo]))
                 ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
@@ -66,6 +67,13 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
         if (rows.Count > 0 && rows[^1].Line == data[^1].Line && CutRow.Check(header, transfers) is { } cut)
         {
             rows[^1] = rows[^1] with { Warning = RowReader.Join(rows[^1].Warning, cut) };
+        }
+
+        if (rows.Count > 0
+            && byIsTotal[true].FirstOrDefault(record => TotalRows.IsUnlabeled(header, record)) is { } bare)
+        {
+            string doubt = $"line {bare.Line} has only an amount, so it may be a total or an incomplete transfer.";
+            rows[^1] = rows[^1] with { Warning = RowReader.Join(rows[^1].Warning, doubt) };
         }
 
         return rows.Concat(TotalRows.Check(header, [.. byIsTotal[true]], rows)).OrderBy(row => row.Line);

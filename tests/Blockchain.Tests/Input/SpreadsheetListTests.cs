@@ -22,6 +22,8 @@ public sealed class SpreadsheetListTests : IDisposable
     [InlineData("€", "$", "one currency")]
     [InlineData("Euro", "US Dollar", "one currency")]
     [InlineData("EUR", "TRY", "one currency")]
+    [InlineData("dollars", "Cents", "would change its amount")]
+    [InlineData("RUB", "TRY", "one currency")]
     [InlineData("DR", "cr.", "opposite directions")]
     [InlineData("D", "C", "opposite directions")]
     [InlineData("Soll", "Haben", "opposite directions")]
@@ -64,10 +66,14 @@ public sealed class SpreadsheetListTests : IDisposable
     [InlineData("to,amount,key,currency\nbob,1,a,EUR\nbob,$1,b,\n", "*line 3: *one currency*")]
     [InlineData("to,amount,key,x\nbob,1,a,EUR\nbob,1,b,n/a\nbob,1,c,GBP\n", "*line 4: *one currency*")]
     [InlineData("to,amount,key,Debit,Credit\nbob,1,a,1,0.00\nbob,2,b,,2\n", "*line 3: *opposite directions*")]
-    [InlineData("to,amount,key\nbob,1,a\nbob,2,b\nTotal,3.01,\n", "line 4: *3.01*3.00*")]
-    [InlineData("to,amount,key\nbob,1,a\nTotal,1,\nbob,2,b\n", "line 4: *below the total*")]
-    [InlineData("to,amount,key\nbob,1,a\nTotal,=SUM(B2),\n", "line 3: *total*")]
+    [InlineData("to,amount,key\nbob,1,a\nbob,2,b\nTotal,3.01,\n", "*line 4: *3.01*3.00*")]
+    [InlineData("to,amount,key\nbob,1,a\nTotal,1,\nbob,2,b\n", "*line 4: *below the total*")]
+    [InlineData("to,amount,key\nbob,1,a\nTotal,=SUM(B2),\n", "*line 3: the total is*")]
     [InlineData("to,amount,key\nbob,1,a\ncarol,1,\n", "line 3: *no key*")]
+    [InlineData("to,amount,key,memo\nbob,1,a,rent\n,1,,rent for carol\n", "line 3: *no key*")]
+    [InlineData("to,amount,key,memo\nbob,1,a,rent\nsuma,1,,rent\n", "line 3: *no key*")]
+    [InlineData("to,amount,key,x\nbob,1,a,debit\nbob,1,b,credit\nbob,1,c,fee\nbob,1,d,fee\n", "*line 3: *opposite*")]
+    [InlineData("to,amount,key,memo\nbob,5,a,\"rent\ncarol,7 euros,b,gas\"\n", "line 2: *stray quotes*")]
     [InlineData("to,amount,key,memo\nbob,1,a,\"\ncarol,1,b,\"\n", "line 2: *stray quotes*")]
     [InlineData("to,amount,key,memo\nbob,1,a,\"\ncarol,1,,\"\n", "line 2: *stray quotes*")]
     [InlineData("to,amount,key,memo\nbob,1,a,\"x\ncarol,1\"\n", "line 2: *stray quotes*")]
@@ -81,10 +87,11 @@ public sealed class SpreadsheetListTests : IDisposable
     [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\nTotal,3.50,\n")]
     [InlineData("to;amount;key\nbob;1;a\ncarol;2,50;b\n;;\nSumme:;3,50 €")]
     [InlineData("key,to,amount\na,bob,1\nb,carol,2.50\nGrand Total,,3.5\n")]
-    [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\n,3.50,\n", "warning: line 4 *read as a total*")]
+    [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\n,3.50,\n", "*line 4 has only an amount*")]
     [InlineData("to,amount,key\nTOTAL,3.50,\nbob,1,a\ncarol,2.50,b\n")]
     [InlineData("to,amount,key\nbob,1,a\nSubtotal,1,\ncarol,2.50,b\nSubtotal,2.50,\nTotal,3.50,\n")]
-    public async Task A_total_that_matches_is_not_paid(string csv, string output = "line  to *")
+    [InlineData("to,amount,key\nbob,1,a\nbob Total,1,\ncarol,2.50,b\ncarol Total,2.50,\nGrand Total,3.50,\n")]
+    public async Task A_total_that_matches_is_not_paid(string csv, string output = "warning: lines read as totals*")
     {
         (await _alice.PayAsync(csv)).Output.Should().Match(output);
         _alice.Recorded.Should().Equal("2|1.00|a|", "3|2.50|b|");
