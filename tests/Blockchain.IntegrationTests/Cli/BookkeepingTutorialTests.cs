@@ -25,9 +25,16 @@ public sealed partial class BookkeepingTutorialTests
 
         foreach (string line in Transcript().Matches(page).SelectMany(block => block.Groups[1].Value.Split('\n')))
         {
-            await (line.StartsWith("$ ", StringComparison.Ordinal)
-                ? shell.SendLineAsync(line[2..])
-                : shell.WaitForOutputAsync(output => Words(output).EndsWith(Words(line), StringComparison.Ordinal)));
+            if (!line.StartsWith("$ ", StringComparison.Ordinal))
+            {
+                await shell.WaitForOutputAsync(output => Words(output).EndsWith(Words(line), StringComparison.Ordinal));
+                continue;
+            }
+
+            // Otherwise one timeout would have to cover all the commands whose output the page does not show.
+            await shell.SendLineAsync("echo previous command done");
+            await shell.WaitForOutputAsync("previous command done");
+            await shell.SendLineAsync(line[2..]);
         }
 
         // Books that use a decimal comma must not take the journal's point for a thousands separator.

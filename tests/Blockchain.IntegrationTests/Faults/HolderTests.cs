@@ -49,6 +49,9 @@ public sealed class HolderTests
         await bank.WaitForAsync("listening", 1, network.Because);
         await using EventStream events = await EnterAsync(network, victim);
 
+        // "entered" is published before the request is written. A signed request is longer than a few heartbeats.
+        await Conditions.UntilAsync(
+            () => victim.BankProxy!.HeldBytes >= 128, $"the request; {network.Because}", FaultNetwork.Patience);
         victim.Process.Signal(UnixSignal.Stop);
         TimeSpan evicted = await GoOnWithoutAsync(network, victim);
         int told = victim.AcknowledgedCount;

@@ -38,6 +38,7 @@ public sealed class CutProxy : IAsyncDisposable
     private Direction _held;
     private bool _refuses;
     private int _maxDelayMs;
+    private int _waitingBytes;
 
     /// <summary>Starts to listen.</summary>
     /// <param name="listen">Where; port 0 for a free one.</param>
@@ -63,6 +64,18 @@ public sealed class CutProxy : IAsyncDisposable
             lock (_gate)
             {
                 return _sockets.Count / 2;
+            }
+        }
+    }
+
+    /// <summary>Bytes that have arrived and have not been passed on.</summary>
+    public int HeldBytes
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return Volatile.Read(ref _waitingBytes) + _sockets.Sum(socket => socket.Available);
             }
         }
     }
@@ -181,7 +194,9 @@ public sealed class CutProxy : IAsyncDisposable
         {
             while (await from.ReceiveAsync(buffer, _stop.Token) is > 0 and var count)
             {
+                Interlocked.Add(ref _waitingBytes, count);
                 await PassAsync(direction);
+                Interlocked.Add(ref _waitingBytes, -count);
                 await to.SendAsync(buffer.AsMemory(0, count), _stop.Token);
             }
         }
