@@ -7,7 +7,7 @@ import { get, getFile } from "./server.js";
  * @typedef {{ time: string, operation: string, counterparty: string | null, memo: string, amount: string,
  *     balance: string }} Entry
  * @typedef {{ name: string, from: string | null, to: string | null, openingBalance: string, closingBalance: string,
- *     entries: Entry[] }} Statement
+ *     entries: Entry[], note: string | null }} Statement
  */
 
 const FORMATS = [["csv", "CSV", "csv"], ["hledger", "hledger", "journal"], ["json", "JSON", "json"], ["text", "Text", "txt"]];
@@ -17,7 +17,7 @@ const row = (cells, tag = "td") => h("tr", {}, cells.map((cell, i) => h(tag, { c
 
 /** @param {Statement} statement */
 function table(statement) {
-    return h("table", {}, h("caption", {}, `Statement of ${statement.name}`),
+    return h("table", {}, h("caption", {}, `Statement of ${statement.name}${statement.note ? ` (${statement.note})` : ""}`),
         h("thead", {}, row(["Date (UTC)", "With", "Memo", "Amount", "Balance"], "th")),
         h("tbody", {},
             row([statement.from ?? "", "Opening balance", "", "", statement.openingBalance]),

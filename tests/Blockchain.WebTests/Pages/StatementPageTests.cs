@@ -21,6 +21,6 @@ public sealed class StatementPageTests(Chromium browser)
             () => tab.Page.GetByLabel("Download CSV").ClickAsync());
 
         (await tab.Page.Locator("#statement td").Last.InnerTextAsync()).Should().Be(balance);
-        File.ReadLines(await file.PathAsync()).Last().Should().Be($",,closing balance,,,{balance},");
+        File.ReadLines(await file.PathAsync()).Last().Should().StartWith($",,closing balance,,,{balance},not final");
     }
 }
