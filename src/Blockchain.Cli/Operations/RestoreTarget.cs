@@ -23,6 +23,12 @@ internal static class RestoreTarget
             throw BackupFolder.WouldOverwrite(existing);
         }
 
+        if (FolderLock.IsHeld(bank.Path))
+        {
+            throw new CliException(
+                ExitCode.Failed, $"{bank.Path} is in use by a bank or another restore. Stop it first.");
+        }
+
         // Taking a database may be refused or wait long, and leaves nothing that looks like a ledger. Opening SQLite
         // creates ledger.db, so there the marker comes first.
         ILedgerStore? target = store is null ? null : await TakeAsync(store, isRepeat ? backup : null, cancel);

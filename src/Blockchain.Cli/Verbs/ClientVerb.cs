@@ -52,6 +52,11 @@ public static class ClientVerb
             options = options with { Name = await choice.AskAsync() };
         }
 
+        if (options.Delays.Peers.Any(each => each.Peer.Equals(options.Name, StringComparison.OrdinalIgnoreCase)))
+        {
+            Console.Error.WriteLine($"warning: --delay names {options.Name}, but only incoming messages are delayed.");
+        }
+
         if (GeneratedNames.FindMeant(options) is { } meant)
         {
             Console.Error.WriteLine(

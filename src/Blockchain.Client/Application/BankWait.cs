@@ -79,7 +79,7 @@ internal sealed class BankWait(
 
             if (IsInVain() || waited > (needsBank ? Patience : CatchUpTimeout))
             {
-                return needsBank ? Unreachable(needs, refusal) : null;
+                return needsBank ? Unreachable(needs, refusal, (await _queries.PendingAsync()).Count) : null;
             }
 
             Notice(needsBank ? waited : TimeSpan.Zero);
@@ -159,14 +159,17 @@ internal sealed class BankWait(
         return line;
     }
 
-    private Rejection Unreachable(Needs needs, string? refusal)
+    private Rejection Unreachable(Needs needs, string? refusal, int pending)
     {
         string trouble = session.BankTrouble is { } known ? $": {known}" : string.Empty;
         string cause = refusal ?? $"the bank at {session.BankAddress} " + (session.IsAnswered
             ? $"cannot be used{trouble}. Check the address in --bank, and any proxy"
             : $"has not answered for {Patience.TotalSeconds:0} s{trouble}. Start it, or name another with --bank");
+        string outcome = pending == 0
+            ? "Nothing was paid, so it is safe to retry."
+            : $"This command stored nothing, but earlier transfers are still pending ({pending}) and will be paid when "
+                + "the bank is back. 'queue' lists them.";
         return new Rejection(
-            RejectionCode.Unreachable,
-            needs == Needs.Membership ? $"{cause}. Nothing was paid, so it is safe to retry." : $"{cause}.");
+            RejectionCode.Unreachable, needs == Needs.Membership ? $"{cause}. {outcome}" : $"{cause}.");
     }
 }

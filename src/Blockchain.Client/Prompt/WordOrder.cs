@@ -38,16 +38,17 @@ internal static class WordOrder
         command.IsAmountFirst && await queries.ResolveAsync(Preposition) is not null
             ? $"this is ambiguous, because an account is named '{Preposition}'. Put the payee first: "
                 + $"t {command.To} {command.Amount}"
-        : command.OtherPayee is { } other && await FindMeantAsync(other, command.Amount, queries) is { } meant
+        : command.OtherPayee is { } other && await FindMeantAsync(other, command, queries) is { } meant
             ? $"this is ambiguous: it reads as {command.Amount} for account {command.To}, with 'to {other}' in the "
                 + $"memo. Put the memo in quotes, or write: t {meant} AMOUNT"
         : null;
 
-    // Three digits may continue a number, as in "1 200". Then even a mistyped name makes the line ambiguous.
-    private static async Task<string?> FindMeantAsync(string word, Money amount, ClientQueries queries) =>
+    // Three digits may continue a number, as in "1 200". Then even a mistyped name, or any single word, may be a payee.
+    private static async Task<string?> FindMeantAsync(string word, Command.Transfer command, ClientQueries queries) =>
         await queries.ResolveAsync(word) <= (await queries.StatusAsync()).Accounts ? word
-        : amount.Minor is >= 100_00 and < 1000_00 ? Suggestion.Nearest(word, (await queries.AccountNamesAsync()).Values)
-        : null;
+        : command.Amount.Minor is < 100_00 or >= 1000_00 ? null
+        : Suggestion.Nearest(word, (await queries.AccountNamesAsync()).Values)
+            ?? (command.Memo.Count(char.IsWhiteSpace) == 1 ? "CLIENT" : null);
 
     private static bool IsTo(CommandWord word) => word.Text.Equals(Preposition, StringComparison.OrdinalIgnoreCase);
 

@@ -97,11 +97,6 @@ public sealed record ClientOptions : ICheckedOptions
             yield return $"--delay must be from 0s to {LongestDelay.TotalSeconds:0}s.";
         }
 
-        if (Delays.Peers.Any(each => each.Peer.Equals(Name, StringComparison.OrdinalIgnoreCase)))
-        {
-            yield return $"--delay: {Name} is this client. Delays apply to incoming messages, so name the sender.";
-        }
-
         if (Hold < TimeSpan.Zero || Hold > LongestDelay)
         {
             yield return $"--hold must be from 0s to {LongestDelay.TotalSeconds:0}s.";

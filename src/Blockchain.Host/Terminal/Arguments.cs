@@ -84,8 +84,10 @@ public sealed partial class Arguments
         }
 
         (string amount, string next) = (_values[position].Text, _values[position + 1].Text);
-        Match unit = ScaleWord().Match(string.Join(' ', _values.Skip(position + 1).Take(2).Select(word => word.Raw)));
-        if (unit.Success && FieldText.ParseAmount(amount, out _) is null)
+        string words = string.Join(' ', _values.Skip(position + 1).Take(2).Select(word => word.Raw));
+        Match unit = ScaleWord().Match(words);
+        if (unit.Success && !(amount is [.., '.' or ',', _, _] && Name().IsMatch(words))
+            && FieldText.ParseAmount(amount, out _) is null)
         {
             return new ParseFault(
                 $"the amount {FieldText.Excerpt($"{amount} {unit.Value}")} is ambiguous. Write it as a plain number, "
@@ -122,4 +124,8 @@ public sealed partial class Arguments
         + @"|(dozen|hundred|thousand|grand|lakh|crore|[mb]illion|trillion)s?|mi[lo]|ml?n|bn)(?=[.,:!)]*(\s|\z))",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex ScaleWord();
+
+    // After an amount that has its cents, these are names: Grand Hotel, M. Smith, CT scan, Penny.
+    [GeneratedRegex(@"^(Grand \p{Lu}|\p{Lu}\. \p{Lu}|CT\b|Penny\b)")]
+    private static partial Regex Name();
 }

@@ -10,6 +10,7 @@ public sealed class AmountUnitTests : IDisposable
     [InlineData("t bob 50 cents")]
     [InlineData("pay bob 5 Cents, for gum --key k")]
     [InlineData("t bob 1.5 k")]
+    [InlineData("t bob 1.50 Million")]
     [InlineData("t bob $2 million")]
     [InlineData("t bob 5 ¢")]
     [InlineData("t bob 5 per cent of the rent")]
@@ -26,6 +27,8 @@ public sealed class AmountUnitTests : IDisposable
 
     [Theory]
     [InlineData("t bob 5 'cents'", "cents")]
+    [InlineData("t bob 5.00 Grand Hotel", "Grand Hotel")]
+    [InlineData("t bob 5.00 M. Smith", "M. Smith")]
     [InlineData("t bob 5 dollars", "dollars")]
     [InlineData("t bob 5 central heating", "central heating")]
     [InlineData("t bob 5 per person", "per person")]

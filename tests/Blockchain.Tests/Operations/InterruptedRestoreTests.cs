@@ -45,6 +45,21 @@ public sealed class InterruptedRestoreTests(PostgresFixture server)
         (await BankBackup.RestoreAsync(site.PathOf("other"), site.Folder, null, default)).Blocks.Should().Be(45);
     }
 
+    [Fact]
+    public async Task A_restore_that_finds_a_running_bank_leaves_no_marker()
+    {
+        await using Site site = await Site.StartAsync();
+        await site.BackupAsync();
+        File.Move(site.Folder.Database, site.PathOf("aside.db"));
+        File.Move(site.Folder.Log, site.PathOf("aside.db-wal"));
+
+        (await Assert.ThrowsAsync<CliException>(site.RestoreAsync)).Message.Should().Contain("in use");
+
+        File.Exists(site.Folder.RestoreMarker).Should().BeFalse();
+        File.Move(site.PathOf("aside.db"), site.Folder.Database);
+        File.Move(site.PathOf("aside.db-wal"), site.Folder.Log);
+    }
+
     private static async Task InterruptAndRepeatAsync(PostgresAddress? store)
     {
         await using Site site = new() { Store = store };

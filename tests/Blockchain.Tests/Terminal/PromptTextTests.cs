@@ -1,7 +1,6 @@
 using Blockchain.Client;
 using Blockchain.Client.Application;
 using Blockchain.Client.Files;
-using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
@@ -52,6 +51,7 @@ public sealed class PromptTextTests
         (await RunAsync(payer, "t 1 2 'to bob' --dry-run")).Should().Contain("READY");
         (await RunAsync(payer, "t 1 2 to bob --dry-run", atPrompt: false)).Should().Match("warning: this is*READY*");
         (await RunAsync(payer, "t 1 200 to bbo")).Should().Match("this is ambiguous*t bob AMOUNT");
+        (await RunAsync(payer, "t 1 200 to david")).Should().Match("this is ambiguous*t CLIENT AMOUNT");
         (await RunAsync(payer, "t 1 150 to cover rent --dry-run")).Should().Contain("pays bob 150.00");
         (await RunAsync(payer, "t 1 2 to bob, rent")).Should().StartWith("this is ambiguous");
         (await RunAsync(payer, "t 1 2 to 2026 --dry-run")).Should().Contain("READY");
@@ -70,7 +70,7 @@ public sealed class PromptTextTests
     }
 
     [Fact]
-    public void Options_that_name_the_wrong_client_are_pointed_out()
+    public void A_script_that_asks_for_the_name_of_an_earlier_release_is_told_the_new_one()
     {
         using TemporaryFolder data = new();
         string folder = Directory.CreateDirectory(Path.Combine(data.Path, "clients", "client-3")).FullName;
@@ -81,7 +81,6 @@ public sealed class PromptTextTests
         GeneratedNames.FindMeant(options).Should().Be("client-3");
         GeneratedNames.FindMeant(options with { Name = "client-3" }).Should().BeNull();
         GeneratedNames.FindMeant(options with { Name = "client-4" }).Should().BeNull();
-        (options with { Delays = PeerDelays.Parse("Client-1=5s") }).Faults().Should().ContainMatch("*is this client*");
     }
 
     [Fact]
