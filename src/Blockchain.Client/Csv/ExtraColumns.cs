@@ -34,9 +34,7 @@ internal static class ExtraColumns
                 Cell[] cells = [.. column.Where(cell => hasSigns || cell.Text != "-")];
                 return CurrencyConflicts(header, records, cells, isDeclared: column.Key == header.Currency)
                     .Concat(Opposites(Directions(header, cells)))
-                    .Concat(cells.Where(cell => Scales.Contains(cell.Text.ToLowerInvariant())).Select(cell => (
-                        cell.Record.Line,
-                        Error: $"the row says '{cell.Text}', which would change its amount. Write a plain amount.")));
+                    .Concat(Scaled(cells));
             })
             .Concat(Opposites(FilledSides(header, records)))
             .ToLookup(conflict => conflict.Line, conflict => conflict.Error);
@@ -67,6 +65,16 @@ internal static class ExtraColumns
             .Select(each => (
                 each.Line,
                 $"the amount is in {each.Currency}, but line {line} says {expected}. A ledger has one currency."));
+    }
+
+    // A column of units, unlike one that happens to hold the surname Pence.
+    private static IEnumerable<(int Line, string Error)> Scaled(Cell[] cells)
+    {
+        Cell[] scaled = Array.FindAll(cells, cell => Scales.Contains(cell.Text.ToLowerInvariant()));
+        return 2 * (scaled.Length + cells.Count(cell => Currencies.Of(cell.Text) is not null)) > cells.Length
+            ? scaled.Select(cell =>
+                (cell.Record.Line, $"the row says '{cell.Text}', which would change its amount. Write a plain amount."))
+            : [];
     }
 
     private static Side[] Directions(ListHeader header, Cell[] cells)

@@ -96,8 +96,8 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
     // A swallowed row may be invalid itself, so a delimited number is evidence enough.
     private bool HoldsPartOfRow(string memo) => memo.Contains('\n') && memo.Split('\n').Any(line =>
         line.Split(header.Delimiter) is { Length: > 1 } cells
-            && cells.Any(cell => CellAmount.Of(cell.Trim('"')).Value is not null
-                || (cells.Length > 2 && cell.Any(char.IsAsciiDigit))));
+            && (cells.Any(cell => CellAmount.Of(cell.Trim('"')).Value is not null)
+                || (cells.Length > 2 && cells.Skip(1).Any(cell => cell is [>= '0' and <= '9', ..]))));
 
     private string? CheckShape(CsvRecord record) => CheckCells(record)
         ?? (header.IsRepeatedBy(record) ? "the headings are repeated. Remove this row."

@@ -7,8 +7,9 @@ namespace Blockchain.Client.Csv;
 /// <summary>Recognizes the total and subtotal rows of a list, and checks them against its transfers.</summary>
 internal static partial class TotalRows
 {
-    /// <summary>Whether a row has an amount, but at most a label in place of its payee, key and memo. A row with more
-    /// is a transfer, even to an account named total.</summary>
+    /// <summary>Whether a row has an amount, but at most a label in place of its payee and key. A label that could
+    /// be a name, such as suma, must have no memo. A row with a key is a transfer, even to an account named total.
+    /// </summary>
     public static bool IsOne(ListHeader header, CsvRecord record) => LabelOf(header, record) is { } label
         && (label.Length == 0 || Label().IsMatch(label));
 
@@ -55,8 +56,9 @@ internal static partial class TotalRows
 
     private static string? LabelOf(ListHeader header, CsvRecord record)
     {
-        string[] cells = [.. new[] { header.To, header.Key, header.Memo }
-            .Select(column => record[column].Trim()).Where(cell => cell.Length > 0)];
+        bool isPlainTotal = record[header.To].Contains("total", StringComparison.OrdinalIgnoreCase);
+        int[] columns = isPlainTotal ? [header.To, header.Key] : [header.To, header.Key, header.Memo];
+        string[] cells = [.. columns.Select(column => record[column].Trim()).Where(cell => cell.Length > 0)];
         return string.IsNullOrWhiteSpace(record[header.Amount]) || cells.Length > 1 ? null : string.Concat(cells);
     }
 

@@ -33,6 +33,7 @@ public sealed class SpreadsheetListTests : IDisposable
     [InlineData("USD", "$", null)]
     [InlineData("EUR", "", null)]
     [InlineData("OPS", "FIN", null)]
+    [InlineData("Smith", "Pence", null)]
     [InlineData("cup", "pen", null)]
     [InlineData("Debit", "DR", null)]
     [InlineData("A", "C", null)]
@@ -91,6 +92,7 @@ public sealed class SpreadsheetListTests : IDisposable
     [InlineData("to,amount,key\nTOTAL,3.50,\nbob,1,a\ncarol,2.50,b\n")]
     [InlineData("to,amount,key\nbob,1,a\nSubtotal,1,\ncarol,2.50,b\nSubtotal,2.50,\nTotal,3.50,\n")]
     [InlineData("to,amount,key\nbob,1,a\nbob Total,1,\ncarol,2.50,b\ncarol Total,2.50,\nGrand Total,3.50,\n")]
+    [InlineData("to,amount,key,memo\nbob,1,a,\ncarol,2.50,b,\nTotal,3.50,,March payroll\n")]
     public async Task A_total_that_matches_is_not_paid(string csv, string output = "warning: lines read as totals*")
     {
         (await _alice.PayAsync(csv)).Output.Should().Match(output);
