@@ -123,8 +123,9 @@ public sealed partial class BankProcess
             return JoinRefusal.NameTaken;
         }
 
-        // The client may hold missing blocks, and those may contain its account or its current key.
-        bool isDeferred = _gate.CanRecover && (Policy.AwaitsAllAccounts || request.Checkpoint?.Index >= Ledger.Count);
+        // Missing blocks may contain the client's account or its current key.
+        bool isDeferred = Gate is GateState.PossibleCopy or GateState.Recovering
+            || (_gate.CanRecover && (Policy.AwaitsAllAccounts || request.Checkpoint?.Index >= Ledger.Count));
         if (!isDeferred && Forbid(request) is { } forbidden)
         {
             return forbidden;

@@ -175,18 +175,25 @@ internal sealed class LedgerRecovery(
         isEnd |= _fetched.Count > 2 * Limits.RequestTransfers;
         int whole = isEnd ? _fetched.Count : Math.Max(0, _fetched.FindLastIndex(block => block.Key.Seq == 0));
         long from = ledger.Count;
-        bool isValid = true;
+        (bool isValid, bool isTimely) = (true, true);
         for (int start = 0; start < whole && isValid; start = (int)(ledger.Count - from))
         {
             int next = _fetched.FindIndex(start + 1, block => block.Key.Seq == 0);
             List<Block> group = _fetched.GetRange(start, (next < 0 ? whole : next) - start);
-            isValid = (IsSignedRequest(group) || IsPlainViewChange(group)) && IsTimely(group) && TryAppend(group);
+            isTimely = IsTimely(group);
+            isValid = isTimely && (IsSignedRequest(group) || IsPlainViewChange(group)) && TryAppend(group);
         }
 
         Commit(from);
         if (isValid && !isEnd)
         {
             return FetchNext();
+        }
+
+        if (!isTimely)
+        {
+            // It may be the bank's clock that is wrong, so the blocks are fetched again.
+            return Fail(nowMs);
         }
 
         _source!.IsExhausted = true;

@@ -1,4 +1,5 @@
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 
 namespace Blockchain.Simulator.Worlds;
@@ -22,7 +23,9 @@ internal sealed class ForkCheck(World world)
 
     public void AfterClientStep(SimulatedClient client, IReadOnlyList<ClientOutput> outputs)
     {
-        if (outputs.Any(output => output is ClientOutput.Tell { Event: ClientEvent.Alarm }))
+        // A client whose key rotation was lost stops with an error, and may hold no evidence for an alarm.
+        if (outputs.Any(output => output is ClientOutput.Tell
+            { Event: ClientEvent.Alarm or ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken } }))
         {
             _alarmed.Add(client);
         }

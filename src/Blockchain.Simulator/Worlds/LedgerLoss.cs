@@ -10,10 +10,12 @@ internal sealed class LedgerLoss
     private readonly SimulatedClient[] _holders;
     private bool _dependsOnFirstCaller;
 
-    private LedgerLoss(IEnumerable<SimulatedClient> holders)
+    private LedgerLoss(World world, IEnumerable<SimulatedClient> holders)
     {
         _holders = [.. holders];
-        MayFork = _holders.Length == 0;
+
+        // A bank whose clock is far behind takes the blocks after the last checkpoint for misdated ones.
+        MayFork = _holders.Length == 0 || world.Bank.WallClockErrorMs < -FaultInjector.DayMs;
     }
 
     /// <summary>Whether the bank was told that its ledger is a backup.</summary>
@@ -30,9 +32,10 @@ internal sealed class LedgerLoss
         BankDisk disk = world.Bank.Disk;
         IReadOnlyList<int> members = disk.MembersAt(kept);
         bool losesKey = disk.Read(kept, disk.Count).Any(block => block is Block.KeyChange);
-        return new LedgerLoss(world.Clients.Where(client => !losesKey && HoldsAll(world, client) && (members.Count > 0
-            ? members.Contains(client.Id) && client is { Process: not null, Paused: false, Leaving: false }
-            : world.Liar is null && !client.Leaving && disk.KnowsAt(kept, client.Key))))
+        return new LedgerLoss(world, world.Clients.Where(client => !losesKey && HoldsAll(world, client)
+            && (members.Count > 0
+                ? members.Contains(client.Id) && client is { Process: not null, Paused: false, Leaving: false }
+                : world.Liar is null && !client.Leaving && disk.KnowsAt(kept, client.Key))))
         {
             _dependsOnFirstCaller = members.Count == 0,
         };
@@ -50,7 +53,7 @@ internal sealed class LedgerLoss
             block => block is OperatorBlock { Order: OperatorOrder.Close close } && close.Account == client.Id))];
         bool isCovered = open.Any(one => one.Id <= accounts
             && (last < kept || (one.Disk.Checkpoint is { Index: var at } && at >= last && at < one.Disk.Blocks)));
-        return new LedgerLoss(open.Where(client => isCovered && client.Disk.Blocks == disk.Count))
+        return new LedgerLoss(world, open.Where(client => isCovered && client.Disk.Blocks == disk.Count))
         {
             IsExplicit = true,
         };

@@ -8,6 +8,9 @@ internal sealed class Rollbacks(World world)
     // A fork ends the run, so most losses that cannot be recovered are skipped in favor of other faults.
     private const int UnrecoverablePerMille = 60;
 
+    private int _count;
+    private bool _mayGetStuck;
+
     private BankDisk Disk => world.Bank.Disk;
 
     private Prng Random => world.Random;
@@ -86,21 +89,23 @@ internal sealed class Rollbacks(World world)
         world.Note(null, $"({kept} of the bank's {Disk.Count} durable blocks are left)");
         world.Checks.BankFallsBack(loss);
         Disk.FallBackTo(kept);
-        if (loss.MayFork)
+        _count++;
+        _mayGetStuck |= loss.MayFork;
+        if (_mayGetStuck)
         {
-            GiveUpIfStuck();
+            GiveUpIfStuck(_count);
         }
     }
 
     /// <summary>The operations guide's last resort: <c>admin release</c>, and a restart.</summary>
-    private void GiveUpIfStuck() => world.Schedule.After((4 * world.LeaseMs) + 5_000, () =>
+    private void GiveUpIfStuck(int rollback) => world.Schedule.After((4 * world.LeaseMs) + 5_000, () =>
     {
-        if (world.Bank.Process is { IsOutdated: true })
+        if (rollback == _count && world.Bank.Process is { IsOutdated: true })
         {
             world.Bank.Kill("the operator gives up on the missing blocks");
             Disk.AwaitsAllAccounts = false;
             world.Bank.Start();
-            GiveUpIfStuck();
+            GiveUpIfStuck(rollback);
         }
     });
 

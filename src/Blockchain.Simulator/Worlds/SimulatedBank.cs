@@ -354,6 +354,12 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         {
             outputs = Process.Step(input);
         }
+        catch (ArgumentOutOfRangeException) when (IsShutOut && Disk.Count < Process.DurableCount)
+        {
+            // A real bank also stops when a read of its store fails.
+            Kill("another bank has the ledger, which has since lost blocks");
+            return;
+        }
         catch (Exception fault)
         {
             world.Trace?.Bank(this, input, []);

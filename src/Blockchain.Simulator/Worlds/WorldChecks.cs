@@ -104,7 +104,7 @@ internal sealed class WorldChecks(World world)
             throw new ViolationException("write gate", "the bank wrote although no client or valid order had arrived");
         }
 
-        if (Fork is null && Loss is { MayFork: true } && outputs.OfType<BankOutput.Persist>().Any(Contradicts))
+        if (Fork is null && Loss is { MayFork: true } && outputs.Any(GivesUpLostBlocks))
         {
             Fork = new ForkCheck(world);
         }
@@ -195,8 +195,10 @@ internal sealed class WorldChecks(World world)
         return true;
     }
 
-    private bool Contradicts(BankOutput.Persist persist) => persist.Hashes
-        .Where((hash, i) => persist.From + i < _agreed.Count && hash != _agreed[(int)persist.From + i]).Any();
+    // Refusing a name means that the bank has lost the key rotation of its owner.
+    private bool GivesUpLostBlocks(BankOutput output) => output is BankOutput.Persist persist
+        ? persist.Hashes.Zip(_agreed.Skip((int)persist.From)).Any(pair => pair.First != pair.Second)
+        : output is BankOutput.RefuseJoin { Reason: JoinRefusal.NameTaken };
 
     /// <summary>What is settled was compared with what is durable at the bank before.</summary>
     private static void Accepted(SimulatedClient host, ClientProcess client, Transfer transfer)

@@ -43,6 +43,28 @@ public sealed class BookkeepingRecoveryTests
     }
 
     [Fact]
+    public void A_restore_tries_again_after_the_banks_clock_is_corrected()
+    {
+        _books.Bank.UnixMs += (long)TimeSpan.FromDays(2).TotalMilliseconds;
+        Block[] blocks = _books.Forge([_books.Plain(1, 2, 1)], Success);
+        long from = _books.State.Count;
+        LedgerRecovery recovery = new(_books.State, new EcdsaP256(), _ => { }, (_, _, _) => { })
+        {
+            InsistsOn = _ => true,
+        };
+        recovery.Offer(1, default, "", from + 1, null);
+
+        foreach ((long clock, int recovered) in new[] { (0L, 0), (_books.Bank.UnixMs, 1) })
+        {
+            recovery.UnixMs = clock;
+            recovery.TryStart(haveClientsReported: true).Should().BeTrue();
+            recovery.Receive(new BankInput.Fetched(from, blocks), 0);
+            recovery.Receive(new BankInput.Fetched(from + 1, []), 0);
+            _books.State.Count.Should().Be(from + recovered);
+        }
+    }
+
+    [Fact]
     public void A_deposit_is_recovered_only_with_the_banks_signature()
     {
         OperatorBlock deposit = _books.Sign(_books.Deposit(1, 1));

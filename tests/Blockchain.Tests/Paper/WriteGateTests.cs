@@ -100,6 +100,21 @@ public sealed class WriteGateTests
         bank.Process.Gate.Should().Be(Serving);
     }
 
+    [Theory]
+    [InlineData(PossibleCopy, false)]
+    [InlineData(Recovering, false)]
+    [InlineData(Idle, true)]
+    public void A_key_that_missing_blocks_may_contain_is_not_refused_yet(GateState state, bool isRefused)
+    {
+        BankProcess bank = In(state).Process;
+
+        IReadOnlyList<BankOutput> outputs =
+            bank.Step(new BankInput.Join(1, new JoinRequest("alice", TestSignatures.KeyOf("next"), 1, 1, "", null)));
+
+        outputs.OfType<BankOutput.RefuseJoin>().Any().Should().Be(isRefused);
+        bank.Gate.Should().Be(state);
+    }
+
     private static StoredBank In(GateState state)
     {
         StoredBank bank = new();
