@@ -118,6 +118,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
     }
 
     // Unlike a closing or a deposit, a limit may have been changed again in blocks that an idle copy lacks.
+    // Reporting it as unchanged is true only once the bank has stopped accepting those, as for any valid order.
     private BookingDto? KeepLimit(BankProcess bank, Account account)
     {
         if (bank.IsComplete)

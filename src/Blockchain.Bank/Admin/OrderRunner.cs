@@ -5,8 +5,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Bank.Admin;
 
-/// <summary>Runs the operator's commands that append to the chain. One that is refused or changes nothing writes
-/// nothing.</summary>
+/// <summary>Runs the operator's commands that append to the chain. One that is refused writes nothing.</summary>
 internal sealed class OrderRunner(BankService service)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);

@@ -311,7 +311,7 @@ public sealed partial class BankProcess
         IReadOnlyList<int> members, IReadOnlyList<NewKey> keys, IReadOnlyList<NewAccount> opened, string cause)
     {
         long from = Ledger.Count;
-        long unixMs = _clock.ForView(isAttended: opened.Count + keys.Count > 0 || _clients.Keys.Any(IsConnected));
+        long unixMs = _clock.ForView(isAttended: opened.Count > 0 || _clients.Keys.Any(IsConnected));
         (IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes) =
             _rules.ChangeView(members, keys, opened, _state.BankKey, unixMs, _order);
         _order = null;

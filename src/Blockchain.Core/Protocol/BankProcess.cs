@@ -366,10 +366,9 @@ public sealed partial class BankProcess
             return;
         }
 
-        if (_clock.UnixMs < _clock.WallMs && signatureHolds && request.Transfers is [.., var last])
+        if (signatureHolds && request.Transfers is [.., var last])
         {
-            // A client before 0.5.0 reports no clock. Its transfer may be old, so it can confirm but not dispute.
-            _clock.Confirm(last.UnixMs);
+            _clock.Paid(last.UnixMs);
         }
 
         _rules.UnixMs = _clock.UnixMs;

@@ -25,6 +25,7 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
 
     // Wall clocks are kept as offsets from the monotonic clock, so they advance between reports.
     private readonly Dictionary<int, long> _clients = [];
+    private readonly HashSet<int> _outdated = [];
     private long? _trusted;
     private bool _isVouchedFor;
     private long _nowMs;
@@ -55,15 +56,12 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
     {
         if (Math.Abs(wallMs - WallMs - (nowMs - _nowMs)) > ToleranceMs)
         {
+            // The machine may have been suspended, which outdates all reports. Live clients will report again.
             _isVouchedFor = false;
-
-            // The machine may have been suspended, which outdates all reports. Connected clients will report again.
-            foreach (int client in _clients.Keys.Where(client => !isConnected(client)).ToArray())
-            {
-                _clients.Remove(client);
-            }
+            _outdated.UnionWith(_clients.Keys);
         }
 
+        _outdated.RemoveWhere(client => !isConnected(client) && _clients.Remove(client));
         (_nowMs, WallMs) = (nowMs, wallMs);
         _trusted ??= (ledger.Count == 0 ? wallMs : LedgerMs()) - nowMs;
         Decide();
@@ -71,7 +69,7 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
 
     /// <summary>The time for a view. Before format 3, one that is earlier than the ledger's counts as no bank time.
     /// </summary>
-    /// <param name="isAttended">False if the bank only removes absent members, which is no reason to book a leap.
+    /// <param name="isAttended">False if no client is there that could have disputed a leap, so none is booked.
     /// </param>
     public long ForView(bool isAttended) =>
         IsBehindPayers ? Math.Max(0, Math.Min(UnixMs, ledger.Bookings.LatestMs - 1))
@@ -82,6 +80,7 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
     public void Report(int client, long unixMs)
     {
         _clients[client] = Math.Min(unixMs, MaxUnixMs) - _nowMs;
+        _outdated.Remove(client);
         Decide();
     }
 
@@ -94,11 +93,22 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
         }
     }
 
-    /// <summary>The operator says that the clock is right.</summary>
+    /// <summary>The operator or a payer says what time it is. That counts only if the bank's clock agrees.</summary>
     public void Vouch(long unixMs)
     {
-        _isVouchedFor = Math.Abs(unixMs - WallMs) <= ToleranceMs;
+        _isVouchedFor |= Math.Abs(unixMs - WallMs) <= ToleranceMs;
         Confirm(unixMs);
+    }
+
+    /// <summary>Takes a transfer's time, which is all that a client before 0.5.0 reports. The transfer may be old, so
+    /// it can advance the time but not dispute it.</summary>
+    public void Paid(long unixMs)
+    {
+        Vouch(unixMs);
+        if (UnixMs < WallMs && unixMs > UnixMs && unixMs - UnixMs <= MaxUnconfirmedMs && IsUnconfirmed)
+        {
+            (_trusted, UnixMs) = (unixMs - _nowMs, unixMs);
+        }
     }
 
     /// <summary>What is wrong with the clocks now, each with a key that stays the same while it lasts.</summary>

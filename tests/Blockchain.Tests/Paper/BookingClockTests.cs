@@ -93,14 +93,32 @@ public sealed class BookingClockTests
         BookedDays.Should().Be(client);
     }
 
+    [Theory]
+    [InlineData(3_650, 30)]
+    [InlineData(400, 400)]
+    public void A_client_that_reports_no_clock_dates_its_transfer_by_paying(int bank, int payer)
+    {
+        _bank.WallMs += bank * Day;
+        _bank.Start();
+        _bank.Hello(1);
+        _bank.Hello(2);
+        Transfer transfer = new(new TransferId(1), 1, 2, new Money(1), "", Stored + (payer * Day));
+        SignedRequest request = new(_bank.Process.Ledger.Epoch, new Token(99, 1), [transfer], default);
+
+        _bank.Step(new BankInput.Received(1, new ToBank.Apply(request), SignatureHolds: true));
+
+        BookedDays.Should().Be(payer);
+    }
+
     [Fact]
     public void Reports_from_before_a_suspend_do_not_dispute_the_time_after_it()
     {
         _bank.Start(isEmpty: true);
         Connect(1, 0);
-        _bank.Step(new BankInput.Disconnected(1));
 
         _bank.WallMs += 3 * Day;
+        _bank.Wait(100);
+        _bank.Step(new BankInput.Disconnected(1));
         _bank.Wait(2_500);
         Order();
 
