@@ -29,14 +29,19 @@ internal static class ClockCommands
         };
     }
 
-    private static AdminAction? Confirm(CommandWords line) =>
-        line.Words is [var text] && Parse(text) is var day && day.From == day.To
-            ? async (bank, cancel) =>
-            {
-                ConfirmedTimeDto result = await bank.ConfirmDateAsync($"{day.To:O}", cancel);
-                return new(result, $"the bank's clock is confirmed: {result.Time}");
-            }
-            : null;
+    private static AdminAction? Confirm(CommandWords line)
+    {
+        if (line.Words is not [var text] || (Parse(text) is var day && day.From != day.To))
+        {
+            return null;
+        }
+
+        return async (bank, cancel) =>
+        {
+            ConfirmedTimeDto result = await bank.ConfirmDateAsync($"{day.To:O}", cancel);
+            return new(result, $"the bank's clock is confirmed: {result.Time}");
+        };
+    }
 
     private static Period Parse(string text)
     {
