@@ -65,8 +65,9 @@ internal sealed class LedgerLoss
     {
         if (_dependsOnFirstCaller)
         {
-            bool isHolder = _holders.Any(holder => input is BankInput.Join join
-                ? join.Request.PublicKey == holder.Key
+            // A delayed join of an earlier run starts the bank's timeout although its client may not be back yet.
+            bool isHolder = _holders.Any(holder => input is BankInput.Join { Request: var join }
+                ? join.PublicKey == holder.Key && holder.Process is not null
                 : (input as BankInput.Received)?.Client == holder.Id);
             MayFork |= !isHolder;
             _dependsOnFirstCaller = !isHolder || input is BankInput.Join;
