@@ -199,9 +199,9 @@ public sealed class PostgresLedgerStore : ILedgerStore
                 Commit(_append);
             }
         }
-        catch (StoreFaultException)
+        catch (Exception fault) when (fault is StoreFaultException or ObjectDisposedException)
         {
-            // Kept: whoever asks next is told.
+            // The next caller gets the same error. On a timer's thread, it would end the process.
         }
         finally
         {
