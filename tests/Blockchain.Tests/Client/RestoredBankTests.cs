@@ -31,7 +31,9 @@ public sealed class RestoredBankTests
 
         Directory.Delete(folder, recursive: true);
         Copy(copy, folder);
-        await network.StartBankAsync();
+        Bank.HeldClock clock = new();
+        await network.StartBankAsync(clock);
+        await clock.RunOnceHeardAsync(network.Bank, 2);
 
         await SmallNetwork.UntilAsync(bob, client => client.View?.Epoch > before && client.Phase == ClientPhase.Member);
         (await SmallNetwork.PayAsync(bob, 1, 2_00)).Block.Outcome.Should().Be(Outcome.Success);

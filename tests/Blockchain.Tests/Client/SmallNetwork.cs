@@ -34,7 +34,7 @@ internal sealed class SmallNetwork : IAsyncDisposable
         return network;
     }
 
-    public async Task StartBankAsync()
+    public async Task StartBankAsync(TimeProvider? time = null)
     {
         BankOptions options = new()
         {
@@ -42,7 +42,7 @@ internal sealed class SmallNetwork : IAsyncDisposable
         };
         options.Store = Store is null ? null : PostgresAddress.Parse(Store);
         TakenLedger? taken = Store is null ? null : await BankStandby.TakeAsync(options, static _ => { }, default);
-        _bank = BankHost.Build(options, taken: taken);
+        _bank = BankHost.Build(options, time: time, taken: taken);
         await Bank.StartAsync(default);
         _address = Bank.Invitation ?? Bank.Address;
         _listen = _address.Authority;

@@ -22,9 +22,13 @@ public sealed class RestoreTests
         await alice.DisposeAsync();
 
         site.RestoreByCopying();
+        Bank.HeldClock clock = new();
+        site.BankClock = clock;
         await site.StartBankAsync();
         using Broadcast<BankEvent>.Listener warnings = site.Bank.Service.Events.Follow(e => e is BankEvent.Unheard);
-        await SmallNetwork.PayAsync(await site.MemberAsync("alice"), 1, 1_00);
+        Task<ClientHost> member = site.MemberAsync("alice");
+        await clock.RunOnceHeardAsync(site.Bank, 2);
+        await SmallNetwork.PayAsync(await member, 1, 1_00);
 
         (await site.BalancesAsync()).Should().Be("bob 19.00, alice 1.00");
         warnings.Reader.TryRead(out BankEvent? warning).Should().BeTrue();

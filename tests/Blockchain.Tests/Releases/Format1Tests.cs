@@ -44,9 +44,12 @@ public sealed class Format1Tests : IDisposable
         old.WriteClient(old.Blocks.Count);
         new ClientIdentity(Names[0], ClientIdentity.UsualBank, 1, old.State.LedgerId, old.State.BankKey)
             .Write(Path.Combine(old.Client, "identity.json"));
-        await network.StartBankAsync();
+        Bank.HeldClock clock = new();
+        await network.StartBankAsync(clock);
+        Task<Blockchain.Client.ClientHost> member = network.MemberAsync(Names[0]);
+        await clock.RunOnceHeardAsync(network.Bank, 1);
 
-        await SmallNetwork.PayAsync(await network.MemberAsync(Names[0]), 2, 1);
+        await SmallNetwork.PayAsync(await member, 2, 1);
 
         (await network.Bank.Service.ReadAsync(bank => bank.Ledger.HashAt(old.Blocks.Count - 1), default))
             .Should().Be(old.State.Head);
