@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Http;
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Carries out the operator's commands, for the bank's prompt and for <c>blockchain admin</c>.</summary>
-internal sealed class BankAdmin(BankService service) : IBankAdmin
+internal sealed class BankAdmin(BankService service) : IBankOperator
 {
     private readonly Bookkeeper _books = new(service, Find);
     private readonly Timekeeper _time = new(service);

@@ -11,13 +11,14 @@ internal static class RunningBank
     /// <param name="call">Gets the admin API and the bank's address with the credential.</param>
     /// <param name="remedy">What to do if the bank is not running.</param>
     /// <exception cref="CliException">It is not running.</exception>
-    public static async Task<T> CallAsync<T>(LedgerFolder folder, Func<IBankAdmin, Uri, Task<T>> call, string remedy)
+    public static async Task<T> CallAsync<T>(
+        LedgerFolder folder, Func<IBankOperator, Uri, Task<T>> call, string remedy)
     {
         string message = $"no bank of version 0.4.0 or later is active in {folder.Path}. {remedy}";
         Uri address = AdminCredential.Find(folder) ?? throw new CliException(ExitCode.Unreachable, message);
         try
         {
-            return await call(Rest.Connect<IBankAdmin>(address, AdminJson.Default), address);
+            return await call(Rest.Connect<IBankOperator>(address, AdminJson.Default), address);
         }
         catch (Exception fault) when (fault is WrongKeyException or ApiException { Status: 403 }
             or HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError })

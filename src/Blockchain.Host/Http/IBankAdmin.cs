@@ -27,10 +27,6 @@ public interface IBankAdmin
     [Post(AdminRoutes.Release)]
     Task<ReleaseDto> ReleaseAsync(CancellationToken cancellationToken);
 
-    /// <summary>Stops waiting for one account after a restore.</summary>
-    [Post(AdminRoutes.ReleaseAccount)]
-    Task<ReleaseDto> ReleaseAccountAsync(string account, CancellationToken cancellationToken);
-
     /// <summary>Credits an account, at most once per idempotency key.</summary>
     [Post(AdminRoutes.Deposit)]
     Task<BookingDto> DepositAsync([Body] DepositBody deposit, CancellationToken cancellationToken);
@@ -48,20 +44,12 @@ public interface IBankAdmin
     [Post(AdminRoutes.Upgrade)]
     Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancellationToken);
 
-    /// <summary>Records the bank's time, so that statements up to a past day or month are final.</summary>
-    [Post(AdminRoutes.Finalize)]
-    Task<FinalizedDto> FinalizeAsync(string date, CancellationToken cancellationToken);
-
-    /// <summary>Confirms the bank's clock, provided that it shows this day.</summary>
-    [Post(AdminRoutes.ConfirmDate)]
-    Task<ConfirmedTimeDto> ConfirmDateAsync(string date, CancellationToken cancellationToken);
-
     /// <summary>Where a backup taken now ends.</summary>
     [Get(AdminRoutes.Snapshot)]
     Task<SnapshotDto> GetSnapshotAsync(CancellationToken cancellationToken);
 }
 
-/// <summary>The routes of <see cref="IBankAdmin"/>.</summary>
+/// <summary>The routes of <see cref="IBankOperator"/>.</summary>
 public static class AdminRoutes
 {
     /// <summary>GET.</summary>
@@ -151,7 +139,7 @@ public sealed record ConfirmedTimeDto(string Time);
 /// <summary>The end of the durable ledger, with the stored policy at that moment.</summary>
 public sealed record SnapshotDto(CheckpointDto Checkpoint, string Policy);
 
-/// <summary>The JSON types of <see cref="IBankAdmin"/>.</summary>
+/// <summary>The JSON types of <see cref="IBankOperator"/>.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     RespectNullableAnnotations = true,

@@ -78,8 +78,8 @@ public sealed class OutputReferenceTests
             .Where(type => type.Namespace == typeof(WireJson).Namespace && type.GetProperty("Command") is not null)];
         Type[] operations =
         [
-            .. typeof(IBankAdmin).GetMethods().Select(method => method.ReturnType.GenericTypeArguments[0])
-                .Except([typeof(SnapshotDto)]),
+            .. typeof(IBankAdmin).GetMethods().Concat(typeof(IBankOperator).GetMethods())
+                .Select(method => method.ReturnType.GenericTypeArguments[0]).Except([typeof(SnapshotDto)]),
             .. typeof(CommandLine).Assembly.GetTypes().Where(type => type.Name is "BackupResult" or "LedgerDifference"),
         ];
 

@@ -78,7 +78,7 @@ public sealed class AdminTests
         http.DefaultRequestHeaders.Authorization =
             tls ? null : new("Bearer", File.ReadAllText(site.PathOf("clients/alice/token")).Trim());
 
-        foreach (MethodInfo method in typeof(IBankAdmin).GetMethods())
+        foreach (MethodInfo method in typeof(IBankAdmin).GetMethods().Concat(typeof(IBankOperator).GetMethods()))
         {
             Refit.HttpMethodAttribute route = method.GetCustomAttribute<Refit.HttpMethodAttribute>()!;
             using HttpRequestMessage request = new(

@@ -1,0 +1,20 @@
+using Refit;
+
+namespace Blockchain.Host.Http;
+
+/// <summary>All of the operator's commands. A released interface cannot gain members without breaking its
+/// implementers, so those that <see cref="IBankAdmin"/> lacks are here.</summary>
+public interface IBankOperator : IBankAdmin
+{
+    /// <summary>Stops waiting for one account after a restore.</summary>
+    [Post(AdminRoutes.ReleaseAccount)]
+    Task<ReleaseDto> ReleaseAccountAsync(string account, CancellationToken cancellationToken);
+
+    /// <summary>Records the bank's time, so that statements up to a past day or month are final.</summary>
+    [Post(AdminRoutes.Finalize)]
+    Task<FinalizedDto> FinalizeAsync(string date, CancellationToken cancellationToken);
+
+    /// <summary>Confirms the bank's clock, provided that it shows this day.</summary>
+    [Post(AdminRoutes.ConfirmDate)]
+    Task<ConfirmedTimeDto> ConfirmDateAsync(string date, CancellationToken cancellationToken);
+}
