@@ -1,7 +1,6 @@
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
 
@@ -99,7 +98,7 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
     private async Task<Rejection?> UpgradeAsync(BatchPlan plan, CancellationToken cancellation) =>
         await LedgerUpgrade.WouldAbortAsync(session, new Money(plan.Unpaid.Sum(item => item.Order.Amount.Minor)))
             ? new Rejection(
-                RejectionCode.Refused, "the batch needs more than the pending transfers leave. Nothing was paid.")
+                RejectionCode.Refused, "the batch needs more than the pending transfers leave. It was not submitted.")
             : await LedgerUpgrade.EnsureAsync(session, plan.Unpaid.Count(), cancellation);
 
     /// <param name="ends">What became of each unpaid row; null if the wait ended first.</param>

@@ -1,7 +1,6 @@
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
 

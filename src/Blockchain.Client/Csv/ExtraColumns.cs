@@ -1,4 +1,5 @@
 using Blockchain.Client.Application;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Csv;
 
@@ -13,9 +14,6 @@ internal static class ExtraColumns
         "credit|credits|crédit|crdt|cr|c|haben|h|in|incoming|inflow|received|deposit|income|receivable|+".Split('|');
 
     private static readonly string[] Unmistakable = "debit|credit|débit|crédit|dbit|crdt|soll|haben".Split('|');
-
-    private static readonly string[] Scales =
-        "cent|cents|pence|centimes|thousand|thousands|million|millions".Split('|');
 
     /// <summary>An error for each line that conflicts with an earlier one, or with its own amount.</summary>
     /// <param name="records">The rows that are transfers.</param>
@@ -70,7 +68,7 @@ internal static class ExtraColumns
     // A column of units, unlike one that happens to hold the surname Pence.
     private static IEnumerable<(int Line, string Error)> Scaled(Cell[] cells)
     {
-        Cell[] scaled = Array.FindAll(cells, cell => Scales.Contains(cell.Text.ToLowerInvariant()));
+        Cell[] scaled = Array.FindAll(cells, cell => ScaleWords.IsUnit(cell.Text));
         return 2 * (scaled.Length + cells.Count(cell => Currencies.Of(cell.Text) is not null)) > cells.Length
             ? scaled.Select(cell =>
                 (cell.Record.Line, $"the row says '{cell.Text}', which would change its amount. Write a plain amount."))

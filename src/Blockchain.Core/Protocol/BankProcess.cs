@@ -63,6 +63,7 @@ public sealed partial class BankProcess
     private readonly FailureDetector _detector;
     private readonly WriteGate _gate;
     private readonly BookingClock _clock;
+    private readonly ClockWarnings _clockWarnings;
     private readonly List<BankOutput> _outputs = [];
     private readonly Queue<Block> _undurable = new();
     private readonly Dictionary<int, Presence> _clients = [];
@@ -92,6 +93,7 @@ public sealed partial class BankProcess
         };
         _gate = new WriteGate(state, _detector, _recovery, _waitingJoins);
         _clock = new BookingClock(state.Ledger, _detector.IsConnected);
+        _clockWarnings = new ClockWarnings(_clock, state.Ledger);
     }
 
     /// <summary>What the operator has decided.</summary>
@@ -118,7 +120,7 @@ public sealed partial class BankProcess
     public bool IsClockUnconfirmed => _clock.IsUnconfirmed;
 
     /// <summary>What is wrong with the clocks of the bank and its clients.</summary>
-    public IEnumerable<string> ClockWarnings => _clock.Warnings(Wording.With(Ledger)).Select(warning => warning.Text);
+    public IEnumerable<string> ClockWarnings => _clockWarnings.Current().Select(warning => warning.Text);
 
     /// <summary>Whether a view that this life has made is durable, and with it all that members held more.</summary>
     public bool IsComplete => Phase == BankPhase.Serving && Ledger.ViewIndex < DurableCount;
@@ -228,7 +230,7 @@ public sealed partial class BankProcess
         CheckLeases();
         RetryFetch();
         SignIfDue();
-        Array.ForEach(_clock.TakeNewWarnings(), warning => Tell(new BankEvent.ClockWarning(warning)));
+        Array.ForEach(_clockWarnings.TakeNew(_nowMs), warning => Tell(new BankEvent.ClockWarning(warning)));
     }
 
     private void SignIfDue()

@@ -18,10 +18,6 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
     private const long DayMs = 86_400_000;
     private const long ToleranceMs = BookingIndex.ClockToleranceMs;
     private const long MaxUnixMs = long.MaxValue / 4;
-    private const long WarnEveryMs = 1_000;
-    private const string Refused = "Deposits, limits and closings are refused";
-    private const string Remedy =
-        "until you correct the clock, or confirm it with 'admin confirm-date' and today's date.";
 
     // Wall clocks are kept as offsets from the monotonic clock, so they advance between reports.
     private readonly Dictionary<int, long> _clients = [];
@@ -29,9 +25,6 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
     private long? _trusted;
     private bool _isVouchedFor;
     private long _nowMs;
-    private long _nextWarningMs;
-    private string[] _seen = [];
-    private string[] _told = [];
 
     /// <summary>The bank's own wall clock.</summary>
     public long WallMs { get; private set; }
@@ -45,8 +38,12 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
 
     /// <summary>Before format 3, a bank time caps the dates of the transfers before it for good. Unless somebody agrees
     /// with the bank, it is not known whether a payer's clock was ahead or the bank's is behind.</summary>
-    private bool IsBehindPayers => ledger.Bookings.LatestPayerMs > WallMs + ToleranceMs && !_isVouchedFor
+    public bool IsBehindPayers => ledger.Bookings.LatestPayerMs > WallMs + ToleranceMs && !_isVouchedFor
         && !_clients.Values.Any(offset => Math.Abs(offset + _nowMs - WallMs) <= ToleranceMs);
+
+    /// <summary>How far each client's clock is ahead of the bank's.</summary>
+    public IEnumerable<(int Client, long SkewMs)> Skews =>
+        _clients.Select(each => (each.Key, each.Value + _nowMs - WallMs));
 
     // A clock that is behind the ledger says nothing about the time since.
     private IEnumerable<KeyValuePair<int, long>> Witnesses =>
@@ -110,66 +107,6 @@ internal sealed class BookingClock(LedgerState ledger, Func<int, bool> isConnect
             (_trusted, UnixMs) = (unixMs - _nowMs, unixMs);
         }
     }
-
-    /// <summary>What is wrong with the clocks now, each with a key that stays the same while it lasts.</summary>
-    public IEnumerable<(string Key, string Text)> Warnings(Wording names)
-    {
-        long ledgerAheadMs = ledger.Bookings.LatestMs - WallMs;
-        if (ledgerAheadMs > ToleranceMs)
-        {
-            yield return ("ledger", $"the ledger is {Span(ledgerAheadMs)} ahead of the bank's clock. Booking times "
-                + "never go backwards, so new entries get the ledger's time. Check this machine's clock.");
-        }
-
-        if (IsBehindPayers)
-        {
-            yield return ("payers", $"the bank's clock is {Span(ledger.Bookings.LatestPayerMs - WallMs)} behind a "
-                + $"payer's, and no client agrees with it. {Refused} {Remedy}");
-        }
-
-        if (UnixMs < WallMs)
-        {
-            string basis = IsUnconfirmed
-                ? $"the last trusted time, and no client has confirmed it. {Refused}"
-                : "every client's. Entries get the earlier time";
-            yield return (
-                $"leap {IsUnconfirmed}", $"the bank's clock is {Span(WallMs - UnixMs)} ahead of {basis} {Remedy}");
-            yield break;
-        }
-
-        foreach ((int client, long offset) in _clients.Where(each => each.Key != LedgerRecovery.UnknownClient))
-        {
-            long skewMs = offset + _nowMs - WallMs;
-            if (Math.Abs(skewMs) > ToleranceMs)
-            {
-                yield return ($"client {client}", $"the clock of {names.Client(client)} is {Span(Math.Abs(skewMs))} "
-                    + $"{(skewMs > 0 ? "ahead of" : "behind")} the bank's. Check both clocks.");
-            }
-        }
-    }
-
-    /// <summary>The warnings to announce: each once, after it has outlasted a reconnect.</summary>
-    public string[] TakeNewWarnings()
-    {
-        if (_nowMs < _nextWarningMs)
-        {
-            return [];
-        }
-
-        _nextWarningMs = _nowMs + WarnEveryMs;
-        (string Key, string Text)[] current = [.. Warnings(Wording.With(ledger))];
-        (string Key, string Text)[] lasting = Array.FindAll(current, each => _seen.Contains(each.Key));
-        string[] fresh = [.. lasting.Where(each => !_told.Contains(each.Key)).Select(each => each.Text)];
-        (_seen, _told) = ([.. current.Select(each => each.Key)], [.. lasting.Select(each => each.Key)]);
-        return fresh;
-    }
-
-    private static string Span(long ms) => ms switch
-    {
-        >= 2 * DayMs => $"{(ms + (DayMs / 2)) / DayMs} days",
-        >= 2 * 3_600_000 => $"{(ms + 1_800_000) / 3_600_000} hours",
-        _ => $"{(ms + 30_000) / 60_000} minutes",
-    };
 
     // Before format 3, the next block of the bank caps the dates of the transfers before it, so it must not be earlier.
     private long LedgerMs() => ledger.Bookings is var times && times.LatestPayerMs <= WallMs + ToleranceMs

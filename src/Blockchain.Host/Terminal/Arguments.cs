@@ -85,12 +85,10 @@ public sealed partial class Arguments
 
         (string amount, string next) = (_values[position].Text, _values[position + 1].Text);
         string words = string.Join(' ', _values.Skip(position + 1).Take(2).Select(word => word.Raw));
-        Match unit = ScaleWord().Match(words);
-        if (unit.Success && !(amount is [.., '.' or ',', _, _] && Name().IsMatch(words))
-            && FieldText.ParseAmount(amount, out _) is null)
+        if (ScaleWords.After(amount, words) is { } unit && FieldText.ParseAmount(amount, out _) is null)
         {
             return new ParseFault(
-                $"the amount {FieldText.Excerpt($"{amount} {unit.Value}")} is ambiguous. Write it as a plain number, "
+                $"the amount {FieldText.Excerpt($"{amount} {unit}")} is ambiguous. Write it as a plain number, "
                     + "such as 0.50 or 1200.00, or put the memo in quotes.");
         }
 
@@ -118,14 +116,4 @@ public sealed partial class Arguments
 
     [GeneratedRegex(@"^([0-9]{3}([.,\s][0-9-]*)*|[.,][0-9]+)(\p{Sc}|[A-Z]{3})?\z")]
     private static partial Regex AmountTail();
-
-    [GeneratedRegex(
-        @"^([%\u2030\u00a2ckmp]|per ?cent|pct|bps|cents?|cts?|centimes?|centavos?|pence|penny|pennies|pais[ae]"
-        + @"|(dozen|hundred|thousand|grand|lakh|crore|[mb]illion|trillion)s?|mi[lo]|ml?n|bn)(?=[.,:!)]*(\s|\z))",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex ScaleWord();
-
-    // After an amount that has its cents, these are names: Grand Hotel, M. Smith, CT scan, Penny.
-    [GeneratedRegex(@"^(Grand \p{Lu}|\p{Lu}\. \p{Lu}|CT\b|Penny\b)")]
-    private static partial Regex Name();
 }

@@ -1,6 +1,4 @@
-using Blockchain.Core.Ledger;
-
-namespace Blockchain.Host.Terminal;
+namespace Blockchain.Core.Ledger;
 
 /// <summary>What an idempotency key means for an order.</summary>
 public enum KeyState
