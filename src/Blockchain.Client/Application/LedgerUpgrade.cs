@@ -60,7 +60,7 @@ internal static class LedgerUpgrade
         catch (ApiException refused) when (refused.Status < 500)
         {
             return new Rejection(RejectionCode.UpgradeRequired, refused.Status == 404
-                ? "this operation needs a bank of version 0.4.0 or later. Nothing was paid."
+                ? "this operation needs a bank of version 0.4.0 or later. It was not submitted."
                 : refused.Message);
         }
         catch (Exception error) when (
@@ -68,8 +68,8 @@ internal static class LedgerUpgrade
         {
             return new Rejection(
                 RejectionCode.Unreachable,
-                $"the bank at {session.BankAddress} did not confirm the move to ledger format 3. Nothing was paid, so "
-                    + "it is safe to retry.");
+                $"the bank at {session.BankAddress} did not confirm the move to ledger format 3. This operation was "
+                    + "not submitted, so it is safe to retry.");
         }
     }
 

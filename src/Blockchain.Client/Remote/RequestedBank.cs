@@ -35,7 +35,7 @@ internal sealed class RequestedBank(string folder, Uri requested, TimeProvider t
                 return new Rejection(
                     RejectionCode.Unreachable,
                     $"the bank at {requested.Authority} has not answered for {BankWait.Patience.TotalSeconds:0} s: "
-                        + $"{trouble}. Start it, or omit --bank to use the running client's. Nothing was paid.");
+                        + $"{trouble}. Start it, or omit --bank to use the running client's. The command was not run.");
             }
 
             if (attempt == 0)
