@@ -9,10 +9,11 @@ namespace Blockchain.Bank.Admin;
 internal static class BookingCommands
 {
     private const string Yes = "--yes";
+    private const string AllowSimilar = "--allow-similar";
 
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
-        new("deposit", "NAME AMOUNT [MEMO] [--key KEY] [--yes]", "bob 50 dues --key slip-17",
+        new("deposit", "NAME AMOUNT [MEMO] [--key KEY] [--yes] [--allow-similar]", "bob 50 dues --key slip-17",
             "Credits an account, at most once per KEY.", Deposit),
         new("limit", "NAME AMOUNT [--yes]", "bob 100", "Lets a balance fall to minus AMOUNT.", Limit),
         new("close", "NAME [--yes]", "bob", "Permanently closes an account whose balance is zero.", Close),
@@ -21,7 +22,7 @@ internal static class BookingCommands
 
     private static AdminAction? Deposit(CommandWords words)
     {
-        Arguments arguments = Read("deposit", words, "--key");
+        Arguments arguments = Read("deposit", words, ["--key"], AllowSimilar);
         if (arguments.Values is not [var name, var text, ..])
         {
             return null;
@@ -32,7 +33,11 @@ internal static class BookingCommands
             ?? FieldText.CheckMemo(memo) ?? FieldText.CheckKey(key));
         return async (bank, cancel) =>
         {
-            BookingDto result = await SendAsync(bank, new(name.Text, text.Text, memo, key, arguments.Has(Yes)), cancel);
+            DepositBody deposit = new(name.Text, text.Text, memo, key, arguments.Has(Yes))
+            {
+                AllowSimilar = arguments.Has(AllowSimilar),
+            };
+            BookingDto result = await SendAsync(bank, deposit, cancel);
             string details = (memo.Length > 0 ? $"   memo \"{memo}\"" : "")
                 + (key is null ? "" : result.Changed ? $"   key {key}" : $"   deposited before as {key}");
             return new(
@@ -102,9 +107,9 @@ internal static class BookingCommands
 
     private static string Place(BookingDto result) => result.Block is { } index ? $"block {index}" : "unchanged";
 
-    private static Arguments Read(string command, CommandWords words, params string[] valued)
+    private static Arguments Read(string command, CommandWords words, string[]? valued = null, params string[] flags)
     {
-        Arguments arguments = new(command, words, valued, [Yes]);
+        Arguments arguments = new(command, words, valued ?? [], [Yes, .. flags]);
         ThrowIfInvalid(arguments.Fault?.Message);
         return arguments;
     }

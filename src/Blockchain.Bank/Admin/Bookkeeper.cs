@@ -33,7 +33,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             KeyUse use = KeyUse.Of(new Transfer(id, Limits.Bank, account.Id, amount, memo, 0, order.Key), bank.Ledger);
             if (use is not { First: { } first, Block: var index })
             {
-                ThrowIfLookalike(bank.Ledger, order, body.Confirm);
+                ThrowIfLookalike(bank.Ledger, order, body.AllowSimilar);
                 return Book(bank, order, body.Confirm) is { } booked ? booked with { Txid = id.ToString() } : null;
             }
 
@@ -101,7 +101,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         {
             string remedy = KeyForms.Visible(first.PaymentKey) == KeyForms.Visible(order.Key)
                 ? "a clearly different one"
-                : "add --yes";
+                : "add --allow-similar";
             throw OrderRunner.Conflict(
                 "key-lookalike",
                 $"'{order.Key}' seems to be deposited already as '{first.PaymentKey}'. Use that key, or {remedy} to "

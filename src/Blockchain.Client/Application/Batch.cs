@@ -21,6 +21,9 @@ internal sealed record BatchOrder(IReadOnlyList<BatchRow> Rows)
 
     public KeyLookalikes Lookalikes { get; init; } = KeyLookalikes.Typed;
 
+    /// <summary>Doubts about the whole list. Unlike those about a row, they stand whichever rows are paid.</summary>
+    public IReadOnlyList<(int Line, string Text)> Warnings { get; init; } = [];
+
     /// <summary>Whether to pay nothing if a row has a warning, so that the user can be asked.</summary>
     public bool StopsOnWarning { get; init; }
 

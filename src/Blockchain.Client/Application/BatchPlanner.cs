@@ -30,6 +30,11 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
                 $"an atomic batch has at most {Limits.AtomicTransfers} transfers; this one has {rows.Count}.");
         }
 
+        foreach ((int line, string warning) in order.Warnings)
+        {
+            planner._warnings.Add(line, warning);
+        }
+
         foreach (BatchRow[] chunk in rows.Chunk(RowsPerTurn))
         {
             await session.ReadAsync(process =>

@@ -51,10 +51,6 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
             from.Length == 0 ? null : from);
     }
 
-    /// <summary>Two warnings about one row as one; either may be null.</summary>
-    public static string? Join(string? first, string? second) =>
-        first is null || second is null ? first ?? second : $"{first} Also, {second}";
-
     /// <summary>Once all rows are read: a possibly split amount is an error if other rows show that the next column
     /// does not hold numbers.</summary>
     public BatchRow Review(BatchRow row) =>
@@ -87,6 +83,9 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
                 ? "a quoted cell runs over the transfers below it. Remove the stray quotes."
                 : null;
     }
+
+    private static string? Join(string? first, string? second) =>
+        first is null || second is null ? first ?? second : $"{first} Also, {second}";
 
     private bool IsTransfer(string line) => CsvRecords.Read(line, header.Delimiter)
         .Any(record => TransferOrder.TryCreate(

@@ -9,6 +9,9 @@ namespace Blockchain.Client.Csv;
 /// <param name="Notes">Which parts of the file are ignored.</param>
 internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<string> Notes)
 {
+    /// <summary>Why the list may be incomplete.</summary>
+    public IReadOnlyList<(int Line, string Text)> Warnings { get; private init; } = [];
+
     /// <exception cref="InvalidDataException">The file as a whole is unusable; the message says why.</exception>
     public static TransferList Parse(ReadOnlySpan<byte> content)
     {
@@ -51,31 +54,37 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
                 ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
                 : null,
         ];
-        return new TransferList([.. misplaced, .. ReadRows(header, reader, data)], [.. notes.OfType<string>()]);
-    }
-
-    private static IEnumerable<BatchRow> ReadRows(ListHeader header, RowReader reader, List<CsvRecord> data)
-    {
         ILookup<bool, CsvRecord> byIsTotal =
             data.ToLookup(record => TotalRows.IsOne(header, record) && reader.CheckCells(record) is null);
-        List<CsvRecord> transfers = [.. byIsTotal[false]];
+        (List<CsvRecord> transfers, List<CsvRecord> sums) = ([.. byIsTotal[false]], [.. byIsTotal[true]]);
+        return new([.. misplaced, .. ReadRows(header, reader, transfers, sums)], [.. notes.OfType<string>()])
+        {
+            Warnings = transfers.Count == 0 ? [] : [.. FindGaps(header, transfers, sums)],
+        };
+    }
+
+    private static IEnumerable<BatchRow> ReadRows(
+        ListHeader header, RowReader reader, List<CsvRecord> transfers, List<CsvRecord> totals)
+    {
         ILookup<int, string> conflicts = ExtraColumns.FindConflicts(header, transfers);
 
         // A conflicting row loses its order, so that the error stands even if that row is the one already paid.
         List<BatchRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(reader.Review).ConvertAll(row =>
             conflicts[row.Line].FirstOrDefault() is { } conflict ? new(row.Line, null, row.Error ?? conflict) : row);
-        if (rows.Count > 0 && rows[^1].Line == data[^1].Line && CutRow.Check(header, transfers) is { } cut)
+        return rows.Concat(TotalRows.Check(header, totals, rows)).OrderBy(row => row.Line);
+    }
+
+    private static IEnumerable<(int Line, string Text)> FindGaps(
+        ListHeader header, List<CsvRecord> transfers, List<CsvRecord> totals)
+    {
+        foreach (CsvRecord bare in totals.Where(record => TotalRows.IsUnlabeled(header, record)))
         {
-            rows[^1] = rows[^1] with { Warning = RowReader.Join(rows[^1].Warning, cut) };
+            yield return (bare.Line, "this row has only an amount, so it may be a total or an incomplete transfer.");
         }
 
-        if (rows.Count > 0
-            && byIsTotal[true].FirstOrDefault(record => TotalRows.IsUnlabeled(header, record)) is { } bare)
+        if (totals.TrueForAll(total => total.Line < transfers[^1].Line) && CutRow.Check(header, transfers) is { } cut)
         {
-            string doubt = $"line {bare.Line} has only an amount, so it may be a total or an incomplete transfer.";
-            rows[^1] = rows[^1] with { Warning = RowReader.Join(rows[^1].Warning, doubt) };
+            yield return (transfers[^1].Line, cut);
         }
-
-        return rows.Concat(TotalRows.Check(header, [.. byIsTotal[true]], rows)).OrderBy(row => row.Line);
     }
 }

@@ -68,9 +68,11 @@ public abstract record Command
         /// <summary>Have the ledger pay all rows or none.</summary>
         public bool Atomic { get; init; }
 
-        /// <summary>Pay without asking despite warnings, and despite keys that a spreadsheet may have reformatted.
-        /// </summary>
+        /// <summary>Pay without asking, despite warnings.</summary>
         public bool Yes { get; init; }
+
+        /// <summary>Treat a key as new although it may be a used one that a spreadsheet has reformatted.</summary>
+        public bool AllowSimilar { get; init; }
 
         /// <summary>Pay nothing if a row has a warning.</summary>
         public bool Strict { get; init; }

@@ -29,7 +29,7 @@ internal static class CompletionSource
     {
         ("transfer", 1) => names,
         ("transfer", > 2) => ["--key", "--wait"],
-        ("pay", 2) => ["--atomic", "--dry-run", "--strict", "--yes"],
+        ("pay", 2) => ListCommand.Flags,
         ("withdraw" or "refund", > 1) => ["--dry-run", "--key"],
         ("balance", 1) => [.. names, "all"],
         ("balance", 2) => ["--at"],

@@ -21,7 +21,10 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "pay", [], "FILE.csv [--atomic] [--dry-run] [--strict] [--yes]", "pay a list of transfers", Read,
         "The columns are to, amount, key and memo. --atomic pays all rows or none, --dry-run only checks, "
-            + "--strict refuses a doubtful list, and --yes accepts it.");
+            + "--strict refuses a doubtful list, and --yes accepts it. --allow-similar pays a key such as 17 after the "
+            + "same payment as 0017.");
+
+    public static readonly string[] Flags = ["--allow-similar", "--atomic", "--dry-run", "--strict", "--yes"];
 
     /// <summary>The part that runs where the user is: reads the file once, and asks about any warnings.</summary>
     /// <param name="run">Runs the command, in this process or in a running client.</param>
@@ -92,7 +95,8 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     {
         IsAtomic = pay.Atomic,
         DryRun = pay.DryRun,
-        Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: pay.Yes),
+        Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: pay.AllowSimilar),
+        Warnings = list.Warnings,
         StopsOnWarning = pay.Strict || pay.Warnings == OnWarning.Stop,
         Checked = plan =>
         {
@@ -116,7 +120,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     private static ReadResult Read(CommandWords words)
     {
         // "pay bob 5" and "pay 5 to bob" are transfers.
-        Arguments either = new("pay", words, ["--key"], ["--wait", "--dry-run", "--yes", "--atomic", "--strict"]);
+        Arguments either = new("pay", words, ["--key"], ["--wait", .. Flags]);
         if (either.Values is [var first, var second, ..]
             && (second.Text.Any(char.IsAsciiDigit) || WordOrder.IsAmount(first))
             && !either.Values.Take(2).Any(word => word.Text.EndsWith(".csv", StringComparison.OrdinalIgnoreCase)))
@@ -124,13 +128,18 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
             return TransferCommand.Read(words);
         }
 
-        Arguments arguments = new("pay", words, [], ["--dry-run", "--yes", "--atomic", "--strict"]);
+        Arguments arguments = new("pay", words, [], Flags);
         return arguments.Fault is { } fault ? fault
             : arguments.Has("--strict") && arguments.Has("--yes")
                 ? new ParseFault("pay: --strict refuses a doubtful list and --yes accepts it. Give only one of them.")
             : arguments.Values is [{ Text: { Length: > 0 } file }]
                 ? new Command.Pay(file, arguments.Has("--dry-run"))
-                { Yes = arguments.Has("--yes"), Atomic = arguments.Has("--atomic"), Strict = arguments.Has("--strict") }
+                {
+                    Yes = arguments.Has("--yes"),
+                    Atomic = arguments.Has("--atomic"),
+                    Strict = arguments.Has("--strict"),
+                    AllowSimilar = arguments.Has("--allow-similar"),
+                }
                 : new ParseFault(
                     $"pay: name one file, in quotes if it has spaces. Usage: {Spec.Usage}, or pay TO AMOUNT [MEMO]");
     }

@@ -5,11 +5,16 @@ namespace Blockchain.Host.Http;
 /// <summary>A deposit. Unknown members are refused, because a misspelled key would let a retry count twice.</summary>
 /// <param name="Account">The account's name or number.</param>
 /// <param name="Key">The idempotency key.</param>
-/// <param name="Confirm">Whether to move the ledger to format 3 even if that locks out older clients, and to
-/// accept a key that differs from an earlier one only in letter case or quotation marks.</param>
+/// <param name="Confirm">Whether to move the ledger to format 3 even if that locks out older clients.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record DepositBody(
-    string Account, string Amount, string? Memo = null, string? Key = null, bool Confirm = false);
+    string Account, string Amount, string? Memo = null, string? Key = null, bool Confirm = false)
+{
+    /// <summary>Whether to accept a key that differs from an earlier one only in letter case or quotation marks. It is
+    /// omitted when false, because a bank before 0.5.0 refuses it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AllowSimilar { get; init; }
+}
 
 /// <summary>A credit limit; the members are those of <see cref="DepositBody"/>.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]

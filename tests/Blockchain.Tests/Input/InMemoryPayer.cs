@@ -40,12 +40,13 @@ internal sealed class InMemoryPayer : IDisposable
     public Task<(int Exit, string Output)> PayFixtureAsync(string name, string options = "") =>
         RunAsync($"pay '{Fixture(name)}' {options}");
 
-    public Task<(int Exit, string Output)> PayAsync(string csv) => PayAsync(Encoding.UTF8.GetBytes(csv));
+    public Task<(int Exit, string Output)> PayAsync(string csv, string options = "") =>
+        PayAsync(Encoding.UTF8.GetBytes(csv), options);
 
-    public Task<(int Exit, string Output)> PayAsync(byte[] csv)
+    public Task<(int Exit, string Output)> PayAsync(byte[] csv, string options = "")
     {
         File.WriteAllBytes(_folder.File("list.csv"), csv);
-        return RunAsync($"pay '{_folder.File("list.csv")}'");
+        return RunAsync($"pay '{_folder.File("list.csv")}' {options}");
     }
 
     public async Task<(int Exit, string Output)> RunAsync(string commands)

@@ -89,7 +89,7 @@ public sealed class RetryTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Number_formatting_matters_only_in_a_CSV_file_and_yes_overrides_it()
+    public async Task Number_formatting_matters_only_in_a_CSV_file_and_only_allow_similar_overrides_it()
     {
         await _alice.RunAsync("t bob 1 --key 2026.1; t bob 1 --key märz");
         string list = _alice.WriteList("to,amount,key\nbob,1,2026.1000\n");
@@ -98,11 +98,13 @@ public sealed class RetryTests : IAsyncLifetime
         PaymentBatch batch = await _alice.Api.PayAtomicAsync(
             new([new("bob", "1") { Key = "2026.100" }, new("bob", "1") { Key = "02026.1" }]));
         (batch.Status, batch.Warnings.Count).Should().Be(("SUCCESS", 0));
-        (await _alice.RunAsync($"pay '{list}'")).Output.Should().Match("*seems to be paid*--yes*nothing was paid*");
-        (await _alice.RunAsync($"pay '{list}' --yes")).Output.Should().Match("warning: *resembles*1 SUCCESS*");
+        (await _alice.RunAsync($"pay '{list}' --yes")).Output.Should()
+            .Match("*seems to be paid*--allow-similar*nothing was paid*");
+        (await _alice.RunAsync($"pay '{list}' --allow-similar")).Output.Should()
+            .Match("warning: *resembles*1 SUCCESS*");
 
         list = _alice.WriteList("to,amount,key\nbob,1,ma\u0308rz\n");
-        (await _alice.RunAsync($"pay '{list}' --yes")).Exit.Should().Be(1, "keys that look the same are no guess");
+        (await _alice.RunAsync($"pay '{list}' --allow-similar")).Exit.Should().Be(1, "the keys look the same");
     }
 
     [Fact]

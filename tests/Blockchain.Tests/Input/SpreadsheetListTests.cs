@@ -88,7 +88,7 @@ public sealed class SpreadsheetListTests : IDisposable
     [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\nTotal,3.50,\n")]
     [InlineData("to;amount;key\nbob;1;a\ncarol;2,50;b\n;;\nSumme:;3,50 €")]
     [InlineData("key,to,amount\na,bob,1\nb,carol,2.50\nGrand Total,,3.5\n")]
-    [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\n,3.50,\n", "*line 4 has only an amount*")]
+    [InlineData("to,amount,key\nbob,1,a\ncarol,2.50,b\n,3.50,\n", "*line 4: this row has only an amount*")]
     [InlineData("to,amount,key\nTOTAL,3.50,\nbob,1,a\ncarol,2.50,b\n")]
     [InlineData("to,amount,key\nbob,1,a\nSubtotal,1,\ncarol,2.50,b\nSubtotal,2.50,\nTotal,3.50,\n")]
     [InlineData("to,amount,key\nbob,1,a\nbob Total,1,\ncarol,2.50,b\ncarol Total,2.50,\nGrand Total,3.50,\n")]
@@ -116,7 +116,7 @@ public sealed class SpreadsheetListTests : IDisposable
 
     [Theory]
     [InlineData("key,to,amount,memo\na,bob,1.25,May\nb,carol,1", true)]
-    [InlineData("key,to,amount\na,bob,1.25\nb,carol,1.", false, 1)]
+    [InlineData("key,to,amount\na,bob,1.25\nb,carol,1.", true, 1)]
     [InlineData("key,to,amount\na,bob,1.25\nb,carol,1.2", true)]
     [InlineData("to,amount,key\nbob,1,inv-15\nbob,1,inv-16\nbob,1,inv-2", true)]
     [InlineData("key,to,amount,memo\na,bob,1.25,May\nb,carol,1\n", false)]
@@ -151,6 +151,20 @@ public sealed class SpreadsheetListTests : IDisposable
         (await _alice.PayFixtureAsync(file, "--strict --dry-run")).Exit.Should().Be(exit);
         (await _alice.PayFixtureAsync(file, "--strict")).Exit.Should().Be(exit);
         _alice.Recorded.Should().HaveCount(1 - exit);
+    }
+
+    [Theory]
+    [InlineData("key,to,amount,memo\na,bob,1.25,May\nb,carol,1", "warning: line 3: *cut off*")]
+    [InlineData("key,to,amount\na,bob,1.25\nb,carol,1\n,,2.25\n", "*warning: line 4: *only an amount*")]
+    public async Task A_list_that_may_be_incomplete_stays_doubtful_when_its_last_row_is_paid(string csv, string warning)
+    {
+        await _alice.RunAsync("t carol 1 --key b");
+
+        (int exit, string output) = await _alice.PayAsync(csv, "--strict");
+
+        output.Should().Match(warning);
+        exit.Should().Be(1);
+        _alice.Recorded.Should().Equal("3|1.00|b|");
     }
 
     private void ShouldRefuse((int Exit, string Output) result, string message)
