@@ -1,0 +1,31 @@
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+
+namespace Blockchain.Core.Protocol;
+
+/// <summary>What all parts of a <see cref="ClientProcess"/> share: who the client is, the time, and the outputs of the
+/// current step.</summary>
+internal sealed class ClientContext(ClientState state, ProtocolRules rules)
+{
+    public ClientState State => state;
+
+    public LedgerState Ledger => state.Ledger;
+
+    /// <summary>The account number; 0 before the first join.</summary>
+    public int Id { get; set; } = state.Ledger.FindOwner(state.PublicKey)?.Id ?? 0;
+
+    public long NowMs { get; set; }
+
+    /// <summary>Whether the user has asked the client to stop.</summary>
+    public bool IsQuitting { get; set; }
+
+    public ProtocolRules Rules => rules;
+
+    public List<ClientOutput> Outputs { get; } = [];
+
+    public void Emit(ClientOutput output) => Outputs.Add(output);
+
+    public void Tell(ClientEvent happened) => Emit(new ClientOutput.Tell(happened));
+
+    public void SendToBank(ToBank message) => Emit(new ClientOutput.ToBank(message));
+}

@@ -1,0 +1,281 @@
+using Blockchain.Core.Exclusion;
+using Blockchain.Core.Messages;
+
+namespace Blockchain.Core.Protocol;
+
+/// <summary>Takes a client into and out of the lock group (rules 9 to 11). It joins, installs each view with a new
+/// <see cref="LockSession"/>, and leaves.</summary>
+internal sealed class Enrollment(
+    ClientContext context, LamportClock clock, IntentBook intents, Replica replica, BankMonitor bank)
+{
+    private const long JoinRetryMs = 500;
+
+    private string _targetCause = string.Empty;
+    private ViewInfo? _viewBeforeLink;
+    private int _joinedEpoch = !context.Rules.HasFlag(ProtocolRules.Rejoin) && context.Id > 0 ? 0 : int.MaxValue;
+    private bool _isJoinInFlight;
+    private bool _saidUnreachable;
+    private long _joins;
+    private long _nextJoinMs;
+
+    public ClientPhase Phase { get => replica.IsAlarmed ? ClientPhase.Stopped : field; private set; }
+
+    /// <summary>The lock in the installed view; null unless the client is a member of it.</summary>
+    public LockSession? Session { get => replica.IsAlarmed ? null : field; private set; }
+
+    /// <summary>The installed view, or the one that excluded this client; null before the first.</summary>
+    public ViewInfo? View { get; private set; }
+
+    /// <summary>The view to install once the replica has caught up with it.</summary>
+    public ViewInfo? Target { get; private set; }
+
+    /// <summary>The latest view that the client knows.</summary>
+    public ViewInfo? Latest => Target ?? View;
+
+    /// <summary>Peers with a direct connection. Connections outlive views.</summary>
+    public HashSet<int> ConnectedPeers { get; } = [];
+
+    /// <summary>Without rule 11, a restarted client waits for the view that its earlier incarnation was in.</summary>
+    private bool StaysInView => !context.Rules.HasFlag(ProtocolRules.Rejoin) && context.Id > 0 && View is null;
+
+    public void TryJoin()
+    {
+        if (Phase == ClientPhase.Joining && !_isJoinInFlight && context.NowMs >= _nextJoinMs && !StaysInView)
+        {
+            Join();
+        }
+    }
+
+    public void OnJoined(JoinAccepted answer)
+    {
+        _isJoinInFlight = false;
+        if (Phase != ClientPhase.Joining || answer.Incarnation != context.State.Incarnation)
+        {
+            return;
+        }
+
+        if (context.Ledger is { Count: > 0 } own && (answer.Ledger != own.LedgerId || answer.BankKey != own.BankKey))
+        {
+            replica.Alarm(new Evidence(
+                0, own.LedgerId, answer.Ledger, null,
+                "this client's chain belongs to another bank; use another name or data folder"));
+            return;
+        }
+
+        if (answer.View.Epoch < Latest?.Epoch)
+        {
+            // Evicted again before the answer came.
+            _nextJoinMs = context.NowMs + JoinRetryMs;
+            return;
+        }
+
+        context.Id = answer.Id;
+        bank.SetLease(answer.LeaseMs);
+        if (!IsIn(answer.View))
+        {
+            // The account is open. Its number lets this client open a link, which it needs to become a member.
+            Join();
+            return;
+        }
+
+        _joinedEpoch = answer.View.Epoch;
+        _saidUnreachable = false;
+        Phase = ClientPhase.Installing;
+        OnView(answer.View, string.Empty);
+    }
+
+    /// <param name="reason">Null if the bank could not be reached.</param>
+    public void OnJoinFailed(JoinRefusal? reason)
+    {
+        _isJoinInFlight = false;
+        _nextJoinMs = context.NowMs + JoinRetryMs;
+        if (Phase != ClientPhase.Joining)
+        {
+            return;
+        }
+
+        switch (reason)
+        {
+            case null when !_saidUnreachable:
+                _saidUnreachable = true;
+                context.Tell(new ClientEvent.BankUnreachable());
+                break;
+            case null or JoinRefusal.Repeated or JoinRefusal.Recovering or JoinRefusal.Full:
+                break;
+            default:
+                Phase = ClientPhase.Stopped;
+                context.Tell(new ClientEvent.JoinRefused(reason.Value));
+                break;
+        }
+    }
+
+    public void OnView(ViewInfo view, string cause)
+    {
+        // Rule 11: a view from before this incarnation's join is ignored.
+        if (view.Epoch < _joinedEpoch || view.Epoch < Latest?.Epoch)
+        {
+            return;
+        }
+
+        if (HasOtherIncarnation(view))
+        {
+            if (Phase != ClientPhase.Joining)
+            {
+                OnEvicted(view);
+            }
+        }
+        else if (view.Epoch == View?.Epoch && Phase != ClientPhase.Installing)
+        {
+            // A member may have a new address.
+            View = view;
+            ConnectToMembers();
+        }
+        else
+        {
+            OnNewView(view, cause);
+        }
+    }
+
+    /// <summary>Rule 10: a view is installed once its block is settled here.</summary>
+    /// <returns>Whether this call installed one.</returns>
+    public bool TryInstall()
+    {
+        if (Target is not { } view)
+        {
+            return false;
+        }
+
+        if (!replica.Holds(view) && context.Rules.HasFlag(ProtocolRules.Catchup))
+        {
+            replica.CatchUp.Hurry();
+            return false;
+        }
+
+        bool agrees = replica.Verify(
+            view.Index, view.Hash, replica.Checkpoint,
+            $"the bank's view {view.Epoch} is based on a different ledger from the one settled here");
+        if (agrees)
+        {
+            Install(view);
+        }
+
+        return agrees;
+    }
+
+    /// <summary>Leaves outside the critical section, so that the receipt of an own request still arrives.</summary>
+    public void TryLeave()
+    {
+        if (context.IsQuitting && Phase is ClientPhase.Member or ClientPhase.Installing
+            && Session?.Own is not { HasEntered: true })
+        {
+            Phase = ClientPhase.Leaving;
+            context.SendToBank(new ToBank.Leave());
+        }
+    }
+
+    public void OnQuit() => Phase = Phase == ClientPhase.Joining ? ClientPhase.Leaving : Phase;
+
+    public void OnBankConnected() => _saidUnreachable = false;
+
+    public void OnBankDisconnected() => _viewBeforeLink = Latest;
+
+    /// <summary>Rule 14: a bank that has lost this account asks those who join for its missing blocks.</summary>
+    public void OnForgotten()
+    {
+        if (Phase is ClientPhase.Member or ClientPhase.Installing)
+        {
+            JoinAgain();
+        }
+    }
+
+    /// <summary>A view that was announced but never settled here may have been lost in a restore. The bank then uses
+    /// its number again, so remembering it would make this client ignore the new views.</summary>
+    public void ForgetLostView(long durableIndex)
+    {
+        if (_viewBeforeLink is { } view && view == Latest && view.Index > durableIndex && !replica.Holds(view))
+        {
+            JoinAgain();
+            View = View is { } earlier && replica.Holds(earlier) ? earlier : null;
+            _joinedEpoch = int.MaxValue;
+        }
+
+        _viewBeforeLink = null;
+    }
+
+    private bool IsIn(ViewInfo view) => view.Members.Any(member => member.Id == context.Id);
+
+    /// <summary>Rule 11: two incarnations, such as a folder and its copy, cannot both be in a view. The earlier one
+    /// sees the other's address in its place, joins again, and is told that it is superseded.</summary>
+    private bool HasOtherIncarnation(ViewInfo view) => context.Rules.HasFlag(ProtocolRules.Rejoin) && view.Members.Any(
+        member => member.Id == context.Id && member.Endpoint.Length > 0 && member.Endpoint != context.State.Endpoint);
+
+    private void Join()
+    {
+        _isJoinInFlight = true;
+        ClientState state = context.State;
+        context.Emit(new ClientOutput.Join(new JoinRequest(
+            state.Name, state.PublicKey, state.Incarnation, ++_joins, state.Endpoint, replica.Checkpoint)));
+    }
+
+    private void OnNewView(ViewInfo view, string cause)
+    {
+        replica.CatchUp.Learn(view.Index, view.Hash);
+        if (!IsIn(view))
+        {
+            OnEvicted(view);
+            return;
+        }
+
+        EndSession();
+        (Target, _targetCause) = (view, cause);
+        Enter(ClientPhase.Installing);
+    }
+
+    private void OnEvicted(ViewInfo view)
+    {
+        View = view;
+        JoinAgain();
+        context.Tell(new ClientEvent.Evicted(view.Epoch));
+    }
+
+    private void JoinAgain()
+    {
+        EndSession();
+        Target = null;
+        context.Emit(new ClientOutput.Connect([]));
+        Enter(ClientPhase.Joining);
+        _nextJoinMs = context.NowMs;
+    }
+
+    private void Enter(ClientPhase phase) => Phase = Phase == ClientPhase.Leaving ? Phase : phase;
+
+    /// <summary>A later view voids every request of the old one.</summary>
+    private void EndSession()
+    {
+        Session = null;
+        intents.WaitAgain();
+    }
+
+    private void Install(ViewInfo view)
+    {
+        (Target, View) = (null, view);
+        clock.Begin(view.Clock);
+        replica.Chain.DropBefore(view.Epoch);
+        int[] others = [.. view.Members.Select(member => member.Id).Where(id => id != context.Id)];
+        LinkSet links = new(
+            view.Epoch, context.Id, others, ConnectedPeers, replica.CatchUp.DelayMs, context.Emit, context.Rules);
+        Session = new LockSession(
+            context, view.Epoch, new LamportMutex(context.Id, others, clock), links, intents, replica, bank);
+        Enter(ClientPhase.Member);
+        ConnectToMembers();
+        context.Tell(new ClientEvent.Installed(view, _targetCause));
+    }
+
+    private void ConnectToMembers()
+    {
+        if (Session is not null)
+        {
+            context.Emit(new ClientOutput.Connect([.. View!.Members.Where(member => member.Id != context.Id)]));
+        }
+    }
+}

@@ -1,0 +1,253 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+
+namespace Blockchain.Core.Protocol;
+
+/// <summary>A client's copy of the ledger. It fetches missing blocks, verifies and settles those that are durable at
+/// the bank, keeps the bank's checkpoints, and raises the alarm on a contradiction. It needs no view.</summary>
+/// <param name="paid">Called for each of the client's own transfers as it settles.</param>
+/// <param name="advanced">Called with the last token after blocks have settled.</param>
+internal sealed class Replica(
+    ClientContext context, ISignatureScheme signatures, Action<Block.Payment, long, Hash> paid, Action<Token> advanced)
+{
+    private const long StoreCheckpointEveryMs = 1_000;
+
+    private readonly List<Transfer> _received = [];
+    private Checkpoint? _checkpointAhead;
+    private Checkpoint? _checkpointEarly;
+    private long _checkpointStored = context.State.Checkpoint?.Index ?? -1;
+    private long _nextCheckpointMs;
+
+    public LedgerChain Chain { get; } = new(context.Ledger, signatures);
+
+    public CatchUp CatchUp { get; } = new(context.State.DelayMs);
+
+    /// <summary>The latest checkpoint that agrees with the settled blocks.</summary>
+    public Checkpoint? Checkpoint { get; private set; } = context.State.Checkpoint;
+
+    /// <summary>Whether it has found a contradiction. The client then stops for good.</summary>
+    public bool IsAlarmed { get; private set; }
+
+    private LedgerState Ledger => context.Ledger;
+
+    /// <summary>Whether the block that records a view is settled.</summary>
+    public bool Holds(ViewInfo view) => Chain.SettledCount > view.Index;
+
+    /// <summary>Places a request's blocks in timestamp order. They are provisional until they are durable.</summary>
+    public void Insert(int epoch, Token token, IReadOnlyList<Transfer> transfers, Applied applied)
+    {
+        Chain.Insert(
+            Block.Payment.OfRequest(epoch, token, transfers, applied.Outcomes, applied.Signature, applied.BookedMs),
+            applied.FirstIndex);
+        if (Chain.Rehashed.Count > 0)
+        {
+            context.Tell(new ClientEvent.Reordered(token, applied.FirstIndex, Chain.Rehashed));
+        }
+    }
+
+    public void OnDurable(long index, Hash hash)
+    {
+        CatchUp.Learn(index, hash);
+        if (Verify(index, hash, Checkpoint, "the bank's ledger differs from what it had on disk before"))
+        {
+            TrySettle();
+        }
+    }
+
+    /// <summary>Takes a checkpoint from the bank.</summary>
+    public void OnCheckpoint(Checkpoint checkpoint)
+    {
+        // A new client cannot verify it yet, but needs it to prove its account to a restored bank.
+        _checkpointEarly = Ledger.Count == 0 ? checkpoint : null;
+        if (Ledger.Count > 0 && IsAuthentic(checkpoint))
+        {
+            _checkpointAhead = checkpoint;
+            OnDurable(checkpoint.Index, checkpoint.Hash);
+            AdoptCheckpoint();
+        }
+    }
+
+    /// <summary>Rule 13: two hashes for one index, both signed by the bank, prove that it keeps two ledgers.</summary>
+    public void OnPeerCheckpoint(int peer, Checkpoint checkpoint)
+    {
+        if (checkpoint == Checkpoint || !IsAuthentic(checkpoint))
+        {
+            return;
+        }
+
+        if (checkpoint.Index >= Chain.SettledCount)
+        {
+            CatchUp.Learn(checkpoint.Index, checkpoint.Hash);
+        }
+        else
+        {
+            Verify(
+                checkpoint.Index, checkpoint.Hash, checkpoint, $"the bank has signed another ledger for client {peer}");
+        }
+    }
+
+    /// <summary>Raises the alarm if the block at an index is settled with another hash.</summary>
+    /// <returns>False if it did.</returns>
+    public bool Verify(long index, Hash hash, Checkpoint? proof, string explanation)
+    {
+        bool differs = index < Chain.SettledCount && Ledger.HashAt(index) != hash;
+        if (differs)
+        {
+            Alarm(new Evidence(index, Ledger.HashAt(index), hash, proof, explanation));
+        }
+
+        return !differs;
+    }
+
+    public void Alarm(Evidence evidence)
+    {
+        IsAlarmed = true;
+        context.Tell(new ClientEvent.Alarm(evidence));
+    }
+
+    /// <summary>Settles the provisional blocks that are known to be durable.</summary>
+    public void TrySettle()
+    {
+        (long index, Hash hash) = CatchUp.DurableWithin(Chain.SettledCount + Chain.Provisional.Count);
+        if (index < Chain.SettledCount || IsAlarmed)
+        {
+            return;
+        }
+
+        switch (Settle(index, hash))
+        {
+            case SettleResult.ProvisionalWrong:
+                // A member's release contradicts the bank's disk, so the blocks must be fetched.
+                Chain.DropProvisional();
+                CatchUp.Hurry();
+                break;
+            case SettleResult.Invalid:
+                Alarm(new Evidence(
+                    Chain.SettledCount, Ledger.Head, hash, null,
+                    $"block {Chain.SettledCount} of the bank breaks a rule of the ledger: {Chain.Fault}"));
+                break;
+            case SettleResult.Settled:
+                CatchUp.Progressed(Chain.SettledCount);
+                AdoptCheckpoint();
+                if (_checkpointEarly is { } early)
+                {
+                    OnCheckpoint(early);
+                }
+
+                break;
+        }
+    }
+
+    /// <param name="members">Who can supply blocks if the bank does not.</param>
+    public void TryFetch(IReadOnlyList<MemberInfo> members)
+    {
+        if (context.Id > 0 && CatchUp.IsDue(Chain.SettledCount, context.NowMs))
+        {
+            Fetch([.. members.Where(member => member.Id != context.Id)]);
+        }
+    }
+
+    public void OnFetched(ClientInput.Fetched fetched)
+    {
+        // A long ledger comes in pages. One that ends before the last durable block settles nothing yet.
+        bool helped = Chain.Replace(fetched.From, fetched.Blocks);
+        if (!helped && fetched.Blocks.Count > 0 && fetched.From > Chain.SettledCount)
+        {
+            // They do not fit the provisional blocks here, which may be wrong: start again after the settled ones.
+            Chain.DropProvisional();
+        }
+
+        TrySettle();
+        CatchUp.Finished(helped && !IsAlarmed && Chain.ContiguousCount > fetched.From, context.NowMs);
+        if (helped)
+        {
+            CatchUp.Hurry();
+        }
+    }
+
+    /// <summary>Stores a new checkpoint, at most once a second unless the client is quitting.</summary>
+    public void StoreCheckpoint()
+    {
+        if (Checkpoint is { } checkpoint && checkpoint.Index > _checkpointStored
+            && (context.NowMs >= _nextCheckpointMs || context.IsQuitting))
+        {
+            _nextCheckpointMs = context.NowMs + StoreCheckpointEveryMs;
+            _checkpointStored = checkpoint.Index;
+            context.Emit(new ClientOutput.StoreCheckpoint(checkpoint));
+        }
+    }
+
+    private bool IsAuthentic(Checkpoint checkpoint) =>
+        checkpoint.IsSignedBy(Ledger.BankKey, Ledger.LedgerId, signatures);
+
+    private void Fetch(MemberInfo[] others)
+    {
+        int source = CatchUp.Start([.. others.Select(member => member.Id)]);
+        string endpoint = Array.Find(others, member => member.Id == source)?.Endpoint ?? string.Empty;
+        context.Emit(new ClientOutput.Fetch(source, endpoint, Chain.ContiguousCount));
+    }
+
+    private SettleResult Settle(long index, Hash hash)
+    {
+        long from = Chain.SettledCount;
+        List<Block> blocks = [];
+        List<Hash> hashes = [];
+        SettleResult result = Chain.Settle(index, hash, (block, at, itsHash) =>
+        {
+            if (at == from)
+            {
+                blocks.Capacity = hashes.Capacity = (int)(index - from + 1);
+            }
+
+            blocks.Add(block);
+            hashes.Add(itsHash);
+            OnSettled(block, at, itsHash);
+        });
+        if (blocks.Count > 0)
+        {
+            TellReceived(Chain.SettledCount - 1);
+            context.Emit(new ClientOutput.Store(from, blocks, hashes));
+            advanced(Ledger.LastKey.Token);
+        }
+
+        return result;
+    }
+
+    private void OnSettled(Block block, long index, Hash hash)
+    {
+        if (block is Block.Payment payment && payment.Key.Token.Client == context.Id)
+        {
+            // Earlier income may have made this transfer possible, so it is reported first.
+            TellReceived(index - 1);
+            paid(payment, index, hash);
+        }
+        else if (block.Movement is (var received, Outcome.Success) && received.To == context.Id)
+        {
+            _received.Add(received);
+            if (_received.Count == Limits.FetchBlocks)
+            {
+                TellReceived(index);
+            }
+        }
+    }
+
+    private void TellReceived(long index)
+    {
+        if (_received.Count > 0)
+        {
+            context.Tell(new ClientEvent.Received(index, [.. _received]));
+            _received.Clear();
+        }
+    }
+
+    private void AdoptCheckpoint()
+    {
+        if (_checkpointAhead is { } ahead && ahead.Index < Chain.SettledCount && !IsAlarmed
+            && ahead.Index > (Checkpoint?.Index ?? -1) && ahead.Hash == Ledger.HashAt(ahead.Index))
+        {
+            Checkpoint = ahead;
+            StoreCheckpoint();
+        }
+    }
+}

@@ -1,0 +1,149 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+
+namespace Blockchain.Core.Protocol;
+
+/// <summary>Validates and accepts the user's transfers, and reports what becomes of each.</summary>
+internal sealed class TransferIntake
+{
+    private readonly ClientContext _context;
+
+    public TransferIntake(ClientContext context)
+    {
+        _context = context;
+        foreach (Transfer transfer in AtomicBatch.WithoutFragments(context.State.Intents))
+        {
+            Intents.Restore(transfer);
+        }
+    }
+
+    /// <summary>The transfers that are accepted and not settled.</summary>
+    public IntentBook Intents { get; } = new();
+
+    private LedgerState Ledger => _context.Ledger;
+
+    /// <summary>Drops the stored transfers that have settled, or that belong to an incomplete batch.</summary>
+    public void Start()
+    {
+        foreach (Transfer transfer in _context.State.Intents.Where(
+            intent => Ledger.TryFind(intent.Id, out _, out _) || !Intents.Contains(intent.Id)))
+        {
+            Intents.Settle(transfer.Id, out _);
+            _context.Emit(new ClientOutput.ForgetIntent(transfer.Id));
+        }
+    }
+
+    public void Submit(ClientInput.Submit submit)
+    {
+        if ((submit.Terms is TransferTerms.Atomic ? SubmitFault.InvalidBatch : Validate(submit)) is { } fault)
+        {
+            Reject(submit.Id, fault);
+        }
+        else
+        {
+            Accept(TransferOf(submit));
+        }
+    }
+
+    public void SubmitAll(IReadOnlyList<ClientInput.Submit> submits)
+    {
+        if (submits is [{ Terms: TransferTerms.Atomic }, ..])
+        {
+            SubmitAtomic(submits);
+            return;
+        }
+
+        foreach (ClientInput.Submit submit in submits)
+        {
+            Submit(submit);
+        }
+    }
+
+    public void OnPersisted(long upTo)
+    {
+        foreach (Transfer transfer in Intents.Persisted(upTo))
+        {
+            _context.Tell(new ClientEvent.Accepted(transfer));
+        }
+    }
+
+    /// <returns>The transfers that were cancelled; none if it is too late.</returns>
+    public IReadOnlyList<TransferId> Cancel(TransferId id)
+    {
+        IReadOnlyList<TransferId> ids = Intents.Cancellable(id);
+        foreach (TransferId each in ids)
+        {
+            Intents.Settle(each, out _);
+        }
+
+        if (ids.Count > 0)
+        {
+            _context.Emit(new ClientOutput.EraseIntents(ids));
+        }
+
+        return ids;
+    }
+
+    public void RejectAll(IEnumerable<TransferId> ids, SubmitFault fault)
+    {
+        foreach (TransferId id in ids)
+        {
+            Reject(id, fault);
+        }
+    }
+
+    public void OnSettled(Block.Payment payment, long index, Hash hash)
+    {
+        if (Intents.Settle(payment.Transfer.Id, out bool isUntold))
+        {
+            if (isUntold)
+            {
+                _context.Tell(new ClientEvent.Accepted(payment.Transfer));
+            }
+
+            _context.Emit(new ClientOutput.ForgetIntent(payment.Transfer.Id));
+            _context.Tell(new ClientEvent.Settled(index, hash, payment, Ledger.Find(_context.Id)!.Balance));
+        }
+    }
+
+    private void SubmitAtomic(IReadOnlyList<ClientInput.Submit> submits)
+    {
+        List<Transfer> rows = [.. submits.Select(TransferOf)];
+        SubmitFault? fault = !AtomicBatch.IsWellFormed(rows) ? SubmitFault.InvalidBatch
+            : rows.DistinctBy(row => row.Id).Count() < rows.Count ? SubmitFault.DuplicateId
+            : Intents.Count + rows.Count > Limits.PendingTransfers ? SubmitFault.TooManyPending
+            : submits.Select(Validate).FirstOrDefault(each => each is not null);
+        rows.ForEach(fault is { } reason ? row => Reject(row.Id, reason) : Accept);
+    }
+
+    private void Accept(Transfer transfer) =>
+        _context.Emit(new ClientOutput.PersistIntent(Intents.Accept(transfer), transfer));
+
+    private void Reject(TransferId id, SubmitFault fault) => _context.Tell(new ClientEvent.Rejected(id, fault));
+
+    private Transfer TransferOf(ClientInput.Submit order) =>
+        new(order.Id, _context.Id, order.To, order.Amount, order.Memo, order.UnixMs, order.PaymentKey)
+        {
+            Terms = order.Terms,
+        };
+
+    private SubmitFault? Validate(ClientInput.Submit submit) => submit switch
+    {
+        _ when _context.Id == 0 || Ledger.Find(_context.Id) is null => SubmitFault.NoAccount,
+        _ when _context.IsQuitting => SubmitFault.Stopped,
+        { Amount.IsTransferable: false } => SubmitFault.InvalidAmount,
+        _ when submit.To == _context.Id => SubmitFault.SelfTransfer,
+        { Terms: not null } when Ledger.Format < Block.BookkeepingFormat => SubmitFault.OldFormat,
+        _ when !HasPayee(submit) => SubmitFault.UnknownAccount,
+        _ when !Fits(submit.Memo, Limits.MemoCharacters) || !Fits(submit.PaymentKey, Limits.PaymentKeyCharacters)
+            || submit.UnixMs < 0 => SubmitFault.InvalidMemo,
+        _ when Intents.Contains(submit.Id) || Ledger.TryFind(submit.Id, out _, out _) => SubmitFault.DuplicateId,
+        _ when Intents.Count >= Limits.PendingTransfers => SubmitFault.TooManyPending,
+        _ => null,
+    };
+
+    private bool HasPayee(ClientInput.Submit submit) =>
+        submit.Terms is TransferTerms.Withdrawal ? submit.To == Limits.Bank : Ledger.Find(submit.To) is not null;
+
+    private static bool Fits(string text, int limit) => Characters.ArePlain(text) && Characters.Count(text) <= limit;
+}
