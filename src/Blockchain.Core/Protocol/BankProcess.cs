@@ -4,75 +4,29 @@ using Blockchain.Core.Messages;
 
 namespace Blockchain.Core.Protocol;
 
-/// <summary>What the bank knows when it starts.</summary>
-/// <param name="Ledger">Its stored ledger, replayed; empty for a new bank.</param>
-/// <param name="LeaseMs">Silence after which a member is evicted, in milliseconds.</param>
-/// <param name="ReadBlock">Reads a block that is durable, by index: needed when a request is repeated after its
-/// turn.</param>
-/// <param name="MayBeBackup">Whether the ledger may be an old copy: then each member may hold what it lacks.</param>
-public sealed record BankState(
-    LedgerState Ledger,
-    PublicKey BankKey,
-    Money Deposit,
-    int LeaseMs,
-    Func<long, Block> ReadBlock,
-    bool MayBeBackup = false)
-{
-    /// <summary>The operator's stored policy. Its deposit is replaced by <see cref="Deposit"/>.</summary>
-    public BankPolicy Policy { get; init; } = BankPolicy.Default;
-
-    /// <summary>Signs an operator's order with the bank's key. Without it, the bank records no orders.</summary>
-    public Func<Hash, Signature>? SignOrder { get; init; }
-}
-
-/// <summary>Where the bank stands.</summary>
-public enum BankPhase
-{
-    /// <summary>Has started on a stored ledger and waits to hear whether its members know more than it does, for one
-    /// lease at most. If the last view has no members, it waits for the first client, however long that
-    /// takes.</summary>
-    Gathering,
-
-    /// <summary>Takes back blocks that it has lost (rule 14).</summary>
-    Restoring,
-
-    /// <summary>Takes requests.</summary>
-    Serving,
-
-    /// <summary>A client holds a checkpoint that contradicts the ledger: no more writes.</summary>
-    Alarmed,
-}
-
 /// <summary>
 /// The bank: orders requests in memory and answers at once, and says later how much is on disk (early release). It also
 /// makes the views. A state machine like <see cref="ClientProcess"/>.
 /// </summary>
 /// <remarks>
 /// Invariants: a view is announced, and a join answered, only when its row is durable; what was announced durable is
-/// never lost by a crash of the bank alone; one view at a time is on its way to the disk, and changes that come
-/// meanwhile share the next one.
+/// never lost by a crash of the bank alone. This class only routes inputs to its parts, which src/README.md describes.
 /// </remarks>
-public sealed partial class BankProcess
+public sealed class BankProcess
 {
-    private const long SignEveryMs = 500;
-
-    private readonly BankState _state;
+    private readonly BankContext _context;
     private readonly ISignatureScheme _signatures;
-    private readonly BankLedger _rules;
-    private readonly LedgerRecovery _recovery;
-    private readonly FailureDetector _detector;
+    private readonly Roster _roster;
+    private readonly CommitLog _log;
+    private readonly JoinQueue _joins;
+    private readonly Reconciliation _reconciliation;
     private readonly WriteGate _gate;
     private readonly BookingClock _clock;
     private readonly ClockWarnings _clockWarnings;
-    private readonly List<BankOutput> _outputs = [];
-    private readonly Queue<Block> _undurable = new();
-    private readonly Dictionary<int, Presence> _clients = [];
-    private readonly DurableBalances _balances;
-    private readonly HashSet<int> _payers = [];
-    private long _nowMs;
-    private long _nextSignMs;
-    private long _recoveredCount;
-    private bool _signing;
+    private readonly ViewPublisher _views;
+    private readonly Membership _membership;
+    private readonly Reception _reception;
+    private readonly Sequencer _sequencer;
     private bool _started;
 
     /// <summary>Starts from what was stored. The first input is a tick.</summary>
@@ -80,20 +34,24 @@ public sealed partial class BankProcess
     /// <param name="rules">The rules in force; all of them but in a simulation.</param>
     public BankProcess(BankState state, ISignatureScheme signatures, ProtocolRules rules = ProtocolRules.All)
     {
-        _state = state;
+        _context = new BankContext(state);
         _signatures = signatures;
-        _detector = new FailureDetector(state.LeaseMs);
-        _rules = new BankLedger(state.Ledger, ReadAny, rules);
-        DurableCount = state.Ledger.Count;
-        _balances = new DurableBalances(state.Ledger.Accounts);
-        _recovery = new LedgerRecovery(state.Ledger, signatures, Emit, OnRecovered)
-        {
-            InsistsOn = client => _gate!.InsistsOn(client),
-            AcceptsViews = state.Policy.AwaitsAllAccounts,
-        };
-        _gate = new WriteGate(state, _detector, _recovery, _waitingJoins);
-        _clock = new BookingClock(state.Ledger, _detector.IsConnected);
+        _roster = new Roster(_context);
+        _log = new CommitLog(_context, _roster);
+        _joins = new JoinQueue(_context);
+        _reconciliation = new Reconciliation(_context, signatures, _roster.Detector, _log, _joins);
+        _gate = _reconciliation.Gate;
+        _clock = new BookingClock(state.Ledger, _roster.IsConnected);
         _clockWarnings = new ClockWarnings(_clock, state.Ledger);
+        BankLedger writer = new(state.Ledger, _log.Read, rules);
+        JoinRules joinRules = new(state.Ledger, writer, _roster, _joins, _gate);
+        JoinCoalescer coalescer = new();
+        _views = new ViewPublisher(_context, _roster, _log, coalescer);
+        _membership = new Membership(
+            _context, _roster, _joins, joinRules, _gate, _log, writer, _clock, coalescer, _views);
+        _reception = new Reception(
+            _context, _roster, _joins, joinRules, _reconciliation, _log, _clock, coalescer, _views, _membership);
+        _sequencer = new Sequencer(_context, _gate, _log, writer, _clock, _membership);
     }
 
     /// <summary>What the operator has decided.</summary>
@@ -110,8 +68,7 @@ public sealed partial class BankProcess
 
     /// <summary>Whether the ledger is known to be an older copy, so its balances must not be shown as current.
     /// </summary>
-    public bool IsOutdated => Gate is GateState.ExplicitRestore or GateState.Recovering
-        || DurableCount < _recoveredCount;
+    public bool IsOutdated => _reconciliation.IsOutdated;
 
     /// <summary>The time that the bank would book now. It is behind the wall clock while that is in doubt.</summary>
     public long BookingMs => _clock.UnixMs;
@@ -123,177 +80,138 @@ public sealed partial class BankProcess
     public IEnumerable<string> ClockWarnings => _clockWarnings.Current().Select(warning => warning.Text);
 
     /// <summary>Whether a view that this life has made is durable, and with it all that members held more.</summary>
-    public bool IsComplete => Phase == BankPhase.Serving && Ledger.ViewIndex < DurableCount;
+    public bool IsComplete => _sequencer.IsComplete;
 
     /// <summary>The ledger with everything ordered, durable or not.</summary>
-    public LedgerState Ledger => _state.Ledger;
+    public LedgerState Ledger => _context.Ledger;
 
     /// <summary>Blocks on disk.</summary>
-    public long DurableCount { get; private set; }
+    public long DurableCount => _log.DurableCount;
 
     /// <summary>The current view with the members' addresses, as announced; null before the first.</summary>
-    public ViewInfo? View { get; private set; }
+    public ViewInfo? View => _views.View;
 
     /// <summary>The view that stands: as announced, or, while nobody has come since the start, the stored one that
     /// names nobody; null before the first.</summary>
-    public ViewInfo? StandingView => View ?? (IsReady && Ledger.ViewIndex < DurableCount ? DescribeLast() : null);
+    public ViewInfo? StandingView => View ?? (IsReady && _log.IsViewDurable ? _views.Describe() : null);
 
     /// <summary>The latest signed checkpoint, null before the first.</summary>
-    public Checkpoint? Checkpoint { get; private set; }
+    public Checkpoint? Checkpoint => _log.Checkpoint;
 
     /// <summary>Balance of an account after the durable blocks; null when there is no such account among
     /// them.</summary>
-    public Money? DurableBalance(int account) => _balances.Find(account);
+    public Money? DurableBalance(int account) => _log.Balances.Find(account);
 
     /// <summary>Number of accounts among the durable blocks.</summary>
-    public int DurableAccounts => _balances.Count;
+    public int DurableAccounts => _log.Balances.Count;
 
     /// <summary>Whether a client's link is up.</summary>
-    public bool IsConnected(int client) => _detector.IsConnected(client);
+    public bool IsConnected(int client) => _roster.IsConnected(client);
+
+    /// <summary>The accounts that a restored bank is waiting for: those that have not reported, and those that hold
+    /// blocks that it has not recovered.</summary>
+    public IReadOnlyList<int> Awaited => _gate.Awaited;
+
+    /// <summary>How many blocks an account claims to hold that the bank still lacks.</summary>
+    public long UnrecoveredBlocks(int account) =>
+        _gate.CanRecover ? _reconciliation.Recovery.Surplus(account) : 0;
+
+    /// <summary>Whether the holder of a key that the ledger does not know may have blocks to hand over.</summary>
+    public bool MayRecoverFrom(PublicKey key) =>
+        _gate.CanRecover && !Ledger.HasKey(key) && _joins.Find(key) is not null;
+
+    /// <summary>What a client declared on its latest link; null if it has had none since the bank started.</summary>
+    public ProgramVersion? VersionOf(int client) => _roster.VersionOf(client);
 
     /// <summary>Handles one input. The list is valid until the next step. The first input is a tick.</summary>
     public IReadOnlyList<BankOutput> Step(BankInput input)
     {
-        _outputs.Clear();
+        _context.Outputs.Clear();
         Invariant.Holds(_started || input is BankInput.Tick, "the first input of a bank is a tick");
         switch (input)
         {
             case BankInput.Tick tick:
                 OnTick(tick);
                 break;
-            case BankInput.Join join:
-                OnJoin(join);
-                break;
-            case BankInput.ChangeKey change:
-                OnChangeKey(change.Key);
-                break;
-            case BankInput.Connected connected:
-                OnVersion(connected.Client, connected.Version);
-                OnConnected(connected.Client);
-                break;
-            case BankInput.Disconnected disconnected:
-                _detector.Disconnected(disconnected.Client);
-                break;
             case BankInput.Received received:
                 OnReceived(received);
                 break;
             case BankInput.Persisted persisted:
-                OnPersisted(persisted.Index);
+                _log.OnPersisted(persisted.Index);
+                _views.AnnounceIfDurable();
                 break;
             case BankInput.CheckpointSigned signed:
-                OnSigned(signed.Checkpoint);
+                _log.OnSigned(signed.Checkpoint);
+                break;
+            case BankInput.Join join:
+                _reception.OnJoin(join);
+                break;
+            case BankInput.ChangeKey change:
+                _membership.RotateKey(change.Key, _signatures);
+                break;
+            case BankInput.Connected connected:
+                _reception.OnConnected(connected.Client, connected.Version);
+                break;
+            case BankInput.Disconnected disconnected:
+                _roster.Detector.Disconnected(disconnected.Client);
                 break;
             case BankInput.Fetched fetched:
-                OnFetched(fetched);
+                OpenGateIf(_reconciliation.OnFetched(fetched));
                 break;
             case BankInput.FetchFailed:
-                _recovery.Fail(_nowMs);
-                break;
-            case BankInput.SetPolicy change:
-                OnPolicy(change.Policy);
-                break;
-            case BankInput.OperatorWaiting:
-                _gate.WantWrite();
-                break;
-            case BankInput.Book book:
-                OnBook(book.Order);
-                break;
-            case BankInput.RecordTime:
-                OnRecordTime();
-                break;
-            case BankInput.ConfirmClock confirmed:
-                _clock.Vouch(confirmed.UnixMs);
-                break;
-            case BankInput.Evict evict:
-                RemoveMember(evict.Client, "evicted by the operator");
+                _reconciliation.Recovery.Fail(_context.NowMs);
                 break;
             default:
-                throw new InvariantException("the inputs of the bank are closed");
+                OnOperator(input);
+                break;
         }
 
-        ChangeViewIfDue();
-        return _outputs;
+        _membership.ChangeViewIfDue();
+        return _context.Outputs;
     }
 
     private void OnTick(BankInput.Tick tick)
     {
-        _nowMs = Math.Max(_nowMs, tick.NowMs);
-        _detector.Tick(_nowMs);
-        _gate.Tick(_nowMs);
-        _recovery.UnixMs = Math.Max(0, tick.UnixMs);
-        _clock.Tick(_nowMs, _recovery.UnixMs);
+        long nowMs = _context.NowMs = Math.Max(_context.NowMs, tick.NowMs);
+        long unixMs = _reconciliation.Recovery.UnixMs = Math.Max(0, tick.UnixMs);
+        _roster.Detector.Tick(nowMs);
+        _gate.Tick(nowMs);
+        _clock.Tick(nowMs, unixMs);
         if (!_started)
         {
-            Start();
+            _started = true;
+            _membership.Start();
         }
 
-        CheckLeases();
-        RetryFetch();
-        SignIfDue();
-        Array.ForEach(_clockWarnings.TakeNew(_nowMs), warning => Tell(new BankEvent.ClockWarning(warning)));
-    }
-
-    private void SignIfDue()
-    {
-        if (!_signing && DurableCount - 1 > (Checkpoint?.Index ?? -1) && _nowMs >= _nextSignMs)
+        _membership.OpenGateIfDue();
+        if (Phase == BankPhase.Serving)
         {
-            _signing = true;
-            _nextSignMs = _nowMs + SignEveryMs;
-            long index = DurableCount - 1;
-            Hash hash = Ledger.HashAt(index);
-            Emit(new BankOutput.SignCheckpoint(index, hash, Checkpoint.Digest(Ledger.LedgerId, index, hash)));
-        }
-    }
-
-    private void OnConnected(int client)
-    {
-        Presence presence = Of(client);
-        presence.IsSoleNewLink = !IsConnected(client);
-        presence.Progress.Restart();
-        _detector.Connected(client);
-        if (View is { } view)
-        {
-            SendView(client, view);
+            _membership.RemoveSuspects();
+            _reception.AnswerUnlinked();
         }
 
-        SendHead(client);
-        AdmitIfWaiting(client);
-    }
-
-    private void SendHead(int client)
-    {
-        SendDurable(client);
-        if (Checkpoint is { } checkpoint)
-        {
-            Send(client, new FromBank.Signed(checkpoint));
-        }
-    }
-
-    private void SendDurable(int client)
-    {
-        if (DurableCount > 0)
-        {
-            Send(client, new FromBank.Durable(DurableCount - 1, Ledger.HashAt(DurableCount - 1)));
-        }
+        OpenGateIf(_reconciliation.RetryFetch());
+        _log.SignIfDue();
+        Array.ForEach(_clockWarnings.TakeNew(nowMs), warning => _context.Tell(new BankEvent.ClockWarning(warning)));
     }
 
     private void OnReceived(BankInput.Received received)
     {
         int client = received.Client;
-        _detector.Heard(client);
+        _roster.Detector.Heard(client);
         switch (received.Message)
         {
             case ToBank.Apply apply:
-                OnApply(client, apply.Request, received.SignatureHolds);
+                _sequencer.Apply(client, apply.Request, received.SignatureHolds);
                 break;
             case ToBank.Heartbeat heartbeat:
-                OnHeartbeat(client, heartbeat);
+                _reception.OnHeartbeat(client, heartbeat);
                 break;
             case ToBank.Hello hello:
-                OnHello(client, hello);
+                _reception.OnHello(client, hello);
                 break;
             case ToBank.Relay relay:
-                OnRelay(client, relay.Frame);
+                _reception.OnRelay(client, relay.Frame);
                 break;
             case ToBank.WallClock clock:
                 _clock.Report(client, clock.UnixMs);
@@ -302,179 +220,45 @@ public sealed partial class BankProcess
                 // Queries are between the hosts.
                 break;
             case ToBank.Leave:
-                RemoveMember(client, "left");
+                _membership.Remove(client, "left");
                 break;
             default:
                 throw new InvariantException("the messages to the bank are closed");
         }
     }
 
-    private void OnHeartbeat(int client, ToBank.Heartbeat heartbeat)
+    private void OnOperator(BankInput input)
     {
-        if (View is { } view && heartbeat.Epoch < view.Epoch)
+        switch (input)
         {
-            SendView(client, view);
-        }
-
-        if (heartbeat.Settled < DurableCount)
-        {
-            SendHead(client);
-        }
-        else
-        {
-            // Nothing new, but an answer: a client leaves a bank that is silent.
-            SendDurable(client);
-        }
-
-        CheckProgress(client, heartbeat);
-    }
-
-    private void CheckProgress(int client, ToBank.Heartbeat heartbeat)
-    {
-        InstallProgress progress = Of(client).Progress;
-        bool wasStalled = progress.IsStalled;
-        bool mustInstall = Phase == BankPhase.Serving && Ledger.IsMember(client) && !_leavers.ContainsKey(client);
-        progress.Observe(heartbeat, mustInstall ? View : null, _nowMs, _state.LeaseMs, _detector.GraceMs);
-        if (progress.IsUnchanged && heartbeat.Settled > 0 && heartbeat.Settled < DurableCount)
-        {
-            // A client on a fork cannot catch up. The hash at the end of its own chain lets it find that out.
-            Send(client, new FromBank.Durable(heartbeat.Settled - 1, Ledger.HashAt(heartbeat.Settled - 1)));
-        }
-
-        if (progress.HasTimedOut)
-        {
-            Tell(new BankEvent.Stalled(client, View!.Epoch));
-            RemoveMember(client, "is not catching up");
-        }
-        else if (wasStalled && !progress.IsStalled)
-        {
-            AdmitIfWaiting(client);
-        }
-    }
-
-    private void OnRelay(int client, Frame frame)
-    {
-        if (frame.From == client && frame.To != client && IsConnected(frame.To))
-        {
-            Send(frame.To, new FromBank.Relayed(frame));
-        }
-    }
-
-    private void OnApply(int client, SignedRequest request, bool signatureHolds)
-    {
-        if (Phase != BankPhase.Serving)
-        {
-            Refuse(client, request.Token, Refusal.Recovering);
-            return;
-        }
-
-        if (signatureHolds && request.Transfers is [.., var last])
-        {
-            _clock.Paid(last.UnixMs);
-        }
-
-        _rules.UnixMs = _clock.UnixMs;
-        switch (_rules.Apply(client, request, signatureHolds))
-        {
-            case ApplyResult.Applied applied:
-                Persist(applied.FirstIndex, applied.Blocks, applied.Hashes);
-                Send(client, new FromBank.Receipt(
-                    request.Token, request.Token, applied.FirstIndex, applied.Outcomes, applied.Hashes[^1])
-                { BookedMs = applied.Blocks[0].BookedMs });
-                Tell(new BankEvent.Ordered(applied.FirstIndex, request.Token, applied.Outcomes));
+            case BankInput.SetPolicy change:
+                _membership.OnPolicy(change.Policy);
                 break;
-            case ApplyResult.Recorded recorded:
-                Send(client, new FromBank.Receipt(
-                    request.Token, recorded.Token, recorded.FirstIndex, recorded.Outcomes, recorded.Head)
-                { BookedMs = ReadAny(recorded.FirstIndex).BookedMs });
+            case BankInput.OperatorWaiting:
+                _gate.WantWrite();
                 break;
-            case ApplyResult.Refused refused:
-                Refuse(client, request.Token, refused.Reason);
+            case BankInput.Book book:
+                _sequencer.Book(book.Order);
                 break;
+            case BankInput.RecordTime:
+                _sequencer.RecordTime();
+                break;
+            case BankInput.ConfirmClock confirmed:
+                _clock.Vouch(confirmed.UnixMs);
+                break;
+            case BankInput.Evict evict:
+                _membership.Remove(evict.Client, "evicted by the operator");
+                break;
+            default:
+                throw new InvariantException("the inputs of the bank are closed");
         }
     }
 
-    private void Refuse(int client, Token token, Refusal reason)
+    private void OpenGateIf(bool hasRecoveryEnded)
     {
-        Send(client, new FromBank.Refused(token, reason));
-        Tell(new BankEvent.Refused(client, token, reason));
-    }
-
-    private void Persist(long from, IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes)
-    {
-        foreach (Block block in blocks)
+        if (hasRecoveryEnded)
         {
-            _undurable.Enqueue(block);
-        }
-
-        Emit(new BankOutput.Persist(from, blocks, hashes));
-    }
-
-    private void OnPersisted(long index)
-    {
-        Invariant.Holds(index < Ledger.Count, "the disk holds no more than was ordered");
-        if (index < DurableCount)
-        {
-            return;
-        }
-
-        _payers.Clear();
-        while (DurableCount <= index)
-        {
-            Block block = _undurable.Dequeue();
-            _balances.Add(block);
-            DurableCount++;
-            if (block is Block.Payment payment)
-            {
-                _payers.Add(payment.Transfer.From);
-            }
-        }
-
-        FromBank.Durable durable = new(index, Ledger.HashAt(index));
-        foreach (int client in _clients.Keys)
-        {
-            if (IsConnected(client))
-            {
-                // Only clients that have paid wait for this. To the others it can go with the next message.
-                Emit(new BankOutput.Send(client, durable, CanWait: _payers.Count > 0 && !_payers.Contains(client)));
-            }
-        }
-
-        Tell(new BankEvent.Durable(durable.Index, durable.Hash));
-        AnnounceViewIfDurable();
-    }
-
-    private void OnSigned(Checkpoint checkpoint)
-    {
-        _signing = false;
-        Checkpoint = checkpoint;
-        foreach (int client in _clients.Keys)
-        {
-            if (IsConnected(client))
-            {
-                Send(client, new FromBank.Signed(checkpoint));
-            }
+            _membership.OpenGateIfDue();
         }
     }
-
-    private Block ReadAny(long index) => index < DurableCount
-        ? _state.ReadBlock(index)
-        : _undurable.ElementAt((int)(index - DurableCount));
-
-    private Presence Of(int client)
-    {
-        if (!_clients.TryGetValue(client, out Presence? presence))
-        {
-            presence = new Presence();
-            _clients[client] = presence;
-        }
-
-        return presence;
-    }
-
-    private void Send(int client, FromBank message) => Emit(new BankOutput.Send(client, message));
-
-    private void Tell(BankEvent happened) => Emit(new BankOutput.Tell(happened));
-
-    private void Emit(BankOutput output) => _outputs.Add(output);
 }

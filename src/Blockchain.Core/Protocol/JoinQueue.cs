@@ -1,0 +1,47 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Messages;
+
+namespace Blockchain.Core.Protocol;
+
+/// <summary>The joins that wait for a view, one per key.</summary>
+internal sealed class JoinQueue(BankContext context)
+{
+    private readonly List<BankInput.Join> _waiting = [];
+
+    public IReadOnlyList<BankInput.Join> Waiting => _waiting;
+
+    public BankInput.Join? Find(PublicKey key) => _waiting.Find(join => join.Request.PublicKey == key);
+
+    public BankInput.Join? Find(int account) =>
+        context.Ledger.Find(account) is { } known ? Find(known.PublicKey) : null;
+
+    /// <summary>Queues a join in place of an earlier one with the same key.</summary>
+    public void Add(BankInput.Join join)
+    {
+        Refuse(join.Request.PublicKey, JoinRefusal.Repeated);
+        _waiting.Add(join);
+    }
+
+    /// <summary>Removes the joins that match. The caller answers them.</summary>
+    public List<BankInput.Join> Take(Predicate<BankInput.Join> matches)
+    {
+        List<BankInput.Join> taken = _waiting.FindAll(matches);
+        _waiting.RemoveAll(taken.Contains);
+        return taken;
+    }
+
+    public void Refuse(PublicKey key, JoinRefusal reason) => Refuse(join => join.PublicKey == key ? reason : null);
+
+    /// <summary>Refuses every join for which there is a reason.</summary>
+    public void Refuse(Func<JoinRequest, JoinRefusal?> reasonFor)
+    {
+        foreach (BankInput.Join join in _waiting.ToArray())
+        {
+            if (reasonFor(join.Request) is { } reason)
+            {
+                _waiting.Remove(join);
+                context.Emit(new BankOutput.RefuseJoin(join.Call, reason));
+            }
+        }
+    }
+}

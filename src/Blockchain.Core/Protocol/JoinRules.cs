@@ -1,0 +1,73 @@
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+
+namespace Blockchain.Core.Protocol;
+
+/// <summary>Decides who may join. It changes nothing.</summary>
+internal sealed class JoinRules(LedgerState ledger, BankLedger writer, Roster roster, JoinQueue joins, WriteGate gate)
+{
+    /// <summary>A member that cannot replay the ledger would never install a view, and so block all others.</summary>
+    public bool CanReplay(ProgramVersion version) =>
+        version.Reads(ledger.FirstFormat) && version.Reads(writer.NextFormat);
+
+    /// <summary>A client without an account gets one at once. A client with an account becomes a member only when it
+    /// has a link, because all members wait to hear from each other.</summary>
+    public bool IsAdmissible(BankInput.Join join) => ledger.FindOwner(join.Request.PublicKey) is not { } account
+        || (roster.IsConnected(account.Id) && !roster[account.Id].Progress.IsStalled);
+
+    /// <summary>Why a join is refused as it arrives; null if it is not.</summary>
+    /// <param name="isKeyRetiring">Whether its key is being rotated out.</param>
+    public JoinRefusal? Check(JoinRequest request, bool isKeyRetiring)
+    {
+        Account? account = ledger.FindOwner(request.PublicKey);
+
+        // Missing blocks may contain the client's account or its current key.
+        bool isDeferred = gate.State is GateState.PossibleCopy or GateState.Recovering
+            || (gate.CanRecover && (gate.Policy.AwaitsAllAccounts || request.Checkpoint?.Index >= ledger.Count));
+        return !CanReplay(request.Version) ? JoinRefusal.UpgradeRequired
+            : account is null && !ClientName.IsFree(request.Name) ? JoinRefusal.InvalidName
+            : (account is null ? ledger.HasKey(request.PublicKey) : isKeyRetiring) ? JoinRefusal.InvalidKey
+            : gate.Phase == BankPhase.Alarmed ? JoinRefusal.Forked
+            : account is null && IsNameRequested(request) ? JoinRefusal.NameTaken
+            : (isDeferred ? null : Forbid(request)) ?? CheckFreshness(request, account) ?? CheckRoom(account);
+    }
+
+    /// <summary>Why the ledger or the operator rules a join out; null if neither does.</summary>
+    public JoinRefusal? Forbid(JoinRequest request) => ledger.FindOwner(request.PublicKey) switch
+    {
+        { } account => gate.Policy.Suspended.Contains(account.Name) ? JoinRefusal.Suspended : null,
+        _ when ledger.HasKey(request.PublicKey) => JoinRefusal.InvalidKey,
+        _ when ledger.HasName(request.Name) => JoinRefusal.NameTaken,
+        _ => gate.Policy.IsAdmissionOpen ? null : JoinRefusal.AdmissionClosed,
+    };
+
+    private bool IsNameRequested(JoinRequest request) => joins.Waiting.Any(other =>
+        other.Request.PublicKey != request.PublicKey
+        && string.Equals(other.Request.Name, request.Name, StringComparison.OrdinalIgnoreCase));
+
+    private JoinRefusal? CheckFreshness(JoinRequest request, Account? account)
+    {
+        if (account is null)
+        {
+            return joins.Find(request.PublicKey)?.Request is { } other
+                && !request.IsLaterThan(other.Incarnation, other.Attempt) ? JoinRefusal.Repeated : null;
+        }
+
+        Presence presence = roster[account.Id];
+        if (request.Incarnation < presence.Incarnation)
+        {
+            // If the later incarnation is gone, this one may try again after its hello.
+            bool isLaterRunning = roster.IsConnected(account.Id) && !presence.IsSoleNewLink;
+            return isLaterRunning ? JoinRefusal.Superseded : JoinRefusal.Repeated;
+        }
+
+        return request.IsLaterThan(presence.Asked.Incarnation, presence.Asked.Attempt) ? null : JoinRefusal.Repeated;
+    }
+
+    private JoinRefusal? CheckRoom(Account? account)
+    {
+        bool isFull = ledger.Members.Count + joins.Waiting.Count >= Limits.Members
+            && !(account is not null && ledger.IsMember(account.Id));
+        return isFull || joins.Waiting.Count >= Limits.WaitingJoins ? JoinRefusal.Full : null;
+    }
+}

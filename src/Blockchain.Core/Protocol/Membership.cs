@@ -1,0 +1,197 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+
+namespace Blockchain.Core.Protocol;
+
+/// <summary>Rules 9 and 12: collects joins, departures, key rotations and the operator's orders, and turns them into
+/// the next view. One view at a time is on its way to the disk, and changes that arrive meanwhile share the next.
+/// </summary>
+internal sealed class Membership(
+    BankContext context, Roster roster, JoinQueue joins, JoinRules rules, WriteGate gate, CommitLog log,
+    BankLedger writer, BookingClock clock, JoinCoalescer coalescer, ViewPublisher views)
+{
+    private readonly HashSet<int> _leavers = [];
+    private readonly List<NewKey> _newKeys = [];
+    private OperatorBlock? _order;
+    private bool _isUrgent;
+
+    // Why the next view is wanted; null if none is.
+    private string? _cause;
+
+    private LedgerState Ledger => context.Ledger;
+
+    /// <summary>Whether a client is a member and will still be one in the next view.</summary>
+    public bool IsStaying(int client) => Ledger.IsMember(client) && !_leavers.Contains(client);
+
+    public bool IsRotatingKey(int account) => _newKeys.Exists(key => key.Account == account);
+
+    public void Start()
+    {
+        gate.Start();
+        if (Ledger.Count == 0)
+        {
+            Append([], [], [], "the ledger begins");
+        }
+        else if (gate.Awaited is { Count: > 0 } awaited)
+        {
+            context.Tell(new BankEvent.Awaiting(awaited));
+        }
+    }
+
+    /// <summary>Requests are taken only in a view made after the start.</summary>
+    public void OpenGateIfDue()
+    {
+        if (gate.TryOpen(log.DurableCount))
+        {
+            if (context.State.MayBeBackup && gate.Outstanding.ToArray() is { Length: > 0 } unheard)
+            {
+                context.Tell(new BankEvent.Unheard(unheard));
+            }
+
+            WantView("the bank restarted");
+            RemoveSuspended();
+        }
+    }
+
+    public void OnPolicy(BankPolicy policy)
+    {
+        gate.Policy = policy;
+        OpenGateIfDue();
+        if (gate.Phase == BankPhase.Serving)
+        {
+            RemoveSuspended();
+        }
+    }
+
+    public void RemoveSuspects()
+    {
+        foreach (int member in Ledger.Members)
+        {
+            if (roster.Detector.Suspect(member) is { } cause)
+            {
+                Remove(member, cause);
+            }
+        }
+    }
+
+    public void Remove(int client, string cause)
+    {
+        if (Ledger.IsMember(client) && _leavers.Add(client))
+        {
+            WantView($"{Wording.With(Ledger).Client(client)} {cause}");
+        }
+    }
+
+    /// <summary>Asks for a view if a waiting join can be admitted now.</summary>
+    public void TryAdmit(BankInput.Join? join)
+    {
+        if (join is null || !rules.IsAdmissible(join))
+        {
+            return;
+        }
+
+        Account? account = Ledger.FindOwner(join.Request.PublicKey);
+        bool isMember = account is not null && Ledger.IsMember(account.Id);
+        string what = account is null ? "opened an account" : isMember ? "started again" : "joined";
+
+        // A member that has restarted blocks the others until the next view. A newcomer blocks nobody.
+        WantView($"{join.Request.Name} {what}", isUrgent: isMember);
+    }
+
+    public void RotateKey(NewKey key, ISignatureScheme signatures)
+    {
+        if (Ledger.Find(key.Account) is { } account && !Ledger.HasKey(key.PublicKey)
+            && !_newKeys.Exists(other => other.Account == key.Account || other.PublicKey == key.PublicKey)
+            && signatures.Verify(
+                account.PublicKey, Block.KeyChange.Digest(Ledger.LedgerId, key.Account, key.PublicKey), key.Signature))
+        {
+            _newKeys.Add(key);
+            gate.WantWrite();
+            joins.Refuse(account.PublicKey, JoinRefusal.InvalidKey);
+            context.Emit(new BankOutput.Disconnect(key.Account));
+            WantView($"{account.Name} has a new key");
+        }
+    }
+
+    /// <summary>Asks for a view on the operator's behalf.</summary>
+    /// <param name="order">The block to record with it; null for none.</param>
+    public void Record(OperatorBlock? order, string cause)
+    {
+        _order = order;
+        WantView(cause);
+    }
+
+    public void ChangeViewIfDue()
+    {
+        if (_cause is not { } cause || gate.Phase != BankPhase.Serving || !log.IsViewDurable
+            || !(_isUrgent || coalescer.TryAdmit(
+                Ledger.Members.Count, joins.Waiting.Count, context.NowMs, roster.Detector.GraceMs)))
+        {
+            return;
+        }
+
+        // Recovered blocks, the operator or a new format may have ruled out a join while it waited.
+        joins.Refuse(rules.Forbid);
+        joins.Refuse(request => rules.CanReplay(request.Version) ? null : JoinRefusal.UpgradeRequired);
+        List<BankInput.Join> admitted = joins.Take(rules.IsAdmissible);
+        SortedSet<int> members = [.. Ledger.Members.Where(member => !_leavers.Contains(member) && CanReplay(member))];
+        List<NewAccount> opened = [];
+        foreach (JoinRequest request in admitted.Select(join => join.Request))
+        {
+            if (Ledger.FindOwner(request.PublicKey) is { } account)
+            {
+                members.Add(account.Id);
+                Welcome(account.Id, request);
+            }
+            else
+            {
+                opened.Add(new NewAccount(request.Name, request.PublicKey, gate.Policy.Deposit));
+            }
+        }
+
+        members.RemoveWhere(IsRotatingKey);
+        Append([.. members], opened, admitted, cause);
+    }
+
+    private bool CanReplay(int member) => roster.VersionOf(member) is not { } version || rules.CanReplay(version);
+
+    private void RemoveSuspended()
+    {
+        foreach (Account account in gate.Policy.Suspended.Select(Ledger.FindNamed).OfType<Account>())
+        {
+            Remove(account.Id, "suspended by the operator");
+        }
+    }
+
+    private void WantView(string cause, bool isUrgent = true)
+    {
+        _isUrgent |= isUrgent;
+        string causes = _cause is null ? cause : $"{_cause}; {cause}";
+        _cause = causes.Length <= Limits.CauseCharacters ? causes : _cause ?? string.Empty;
+    }
+
+    private void Welcome(int client, JoinRequest request)
+    {
+        Presence presence = roster[client];
+        if (request.Incarnation >= presence.Incarnation)
+        {
+            presence.Incarnation = presence.JoinedIncarnation = request.Incarnation;
+            presence.Endpoint = request.Endpoint;
+            roster.Detector.Renew(client);
+        }
+    }
+
+    private void Append(int[] members, List<NewAccount> opened, List<BankInput.Join> admitted, string cause)
+    {
+        long from = Ledger.Count;
+        long unixMs = clock.ForView(isAttended: opened.Count > 0 || roster.Connected.Any());
+        (IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes) =
+            writer.ChangeView(members, [.. _newKeys], opened, context.State.BankKey, unixMs, _order);
+        (_cause, _isUrgent, _order) = (null, false, null);
+        _leavers.Clear();
+        _newKeys.Clear();
+        log.Persist(from, blocks, hashes);
+        views.OnViewMade(cause, admitted);
+    }
+}

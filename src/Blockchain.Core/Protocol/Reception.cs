@@ -1,0 +1,172 @@
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+
+namespace Blockchain.Core.Protocol;
+
+/// <summary>The bank's side of each client's session: its link, hello, join and heartbeats.</summary>
+internal sealed class Reception(
+    BankContext context, Roster roster, JoinQueue joins, JoinRules rules, Reconciliation reconciliation, CommitLog log,
+    BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, Membership membership)
+{
+    private LedgerState Ledger => context.Ledger;
+
+    private WriteGate Gate => reconciliation.Gate;
+
+    public void OnConnected(int client, ProgramVersion version)
+    {
+        Presence presence = roster[client];
+        presence.Version = version;
+        if (!rules.CanReplay(version))
+        {
+            membership.Remove(client, "needs an upgrade");
+        }
+
+        presence.IsSoleNewLink = !roster.IsConnected(client);
+        presence.Progress.Restart();
+        roster.Detector.Connected(client);
+        views.Send(client);
+        log.SendHead(client);
+        membership.TryAdmit(joins.Find(client));
+    }
+
+    public void OnHello(int client, ToBank.Hello hello)
+    {
+        Presence presence = roster[client];
+        Account? account = Ledger.Find(client);
+        Gate.Reported(client);
+        if (presence.IsSoleNewLink && hello.Incarnation < presence.Incarnation)
+        {
+            // Incarnations follow the wall clock, so a client restored from its key can have a lower one than an
+            // earlier run with a wrong clock. A link, unlike a join, cannot be replayed: if it is the account's only
+            // one, it proves which incarnation is running.
+            joins.Refuse(account?.PublicKey ?? default, JoinRefusal.Repeated);
+            (presence.Incarnation, presence.JoinedIncarnation, presence.Asked) = (0, 0, default);
+        }
+
+        presence.IsSoleNewLink = false;
+        presence.Incarnation = Math.Max(presence.Incarnation, hello.Incarnation);
+        if (presence.Endpoint != hello.Endpoint && hello.Incarnation == presence.Incarnation)
+        {
+            presence.Endpoint = hello.Endpoint;
+            views.OnAddressChanged(client);
+        }
+
+        reconciliation.Compare(client, account?.PublicKey ?? default, hello.Endpoint, hello.Settled, hello.Checkpoint);
+        membership.OpenGateIfDue();
+    }
+
+    public void OnJoin(BankInput.Join join)
+    {
+        JoinRequest request = join.Request;
+        int client = Ledger.FindOwner(request.PublicKey)?.Id ?? LedgerRecovery.UnknownClient;
+        if (rules.Check(request, membership.IsRotatingKey(client)) is { } reason)
+        {
+            context.Emit(new BankOutput.RefuseJoin(join.Call, reason));
+            return;
+        }
+
+        if (request.UnixMs is { } clientMs)
+        {
+            clock.Report(client, clientMs);
+        }
+
+        if (client != LedgerRecovery.UnknownClient && TryAnswerAtOnce(join, client))
+        {
+            return;
+        }
+
+        joins.Add(join);
+        reconciliation.Compare(client, request.PublicKey, request.Endpoint, settled: null, request.Checkpoint);
+        membership.OpenGateIfDue();
+        membership.TryAdmit(join);
+    }
+
+    public void OnHeartbeat(int client, ToBank.Heartbeat heartbeat)
+    {
+        if (heartbeat.Epoch < views.View?.Epoch)
+        {
+            views.Send(client);
+        }
+
+        if (heartbeat.Settled < log.DurableCount)
+        {
+            log.SendHead(client);
+        }
+        else
+        {
+            // Nothing new, but an answer: a client leaves a bank that is silent.
+            log.SendDurable(client, log.DurableCount);
+        }
+
+        CheckProgress(client, heartbeat);
+    }
+
+    public void OnRelay(int client, Frame frame)
+    {
+        if (frame.From == client && frame.To != client && roster.IsConnected(frame.To))
+        {
+            context.Send(frame.To, new FromBank.Relayed(frame));
+        }
+    }
+
+    /// <summary>Answers again to clients that have no link: one that lost the first answer does not know its number,
+    /// and cannot open a link without it.</summary>
+    public void AnswerUnlinked()
+    {
+        if (views.Current is not { } view)
+        {
+            return;
+        }
+
+        foreach (BankInput.Join join in joins.Take(join => !rules.IsAdmissible(join) && !Ledger.IsMember(IdOf(join))
+            && context.NowMs - roster[IdOf(join)].AskedMs >= FailureDetector.ReconnectMs))
+        {
+            views.Answer(join, IdOf(join), view);
+        }
+    }
+
+    private int IdOf(BankInput.Join join) => Ledger.FindOwner(join.Request.PublicKey)!.Id;
+
+    /// <summary>Records the join of an existing account, and answers it if it needs no new view.</summary>
+    private bool TryAnswerAtOnce(BankInput.Join join, int client)
+    {
+        Presence presence = roster[client];
+        presence.Asked = (join.Request.Incarnation, join.Request.Attempt);
+        presence.AskedMs = joins.Find(client) is null ? context.NowMs : presence.AskedMs;
+        roster.Detector.Renew(client);
+        coalescer.Arrived(client);
+        Gate.Joining(join.Request);
+        if (join.Request.Incarnation != presence.JoinedIncarnation || views.Current is not { } view
+            || !Ledger.IsMember(client))
+        {
+            return false;
+        }
+
+        // The first answer was lost: this incarnation is already in the view.
+        views.Answer(join, client, view);
+        return true;
+    }
+
+    private void CheckProgress(int client, ToBank.Heartbeat heartbeat)
+    {
+        InstallProgress progress = roster[client].Progress;
+        bool wasStalled = progress.IsStalled;
+        ViewInfo? toInstall = Gate.Phase == BankPhase.Serving && membership.IsStaying(client) ? views.View : null;
+        progress.Observe(heartbeat, toInstall, context.NowMs, context.State.LeaseMs, roster.Detector.GraceMs);
+        if (progress.IsUnchanged && heartbeat.Settled < log.DurableCount)
+        {
+            // A client on a fork cannot catch up. The hash at the end of its own chain lets it find that out.
+            log.SendDurable(client, heartbeat.Settled);
+        }
+
+        if (progress.HasTimedOut)
+        {
+            context.Tell(new BankEvent.Stalled(client, views.View!.Epoch));
+            membership.Remove(client, "is not catching up");
+        }
+        else if (wasStalled && !progress.IsStalled)
+        {
+            membership.TryAdmit(joins.Find(client));
+        }
+    }
+}

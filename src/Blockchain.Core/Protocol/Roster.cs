@@ -1,0 +1,19 @@
+namespace Blockchain.Core.Protocol;
+
+/// <summary>The clients that the bank has heard of since it started.</summary>
+internal sealed class Roster(BankContext context)
+{
+    private readonly Dictionary<int, Presence> _clients = [];
+
+    public FailureDetector Detector { get; } = new(context.State.LeaseMs);
+
+    /// <summary>The clients that have a link.</summary>
+    public IEnumerable<int> Connected => _clients.Keys.Where(IsConnected);
+
+    public Presence this[int client] =>
+        _clients.TryGetValue(client, out Presence? presence) ? presence : _clients[client] = new Presence();
+
+    public bool IsConnected(int client) => Detector.IsConnected(client);
+
+    public ProgramVersion? VersionOf(int client) => _clients.GetValueOrDefault(client)?.Version;
+}

@@ -1,0 +1,105 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+
+namespace Blockchain.Core.Protocol;
+
+/// <summary>Appends members' requests (rule 7) and the operator's orders to the ledger.</summary>
+internal sealed class Sequencer(
+    BankContext context, WriteGate gate, CommitLog log, BankLedger writer, BookingClock clock, Membership membership)
+{
+    /// <summary>Whether the bank is serving and its last view is durable.</summary>
+    public bool IsComplete => gate.Phase == BankPhase.Serving && log.IsViewDurable;
+
+    private LedgerState Ledger => context.Ledger;
+
+    public void Apply(int client, SignedRequest request, bool signatureHolds)
+    {
+        if (gate.Phase != BankPhase.Serving)
+        {
+            Refuse(client, request.Token, Refusal.Recovering);
+            return;
+        }
+
+        if (signatureHolds && request.Transfers is [.., var last])
+        {
+            clock.Paid(last.UnixMs);
+        }
+
+        writer.UnixMs = clock.UnixMs;
+        switch (writer.Apply(client, request, signatureHolds))
+        {
+            case ApplyResult.Applied applied:
+                log.Persist(applied.FirstIndex, applied.Blocks, applied.Hashes);
+                context.Send(client, new FromBank.Receipt(
+                    request.Token, request.Token, applied.FirstIndex, applied.Outcomes, applied.Hashes[^1])
+                { BookedMs = applied.Blocks[0].BookedMs });
+                context.Tell(new BankEvent.Ordered(applied.FirstIndex, request.Token, applied.Outcomes));
+                break;
+            case ApplyResult.Recorded recorded:
+                context.Send(client, new FromBank.Receipt(
+                    request.Token, recorded.Token, recorded.FirstIndex, recorded.Outcomes, recorded.Head)
+                { BookedMs = log.Read(recorded.FirstIndex).BookedMs });
+                break;
+            case ApplyResult.Refused refused:
+                Refuse(client, request.Token, refused.Reason);
+                break;
+        }
+    }
+
+    /// <param name="order">Null to move the ledger to format 3 and nothing else.</param>
+    public void Book(OperatorOrder? order)
+    {
+        bool isDue = order is null ? Ledger.Format < Block.BookkeepingFormat : Ledger.Check(order) == LedgerFault.None;
+        if (!isDue || !TryBeginOrder())
+        {
+            return;
+        }
+
+        writer.Upgrade();
+        writer.UnixMs = clock.UnixMs;
+        if (order is null)
+        {
+            membership.Record(null, "the ledger moves to format 3");
+        }
+        else
+        {
+            Func<Hash, Signature> sign = context.State.SignOrder ?? throw new InvariantException("the host signs");
+            membership.Record(writer.Sign(order, sign), Wording.With(Ledger).Of(order));
+        }
+    }
+
+    public void RecordTime()
+    {
+        if (TryBeginOrder())
+        {
+            membership.Record(null, "the operator finalized a period");
+        }
+    }
+
+    /// <summary>Call it only for an order that would change the ledger: it ends the wait of an idle bank.</summary>
+    private bool TryBeginOrder()
+    {
+        if (clock.IsUnconfirmed)
+        {
+            return false;
+        }
+
+        if (gate.State == GateState.Idle)
+        {
+            gate.WantWrite();
+        }
+        else if (IsComplete)
+        {
+            clock.Confirm(clock.UnixMs);
+        }
+
+        return IsComplete;
+    }
+
+    private void Refuse(int client, Token token, Refusal reason)
+    {
+        context.Send(client, new FromBank.Refused(token, reason));
+        context.Tell(new BankEvent.Refused(client, token, reason));
+    }
+}

@@ -1,0 +1,91 @@
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+
+namespace Blockchain.Core.Protocol;
+
+/// <summary>Announces each view once it is durable, and answers the joins that were waiting for it.</summary>
+internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLog log, JoinCoalescer coalescer)
+{
+    private readonly List<BankInput.Join> _admitted = [];
+    private string _cause = string.Empty;
+
+    /// <summary>The view that was announced last; null before the first.</summary>
+    public ViewInfo? View { get; private set; }
+
+    /// <summary>The announced view, unless a later one is on its way to the disk.</summary>
+    public ViewInfo? Current => View?.Epoch == Ledger.Epoch ? View : null;
+
+    private LedgerState Ledger => context.Ledger;
+
+    /// <summary>The ledger's last view, with the members' addresses.</summary>
+    public ViewInfo Describe() => new(
+        Ledger.Epoch, Ledger.ViewIndex, Ledger.HashAt(Ledger.ViewIndex), Ledger.ViewToken.Clock,
+        [.. Ledger.Members.Select(id => new MemberInfo(id, roster[id].Endpoint))]);
+
+    public void OnViewMade(string cause, IEnumerable<BankInput.Join> admitted)
+    {
+        _cause = cause;
+        _admitted.AddRange(admitted);
+        context.Tell(new BankEvent.ViewMade(Describe(), cause));
+    }
+
+    public void AnnounceIfDurable()
+    {
+        if (!log.IsViewDurable || Current is not null)
+        {
+            return;
+        }
+
+        Announce();
+        log.SignIfDue(isUrgent: true);
+        foreach (BankInput.Join join in _admitted)
+        {
+            int id = Ledger.FindOwner(join.Request.PublicKey)!.Id;
+            if (join.Request.Incarnation < roster[id].Incarnation)
+            {
+                context.Emit(new BankOutput.RefuseJoin(join.Call, JoinRefusal.Superseded));
+                continue;
+            }
+
+            if (!Ledger.IsMember(id))
+            {
+                coalescer.Expect(id, context.NowMs);
+            }
+
+            Answer(join, id, View!);
+        }
+
+        _admitted.Clear();
+    }
+
+    public void OnAddressChanged(int client)
+    {
+        if (Current is not null && Ledger.IsMember(client))
+        {
+            Announce();
+        }
+    }
+
+    public void Answer(BankInput.Join join, int id, ViewInfo view) => context.Emit(new BankOutput.AnswerJoin(
+        join.Call,
+        new JoinAccepted(
+            join.Request.Incarnation, id, Ledger.LedgerId, context.State.BankKey, context.State.LeaseMs, view)));
+
+    /// <summary>Sends the announced view, if there is one.</summary>
+    public void Send(int client)
+    {
+        if (View is { } view)
+        {
+            context.Send(client, new FromBank.NewView(view, Current is null ? string.Empty : _cause));
+        }
+    }
+
+    private void Announce()
+    {
+        View = Describe();
+        foreach (int client in roster.Connected)
+        {
+            Send(client);
+        }
+    }
+}
