@@ -24,6 +24,7 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
     private const string Platform = "Microsoft";
     private const string ErrorLine = "{Timestamp:HH:mm:ss} {Message:lj}{NewLine}";
     private Logger? _logger;
+    private BatchingLoggerProvider? _batching;
 
     /// <summary>The least level that is also written to standard error.</summary>
     public LogLevel Spoken { get; init; } = LogLevel.Warning;
@@ -37,7 +38,15 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
     {
         Dispose();
         _logger = Create(file);
-        logging.AddSerilog(_logger);
+        if (AsJson)
+        {
+            logging.AddSerilog(_logger);
+        }
+        else
+        {
+            _batching = new BatchingLoggerProvider(_logger);
+            logging.AddProvider(_batching).AddFilter<BatchingLoggerProvider>(null, LogLevel.Trace);
+        }
     }
 
     /// <inheritdoc/>
@@ -45,6 +54,7 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
     {
         try
         {
+            _batching?.Dispose();
             _logger?.Dispose();
         }
         catch (Exception fault) when (fault is IOException or ArgumentOutOfRangeException)
@@ -53,7 +63,7 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
             // must not be hidden by it.
         }
 
-        _logger = null;
+        (_logger, _batching) = (null, null);
     }
 
     private Logger Create(string file)
@@ -93,7 +103,8 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
         && Matching.FromSource(Platform)(entry);
 
     // A client's prompt or script reports its protocol events itself.
-    private static bool IsClientEvent(LogEvent entry) => LogLine.EventOf(entry)?.Id is >= 2000 and < 2020;
+    private static bool IsClientEvent(LogEvent entry) =>
+        LogLine.IsClientEvent(LogLine.EventOf(entry)?.Id) || LogLine.LinesOf(entry) is not null;
 
     // The framework logs an error for every probe of a process that is not ready. The cause has its own event.
     private static bool IsUnhealthyProbe(LogEvent entry) => entry is { Level: LogEventLevel.Error, Exception: null }

@@ -31,6 +31,40 @@ public sealed class LogTests
     public void A_text_line_ends_with_the_id_and_name() =>
         Write(asJson: false)[0].Should().Match("* FTL @5 ALARM at block 7: * [2014 ForkDetected]");
 
+    [Fact]
+    public async Task Batched_lines_keep_their_format_and_order_and_none_is_lost()
+    {
+        using TemporaryFolder folder = new();
+        using (Logs logs = new(LogLevel.Information, interactive: true))
+        {
+            using ILoggerFactory factory = LoggerFactory.Create(logging => logs.Configure(logging, folder.File("log")));
+            ILogger logger = factory.CreateLogger("test");
+            for (int clock = 0; clock < 2_000; clock++)
+            {
+                ClientEvent happened = clock == 900 ? new ClientEvent.BankUnreachable() : new ClientEvent.Evicted(3);
+                ClientLog.Write(logger, happened, clock, Wording.Numbers);
+            }
+
+            using CancellationTokenSource timeout = new(TimeSpan.FromSeconds(30));
+            while (Read().Length < 2_000)
+            {
+                await Task.Delay(20, timeout.Token);
+            }
+
+            ClientLog.Write(logger, new ClientEvent.Evicted(3), 2_000, Wording.Numbers);
+        }
+
+        Read().Select(line => line.Split(' ')[3]).Should().Equal(Enumerable.Range(0, 2_001).Select(at => $"@{at}"));
+        Read()[0].Should().MatchRegex(@"^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3} INF @0 view 3 .* \[2010 ViewLeft\]$");
+
+        string[] Read()
+        {
+            using StreamReader file = new(
+                new FileStream(folder.File("log"), FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+            return file.ReadToEnd().Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries);
+        }
+    }
+
     private static string[] Write(bool asJson)
     {
         using TemporaryFolder folder = new();
