@@ -29,6 +29,10 @@ public static class Limits
     /// <summary>Members of a view.</summary>
     public const int Members = 256;
 
+    /// <summary>Followers of one bank. An idle follower is not a member, and does not count toward
+    /// <see cref="Members"/>.</summary>
+    public const int Followers = 1_024;
+
     /// <summary>Characters in the name of a client.</summary>
     public const int NameCharacters = 32;
 

@@ -240,7 +240,7 @@ inline fetch(i) {
 
 /* ---- views at client i ---- */
 
-/* ClientProcess.StopTakingPart: nothing of the old view counts. */
+/* Enrollment.EndSession: nothing of the old view counts. */
 inline stop_taking_part(i) {
 #ifndef NOEPOCH
     if :: entered[i] && view[i] != epoch -> ASKED(view[i], carried[i]) = 0 :: else fi;
@@ -295,7 +295,7 @@ inline install(i, v) {
 inline learn_view(i, v) {
     if
     :: IN_VIEW(i, v) -> install(i, v)
-    :: else ->                      /* ClientProcess.OnEvicted: join again */
+    :: else ->                      /* Enrollment.OnEvicted: join again */
         stop_taking_part(i); drop_links(i, v + 1);
         view[i] = v; joining[i] = true; joined[i] = NEVER
     fi

@@ -51,6 +51,9 @@ internal static class BankStatus
             account.Id, account.Name, bank.Ledger.IsMember(account.Id), bank.IsConnected(account.Id),
             bank.Policy.Suspended.Contains(account.Name), bank.VersionOf(account.Id)?.Release,
             bank.UnrecoveredBlocks(account.Id), Names(bank, locks.GetValueOrDefault(account.Id)?.WaitingFor ?? []),
-            account.CreditLimit.ToString(), account.IsClosed);
+            account.CreditLimit.ToString(), account.IsClosed)
+        {
+            Follower = bank.IsFollowing(account.Id),
+        };
     }
 }

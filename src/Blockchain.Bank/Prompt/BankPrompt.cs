@@ -229,7 +229,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
         return
         [
             id.ToString(CultureInfo.InvariantCulture),
-            member is null ? "no" : "yes",
+            member is not null ? "yes" : bank.IsFollowing(id) ? "follower" : "no",
             bank.IsConnected(id) ? "yes" : "no",
             bank.Ledger.Find(id)!.Name,
             Printable(member?.Endpoint ?? string.Empty),

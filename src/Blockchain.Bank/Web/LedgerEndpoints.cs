@@ -125,8 +125,12 @@ internal static class LedgerEndpoints
 
     private static async Task<Results<Ok<ViewDto>, ProblemHttpResult>> MembersAsync(
         BankService service, CancellationToken cancel) =>
-        await service.ReadAsync(static bank => bank.StandingView, cancel) is { } view
-            ? TypedResults.Ok(WireConvert.ToDto(view))
+        await service.ReadAsync(static bank => (bank.StandingView, bank.Followers.ToArray()), cancel)
+            is ({ } view, var followers)
+            ? TypedResults.Ok(WireConvert.ToDto(view) with
+            {
+                Followers = [.. followers.OrderBy(one => one.Id).Select(one => new MemberDto(one.Id, one.Endpoint))],
+            })
             : Problems.Unavailable("no view is durable yet. Try again in a moment.");
 
     private static async Task<Results<Ok<LedgerCheckpointDto>, ProblemHttpResult>> CheckpointAsync(

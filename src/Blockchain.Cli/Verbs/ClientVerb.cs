@@ -213,7 +213,10 @@ public static class ClientVerb
                 string members = string.Join(',', view.Members.Select(member => member.Id));
                 Console.Out.WriteLine($"{{\"event\":\"view\",\"epoch\":{view.Epoch},\"members\":[{members}]}}");
                 break;
-            case ClientEvent.Installed:
+            case ClientEvent.Following { Epoch: var epoch } when asJson:
+                Console.Out.WriteLine($"{{\"event\":\"following\",\"epoch\":{epoch}}}");
+                break;
+            case ClientEvent.Installed or ClientEvent.Following:
                 Console.Out.WriteLine((await session.NamesAsync()).Of(happened));
                 break;
             case ClientEvent.BankUnreachable:

@@ -69,7 +69,7 @@ internal sealed class BankWait(
         bool needsBank = needs is Needs.Bank or Needs.Membership;
         string? refusal = null;
         TimeSpan askAt = StallAfter;
-        while ((await _queries.StatusAsync()).Phase is not ClientPhase.Member and var phase)
+        while (await UnreadyPhaseAsync(needs, cancellationToken) is { } phase)
         {
             TimeSpan waited = time.GetElapsedTime(since);
             if (phase == ClientPhase.Stopped)
@@ -147,6 +147,15 @@ internal sealed class BankWait(
         }
 
         return true;
+    }
+
+    /// <returns>Null once the client has what an operation needs. A follower joins the lock group only to pay.
+    /// </returns>
+    private async Task<ClientPhase?> UnreadyPhaseAsync(Needs needs, CancellationToken cancellation)
+    {
+        await (needs == Needs.Membership ? session.EnrollAsync(cancellation) : ValueTask.CompletedTask);
+        ClientStatus status = await _queries.StatusAsync();
+        return (needs == Needs.Membership ? status.Phase == ClientPhase.Member : status.IsReady) ? null : status.Phase;
     }
 
     private string? Report(string? line, string? previous)

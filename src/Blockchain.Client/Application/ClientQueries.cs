@@ -12,7 +12,7 @@ namespace Blockchain.Client.Application;
 /// <param name="Head">Hash of the last block, provisional ones included.</param>
 internal sealed record ClientStatus(
     int Id, long Clock, ClientPhase Phase, int Epoch, int[] Members, long Settled, int Provisional, Hash Head,
-    int Accounts, int NextInQueue)
+    int Accounts, int NextInQueue, bool IsReady)
 {
     public long Blocks => Settled + Provisional;
 }
@@ -37,7 +37,7 @@ internal sealed class ClientQueries(IClientSession session)
         process.Id, process.Clock, process.Phase, process.View?.Epoch ?? 0,
         [.. process.View?.Members.Select(member => member.Id) ?? []], process.Chain.SettledCount,
         process.Chain.Provisional.Count, process.Chain.Provisional is [.., var last] ? last.Hash : process.Ledger.Head,
-        process.Ledger.Accounts.Count, process.NextInQueue));
+        process.Ledger.Accounts.Count, process.NextInQueue, process.IsReady));
 
     public Task<Dictionary<int, string>> AccountNamesAsync() => session.ReadAsync(
         process => process.Ledger.Accounts.ToDictionary(account => account.Id, account => account.Name));
@@ -60,6 +60,15 @@ internal sealed class ClientQueries(IClientSession session)
             member.Id, process.Ledger.Find(member.Id)?.Name ?? string.Empty, member.Endpoint,
             process.ConnectedPeers.Contains(member.Id)))
         .ToArray() ?? []);
+
+    /// <summary>The other followers that are outside the view. Only the bank knows them.</summary>
+    public async Task<PeerLine[]> FollowersAsync(CancellationToken cancellation)
+    {
+        MemberDto[] followers = await session.FollowersAsync(cancellation);
+        return await session.ReadAsync(process => followers.Where(each => each.Id != process.Id)
+            .Select(each => new PeerLine(each.Id, process.Ledger.Find(each.Id)?.Name ?? "", each.Endpoint, false))
+            .ToArray());
+    }
 
     public Task<LedgerCheckpointDto?> CheckpointAsync() => session.ReadAsync(process => process.Checkpoint is { } kept
         ? WireConvert.ToDto(kept, process.Ledger.LedgerId, process.Ledger.BankKey)

@@ -32,7 +32,7 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
         {
             return Refuse(
                 resaved,
-                "A spreadsheet may have reformatted the key. Use the original key, or add --allow-similar to pay again.");
+                "A spreadsheet may have reformatted the key. Use the original, or add --allow-similar to pay again.");
         }
 
         return (null, matches is [var similar, ..]

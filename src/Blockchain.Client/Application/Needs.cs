@@ -11,7 +11,7 @@ internal enum Needs
     /// <summary>An up-to-date chain and an answer from the bank.</summary>
     Bank,
 
-    /// <summary>Membership of the view, if the bank is reachable.</summary>
+    /// <summary>Membership of the view, or following it, if the bank is reachable.</summary>
     View,
 
     /// <summary>Membership of the view.</summary>

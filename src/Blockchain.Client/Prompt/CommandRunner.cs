@@ -122,7 +122,7 @@ public sealed class CommandRunner
         Command.Queue => await _state.QueueAsync(),
         Command.Why => await _state.WhyAsync(),
         Command.Clock => await _state.ClockAsync(),
-        Command.Peers => await _state.PeersAsync(),
+        Command.Peers => await _state.PeersAsync(cancellationToken),
         Command.Verify => await VerifyAsync(cancellationToken),
         Command.All => await AllAsync(cancellationToken),
         Command.Log log => Replies.Log(_app.Session.LogPath, log.Lines),

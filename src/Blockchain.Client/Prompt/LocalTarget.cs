@@ -1,6 +1,5 @@
 using Blockchain.Client.Application;
 using Blockchain.Client.Service;
-using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
 
@@ -74,7 +73,7 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
     private async Task ReportEarlierAsync(CancellationToken cancellation)
     {
         if (session.Unfinished.Count > 0
-            && await new ClientQueries(session).StatusAsync() is { Phase: ClientPhase.Member })
+            && await new ClientQueries(session).StatusAsync() is { IsReady: true })
         {
             await _wait.UntilAsync(_earlier.SettleAsync(time, cancellation), cancellation);
         }

@@ -17,7 +17,9 @@ internal static class Notices
         string dot = Console.OutputEncoding.WebName == "utf-8" ? "·" : "-";
         string account = status.Id == 0 ? string.Empty : $" (account {status.Id})";
         string bank = session.BankReachable ? session.BankAddress : $"{session.BankAddress} (waiting for it)";
-        string others = peers.Length == 0 ? "no peers yet" : $"peers {names.List(peers)}";
+        string others = status.Phase == ClientPhase.Following ? "following"
+            : peers.Length == 0 ? "no peers yet"
+            : $"peers {names.List(peers)}";
         string trace = session.Trace is { IsOn: true } ? "'trace off' hides" : "'trace on' shows";
         return $"{session.Name}{account} {dot} bank {bank} {dot} {others}\n"
             + $"'help' lists the commands; {trace} each REQUEST, REPLY and RELEASE.{await DelaysAsync(session)}";

@@ -119,12 +119,8 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     public void Dispose() => _events.Dispose();
 
     // The bank's answer and its blocks come over HTTP, so a client can be a member before its link is up.
-    private async Task<bool> IsSettledInAsync() => (await _queries.StatusAsync()).Phase switch
-    {
-        ClientPhase.Member => session.BankReachable,
-        ClientPhase.Stopped => true,
-        _ => false,
-    };
+    private async Task<bool> IsSettledInAsync() => await _queries.StatusAsync() is var status
+        && (status.Phase == ClientPhase.Stopped || (status.IsReady && session.BankReachable));
 
     private async Task TellAsync(ClientEvent happened)
     {
@@ -178,6 +174,8 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                     : _earlier.TryTell(id) ? Notices.Completed(settled.Block, settled.Index, Wording) : null;
             case ClientEvent.Installed installed:
                 return installed.View.Epoch <= _shownEpoch ? null : ViewNotice.Of(installed.View, installed.Cause);
+            case ClientEvent.Following following when following.Epoch <= _shownEpoch:
+                return null;
             case ClientEvent.Evicted evicted:
                 return $"the bank removed this client from view {evicted.Epoch}; rejoining";
             case ClientEvent.Reordered late:

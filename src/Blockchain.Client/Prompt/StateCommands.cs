@@ -111,17 +111,26 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
             answer);
     }
 
-    public async Task<Reply> PeersAsync()
+    public async Task<Reply> PeersAsync(CancellationToken cancellationToken)
     {
-        PeerLine[] peers = await queries.PeersAsync();
-        TextTable table = new(">client", "name", "address", "link");
+        PeerLine[] followers = await queries.FollowersAsync(cancellationToken);
+        PeerLine[] peers = [.. (await queries.PeersAsync()).ExceptBy(followers.Select(one => one.Id), one => one.Id)];
+        bool isFollowing = (await queries.StatusAsync()).Phase == ClientPhase.Following;
+        bool hasRoles = isFollowing || followers.Length > 0;
+        TextTable table = new(">client", "name", "address", "link", hasRoles ? "role" : string.Empty);
         foreach (PeerLine peer in peers)
         {
-            table.Add(peer.Id.ToString(), peer.Name, peer.Endpoint, peer.Direct ? "direct" : "through the bank");
+            string link = isFollowing ? "none" : peer.Direct ? "direct" : "through the bank";
+            table.Add(peer.Id.ToString(), peer.Name, peer.Endpoint, link, hasRoles ? "member" : string.Empty);
         }
 
-        string[] lines = peers.Length == 0 ? ["no other members"] : [.. table.Lines()];
-        return new Reply(ExitCode.Done, lines, new PeersAnswer("peers", peers));
+        foreach (PeerLine peer in followers)
+        {
+            table.Add(peer.Id.ToString(), peer.Name, Wording.Plain(peer.Endpoint), "none", "follower");
+        }
+
+        string[] lines = peers.Length + followers.Length == 0 ? ["no other members"] : [.. table.Lines()];
+        return new Reply(ExitCode.Done, lines, new PeersAnswer("peers", peers) { Followers = followers });
     }
 
     private static BalanceLine LineOf(AccountDto account) => new(account.Id, account.Name, account.Balance);

@@ -13,18 +13,12 @@ internal static class ClientLog
     public static void Write(ILogger logger, ClientEvent happened, long clock, Wording wording)
     {
         (int id, string name, LogLevel level) = Classify(happened);
-        if (!logger.IsEnabled(level))
+        if (logger.IsEnabled(level))
         {
-            return;
+            logger.Log(
+                level, new EventId(id, name), new Entry(happened, clock, wording.Of(happened)), null,
+                static (entry, _) => entry.ToString());
         }
-
-        string text = wording.Of(happened);
-        KeyValuePair<string, object?>[] state =
-        [
-            new("Clock", clock), new("Event", text), .. Properties(happened),
-            new("{OriginalFormat}", "@{Clock} {Event:l}"),
-        ];
-        logger.Log(level, new EventId(id, name), state, null, static (all, _) => $"@{all[0].Value} {all[1].Value}");
     }
 
     private static (int Id, string Name, LogLevel Level) Classify(ClientEvent happened) => happened switch
@@ -45,6 +39,7 @@ internal static class ClientLog
         ClientEvent.Alarm => (2014, "ForkDetected", LogLevel.Critical),
         ClientEvent.ReplyHeard => (2015, "ReplyReceived", LogLevel.Trace),
         ClientEvent.Reordered => (2016, "ChainReordered", LogLevel.Information),
+        ClientEvent.Following => (2017, "Following", LogLevel.Information),
         _ => throw new InvariantException("the events of a client are closed"),
     };
 
@@ -62,6 +57,7 @@ internal static class ClientLog
         ClientEvent.Refused e => [new("Token", e.Token), new("Reason", e.Reason)],
         ClientEvent.Installed e => [new("Epoch", e.View.Epoch), new("Cause", e.Cause)],
         ClientEvent.Evicted e => [new("Epoch", e.Epoch)],
+        ClientEvent.Following e => [new("Epoch", e.Epoch)],
         ClientEvent.JoinRefused e => [new("Reason", e.Reason)],
         ClientEvent.PeerFault e => [new("Peer", e.Peer)],
         ClientEvent.ReplyHeard e => [new("Peer", e.Peer)],
@@ -71,4 +67,23 @@ internal static class ClientLog
 
     private static KeyValuePair<string, object?>[] Properties(Transfer transfer) =>
         [new("Txid", transfer.Id), new("To", transfer.To), new("Amount", transfer.Amount)];
+
+    /// <summary>Builds the properties only for a log that asks for them.</summary>
+    private readonly record struct Entry(ClientEvent Event, long Clock, string Text)
+        : IEnumerable<KeyValuePair<string, object?>>
+    {
+        public override string ToString() => $"@{Clock} {Text}";
+
+        public IEnumerator<KeyValuePair<string, object?>> GetEnumerator()
+        {
+            List<KeyValuePair<string, object?>> all =
+            [
+                new("Clock", Clock), new("Event", Text), .. Properties(Event),
+                new("{OriginalFormat}", "@{Clock} {Event:l}"),
+            ];
+            return all.GetEnumerator();
+        }
+
+        System.Collections.IEnumerator System.Collections.IEnumerable.GetEnumerator() => GetEnumerator();
+    }
 }

@@ -10,6 +10,7 @@ internal sealed class ClientMetrics
     private long _settled;
     private long _linksHashed;
     private long _blocks;
+    private volatile bool _isMember;
 
     public ClientMetrics(Meter meter)
     {
@@ -22,6 +23,8 @@ internal sealed class ClientMetrics
             description: "Block hashes computed.");
         meter.CreateObservableGauge(
             "blockchain_blocks", () => Volatile.Read(ref _blocks), description: "Settled blocks of the chain.");
+        meter.CreateObservableGauge(
+            "blockchain_member", () => _isMember ? 1 : 0, description: "1 in the lock group, 0 outside it.");
     }
 
     /// <summary>Own transfers that have settled in this life.</summary>
@@ -45,5 +48,6 @@ internal sealed class ClientMetrics
     {
         Volatile.Write(ref _linksHashed, process.Chain.LinksHashed);
         Volatile.Write(ref _blocks, process.Chain.SettledCount);
+        _isMember = process.Phase is ClientPhase.Member or ClientPhase.Installing;
     }
 }

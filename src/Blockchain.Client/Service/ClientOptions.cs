@@ -49,6 +49,9 @@ public sealed record ClientOptions : ICheckedOptions
     /// <summary>Whether an existing account with nothing pending joins only when a command requires it.</summary>
     public bool JoinOnDemand { get; init; }
 
+    /// <summary>Whether the client is in the lock group only while it has something to pay.</summary>
+    public bool Follow { get; init; }
+
     /// <summary>Most transfers in one request; for measurements.</summary>
     public int MaxBatch { get; init; } = Limits.RequestTransfers;
 

@@ -64,6 +64,9 @@ internal sealed partial class ClientService
                 PublicKey source = _process.Ledger.Find(fetch.Source)?.PublicKey ?? default;
                 _ = Task.Run(() => CallAsync(() => FetchAsync(fetch, source, stoppingToken)), CancellationToken.None);
                 break;
+            case ClientOutput.CompareCheckpoints compare:
+                Compare(compare, stoppingToken);
+                break;
             case ClientOutput.Tell tell:
                 Tell(tell.Event);
                 break;
@@ -124,6 +127,16 @@ internal sealed partial class ClientService
         }
 
         await inbox.PostAsync(answer, CancellationToken.None).ConfigureAwait(false);
+    }
+
+    private void Compare(ClientOutput.CompareCheckpoints compare, CancellationToken stoppingToken)
+    {
+        (int self, PublicKey peer) = (_process.Id, _process.Ledger.Find(compare.Peer.Id)?.PublicKey ?? default);
+        _ = Task.Run(
+            () => CallAsync(async () => await inbox.PostAsync(
+                await CheckpointExchange.CallAsync(compare, self, peer, folder.Keys, stoppingToken),
+                CancellationToken.None)),
+            CancellationToken.None);
     }
 
     private void Tell(ClientEvent happened)

@@ -92,6 +92,23 @@ internal sealed partial class ClientService
     }
 
     /// <inheritdoc/>
+    public ValueTask EnrollAsync(CancellationToken cancellationToken) =>
+        options.Value.Follow ? inbox.PostAsync(new ClientInput.Enroll(), cancellationToken) : ValueTask.CompletedTask;
+
+    /// <inheritdoc/>
+    public async Task<MemberDto[]> FollowersAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return (bank.IsUp ? await calls.Bank.GetMembersAsync(cancellationToken) : null)?.Followers ?? [];
+        }
+        catch (Exception error) when (BankCalls.IsExpected(error) && !cancellationToken.IsCancellationRequested)
+        {
+            return [];
+        }
+    }
+
+    /// <inheritdoc/>
     public async Task<bool> TryCatchUpAsync(CancellationToken cancellationToken) =>
         await _join.TryCatchUpAsync(cancellationToken) && await ReadAsync(_ =>
         {
@@ -107,6 +124,12 @@ internal sealed partial class ClientService
         try
         {
             long count = bank.IsUp ? (await calls.Bank.GetLedgerAsync(0, 1, timeout.Token)).Count : 0;
+            if (options.Value.Follow)
+            {
+                await inbox.PostAsync(
+                    process => process.Ledger.Count < count ? new ClientInput.Refresh() : null, timeout.Token);
+            }
+
             while (await ReadAsync(process => process.Ledger.Count < count))
             {
                 await Task.Delay(TimeSpan.FromMilliseconds(10), time, timeout.Token);

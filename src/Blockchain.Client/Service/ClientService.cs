@@ -29,6 +29,7 @@ internal sealed partial class ClientService(
 
     // The shortest time that the process reckons with is 250 ms.
     private static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan IdleTickEvery = TimeSpan.FromSeconds(1);
 
     private readonly TaskCompletionSource<string> _endpoint = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly HeldRequest _held = new(options.Value.Hold, inbox, bank, time);
@@ -42,6 +43,8 @@ internal sealed partial class ClientService(
     private ClientProcess _process = null!;
     private Wording _wording = Wording.Numbers;
     private ClientOutput.Sign? _unsigned;
+    private ITimer _ticks = null!;
+    private bool _isIdle;
 
     /// <inheritdoc/>
     public Broadcast<ClientEvent> Events { get; } = new(MostEvents);
@@ -72,7 +75,7 @@ internal sealed partial class ClientService(
                 BankAddress);
             _process = Create(endpoint);
             _wording = Wording.With(_process.Ledger);
-            await using ITimer ticks = StartTicks();
+            await using ITimer ticks = _ticks = StartTicks();
             await RunAsync(stoppingToken).ConfigureAwait(false);
         }
         finally
@@ -102,6 +105,7 @@ internal sealed partial class ClientService(
             Intents = folder.OpenIntents,
             MaxBatch = options.Value.MaxBatch,
             AlwaysReplies = options.Value.AlwaysReplies,
+            Follows = options.Value.Follow,
             DelayMs = (int)options.Value.Delays.Longest.TotalMilliseconds,
         };
         return new ClientProcess(state, _signatures);
@@ -150,6 +154,12 @@ internal sealed partial class ClientService(
         bank.Flush();
         peers.Flush(_process.NextInQueue);
         metrics.Look(_process);
+        if (_process.IsIdle != _isIdle)
+        {
+            // Waking up is most of what an idle follower costs.
+            _isIdle = _process.IsIdle;
+            _ticks.Change(_isIdle ? IdleTickEvery : TimeSpan.Zero, _isIdle ? IdleTickEvery : TickEvery);
+        }
     }
 
     private async ValueTask StepAsync(ClientInput input, CancellationToken stoppingToken)

@@ -98,6 +98,12 @@ public interface IClientSession
     {
     }
 
+    /// <summary>Makes a follower join the lock group, or stay in it, because it is about to pay.</summary>
+    internal ValueTask EnrollAsync(CancellationToken cancellationToken) => ValueTask.CompletedTask;
+
+    /// <summary>The bank's followers outside the view; none if it cannot be asked.</summary>
+    internal Task<MemberDto[]> FollowersAsync(CancellationToken cancellationToken) => Task.FromResult<MemberDto[]>([]);
+
     /// <summary>Brings the chain of a client that has not joined up to date, without adding a block.</summary>
     /// <returns>False if the client has to join instead, or is already doing so.</returns>
     Task<bool> TryCatchUpAsync(CancellationToken cancellationToken) => Task.FromResult(false);

@@ -40,11 +40,16 @@ internal static class ClientEndpoints
         routes.MapAccount();
     }
 
-    /// <summary>Accepts peer links. This goes before routing, which builds every endpoint on its first request: most
-    /// clients never serve anything else.</summary>
-    public static void UsePeerLinks(this IApplicationBuilder app, PeerLinks peers) => app.MapWhen(
-        context => context.Request.Path == ClientRoutes.Link || context.Request.Path == $"{ClientRoutes.Link}/",
-        link => link.Run(async context => await (await LinkAsync(context, peers)).ExecuteAsync(context)));
+    /// <summary>Accepts peer links and followers' checkpoints. This goes before routing, which builds every endpoint on
+    /// its first request: most clients never serve anything else.</summary>
+    public static void UsePeerLinks(this IApplicationBuilder app, PeerLinks peers, Inbox inbox) => app
+        .MapWhen(
+            context => context.Request.Path == ClientRoutes.Link || context.Request.Path == $"{ClientRoutes.Link}/",
+            link => link.Run(async context => await (await LinkAsync(context, peers)).ExecuteAsync(context)))
+        .MapWhen(
+            context => context.Request.Path == ClientRoutes.Head && HttpMethods.IsPost(context.Request.Method),
+            head => head.Run(async context =>
+                await (await CheckpointExchange.AnswerAsync(context.Request, inbox)).ExecuteAsync(context)));
 
     private static async Task<IResult> ChainAsync(
         HttpRequest request, ClientApplication app, long from = 0, int limit = DefaultLimit)

@@ -55,6 +55,7 @@ internal static class ClientEventJson
             ("members", view.Members.Select(member => member.Id)),
             ("cause", installed.Cause)),
         ClientEvent.Evicted evicted => Item("evicted", ("epoch", evicted.Epoch)),
+        ClientEvent.Following following => Item("following", ("epoch", following.Epoch)),
         ClientEvent.JoinRefused refused => Item("join-refused", ("reason", refused.Reason.ToString())),
         ClientEvent.BankUnreachable => Item("bank-unreachable"),
         ClientEvent.PeerFault fault => Item("peer-fault", ("peer", fault.Peer), ("explanation", fault.Explanation)),

@@ -4,16 +4,18 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Blockchain.Client.Web;
 
-/// <summary>A client can do its work while it is a member.</summary>
+/// <summary>A client can do its work while it is a member, or a follower that has caught up.</summary>
 internal sealed class MemberCheck(ClientApplication app) : IHealthCheck
 {
     /// <inheritdoc/>
     public async Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        ClientPhase phase = (await app.Queries.StatusAsync().ConfigureAwait(false)).Phase;
-        return phase == ClientPhase.Member
+        ClientStatus status = await app.Queries.StatusAsync().ConfigureAwait(false);
+        return status.IsReady
             ? HealthCheckResult.Healthy()
-            : HealthCheckResult.Unhealthy($"the client is not a member: {phase}");
+            : HealthCheckResult.Unhealthy(status.Phase == ClientPhase.Following
+                ? "the follower has not caught up with the bank"
+                : $"the client is not a member: {status.Phase}");
     }
 }

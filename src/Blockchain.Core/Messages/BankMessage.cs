@@ -24,7 +24,22 @@ public abstract record ToBank
     /// <summary>"I am alive": keeps the lease. Says too how far the client has settled and which view it has installed,
     /// so that the bank can tell it what it missed.</summary>
     /// <param name="Epoch">The view installed, 0 for none.</param>
-    public sealed record Heartbeat(int Epoch, long Settled) : ToBank;
+    public sealed record Heartbeat(int Epoch, long Settled) : ToBank
+    {
+        /// <summary>Whether the client has transfers to pay, and has not yet held the lock in its latest view. Only for
+        /// a bank that knows <see cref="Follow"/>.</summary>
+        public bool AwaitsTurn { get; init; }
+    }
+
+    /// <summary>The client wants the ledger but not the lock. It precedes the hello and every heartbeat for as long as
+    /// that is so.</summary>
+    /// <param name="IsTakingPart">Whether it still answers requests, so that removing it from the view can wait.
+    /// </param>
+    public sealed record Follow(bool IsTakingPart) : ToBank
+    {
+        /// <summary>The first <see cref="ProgramVersion.Protocol"/> that has followers.</summary>
+        public const int SinceProtocol = 4;
+    }
 
     /// <summary>"Apply this": rule 6, sent only inside the critical section.</summary>
     public sealed record Apply(SignedRequest Request) : ToBank;
@@ -93,6 +108,9 @@ public abstract record FromBank
     /// <summary>A frame that a peer sent through the bank.</summary>
     public sealed record Relayed(Frame Frame) : FromBank;
 
+    /// <summary>Another client, with which a follower can compare checkpoints.</summary>
+    public sealed record Contact(MemberInfo Peer) : FromBank;
+
     /// <summary>A question that the client's host answers without changing any protocol state.</summary>
     public abstract record Query(long Id) : FromBank
     {
@@ -134,6 +152,10 @@ public sealed record JoinRequest(
 
     /// <summary>The client's wall clock, if it gave one. A new client has no link to report it on.</summary>
     public long? UnixMs { get; init; }
+
+    /// <summary>Whether the client asks only to follow the ledger, which needs no view once it has an account.
+    /// </summary>
+    public bool Follows { get; init; }
 
     /// <summary>Whether it was made later than another of the same client.</summary>
     public bool IsLaterThan(long incarnation, long attempt) =>
@@ -190,4 +212,7 @@ public enum JoinRefusal
 
     /// <summary>The client is new, and the operator has closed admission.</summary>
     AdmissionClosed,
+
+    /// <summary>The client asks to follow, and the bank has <see cref="Limits.Followers"/> already.</summary>
+    TooManyFollowers,
 }

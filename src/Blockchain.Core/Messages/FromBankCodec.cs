@@ -15,6 +15,7 @@ internal static class FromBankCodec
     private const byte GetBlocksKind = 38;
     private const byte GetLockStateKind = 39;
     private const byte BookedReceiptKind = 40;
+    private const byte ContactKind = 41;
 
     public static void Write(CanonicalWriter writer, FromBank message)
     {
@@ -61,6 +62,11 @@ internal static class FromBankCodec
                 writer.U8(GetLockStateKind);
                 writer.U64(query.Id);
                 break;
+            case FromBank.Contact contact:
+                writer.U8(ContactKind);
+                writer.U32(contact.Peer.Id);
+                writer.Text(contact.Peer.Endpoint);
+                break;
             default:
                 throw new InvariantException($"{message.GetType().Name} has no number");
         }
@@ -86,6 +92,7 @@ internal static class FromBankCodec
             RelayedKind => new FromBank.Relayed(PeerCodec.Read(ref reader)),
             GetBlocksKind => new FromBank.GetBlocks(reader.U64(), reader.U64()),
             GetLockStateKind => new FromBank.GetLockState(reader.U64()),
+            ContactKind => new FromBank.Contact(new MemberInfo(reader.U32(), reader.Text(Limits.EndpointCharacters))),
             _ => throw new FormatFaultException($"{kind} is not a known kind of message from the bank"),
         };
     }

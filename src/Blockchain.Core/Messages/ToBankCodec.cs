@@ -14,6 +14,8 @@ internal static class ToBankCodec
     private const byte BlocksKind = 21;
     private const byte LockStateKind = 22;
     private const byte WallClockKind = 23;
+    private const byte FollowKind = 24;
+    private const byte WaitingHeartbeatKind = 25;
 
     private delegate T ReadItem<T>(ref CanonicalReader reader);
 
@@ -30,7 +32,7 @@ internal static class ToBankCodec
                 hello.Checkpoint?.Write(writer);
                 break;
             case ToBank.Heartbeat heartbeat:
-                writer.U8(HeartbeatKind);
+                writer.U8(heartbeat.AwaitsTurn ? WaitingHeartbeatKind : HeartbeatKind);
                 writer.U32(heartbeat.Epoch);
                 writer.U64(heartbeat.Settled);
                 break;
@@ -64,6 +66,10 @@ internal static class ToBankCodec
                 writer.U8(WallClockKind);
                 writer.U64(clock.UnixMs);
                 break;
+            case ToBank.Follow follow:
+                writer.U8(FollowKind);
+                MessageFields.WriteFlag(writer, follow.IsTakingPart);
+                break;
             default:
                 throw new InvariantException($"{message.GetType().Name} has no number");
         }
@@ -76,7 +82,9 @@ internal static class ToBankCodec
         {
             HelloKind => new ToBank.Hello(
                 reader.U64(), reader.Text(Limits.EndpointCharacters), reader.U64(), ReadCheckpoint(ref reader)),
-            HeartbeatKind => new ToBank.Heartbeat(reader.U32(), reader.U64()),
+            HeartbeatKind or WaitingHeartbeatKind =>
+                new ToBank.Heartbeat(reader.U32(), reader.U64()) { AwaitsTurn = kind == WaitingHeartbeatKind },
+            FollowKind => new ToBank.Follow(MessageFields.ReadFlag(ref reader)),
             ApplyKind => new ToBank.Apply(new SignedRequest(
                 reader.U32(),
                 MessageFields.ReadToken(ref reader),

@@ -7,6 +7,7 @@ internal sealed class BankMonitor
     private const int DefaultLeaseMs = 3_000;
     private const int HeartbeatsPerLease = 4;
     private const int MaxPeriodMs = 500;
+    private const int RelaxedPeriodMs = 5_000;
     private const int MinUnanswered = 2;
 
     // A gap between ticks may be a suspended laptop, and a timeout a real failure, so they count only up to this.
@@ -18,8 +19,21 @@ internal sealed class BankMonitor
     private long? _askedMs;
     private long? _tickMs;
     private long _nextMs;
+    private bool _mayTickSlowly;
 
     public bool IsUp { get; private set; }
+
+    /// <summary>Whether the client holds no lease, so that heartbeats and ticks can be slow.</summary>
+    public bool IsRelaxed
+    {
+        get;
+        set
+        {
+            field = value;
+            _mayTickSlowly |= value;
+            _nextMs = Math.Min(_nextMs, NowMs + PeriodMs);
+        }
+    }
 
     public bool IsHeartbeatDue => IsUp && NowMs >= _nextMs;
 
@@ -32,14 +46,14 @@ internal sealed class BankMonitor
 
     private long NowMs => _tickMs ?? 0;
 
-    private int PeriodMs => HeartbeatPeriodMs(_leaseMs);
+    private int PeriodMs => IsRelaxed ? RelaxedPeriodMs : HeartbeatPeriodMs(_leaseMs);
 
     public static int HeartbeatPeriodMs(int leaseMs) => Math.Clamp(leaseMs / HeartbeatsPerLease, 1, MaxPeriodMs);
 
     public void Tick(long nowMs)
     {
-        _delay.Observe(Math.Min(nowMs - (_tickMs ?? nowMs), MaxInferredMs), nowMs);
-        _tickMs = nowMs;
+        _delay.Observe(_mayTickSlowly ? 0 : Math.Min(nowMs - (_tickMs ?? nowMs), MaxInferredMs), nowMs);
+        (_tickMs, _mayTickSlowly) = (nowMs, IsRelaxed);
     }
 
     public void SetLease(int leaseMs)

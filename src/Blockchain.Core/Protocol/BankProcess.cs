@@ -24,6 +24,7 @@ public sealed class BankProcess
     private readonly BookingClock _clock;
     private readonly ClockWarnings _clockWarnings;
     private readonly ViewPublisher _views;
+    private readonly FollowerFeed _followers;
     private readonly Membership _membership;
     private readonly Reception _reception;
     private readonly Sequencer _sequencer;
@@ -44,14 +45,16 @@ public sealed class BankProcess
         _clock = new BookingClock(state.Ledger, _roster.IsConnected);
         _clockWarnings = new ClockWarnings(_clock, state.Ledger);
         BankLedger writer = new(state.Ledger, _log.Read, rules);
-        JoinRules joinRules = new(state.Ledger, writer, _roster, _joins, _gate);
         JoinCoalescer coalescer = new();
         _views = new ViewPublisher(_context, _roster, _log, coalescer);
+        _followers = new FollowerFeed(_context, _roster, _log, _views);
+        JoinRules joinRules = new(state.Ledger, writer, _roster, _joins, _gate, _followers);
         _membership = new Membership(
-            _context, _roster, _joins, joinRules, _gate, _log, writer, _clock, coalescer, _views);
+            _context, _roster, _joins, joinRules, _gate, _log, writer, _clock, coalescer, _views, _followers);
         _reception = new Reception(
-            _context, _roster, _joins, joinRules, _reconciliation, _log, _clock, coalescer, _views, _membership);
-        _sequencer = new Sequencer(_context, _gate, _log, writer, _clock, _membership);
+            _context, _roster, _joins, joinRules, _reconciliation, _log, _clock, coalescer, _views, _membership,
+            _followers);
+        _sequencer = new Sequencer(_context, _roster, _gate, _log, writer, _clock, _membership);
     }
 
     /// <summary>What the operator has decided.</summary>
@@ -108,6 +111,13 @@ public sealed class BankProcess
     /// <summary>Whether a client's link is up.</summary>
     public bool IsConnected(int client) => _roster.IsConnected(client);
 
+    /// <summary>The connected followers that are outside the view, with their addresses.</summary>
+    public IEnumerable<MemberInfo> Followers =>
+        _roster.Connected.Where(IsFollowing).Select(id => new MemberInfo(id, _roster[id].Endpoint));
+
+    /// <summary>Whether a client is connected as a follower outside the view.</summary>
+    public bool IsFollowing(int client) => _roster.IsFollowing(client);
+
     /// <summary>The accounts that a restored bank is waiting for: those that have not reported, and those that hold
     /// blocks that it has not recovered.</summary>
     public IReadOnlyList<int> Awaited => _gate.Awaited;
@@ -153,7 +163,7 @@ public sealed class BankProcess
                 _reception.OnConnected(connected.Client, connected.Version);
                 break;
             case BankInput.Disconnected disconnected:
-                _roster.Detector.Disconnected(disconnected.Client);
+                _reception.OnDisconnected(disconnected.Client);
                 break;
             case BankInput.Fetched fetched:
                 OpenGateIf(_reconciliation.OnFetched(fetched));
@@ -192,13 +202,14 @@ public sealed class BankProcess
 
         OpenGateIf(_reconciliation.RetryFetch());
         _log.SignIfDue();
+        _followers.Tick();
         Array.ForEach(_clockWarnings.TakeNew(nowMs), warning => _context.Tell(new BankEvent.ClockWarning(warning)));
     }
 
     private void OnReceived(BankInput.Received received)
     {
         int client = received.Client;
-        _roster.Detector.Heard(client);
+        _reception.OnHeard(client);
         switch (received.Message)
         {
             case ToBank.Apply apply:
@@ -209,6 +220,9 @@ public sealed class BankProcess
                 break;
             case ToBank.Hello hello:
                 _reception.OnHello(client, hello);
+                break;
+            case ToBank.Follow follow:
+                _reception.OnFollow(client, follow);
                 break;
             case ToBank.Relay relay:
                 _reception.OnRelay(client, relay.Frame);

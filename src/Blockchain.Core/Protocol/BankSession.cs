@@ -6,17 +6,34 @@ namespace Blockchain.Core.Protocol;
 /// </summary>
 internal sealed class BankSession(ClientContext context, BankMonitor monitor, Replica replica, Enrollment enrollment)
 {
+    private ProgramVersion _bank = ProgramVersion.Current;
+    private ToBank.Follow? _declared;
+
     public bool IsUp => monitor.IsUp;
 
-    public void OnConnected()
+    private bool BankHasFollowers => _bank.Protocol >= ToBank.Follow.SinceProtocol;
+
+    public void OnConnected(ProgramVersion bank)
     {
+        _bank = bank;
         monitor.Connected();
-        replica.CatchUp.Forget();
+        replica.OnBankConnected();
         enrollment.OnBankConnected();
+        DeclareRole();
         context.SendToBank(new ToBank.Hello(
             context.State.Incarnation, context.State.Endpoint, replica.Chain.SettledCount, replica.Checkpoint));
         SendHeartbeat();
         enrollment.Session?.AskBank();
+    }
+
+    /// <summary>Tells the bank at once when a follower no longer wants the lock.</summary>
+    public void TrackRole()
+    {
+        monitor.IsRelaxed = enrollment.Phase == ClientPhase.Following && BankHasFollowers;
+        if (IsUp && enrollment.Role != _declared)
+        {
+            DeclareRole();
+        }
     }
 
     public void OnDisconnected()
@@ -47,10 +64,23 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
     public void SendHeartbeat()
     {
         monitor.Sent();
-        context.SendToBank(new ToBank.Heartbeat(enrollment.View?.Epoch ?? 0, replica.Chain.SettledCount));
+        DeclareRole();
+        context.SendToBank(new ToBank.Heartbeat(enrollment.View?.Epoch ?? 0, replica.Chain.SettledCount)
+        {
+            AwaitsTurn = BankHasFollowers && enrollment.AwaitsTurn,
+        });
         if (enrollment.Phase == ClientPhase.Leaving)
         {
             context.SendToBank(new ToBank.Leave());
+        }
+    }
+
+    private void DeclareRole()
+    {
+        _declared = enrollment.Role;
+        if (_declared is { } role && (BankHasFollowers || role.IsTakingPart))
+        {
+            context.SendToBank(BankHasFollowers ? role : new ToBank.Leave());
         }
     }
 }

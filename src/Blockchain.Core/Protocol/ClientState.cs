@@ -34,6 +34,12 @@ public sealed record ClientState
     /// <summary>Whether to answer every REQUEST, even when a pending request makes the REPLY redundant.</summary>
     public bool AlwaysReplies { get; init; }
 
+    /// <summary>Whether the client is in the lock group only while it has something to pay.</summary>
+    public bool Follows { get; init; }
+
+    /// <summary>How long a follower stays in the lock group after its last transfer, in milliseconds.</summary>
+    public int LingerMs { get; init; } = 10_000;
+
     /// <summary>How long messages are held on their way here, in milliseconds. Waiting times grow by it.</summary>
     public int DelayMs { get; init; }
 }
@@ -55,4 +61,7 @@ public enum ClientPhase
 
     /// <summary>Stopped for good by contradicting evidence, or because the bank will never let it join.</summary>
     Stopped,
+
+    /// <summary>A follower with nothing to pay: keeps the chain, and takes no part in mutual exclusion.</summary>
+    Following,
 }

@@ -59,7 +59,7 @@ internal sealed class CommitLog(BankContext context, Roster roster)
         }
 
         FromBank.Durable durable = DurableAt(index);
-        foreach (int client in roster.Connected)
+        foreach (int client in roster.Active)
         {
             // Only clients that have paid wait for this. To the others it can go with the next message.
             context.Emit(new BankOutput.Send(client, durable, CanWait: _payers.Count > 0 && !_payers.Contains(client)));
@@ -86,7 +86,7 @@ internal sealed class CommitLog(BankContext context, Roster roster)
     public void OnSigned(Checkpoint checkpoint)
     {
         (_isSigning, Checkpoint) = (false, checkpoint);
-        foreach (int client in roster.Connected)
+        foreach (int client in roster.Active)
         {
             context.Send(client, new FromBank.Signed(checkpoint));
         }

@@ -4,7 +4,8 @@ using Blockchain.Core.Messages;
 namespace Blockchain.Core.Protocol;
 
 /// <summary>Takes a client into and out of the lock group (rules 9 to 11). It joins, installs each view with a new
-/// <see cref="LockSession"/>, and leaves.</summary>
+/// <see cref="LockSession"/>, and leaves. A follower is in the group only while it has something to pay, and for a
+/// short time after, because every join costs a view (rule 18).</summary>
 internal sealed class Enrollment(
     ClientContext context, LamportClock clock, IntentBook intents, Replica replica, BankMonitor bank)
 {
@@ -17,6 +18,7 @@ internal sealed class Enrollment(
     private bool _saidUnreachable;
     private long _joins;
     private long _nextJoinMs;
+    private long _lingerUntilMs = long.MinValue;
 
     public ClientPhase Phase { get => replica.IsAlarmed ? ClientPhase.Stopped : field; private set; }
 
@@ -35,8 +37,29 @@ internal sealed class Enrollment(
     /// <summary>Peers with a direct connection. Connections outlive views.</summary>
     public HashSet<int> ConnectedPeers { get; } = [];
 
+    /// <summary>What a follower that does not want the lock tells the bank; null for every other client.</summary>
+    public ToBank.Follow? Role =>
+        WantsLock || context.IsQuitting ? null : new(IsTakingPart: Phase is ClientPhase.Member or ClientPhase.Installing);
+
+    /// <summary>Whether it has transfers to pay and has not held the lock in its latest view.</summary>
+    public bool AwaitsTurn => intents.Count > 0 && Session is not { HasHadTurn: true };
+
+    private bool WantsLock => !context.State.Follows || intents.Count > 0 || context.NowMs < _lingerUntilMs;
+
     /// <summary>Without rule 11, a restarted client waits for the view that its earlier incarnation was in.</summary>
-    private bool StaysInView => !context.Rules.HasFlag(ProtocolRules.Rejoin) && context.Id > 0 && View is null;
+    private bool StaysInView => !context.Rules.HasFlag(ProtocolRules.Rejoin) && context.Id > 0 && View is null
+        && !context.State.Follows;
+
+    /// <summary>Keeps a follower in the lock group for a while, or takes it there.</summary>
+    public void Enroll()
+    {
+        _lingerUntilMs = context.NowMs + context.State.LingerMs;
+        if (Phase == ClientPhase.Following)
+        {
+            JoinAgain();
+            TryJoin();
+        }
+    }
 
     public void TryJoin()
     {
@@ -71,6 +94,12 @@ internal sealed class Enrollment(
 
         context.Id = answer.Id;
         bank.SetLease(answer.LeaseMs);
+        if (!IsIn(answer.View) && !WantsLock)
+        {
+            Follow(answer.View);
+            return;
+        }
+
         if (!IsIn(answer.View))
         {
             // The account is open. Its number lets this client open a link, which it needs to become a member.
@@ -111,6 +140,12 @@ internal sealed class Enrollment(
 
     public void OnView(ViewInfo view, string cause)
     {
+        if (Phase == ClientPhase.Following)
+        {
+            OnViewFromOutside(view);
+            return;
+        }
+
         // Rule 11: a view from before this incarnation's join is ignored.
         if (view.Epoch < _joinedEpoch || view.Epoch < Latest?.Epoch)
         {
@@ -173,16 +208,24 @@ internal sealed class Enrollment(
         }
     }
 
-    public void OnQuit() => Phase = Phase == ClientPhase.Joining ? ClientPhase.Leaving : Phase;
+    public void OnQuit() => Phase = Phase is ClientPhase.Joining or ClientPhase.Following ? ClientPhase.Leaving : Phase;
 
     public void OnBankConnected() => _saidUnreachable = false;
 
-    public void OnBankDisconnected() => _viewBeforeLink = Latest;
+    public void OnBankDisconnected()
+    {
+        _viewBeforeLink = Latest;
+        if (Phase == ClientPhase.Following)
+        {
+            // The bank may have cut the link on purpose. The answer to a join says why.
+            JoinAgain();
+        }
+    }
 
     /// <summary>Rule 14: a bank that has lost this account asks those who join for its missing blocks.</summary>
     public void OnForgotten()
     {
-        if (Phase is ClientPhase.Member or ClientPhase.Installing)
+        if (Phase is ClientPhase.Member or ClientPhase.Installing or ClientPhase.Following)
         {
             JoinAgain();
         }
@@ -213,8 +256,31 @@ internal sealed class Enrollment(
     {
         _isJoinInFlight = true;
         ClientState state = context.State;
-        context.Emit(new ClientOutput.Join(new JoinRequest(
-            state.Name, state.PublicKey, state.Incarnation, ++_joins, state.Endpoint, replica.Checkpoint)));
+        JoinRequest request = new(
+            state.Name, state.PublicKey, state.Incarnation, ++_joins, state.Endpoint, replica.Checkpoint);
+        context.Emit(new ClientOutput.Join(request with { Follows = !WantsLock }));
+    }
+
+    private void Follow(ViewInfo view)
+    {
+        (Phase, View, _joinedEpoch) = (ClientPhase.Following, view, int.MaxValue);
+        replica.CatchUp.Learn(view.Index, view.Hash);
+        context.Tell(new ClientEvent.Following(view.Epoch));
+    }
+
+    private void OnViewFromOutside(ViewInfo view)
+    {
+        if (view.Epoch < View!.Epoch)
+        {
+            return;
+        }
+
+        View = view;
+        if (IsIn(view))
+        {
+            // A late join or another incarnation has put this account into the view, where the members wait for it.
+            JoinAgain();
+        }
     }
 
     private void OnNewView(ViewInfo view, string cause)
@@ -233,9 +299,16 @@ internal sealed class Enrollment(
 
     private void OnEvicted(ViewInfo view)
     {
-        View = view;
+        (View, _lingerUntilMs) = (view, long.MinValue);
         JoinAgain();
-        context.Tell(new ClientEvent.Evicted(view.Epoch));
+        if (WantsLock || IsIn(view) || context.IsQuitting)
+        {
+            context.Tell(new ClientEvent.Evicted(view.Epoch));
+        }
+        else
+        {
+            Follow(view);
+        }
     }
 
     private void JoinAgain()

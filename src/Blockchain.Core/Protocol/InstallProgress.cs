@@ -22,7 +22,7 @@ internal sealed class InstallProgress
     /// <param name="view">The view that the client should have installed; null if it is not a member.</param>
     public void Observe(ToBank.Heartbeat heartbeat, ViewInfo? view, long nowMs, int leaseMs, long graceMs)
     {
-        IsUnchanged = heartbeat == _last;
+        IsUnchanged = (heartbeat.Epoch, heartbeat.Settled) == (_last.Epoch, _last.Settled);
         _last = heartbeat;
         _mustSettle = IsStalled ? _mustSettle : 0;
         _behindSinceMs = IsUnchanged && heartbeat.Epoch < view?.Epoch ? _behindSinceMs ?? nowMs : null;

@@ -4,7 +4,8 @@ using Blockchain.Core.Messages;
 namespace Blockchain.Core.Protocol;
 
 /// <summary>Decides who may join. It changes nothing.</summary>
-internal sealed class JoinRules(LedgerState ledger, BankLedger writer, Roster roster, JoinQueue joins, WriteGate gate)
+internal sealed class JoinRules(
+    LedgerState ledger, BankLedger writer, Roster roster, JoinQueue joins, WriteGate gate, FollowerFeed followers)
 {
     /// <summary>A member that cannot replay the ledger would never install a view, and so block all others.</summary>
     public bool CanReplay(ProgramVersion version) =>
@@ -29,7 +30,7 @@ internal sealed class JoinRules(LedgerState ledger, BankLedger writer, Roster ro
             : (account is null ? ledger.HasKey(request.PublicKey) : isKeyRetiring) ? JoinRefusal.InvalidKey
             : gate.Phase == BankPhase.Alarmed ? JoinRefusal.Forked
             : account is null && IsNameRequested(request) ? JoinRefusal.NameTaken
-            : (isDeferred ? null : Forbid(request)) ?? CheckFreshness(request, account) ?? CheckRoom(account);
+            : (isDeferred ? null : Forbid(request)) ?? CheckFreshness(request, account) ?? CheckRoom(request, account);
     }
 
     /// <summary>Why the ledger or the operator rules a join out; null if neither does.</summary>
@@ -40,6 +41,11 @@ internal sealed class JoinRules(LedgerState ledger, BankLedger writer, Roster ro
         _ when ledger.HasName(request.Name) => JoinRefusal.NameTaken,
         _ => gate.Policy.IsAdmissionOpen ? null : JoinRefusal.AdmissionClosed,
     };
+
+    /// <summary>Whether a connected client may go on following.</summary>
+    public bool MayFollow(int client) => ledger.Find(client) is { } account
+        && !gate.Policy.Suspended.Contains(account.Name)
+        && roster.VersionOf(client) is { } version && CanReplay(version);
 
     private bool IsNameRequested(JoinRequest request) => joins.Waiting.Any(other =>
         other.Request.PublicKey != request.PublicKey
@@ -64,8 +70,15 @@ internal sealed class JoinRules(LedgerState ledger, BankLedger writer, Roster ro
         return request.IsLaterThan(presence.Asked.Incarnation, presence.Asked.Attempt) ? null : JoinRefusal.Repeated;
     }
 
-    private JoinRefusal? CheckRoom(Account? account)
+    private JoinRefusal? CheckRoom(JoinRequest request, Account? account)
     {
+        if (request.Follows)
+        {
+            return !followers.HasRoomFor(account?.Id ?? 0) ? JoinRefusal.TooManyFollowers
+                : joins.Waiting.Count >= Limits.WaitingJoins ? JoinRefusal.Full
+                : null;
+        }
+
         bool isFull = ledger.Members.Count + joins.Waiting.Count >= Limits.Members
             && !(account is not null && ledger.IsMember(account.Id));
         return isFull || joins.Waiting.Count >= Limits.WaitingJoins ? JoinRefusal.Full : null;

@@ -26,6 +26,9 @@ internal sealed class LockSession(
     /// <summary>This member's open request, if it has one.</summary>
     public OwnRequest? Own { get; private set; }
 
+    /// <summary>Whether this member has held and released the lock in this view.</summary>
+    public bool HasHadTurn { get; private set; }
+
     private long Clock => mutex.Clock.Time;
 
     /// <summary>Rule 1: to request the lock, timestamp a request, queue it, and send it to every other member. It
@@ -74,7 +77,7 @@ internal sealed class LockSession(
     /// <param name="applied">What the bank recorded; null for nothing.</param>
     private void Release(OwnRequest own, Applied? applied)
     {
-        Own = null;
+        (Own, HasHadTurn) = (null, true);
         mutex.Release();
         links.Broadcast(Clock, new PeerMessage.Release(own.Token, applied), context.NowMs);
         context.Tell(new ClientEvent.Left(own.Token));

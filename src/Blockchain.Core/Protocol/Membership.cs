@@ -9,15 +9,34 @@ namespace Blockchain.Core.Protocol;
 /// </summary>
 internal sealed class Membership(
     BankContext context, Roster roster, JoinQueue joins, JoinRules rules, WriteGate gate, CommitLog log,
-    BankLedger writer, BookingClock clock, JoinCoalescer coalescer, ViewPublisher views)
+    BankLedger writer, BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, FollowerFeed followers)
 {
+    private const long RetireAfterMs = 1_000;
+
     private readonly HashSet<int> _leavers = [];
     private readonly List<NewKey> _newKeys = [];
     private OperatorBlock? _order;
-    private bool _isUrgent;
+    private Urgency _urgency;
+    private long _lastViewMs;
 
     // Why the next view is wanted; null if none is.
     private string? _cause;
+
+    /// <summary>Every view voids the requests in flight, so a change waits as long as it can.</summary>
+    private enum Urgency
+    {
+        /// <summary>A follower has finished paying, and still answers requests.</summary>
+        Retirement,
+
+        /// <summary>A follower wants an account or the lock.</summary>
+        FollowerJoin,
+
+        /// <summary>Another client wants to join. It blocks nobody meanwhile.</summary>
+        Join,
+
+        /// <summary>The lock is blocked, or the operator is waiting.</summary>
+        Immediate,
+    }
 
     private LedgerState Ledger => context.Ledger;
 
@@ -75,13 +94,12 @@ internal sealed class Membership(
         }
     }
 
-    public void Remove(int client, string cause)
-    {
-        if (Ledger.IsMember(client) && _leavers.Add(client))
-        {
-            WantView($"{Wording.With(Ledger).Client(client)} {cause}");
-        }
-    }
+    public void Remove(int client, string cause) => Remove(client, cause, Urgency.Immediate);
+
+    /// <summary>Takes a follower out of the view.</summary>
+    /// <param name="isTakingPart">Whether it still answers requests.</param>
+    public void Retire(int client, bool isTakingPart) =>
+        Remove(client, "is following", isTakingPart ? Urgency.Retirement : Urgency.Immediate);
 
     /// <summary>Asks for a view if a waiting join can be admitted now.</summary>
     public void TryAdmit(BankInput.Join? join)
@@ -94,9 +112,10 @@ internal sealed class Membership(
         Account? account = Ledger.FindOwner(join.Request.PublicKey);
         bool isMember = account is not null && Ledger.IsMember(account.Id);
         string what = account is null ? "opened an account" : isMember ? "started again" : "joined";
-
-        // A member that has restarted blocks the others until the next view. A newcomer blocks nobody.
-        WantView($"{join.Request.Name} {what}", isUrgent: isMember);
+        bool isFollower = join.Request.Follows || (account is not null && followers.Contains(account.Id));
+        WantView(
+            $"{join.Request.Name} {what}",
+            isMember ? Urgency.Immediate : isFollower ? Urgency.FollowerJoin : Urgency.Join);
     }
 
     public void RotateKey(NewKey key, ISignatureScheme signatures)
@@ -124,9 +143,7 @@ internal sealed class Membership(
 
     public void ChangeViewIfDue()
     {
-        if (_cause is not { } cause || gate.Phase != BankPhase.Serving || !log.IsViewDurable
-            || !(_isUrgent || coalescer.TryAdmit(
-                Ledger.Members.Count, joins.Waiting.Count, context.NowMs, roster.Detector.GraceMs)))
+        if (_cause is not { } cause || gate.Phase != BankPhase.Serving || !log.IsViewDurable || !IsDue())
         {
             return;
         }
@@ -154,6 +171,41 @@ internal sealed class Membership(
         Append([.. members], opened, admitted, cause);
     }
 
+    /// <summary>Rule 18: followers come and go only when every member that was waiting has had its turn.</summary>
+    private bool IsDue()
+    {
+        bool areFollowers = _urgency <= Urgency.FollowerJoin;
+        if (areFollowers && Ledger.Members.Any(member => roster[member].AwaitsTurn))
+        {
+            return false;
+        }
+
+        return _urgency switch
+        {
+            Urgency.Immediate => true,
+            Urgency.Retirement => context.NowMs - _lastViewMs >= RetireAfterMs,
+            _ => coalescer.TryAdmit(
+                Ledger.Members.Count, joins.Waiting.Count, areFollowers, context.NowMs, roster.Detector.GraceMs),
+        };
+    }
+
+    private void Remove(int client, string cause, Urgency urgency)
+    {
+        if (!Ledger.IsMember(client))
+        {
+            return;
+        }
+
+        if (_leavers.Add(client))
+        {
+            WantView($"{Wording.With(Ledger).Client(client)} {cause}", urgency);
+        }
+        else if (urgency > _urgency)
+        {
+            _urgency = urgency;
+        }
+    }
+
     private bool CanReplay(int member) => roster.VersionOf(member) is not { } version || rules.CanReplay(version);
 
     private void RemoveSuspended()
@@ -164,9 +216,9 @@ internal sealed class Membership(
         }
     }
 
-    private void WantView(string cause, bool isUrgent = true)
+    private void WantView(string cause, Urgency urgency = Urgency.Immediate)
     {
-        _isUrgent |= isUrgent;
+        _urgency = urgency > _urgency ? urgency : _urgency;
         string causes = _cause is null ? cause : $"{_cause}; {cause}";
         _cause = causes.Length <= Limits.CauseCharacters ? causes : _cause ?? string.Empty;
     }
@@ -188,7 +240,7 @@ internal sealed class Membership(
         long unixMs = clock.ForView(isAttended: opened.Count > 0 || roster.Connected.Any());
         (IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes) =
             writer.ChangeView(members, [.. _newKeys], opened, context.State.BankKey, unixMs, _order);
-        (_cause, _isUrgent, _order) = (null, false, null);
+        (_cause, _urgency, _order, _lastViewMs) = (null, default, null, context.NowMs);
         _leavers.Clear();
         _newKeys.Clear();
         log.Persist(from, blocks, hashes);

@@ -23,5 +23,12 @@ internal sealed class Presence
     /// <summary>Whether its link came up while the account had no other, and has not said hello yet.</summary>
     public bool IsSoleNewLink { get; set; }
 
+    /// <summary>Whether it has said on its current link that it only follows, and has not asked for the lock since.
+    /// </summary>
+    public bool IsIdle { get; set; }
+
+    /// <summary>Whether its last heartbeat said that it awaits a turn, and it has not had one since.</summary>
+    public bool AwaitsTurn { get; set; }
+
     public InstallProgress Progress { get; } = new();
 }

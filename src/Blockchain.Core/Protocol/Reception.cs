@@ -6,7 +6,7 @@ namespace Blockchain.Core.Protocol;
 /// <summary>The bank's side of each client's session: its link, hello, join and heartbeats.</summary>
 internal sealed class Reception(
     BankContext context, Roster roster, JoinQueue joins, JoinRules rules, Reconciliation reconciliation, CommitLog log,
-    BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, Membership membership)
+    BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, Membership membership, FollowerFeed followers)
 {
     private LedgerState Ledger => context.Ledger;
 
@@ -21,6 +21,7 @@ internal sealed class Reception(
             membership.Remove(client, "needs an upgrade");
         }
 
+        followers.Remove(client);
         presence.IsSoleNewLink = !roster.IsConnected(client);
         presence.Progress.Restart();
         roster.Detector.Connected(client);
@@ -29,11 +30,54 @@ internal sealed class Reception(
         membership.TryAdmit(joins.Find(client));
     }
 
+    public void OnDisconnected(int client)
+    {
+        roster.Detector.Disconnected(client);
+        followers.Remove(client);
+    }
+
+    /// <summary>Any message shows that its client is alive.</summary>
+    public void OnHeard(int client)
+    {
+        followers.Heard(client);
+        if (roster.IsFollowing(client))
+        {
+            // Its slow heartbeats are no sign of overload.
+            roster.Detector.Renew(client);
+        }
+        else
+        {
+            roster.Detector.Heard(client);
+        }
+    }
+
+    public void OnFollow(int client, ToBank.Follow follow)
+    {
+        membership.Retire(client, follow.IsTakingPart);
+        bool isAccepted = rules.MayFollow(client) && followers.TryAdd(client);
+        if (follow.IsTakingPart)
+        {
+            return;
+        }
+
+        roster[client].IsIdle = true;
+        coalescer.Arrived(client);
+        if (isAccepted)
+        {
+            followers.SendContact(client);
+        }
+        else
+        {
+            // The follower then joins again, and that refusal tells it why.
+            context.Emit(new BankOutput.Disconnect(client));
+        }
+    }
+
     public void OnHello(int client, ToBank.Hello hello)
     {
         Presence presence = roster[client];
         Account? account = Ledger.Find(client);
-        Gate.Reported(client);
+        Gate.Reported(client, isFollower: presence.IsIdle);
         if (presence.IsSoleNewLink && hello.Incarnation < presence.Incarnation)
         {
             // Incarnations follow the wall clock, so a client restored from its key can have a lower one than an
@@ -83,6 +127,7 @@ internal sealed class Reception(
 
     public void OnHeartbeat(int client, ToBank.Heartbeat heartbeat)
     {
+        roster[client].AwaitsTurn = heartbeat.AwaitsTurn;
         if (heartbeat.Epoch < views.View?.Epoch)
         {
             views.Send(client);
@@ -135,6 +180,13 @@ internal sealed class Reception(
         presence.AskedMs = joins.Find(client) is null ? context.NowMs : presence.AskedMs;
         roster.Detector.Renew(client);
         coalescer.Arrived(client);
+        if (join.Request.Follows && !Ledger.IsMember(client))
+        {
+            AdmitFollower(join, client);
+            return true;
+        }
+
+        presence.IsIdle = false;
         Gate.Joining(join.Request);
         if (join.Request.Incarnation != presence.JoinedIncarnation || views.Current is not { } view
             || !Ledger.IsMember(client))
@@ -145,6 +197,21 @@ internal sealed class Reception(
         // The first answer was lost: this incarnation is already in the view.
         views.Answer(join, client, view);
         return true;
+    }
+
+    private void AdmitFollower(BankInput.Join join, int client)
+    {
+        JoinRequest request = join.Request;
+        joins.Refuse(request.PublicKey, JoinRefusal.Repeated);
+        reconciliation.Compare(client, request.PublicKey, request.Endpoint, settled: null, request.Checkpoint);
+        if (Gate.Phase == BankPhase.Alarmed)
+        {
+            context.Emit(new BankOutput.RefuseJoin(join.Call, JoinRefusal.Forked));
+        }
+        else
+        {
+            views.AnswerFollower(join, client);
+        }
     }
 
     private void CheckProgress(int client, ToBank.Heartbeat heartbeat)

@@ -18,6 +18,7 @@ internal sealed class Replica(
     private Checkpoint? _checkpointEarly;
     private long _checkpointStored = context.State.Checkpoint?.Index ?? -1;
     private long _nextCheckpointMs;
+    private long? _firstHead;
 
     public LedgerChain Chain { get; } = new(context.Ledger, signatures);
 
@@ -28,6 +29,12 @@ internal sealed class Replica(
 
     /// <summary>Whether it has found a contradiction. The client then stops for good.</summary>
     public bool IsAlarmed { get; private set; }
+
+    /// <summary>Whether it has every block that was durable when the current link to the bank came up.</summary>
+    public bool HasCaughtUp => Chain.SettledCount > _firstHead;
+
+    /// <summary>Whether it knows of a durable block that it has not settled.</summary>
+    public bool IsBehind => CatchUp.Durable.Index >= Chain.SettledCount;
 
     private LedgerState Ledger => context.Ledger;
 
@@ -46,8 +53,16 @@ internal sealed class Replica(
         }
     }
 
+    /// <summary>Forgets what an earlier link reported: the bank may have been restored from a backup since.</summary>
+    public void OnBankConnected()
+    {
+        CatchUp.Forget();
+        _firstHead = null;
+    }
+
     public void OnDurable(long index, Hash hash)
     {
+        _firstHead ??= index;
         CatchUp.Learn(index, hash);
         if (Verify(index, hash, Checkpoint, "the bank's ledger differs from what it had on disk before"))
         {

@@ -10,10 +10,20 @@ internal sealed class Roster(BankContext context)
     /// <summary>The clients that have a link.</summary>
     public IEnumerable<int> Connected => _clients.Keys.Where(IsConnected);
 
+    /// <summary>The connected clients that hear of every commit and view at once.</summary>
+    public IEnumerable<int> Active => _clients
+        .Where(each => !IsFollowing(each.Key, each.Value) && IsConnected(each.Key)).Select(each => each.Key);
+
     public Presence this[int client] =>
         _clients.TryGetValue(client, out Presence? presence) ? presence : _clients[client] = new Presence();
 
     public bool IsConnected(int client) => Detector.IsConnected(client);
 
     public ProgramVersion? VersionOf(int client) => _clients.GetValueOrDefault(client)?.Version;
+
+    /// <summary>Whether a client is connected as a follower outside the view.</summary>
+    public bool IsFollowing(int client) =>
+        _clients.TryGetValue(client, out Presence? presence) && IsFollowing(client, presence) && IsConnected(client);
+
+    private bool IsFollowing(int client, Presence presence) => presence.IsIdle && !context.Ledger.IsMember(client);
 }

@@ -6,7 +6,8 @@ namespace Blockchain.Core.Protocol;
 
 /// <summary>Appends members' requests (rule 7) and the operator's orders to the ledger.</summary>
 internal sealed class Sequencer(
-    BankContext context, WriteGate gate, CommitLog log, BankLedger writer, BookingClock clock, Membership membership)
+    BankContext context, Roster roster, WriteGate gate, CommitLog log, BankLedger writer, BookingClock clock,
+    Membership membership)
 {
     /// <summary>Whether the bank is serving and its last view is durable.</summary>
     public bool IsComplete => gate.Phase == BankPhase.Serving && log.IsViewDurable;
@@ -30,6 +31,7 @@ internal sealed class Sequencer(
         switch (writer.Apply(client, request, signatureHolds))
         {
             case ApplyResult.Applied applied:
+                roster[client].AwaitsTurn = false;
                 log.Persist(applied.FirstIndex, applied.Blocks, applied.Hashes);
                 context.Send(client, new FromBank.Receipt(
                     request.Token, request.Token, applied.FirstIndex, applied.Outcomes, applied.Hashes[^1])

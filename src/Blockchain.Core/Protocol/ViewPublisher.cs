@@ -47,7 +47,7 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
                 continue;
             }
 
-            if (!Ledger.IsMember(id))
+            if (!Ledger.IsMember(id) && !join.Request.Follows)
             {
                 coalescer.Expect(id, context.NowMs);
             }
@@ -56,6 +56,19 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
         }
 
         _admitted.Clear();
+    }
+
+    /// <summary>Answers a follower with the ledger's last view, as soon as that is durable.</summary>
+    public void AnswerFollower(BankInput.Join join, int id)
+    {
+        if (log.IsViewDurable)
+        {
+            Answer(join, id, Describe());
+        }
+        else
+        {
+            _admitted.Add(join);
+        }
     }
 
     public void OnAddressChanged(int client)
@@ -83,7 +96,7 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
     private void Announce()
     {
         View = Describe();
-        foreach (int client in roster.Connected)
+        foreach (int client in roster.Active)
         {
             Send(client);
         }

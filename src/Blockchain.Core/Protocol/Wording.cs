@@ -57,6 +57,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         ClientEvent.Refused refused => $"request {refused.Token} is refused by the bank: {Of(refused.Reason)}",
         ClientEvent.Installed installed => Of(installed.View, installed.Cause),
         ClientEvent.Evicted evicted => $"view {evicted.Epoch} is without this client",
+        ClientEvent.Following => "following the ledger; this client joins the lock group when it pays",
         ClientEvent.JoinRefused refused => $"the bank refused the join: {Of(refused.Reason)}",
         ClientEvent.BankUnreachable => "the bank cannot be reached; still trying. Accepted transfers are kept.",
         ClientEvent.Reordered { Rehashed: [var next, ..] } late =>
@@ -145,6 +146,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         JoinRefusal.InvalidName => $"{ClientName.Rule}.",
         JoinRefusal.InvalidKey => "the public key is not a valid P-256 point, or has been rotated out.",
         JoinRefusal.Full => $"there are {Limits.Members} members already. Try again when one has left.",
+        JoinRefusal.TooManyFollowers =>
+            $"the bank already has {Limits.Followers} followers, which is the limit. Try again when one has stopped.",
         JoinRefusal.Superseded =>
             "a newer instance of this client has joined. Stop one of them, and check whether a copy of its folder is "
                 + "in use.",

@@ -15,7 +15,10 @@ internal sealed class WriteGate(
 {
     private readonly HashSet<int> _expected = [];
     private readonly HashSet<int> _reported = [];
+    private readonly HashSet<int> _followers = [];
     private long _nowMs;
+    private long _startedMs;
+    private long _followersMs;
     private long _deadlineMs;
     private long _reconnectedMs;
     private bool _isStarted;
@@ -53,7 +56,12 @@ internal sealed class WriteGate(
     private LedgerState Ledger => start.Ledger;
 
     // A hello is demand too: a client that does not know it was evicted joins only when it sees the next view.
-    private bool HasDemand => Ledger.Members.Count + joins.Count + _reported.Count > 0 || _isWriteWanted;
+    // A follower needs no view, so its hello counts only if there is a restore to finish.
+    private bool HasDemand => Ledger.Members.Count + joins.Count + _reported.Count > _followers.Count || _isWriteWanted
+        || _followers.Any(follower => Policy.AwaitsAllAccounts || recovery.Surplus(follower) > 0);
+
+    // No view names the followers, so the bank cannot know when all have reported.
+    private bool AreFollowersArriving => _nowMs < _followersMs && (start.MayBeBackup || Ledger.Members.Count == 0);
 
     /// <summary>Whether enough clients have reported to accept blocks that no checkpoint covers, and then to write.
     /// </summary>
@@ -72,7 +80,7 @@ internal sealed class WriteGate(
             bool isEnough = _expected.IsSubsetOf(_reported)
                 ? hadTime || _reported.Count > 0
                 : hadTime && !start.MayBeBackup && _expected.Overlaps(_reported);
-            return HasDemand && (isEnough || _nowMs >= _deadlineMs);
+            return HasDemand && !AreFollowersArriving && (isEnough || _nowMs >= _deadlineMs);
         }
     }
 
@@ -85,7 +93,7 @@ internal sealed class WriteGate(
     /// blocks may name more members, so it is called again after them.</summary>
     public void Start()
     {
-        _isStarted = true;
+        (_isStarted, _startedMs) = (true, _nowMs);
         Phase = Ledger.Count == 0 ? BankPhase.Serving : BankPhase.Gathering;
         _deadlineMs = Ledger.Members.Count + _expected.Count > 0 ? _nowMs + start.LeaseMs : long.MaxValue;
         _reconnectedMs = _nowMs + FailureDetector.ReconnectMs;
@@ -111,10 +119,24 @@ internal sealed class WriteGate(
         }
     }
 
-    public void Reported(int account) => _reported.Add(account);
+    public void Reported(int account, bool isFollower = false)
+    {
+        Forget(account);
+        _reported.Add(account);
+        if (isFollower)
+        {
+            _followers.Add(account);
+            long latestMs = _startedMs + Math.Max(start.LeaseMs, FailureDetector.ReconnectMs);
+            _followersMs = Math.Min(_nowMs + FailureDetector.ReconnectMs, latestMs);
+        }
+    }
 
     /// <summary>Discards a report that was made with a key that the account no longer has.</summary>
-    public void Forget(int account) => _reported.Remove(account);
+    public void Forget(int account)
+    {
+        _reported.Remove(account);
+        _followers.Remove(account);
+    }
 
     /// <summary>A valid order or key rotation is waiting, so an idle bank stops waiting for a first client.</summary>
     public void WantWrite() => _isWriteWanted = true;

@@ -130,7 +130,11 @@ public sealed record ClockAnswer(
 
 /// <summary>The other members.</summary>
 /// <param name="Command">"peers".</param>
-public sealed record PeersAnswer(string Command, PeerLine[] Peers);
+public sealed record PeersAnswer(string Command, PeerLine[] Peers)
+{
+    /// <summary>The other clients that follow from outside the view; none if the bank cannot be asked.</summary>
+    public PeerLine[] Followers { get; init; } = [];
+}
 
 /// <summary>One member of <see cref="PeersAnswer"/>.</summary>
 /// <param name="Endpoint">Where it listens.</param>

@@ -67,7 +67,11 @@ public sealed record MemberDto(int Id, string Endpoint);
 /// <param name="Hash">Hash of its block.</param>
 /// <param name="Clock">Clock of its block.</param>
 /// <param name="Members">Ascending by id.</param>
-public sealed record ViewDto(int Epoch, long Index, string Hash, long Clock, MemberDto[] Members);
+public sealed record ViewDto(int Epoch, long Index, string Hash, long Clock, MemberDto[] Members)
+{
+    /// <summary>The connected followers outside the view, ascending by id. Only <c>GET /members</c> has them.</summary>
+    public MemberDto[]? Followers { get; init; }
+}
 
 /// <summary>The bank's word that its ledger reaches a block.</summary>
 /// <param name="Index">Index of the block.</param>
@@ -232,5 +236,5 @@ public sealed record QueueEntryDto(long Clock, int Client, int Transfers, int He
 
 /// <summary>A client's logical clock and where it stands.</summary>
 /// <param name="Client">Its number; 0 before the first join.</param>
-/// <param name="Phase">Joining, Installing, Member, Leaving or Stopped.</param>
+/// <param name="Phase">Joining, Installing, Member, Following, Leaving or Stopped.</param>
 public sealed record ClockDto(int Client, long Clock, string Phase);

@@ -114,7 +114,11 @@ public sealed record BankStatusDto(
 /// <param name="WaitingFor">The members that its transfer is waiting for.</param>
 public sealed record AccountStatusDto(
     int Id, string Name, bool Member, bool Connected, bool Suspended, string? Version, long UnrecoveredBlocks,
-    string[] WaitingFor, string CreditLimit, bool Closed);
+    string[] WaitingFor, string CreditLimit, bool Closed)
+{
+    /// <summary>Whether its client is connected as a follower outside the view.</summary>
+    public bool Follower { get; init; }
+}
 
 /// <summary>The result of a command on one account.</summary>
 /// <param name="Changed">False if the account was already in the requested state.</param>

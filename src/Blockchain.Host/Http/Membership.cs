@@ -30,6 +30,9 @@ public sealed record JoinBody(
     /// <summary>The client's wall clock, in milliseconds since 1970; absent before 0.5.0.</summary>
     public long? UnixMs { get; init; }
 
+    /// <summary>Whether the client asks only to follow. A bank before 0.5.0 makes it a member instead.</summary>
+    public bool? Follows { get; init; }
+
     /// <summary>Signs a request and the version that it declares.</summary>
     public static JoinBody Signed(Hash ledger, JoinRequest request, Func<Hash, Signature> sign)
     {
@@ -39,6 +42,7 @@ public sealed record JoinBody(
         {
             Version = version,
             UnixMs = request.UnixMs,
+            Follows = request.Follows ? true : null,
             VersionSignature = sign(JoinProof.VersionDigest(join, version)).ToString(),
         };
     }
@@ -69,6 +73,7 @@ public sealed record JoinBody(
         {
             Version = VersionText.Read(Version),
             UnixMs = UnixMs is { } time ? Math.Max(0, time) : null,
+            Follows = Follows == true,
         };
     }
 }

@@ -59,6 +59,7 @@ public static class ProblemTypes
         JoinRefusal.InvalidName => "invalid-name",
         JoinRefusal.InvalidKey => "invalid-key",
         JoinRefusal.Full => "full",
+        JoinRefusal.TooManyFollowers => "too-many-followers",
         JoinRefusal.Superseded => "superseded",
         JoinRefusal.Repeated => "repeated",
         JoinRefusal.Recovering => "recovering",

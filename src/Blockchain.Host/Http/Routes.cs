@@ -48,6 +48,9 @@ public static class BankRoutes
 /// <summary>Where a client listens for what.</summary>
 public static class ClientRoutes
 {
+    /// <summary>POST, between clients: exchanges checkpoints as HEAD frames.</summary>
+    public const string Head = "/link/head";
+
     /// <summary>GET: blocks of the own chain; as <see cref="BankRoutes.Ledger"/>.</summary>
     public const string Chain = "/chain";
 

@@ -19,6 +19,7 @@ internal sealed class ClassBank
     private readonly List<Block> _blocks = [];
     private readonly List<Action<ClientInput>> _calls = [];
     private readonly Dictionary<int, Action<FromBank>> _links = [];
+    private readonly HashSet<int> _retiring = [];
     private readonly Machine _machine;
     private int[] _members = [];
     private long _clockMs;
@@ -77,6 +78,11 @@ internal sealed class ClassBank
 
     private void Step(BankInput input)
     {
+        if (input is BankInput.Received { Message: ToBank.Follow { IsTakingPart: true }, Client: var follower })
+        {
+            _retiring.Add(follower);
+        }
+
         foreach (BankOutput output in Process.Step(input))
         {
             switch (output)
@@ -100,7 +106,7 @@ internal sealed class ClassBank
                     _calls[(int)refusal.Call](new ClientInput.JoinFailed(refusal.Reason));
                     break;
                 case BankOutput.Tell { Event: BankEvent.ViewMade }:
-                    Evictions += _members.Count(member => !Process.Ledger.IsMember(member));
+                    Evictions += _members.Count(member => !Process.Ledger.IsMember(member) && !_retiring.Remove(member));
                     _members = [.. Process.Ledger.Members];
                     break;
             }

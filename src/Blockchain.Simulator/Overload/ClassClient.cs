@@ -9,7 +9,7 @@ namespace Blockchain.Simulator.Overload;
 /// <summary>Hosts a <see cref="ClientProcess"/> on a shared machine, where every message and handshake takes
 /// processor time.</summary>
 internal sealed class ClassClient(
-    string name, Machine machine, ClassBank bank, IReadOnlyDictionary<string, ClassClient> directory)
+    string name, Machine machine, ClassBank bank, IReadOnlyDictionary<string, ClassClient> directory, bool follows)
 {
     private const int TickMs = 100;
     private const int RedialMs = 100;
@@ -30,6 +30,7 @@ internal sealed class ClassClient(
             Incarnation = 1,
             Endpoint = name,
             Ledger = new LedgerState(),
+            Follows = follows,
         },
         SimulatedSignatures.Instance);
 

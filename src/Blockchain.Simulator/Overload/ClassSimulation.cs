@@ -1,5 +1,4 @@
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Protocol;
 using Blockchain.Simulator.Worlds;
 
 namespace Blockchain.Simulator.Overload;
@@ -18,7 +17,15 @@ public static class ClassSimulation
 
     /// <summary>Runs the scenario, deterministically for a seed.</summary>
     /// <param name="slowdown">Multiplies the processor time of all work.</param>
-    public static ClassOutcome Run(ulong seed, int clients, int cores, int slowdown = 1)
+    public static ClassOutcome Run(ulong seed, int clients, int cores, int slowdown = 1) =>
+        Run(seed, clients, cores, slowdown, follows: false, payers: clients, atOnce: clients);
+
+    /// <summary>Runs the scenario with followers, of which some pay, a few at a time.</summary>
+    public static ClassOutcome RunFollowers(ulong seed, int clients, int cores, int slowdown, int payers, int atOnce) =>
+        Run(seed, clients, cores, slowdown, follows: true, payers, atOnce);
+
+    private static ClassOutcome Run(
+        ulong seed, int clients, int cores, int slowdown, bool follows, int payers, int atOnce)
     {
         Prng random = new(seed);
         Machine machine = new(cores, slowdown);
@@ -27,18 +34,24 @@ public static class ClassSimulation
         for (int i = 1; i <= clients; i++)
         {
             string name = FormattableString.Invariant($"client-{i}");
-            directory[name] = new ClassClient(name, machine, bank, directory);
+            directory[name] = new ClassClient(name, machine, bank, directory, follows);
             directory[name].Start(random.Between(Costs.Startup / 2, Costs.Startup));
         }
 
         ClassClient[] all = [.. directory.Values];
-        long joinMs = RunUntilAll(client => client.Process.Phase == ClientPhase.Member && Agrees(client));
-        for (int i = 0; i < clients; i++)
+        long joinMs = RunUntilAll(client => client.Process.IsReady && Agrees(client));
+        long payMs = 0;
+        foreach (ClassClient[] group in all.Take(payers).Chunk(atOnce))
         {
-            all[i].Pay(new TransferId((UInt128)(i + 1)), (all[i].Process.Id % clients) + 1);
+            foreach (ClassClient payer in group)
+            {
+                payer.Pay(new TransferId((UInt128)payer.Process.Id), (payer.Process.Id % clients) + 1);
+            }
+
+            payMs += RunUntilAll(client => client.HasPaid || !group.Contains(client));
         }
 
-        long payMs = RunUntilAll(client => client.HasPaid && Agrees(client));
+        payMs += RunUntilAll(Agrees);
         return new ClassOutcome(
             all.Count(client => client.HasPaid), all.Count(Agrees), bank.Process.Ledger.Epoch, bank.Evictions, joinMs,
             payMs);

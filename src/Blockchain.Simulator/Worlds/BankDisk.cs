@@ -76,6 +76,14 @@ internal sealed class BankDisk
         Safe = count;
     }
 
+    /// <summary>Another database with the same blocks.</summary>
+    public BankDisk Copy()
+    {
+        BankDisk copy = new();
+        copy.Commit(_blocks, flushLies: false);
+        return copy;
+    }
+
     /// <summary>A bank takes the database; those before it have lost it.</summary>
     public int Take() => ++Term;
 

@@ -170,6 +170,29 @@ internal sealed class ClientLinks(World world, SimulatedClient host)
             () => host.StepIn(life, new ClientInput.FetchFailed()));
     }
 
+    /// <summary>Exchanges checkpoints with another client.</summary>
+    public void Compare(MemberInfo peer, Checkpoint own)
+    {
+        int life = host.Life;
+        SimulatedClient? other = world.FindEndpoint(peer.Endpoint);
+        world.Network.Call(
+            host.Place,
+            other?.Place ?? 0,
+            answer =>
+            {
+                if (other is not { Process: { } process, Paused: false })
+                {
+                    return false;
+                }
+
+                ClientInput.PeerCheckpoint theirs = new(peer.Id, process.Checkpoint);
+                other.Step(new ClientInput.PeerCheckpoint(host.Id, own));
+                answer(() => host.StepIn(life, theirs));
+                return true;
+            },
+            () => host.StepIn(life, new ClientInput.PeerCheckpoint(peer.Id, null)));
+    }
+
     /// <summary>Answers a peer that wants blocks; null when nobody is there.</summary>
     public IReadOnlyList<Block>? Read(long from)
     {

@@ -77,8 +77,11 @@ public enum Fault
     /// closed accounts.</summary>
     Books = 1 << 21,
 
+    /// <summary>Some or all clients are followers, and the bank may show one of them a fork.</summary>
+    Follow = 1 << 22,
+
     /// <summary>Everything above.</summary>
-    All = (1 << 22) - 1,
+    All = (1 << 23) - 1,
 }
 
 /// <summary>Names of faults, as the command line takes them.</summary>

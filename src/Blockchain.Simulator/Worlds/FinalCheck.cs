@@ -31,7 +31,7 @@ internal static class FinalCheck
         if (Obstacle(world) is { } obstacle)
         {
             SimulatedClient? outsider = world.Clients.FirstOrDefault(
-                client => client is { Liar: null, Id: > 0 } && client.Process?.Phase != ClientPhase.Member);
+                client => client is { Liar: null, Id: > 0 } && client.Process?.Phase != RestingPhase(client));
             throw new ViolationException("progress", $"{obstacle}, long after the last fault")
             {
                 Code = outsider is null ? "progress" : "not-member",
@@ -66,9 +66,9 @@ internal static class FinalCheck
 
     private static string? Obstacle(SimulatedClient host, BankProcess bank)
     {
-        if (host.Process is not { } client || client.Phase != ClientPhase.Member)
+        if (host.Process is not { } client || client.Phase != RestingPhase(host))
         {
-            return $"is not a member but {host.Process?.Phase}";
+            return $"is not {(host.Follows ? "following" : "a member")} but {host.Process?.Phase}";
         }
 
         if (client.Pending.Count > 0 || client.Queue.Count > 0)
@@ -85,6 +85,9 @@ internal static class FinalCheck
         return client.Chain.Provisional.Count > 0
             ? $"has {client.Chain.Provisional.Count} blocks that never settle" : null;
     }
+
+    private static ClientPhase RestingPhase(SimulatedClient client) =>
+        client.Follows ? ClientPhase.Following : ClientPhase.Member;
 
     private static void CheckTransfers(World world)
     {

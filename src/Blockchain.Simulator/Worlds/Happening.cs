@@ -175,6 +175,15 @@ public enum Happening
 
     /// <summary>Forks after a loss that could not be recovered, which ended in an alarm.</summary>
     DetectedFork,
+
+    /// <summary>Times a follower left the lock group after paying.</summary>
+    Retirement,
+
+    /// <summary>Losses of blocks that only idle followers could make good.</summary>
+    RestoreFromFollower,
+
+    /// <summary>Forks that the bank showed only to a follower, which ended in an alarm.</summary>
+    FollowerFork,
 }
 
 /// <summary>Counts of what happened.</summary>

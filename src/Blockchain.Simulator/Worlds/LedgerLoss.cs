@@ -13,6 +13,8 @@ internal sealed class LedgerLoss
     private LedgerLoss(World world, IEnumerable<SimulatedClient> holders)
     {
         _holders = [.. holders];
+        IsHeldOnlyByFollowers = _holders.Length > 0 && _holders.All(
+            holder => holder.Follows && !world.Bank.Disk.MembersAt(world.Bank.Disk.Count).Contains(holder.Id));
 
         // A bank whose clock is far behind takes the blocks after the last checkpoint for misdated ones.
         MayFork = _holders.Length == 0 || world.Bank.WallClockErrorMs < -FaultInjector.DayMs;
@@ -20,6 +22,9 @@ internal sealed class LedgerLoss
 
     /// <summary>Whether the bank was told that its ledger is a backup.</summary>
     public bool IsExplicit { get; private init; }
+
+    /// <summary>Whether recovery depends on a follower outside the last view.</summary>
+    public bool IsHeldOnlyByFollowers { get; }
 
     /// <summary>Whether the conditions for recovery have not been met.</summary>
     public bool MayFork { get; private set; }
@@ -53,7 +58,10 @@ internal sealed class LedgerLoss
             block => block is OperatorBlock { Order: OperatorOrder.Close close } && close.Account == client.Id))];
         bool isCovered = open.Any(one => one.Id <= accounts
             && (last < kept || (one.Disk.Checkpoint is { Index: var at } && at >= last && at < one.Disk.Blocks)));
-        return new LedgerLoss(world, open.Where(client => isCovered && client.Disk.Blocks == disk.Count))
+
+        // A Byzantine client can hold the restore up until the operator gives up on it.
+        bool isAssured = isCovered && world.Liar is null;
+        return new LedgerLoss(world, open.Where(client => isAssured && client.Disk.Blocks == disk.Count))
         {
             IsExplicit = true,
         };

@@ -55,9 +55,10 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     public SimulatedBank FaceOf(int client) => _deceived.Contains(client) ? _face! : this;
 
     /// <summary>From now on the bank can lie. Until it does, both of its processes hear the same.</summary>
-    public void GrowFace()
+    /// <param name="start">The ledger that the second process starts with; null for an empty one.</param>
+    public void GrowFace(BankDisk? start = null)
     {
-        _face = new SimulatedBank(world, new BankDisk(), this);
+        _face = new SimulatedBank(world, start ?? new BankDisk(), this);
         _face.Start();
     }
 
@@ -260,6 +261,9 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
 
     /// <summary>The operator gives an order, or with null only moves the ledger to format 3.</summary>
     public void Book(OperatorOrder? order) => Step(new BankInput.Book(order));
+
+    /// <summary>The operator finalizes a period, which adds a view.</summary>
+    public void RecordTime() => Step(new BankInput.RecordTime());
 
     private bool SignatureHolds(int client, SignedRequest request)
     {

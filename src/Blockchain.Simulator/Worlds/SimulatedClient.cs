@@ -43,6 +43,9 @@ internal sealed class SimulatedClient
     /// <summary>Its key.</summary>
     public PublicKey Key { get; set; }
 
+    /// <summary>Whether it runs as a follower.</summary>
+    public bool Follows => _world.Followers.Follows(Place);
+
     /// <summary>Whether it accepts connections.</summary>
     public bool IsDialable => !_world.Plan.Chosen.HasFlag(Fault.Firewall) || Place % 3 == 0;
 
@@ -120,6 +123,8 @@ internal sealed class SimulatedClient
             MaxBatch = _world.MaxBatch,
             AlwaysReplies = _world.Options.Script?.AlwaysReplies ?? (_world.HasMixedReplies && Place % 2 == 1),
             DelayMs = _world.DelayMs,
+            Follows = Follows,
+            LingerMs = _world.Followers.LingerMs,
         };
         Process = new ClientProcess(state, SimulatedSignatures.Instance, _world.Options.Rules);
         _store.Reset();
@@ -335,6 +340,9 @@ internal sealed class SimulatedClient
                 break;
             case ClientOutput.Fetch fetch:
                 _links.Fetch(fetch.Source, fetch.From);
+                break;
+            case ClientOutput.CompareCheckpoints compare:
+                _links.Compare(compare.Peer, compare.Own);
                 break;
             case ClientOutput.Tell tell:
                 _world.Users.Told(this, tell.Event);

@@ -67,9 +67,11 @@ internal sealed class Users(World world)
     {
         foreach (int member in _members)
         {
-            if (view.Members.All(one => one.Id != member) && world.FindClient(member) is { Leaving: false })
+            if (view.Members.All(one => one.Id != member) && world.FindClient(member) is { Leaving: false } gone)
             {
-                world.Coverage.Count(Happening.Eviction);
+                world.Coverage.Count(gone.Follows && gone.Process?.Pending.Count == 0
+                    ? Happening.Retirement
+                    : Happening.Eviction);
             }
         }
 
@@ -120,7 +122,7 @@ internal sealed class Users(World world)
             return;
         }
 
-        if (world.Random.PerMille(150))
+        if (world.Random.PerMille(150) || world.Followers.OnlyReads(client.Place))
         {
             ReadBalance(client);
             return;

@@ -28,6 +28,7 @@ internal sealed class World
         HasMixedReplies = seed % 4 == 0;
         Random = new Prng(seed);
         Plan = new FaultPlan(Random, options.Allowed);
+        Followers = new FollowerPlan(seed, Plan);
         Deposit = new Money(Random.PerMille(50) ? 0 : Random.Pick([100L, 1_000L, 100_000L]));
         LeaseMs = Random.Pick([1_000, 1_500, 1_500, 3_000, 10_000]);
         MaxBatch = Random.Pick([1, 3, Limits.RequestTransfers, Limits.RequestTransfers]);
@@ -55,6 +56,9 @@ internal sealed class World
 
     /// <summary>What goes wrong.</summary>
     public FaultPlan Plan { get; }
+
+    /// <summary>Who follows.</summary>
+    public FollowerPlan Followers { get; }
 
     /// <summary>What a new account starts with.</summary>
     public Money Deposit { get; }
@@ -153,6 +157,11 @@ internal sealed class World
         Heal();
         Settle();
         FinalCheck.Run(this);
+        if (Followers.EndsWithFork && Checks.Fork is null && FollowerFork.TryBegin(this))
+        {
+            RunUntil(Schedule.Now + FollowerFork.DetectionMs, () => Checks.Fork!.IsDetected);
+            FollowerFork.Check(this);
+        }
     }
 
     /// <summary>One more client, that has never run.</summary>

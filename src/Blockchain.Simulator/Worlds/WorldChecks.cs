@@ -58,6 +58,9 @@ internal sealed class WorldChecks(World world)
     /// <summary>The bank's ledger is about to be replaced by a backup.</summary>
     public void BankFallsBack(LedgerLoss loss) => Loss = Loss is { MayFork: true } ? Loss : loss;
 
+    /// <summary>The bank is about to fork on purpose.</summary>
+    public void ExpectFork() => Fork = new ForkCheck(world);
+
     /// <summary>The bank's disk has more.</summary>
     public void BankCommitted(BankDisk disk)
     {
@@ -76,7 +79,11 @@ internal sealed class WorldChecks(World world)
         }
 
         _durable.CheckConservation();
-        Loss = disk.Count < _agreed.Count ? Loss : null;
+        if (Loss is not null && disk.Count >= _agreed.Count)
+        {
+            world.Coverage.Count(Happening.RestoreFromFollower, Loss.IsHeldOnlyByFollowers && Fork is null ? 1 : 0);
+            Loss = null;
+        }
     }
 
     /// <summary>The bank is about to make a step. An order that the ledger refuses gives it no reason to write.

@@ -95,6 +95,29 @@ public sealed class RollingUpgradeTests
         (await network.Bank.GetAccountAsync(old.Id, default)).Balance.Should().Be("25.00");
     }
 
+    [CommitFact(Commit)]
+    public async Task A_follower_pays_an_old_member_at_an_old_bank_and_at_a_new_one()
+    {
+        await using FaultNetwork network = new(ProcessFaults.Seed, TimeSpan.FromSeconds(3));
+        network.Executable = await OldProgram.Value;
+        await network.StartAsync(clients: 1);
+        network.Executable = ProcessRunner.Executable;
+
+        await PayAsync();
+        await network.KillBankAsync();
+        await network.StartBankAsync();
+        await PayAsync();
+
+        (await network.Bank.GetAccountAsync(2, default)).Balance.Should().Be("8.00");
+
+        async Task PayAsync()
+        {
+            RunResult result = await network.RunAsync(
+                "client", "--follow", "--name", "dave", "--bank", network.BankText, "-c", "peers; transfer 1 1");
+            result.ExitCode.Should().Be(0, result.ToString());
+        }
+    }
+
     private static async Task<RunResult> RunOldAsync(TempFolder data, params string[] arguments)
     {
         await using ProcessRunner old =

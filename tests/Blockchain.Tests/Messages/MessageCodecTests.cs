@@ -13,7 +13,8 @@ public sealed class MessageCodecTests
     [
         "request", "reply", "release", "release without rows", "head", "ack", "hello", "hello with checkpoint",
         "heartbeat", "apply", "relay", "leave", "view", "receipt", "refused", "durable", "signed",
-        "relayed", "blocks", "lock state", "get blocks", "get lock state", "wall clock",
+        "relayed", "blocks", "lock state", "get blocks", "get lock state", "wall clock", "follow",
+        "waiting heartbeat", "contact",
     ];
 
     public static TheoryData<string> Kinds => new(AllKinds);
@@ -121,7 +122,7 @@ public sealed class MessageCodecTests
         "request" or "reply" or "release" or "release without rows" or "head" or "ack" =>
             MessageCodec.Encode(MessageCodec.DecodeFrame(bytes)),
         "hello" or "hello with checkpoint" or "heartbeat" or "apply" or "relay" or "leave"
-            or "blocks" or "lock state" or "wall clock" =>
+            or "blocks" or "lock state" or "wall clock" or "follow" or "waiting heartbeat" =>
             MessageCodec.Encode(MessageCodec.DecodeToBank(bytes)),
         _ => MessageCodec.Encode(MessageCodec.DecodeFromBank(bytes)),
     };
@@ -141,6 +142,9 @@ public sealed class MessageCodecTests
         "get blocks" => MessageCodec.Encode(new FromBank.GetBlocks(random.NextInt64(), random.NextInt64())),
         "get lock state" => MessageCodec.Encode(new FromBank.GetLockState(random.NextInt64())),
         "wall clock" => MessageCodec.Encode(new ToBank.WallClock(random.NextInt64())),
+        "follow" => MessageCodec.Encode(new ToBank.Follow(random.Next(2) == 0)),
+        "waiting heartbeat" => MessageCodec.Encode(new ToBank.Heartbeat(random.Next(), 7) { AwaitsTurn = true }),
+        "contact" => MessageCodec.Encode(new FromBank.Contact(new MemberInfo(random.Next(), Text(random)))),
         "leave" => MessageCodec.Encode(new ToBank.Leave()),
         "view" => MessageCodec.Encode(new FromBank.NewView(new ViewInfo(
             random.Next(),

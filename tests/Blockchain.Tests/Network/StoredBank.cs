@@ -24,14 +24,16 @@ internal sealed class StoredBank
     /// <param name="isEmpty">Whether the last view has no members.</param>
     /// <param name="closed">An account that is closed; 0 for none.</param>
     /// <param name="paidMs">If given, the ledger has format 2 and ends with a transfer at this time.</param>
+    /// <param name="others">Further accounts, named c3, c4 and so on.</param>
     public void Start(
-        bool isEmpty = false, bool isCopy = true, bool isRestore = false, int closed = 0, long? paidMs = null)
+        bool isEmpty = false, bool isCopy = true, bool isRestore = false, int closed = 0, long? paidMs = null,
+        int others = 0)
     {
         LedgerState ledger = new();
         BankLedger rules = new(ledger, _ => null!) { UnixMs = StoredMs };
         rules.ChangeView([], [], [], Key, StoredMs);
-        NewAccount[] accounts =
-            [.. "alice bob".Split().Select(name => new NewAccount(name, TestSignatures.KeyOf(name), default))];
+        string[] names = ["alice", "bob", .. Enumerable.Range(3, others).Select(id => $"c{id}")];
+        NewAccount[] accounts = [.. names.Select(name => new NewAccount(name, TestSignatures.KeyOf(name), default))];
         rules.ChangeView([], [], accounts, Key, StoredMs);
         if (paidMs is null)
         {
@@ -79,6 +81,13 @@ internal sealed class StoredBank
     {
         Step(new BankInput.Connected(client));
         Step(new BankInput.Received(client, new ToBank.Hello(1, "", Process.Ledger.Count + extraBlocks, checkpoint)));
+    }
+
+    public void Follow(int client, int extraBlocks = 0)
+    {
+        Step(new BankInput.Connected(client));
+        Step(new BankInput.Received(client, new ToBank.Follow(IsTakingPart: false)));
+        Step(new BankInput.Received(client, new ToBank.Hello(1, "", Process.Ledger.Count + extraBlocks, null)));
     }
 
     /// <summary>The bank's signature on a hash that this ledger does not have.</summary>

@@ -1,0 +1,61 @@
+using Blockchain.Core;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Simulator.Worlds;
+
+/// <summary>An epilogue in which the bank continues the ledger in two ways, and shows the second only to an idle
+/// follower. Comparing checkpoints must expose it.</summary>
+internal static class FollowerFork
+{
+    /// <summary>Two rounds of comparing an unchanged checkpoint.</summary>
+    public const int DetectionMs = 130_000;
+
+    /// <returns>False if no follower can dial another client. Nothing can expose such a fork.</returns>
+    public static bool TryBegin(World world)
+    {
+        SimulatedClient[] running = [.. world.Clients.Where(client => client.Process is not null)];
+        SimulatedClient? victim = Array.Find(running, client => client.Process!.Phase == ClientPhase.Following
+            && running.Any(other => other != client && other.IsDialable));
+        if (victim?.Process!.Ledger.Accounts.FirstOrDefault(account => !account.IsClosed) is not { } payee)
+        {
+            return false;
+        }
+
+        world.Checks.ExpectFork();
+        world.Bank.WallClockErrorMs = 0;
+        world.Bank.GrowFace(world.Bank.Disk.Copy());
+        world.Bank.LieTo(victim.Id);
+
+        // Both processes learn every address. A bank that withholds them can isolate any client.
+        Array.ForEach(running, client => client.Links.Break(Limits.Bank, 50));
+        OperatorOrder.Deposit secret = new(payee.Id, new Money(1), new TransferId(UInt128.MaxValue), "", "");
+        Extend();
+        return true;
+
+        // First the follower alone is shown a deposit, and then the ledger goes on without it.
+        void Extend() => world.Schedule.After(2_000, () =>
+        {
+            if (victim.Process.Ledger.TryFind(secret.Id, out long at, out _) && victim.Process.Checkpoint?.Index >= at)
+            {
+                world.Bank.RecordTime();
+            }
+            else
+            {
+                world.Bank.FaceOf(victim.Id).Book(secret);
+            }
+
+            Extend();
+        });
+    }
+
+    public static void Check(World world)
+    {
+        if (!world.Checks.Fork!.IsDetected)
+        {
+            throw new ViolationException("detection", "the bank showed a follower a fork, and there was no alarm");
+        }
+
+        world.Coverage.Count(Happening.FollowerFork);
+    }
+}
