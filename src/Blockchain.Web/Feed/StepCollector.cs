@@ -22,6 +22,9 @@ internal sealed class StepCollector(
     /// <summary>The balances of at most so many members are shown.</summary>
     private const int MostBalances = 16;
 
+    /// <summary>So many idle followers get a line in the diagram. The others are only counted.</summary>
+    private const int MostFollowers = 8;
+
     private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(500);
 
     private readonly Stroboscope _stroboscope = new(log.Add);
@@ -29,6 +32,7 @@ internal sealed class StepCollector(
     private readonly ConcurrentDictionary<int, TaskCompletionSource> _subscribed = [];
     private readonly Dictionary<int, PublicKey> _keys = [];
     private int[] _balancesOf = [];
+    private int[] _followers = [];
     private int _epoch;
 
     /// <summary>When the bank last ordered something whose balances are not yet told; 0 for never.</summary>
@@ -37,7 +41,7 @@ internal sealed class StepCollector(
     /// <summary>The bank, with the credentials in use.</summary>
     public ReadAccess Bank { get; private set; } = bank;
 
-    /// <summary>Where the members of the last view listen that the bank told, by number.</summary>
+    /// <summary>Where the members of the last view and the first followers listen, by number.</summary>
     public IReadOnlyDictionary<int, ReadAccess> Members { get; private set; } = new Dictionary<int, ReadAccess>();
 
     private double NowMs => (time.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalMilliseconds;
@@ -92,6 +96,9 @@ internal sealed class StepCollector(
         try
         {
             ViewDto view = await api.GetMembersAsync(cancel);
+            TellFollowers([.. view.Followers?.Select(follower => follower.Id) ?? []]);
+            MemberDto[] shown = [.. view.Members, .. view.Followers?.Take(MostFollowers) ?? []];
+            view = view with { Members = [.. shown.DistinctBy(client => client.Id)] };
             await LearnKeysAsync(api, view, cancel);
             Members = view.Members
                 .Select(member => (member.Id, At: Bank.ToMember(member.Endpoint, _keys.GetValueOrDefault(member.Id))))
@@ -104,6 +111,16 @@ internal sealed class StepCollector(
         {
             // The bank is gone or only begins. Its members go on, and so does the picture of them.
             return !ReadAccess.IsRefusal(fault);
+        }
+    }
+
+    private void TellFollowers(int[] followers)
+    {
+        // Repeated after transfers, because those push older lines out of the log.
+        if (!followers.SequenceEqual(_followers) || (followers.Length > 0 && Volatile.Read(ref _ordered) > 0))
+        {
+            _followers = followers;
+            log.Add(EventJson.Write(("event", "followers"), ("t", NowMs), ("accounts", followers)));
         }
     }
 

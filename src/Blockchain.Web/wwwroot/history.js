@@ -46,6 +46,8 @@ export class History {
     blocks = [];
     /** Balances by account, as the bank told them: { t, of }. */
     balances = [];
+    /** The followers outside the lock group, whenever they change: { t, accounts }. */
+    followers = [];
     /** What was left out of a ledger that is too busy to show: { t, to, turns, shown }. */
     cuts = [];
     /** What somebody saw or found out: { t, p, text }. */
@@ -135,6 +137,12 @@ export class History {
     /** What an account held at a moment, as text; undefined when nobody has said. */
     balanceOf(p, t) {
         return this.balances[countUntil(this.balances, t) - 1]?.of[p];
+    }
+
+    /** The bank is polled for them, so one that the view already has is left out. */
+    followersAt(t) {
+        const members = this.viewAt(t)?.members ?? [];
+        return this.followers[countUntil(this.followers, t) - 1]?.accounts.filter(p => !members.includes(p)) ?? [];
     }
 
     /** Who believes to be inside, the latest first. */

@@ -84,9 +84,11 @@ function tell(run, t) {
 }
 
 function tellMembers(run, t) {
-    const here = run.clients.filter(one => !run.gapOf(one.p, t)).length;
+    const followers = run.followersAt(t);
+    const here = run.clients.filter(one => !run.gapOf(one.p, t) && !followers.includes(one.p)).length;
+    const clients = followers.length ? `${count(here, "member")}, ${count(followers.length, "follower")}` : count(here, "client");
     const isGone = run.gapOf(0, t) !== undefined;
-    tellStatus(`${count(here, "client")}, bank ${isGone ? "down" : "up"}`, isGone ? "bad" : "good");
+    tellStatus(`${clients}, bank ${isGone ? "down" : "up"}`, isGone ? "bad" : "good");
 }
 
 function drawBlock(run, turn) {

@@ -42,7 +42,7 @@ export class Run extends History {
     /** Forgets everything: the steps come again from the beginning. */
     clear() {
         this.processes.clear();
-        for (const items of [this.turns, this.messages, this.views, this.blocks, this.balances, this.cuts, this.notes, this.times]) {
+        for (const items of [this.turns, this.messages, this.views, this.blocks, this.balances, this.followers, this.cuts, this.notes, this.times]) {
             items.length = 0;
         }
         this.#turnsByKey.clear();
@@ -87,6 +87,9 @@ export class Run extends History {
                 return this.#clocks.hear(line) && this.#setClocks();
             case "balances":
                 return insert(this.balances, { t, of: Object.fromEntries(line.accounts.map((p, i) => [p, line.balances[i]])) });
+            case "followers":
+                this.#mark(t);
+                return insert(this.followers, { t, accounts: line.accounts });
             case "note":
                 this.#mark(t);
                 return insert(this.notes, { t, p: line.p, text: line.text });
@@ -370,6 +373,7 @@ export class Run extends History {
         this.cuts = this.cuts.filter(isKept);
         this.views = this.views.filter(isKeptOrLast);
         this.balances = this.balances.filter(isKeptOrLast);
+        this.followers = this.followers.filter(isKeptOrLast);
         this.#turnsByKey = new Map(this.turns.map(turn => [turn.key, turn]));
         for (const [key, message] of this.#messagesByKey) {
             if (!isKept(message)) {

@@ -185,7 +185,7 @@ export function state(run, p, t) {
         return { kind: "in", text: what ? `holds the lock, pays ${what}` : "holds the lock" };
     }
     if (!run.waitingAt(t).some(turn => turn.p === p)) {
-        return { kind: "idle", text: "" };
+        return { kind: "idle", text: run.followersAt(t).includes(p) ? "follower, outside the lock group" : "" };
     }
     if (run.isLab) {
         return { kind: "wait", text: "waiting" };

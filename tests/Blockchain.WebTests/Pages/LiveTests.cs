@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Blockchain.Host.Http;
 using Blockchain.Tests;
 using Blockchain.Web;
 using Blockchain.WebTests.Support;
@@ -60,6 +61,21 @@ public sealed class LiveTests(Chromium browser)
 
         (await tab.Page.EvaluateAsync<bool>("window.isSamePage")).Should().BeTrue("the page was never loaded anew");
         tab.Complaints.Should().BeEmpty();
+    }
+
+    [BrowserFact]
+    public async Task Followers_are_counted_and_labeled_apart_from_members()
+    {
+        await using FakeBank bank = await FakeBank.StartAsync();
+        bank.Followers = [new MemberDto(2, ""), new MemberDto(3, "")];
+        await using Site site = await Site.StartAsync(new UiOptions { Bank = bank.Address });
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/"));
+
+        Tell(bank);
+        bank.Tell($$"""{"event":"hello","t":{{DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()}},"p":2,"c":4}""");
+
+        await tab.Page.GetByText("1 member, 2 followers, bank up").WaitForAsync();
+        (await tab.Page.Locator("li[data-process='2']").InnerTextAsync()).Should().Contain("follower");
     }
 
     [BrowserFact]

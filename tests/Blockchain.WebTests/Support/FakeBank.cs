@@ -25,6 +25,8 @@ internal sealed class FakeBank : IAsyncDisposable
     /// <summary>How many blocks at the end of the ledger are not served yet.</summary>
     public int WithheldBlocks { get; set; }
 
+    public MemberDto[]? Followers { get; set; }
+
     /// <param name="port">0 for a free one.</param>
     public static async Task<FakeBank> StartAsync(int port = 0)
     {
@@ -45,7 +47,7 @@ internal sealed class FakeBank : IAsyncDisposable
     private void Map(WebApplication app)
     {
         app.MapGet("/members", () => TypedResults.Ok(new ViewDto(
-            2, 4, new string('0', 64), 5, [new MemberDto(1, "http://127.0.0.1:1")])));
+            2, 4, new string('0', 64), 5, [new MemberDto(1, "http://127.0.0.1:1")]) with { Followers = Followers }));
         app.MapGet("/accounts/{id}", (int id) => TypedResults.Ok(
             new AccountDto(id, $"client-{id}", "7.50", new string('0', 130))));
         app.MapGet("/ledger", (long from) => TypedResults.Bytes(
