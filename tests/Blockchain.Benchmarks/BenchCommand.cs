@@ -13,7 +13,6 @@ using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Core;
 using Blockchain.Host;
-using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Benchmarks;
 
@@ -85,7 +84,12 @@ internal static class BenchCommand
 
     private static readonly Setting<int> Class = new(
         "--class", "Measure a class of this many clients that start together and then pay at once.", "N", null,
-        Texts.Number(FewestClients, Limits.Members));
+        Texts.Number(FewestClients, Limits.Followers));
+
+    private static readonly Option<bool> Follow = new("--follow")
+    {
+        Description = "With --class: measure what that many idle followers cost one member that pays.",
+    };
 
     private static readonly Setting<int> Simulate = new(
         "--simulate", "With --class: use the simulator, with two processors slowed down by this factor.", "FACTOR",
@@ -96,6 +100,11 @@ internal static class BenchCommand
         Description = "Compare plain transfers on a format 3 ledger with those on a format 2 ledger.",
     };
 
+    private static readonly Option<bool> Logging = new("--logging")
+    {
+        Description = "Compare throughput at the log level in use with that at warning level.",
+    };
+
     private static readonly Option<bool> Json = CommonSettings.Json();
 
     /// <summary>Makes the command.</summary>
@@ -104,8 +113,7 @@ internal static class BenchCommand
         Command command = Verb.Create(
             "scripts/bench",
             "Benchmarks a bank and its clients against SQLite on the same disk, building them first if necessary. With "
-                + "--clients above ten, ten share each process. The processes log at warning level unless --log-level "
-                + "is given. See docs/speed.md.",
+                + "--clients above ten, ten share each process. See docs/speed.md.",
             """
             scripts/bench
             scripts/bench --clients 3,10 --seconds 2 --json
@@ -116,6 +124,7 @@ internal static class BenchCommand
             scripts/bench --class 30 --against ../older
             scripts/bench --class 30 --peers postgres
             scripts/bench --class 256 --simulate 1
+            scripts/bench --class 30 --follow --against ../older
             scripts/bench --stranger
             scripts/bench --growth --blocks 1000,100000
             scripts/bench --pow
@@ -126,7 +135,7 @@ internal static class BenchCommand
             [
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option,
-                Class.Option, Simulate.Option, Upgraded, Json,
+                Class.Option, Follow, Simulate.Option, Upgraded, Logging, Json,
             ],
             RunAsync);
         command.Options.Add(new HelpOption());
@@ -138,13 +147,12 @@ internal static class BenchCommand
         SettingsReader settings = context.Settings;
         int[] clients = settings.Read(Clients) ?? [];
         string data = settings.Read(Data) ?? Path.GetTempPath();
-        LogLevel level = context.IsLogLevelGiven ? context.LogLevel : LogLevel.Warning;
         bool isTls = settings.Read(Tls);
         bool isStranger = settings.Read(Stranger);
         int connections = settings.Read(Connections);
         BenchOptions options = new(
-            data, settings.Read(Seconds), settings.Read(Rounds), settings.Read(Peers) is not null, level, isTls,
-            settings.Read(Upgraded));
+            data, settings.Read(Seconds), settings.Read(Rounds), settings.Read(Peers) is not null, context.LogLevel,
+            isTls, settings.Read(Upgraded), settings.Read(Logging));
         bool isGrowth = settings.Read(Growth);
         int[] blocks = settings.Read(Blocks) ?? [];
         if (settings.IsGiven(Blocks) && !isGrowth)
@@ -153,16 +161,17 @@ internal static class BenchCommand
         }
 
         Checkout? other = settings.Read(Against) is { } folder ? Checkout.At(folder)
-            : isTls || options.Upgraded ? Checkout.Own : null;
+            : isTls || options.Upgraded || options.Logging ? Checkout.Own : null;
         bool asJson = settings.Read(Json);
         bool isPow = settings.Read(Pow);
         bool isRecovery = settings.Read(Recovery);
         int backup = settings.Read(Backup);
-        (int members, int slowdown) = ReadClass(settings);
+        (int members, int slowdown, bool follow) = ReadClass(settings);
         (bool IsGiven, string Name)[] kinds =
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
             (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
+            (options.Logging, "--logging"),
             members > 0 ? (true, "--class") : (settings.IsGiven(Against), "--against"),
         ];
         if (kinds.Where(kind => kind.IsGiven).ToArray() is [var first, var second, ..])
@@ -183,7 +192,8 @@ internal static class BenchCommand
         {
             options = options with { Data = scratch.FullName };
             return isGrowth ? await GrowAsync(options, blocks, asJson, context.Stopping)
-                : slowdown > 0 ? ClassCommand.Simulate(members, slowdown, asJson)
+                : slowdown > 0 ? ClassCommand.Simulate(members, slowdown, follow, asJson)
+                : follow ? await ClassCommand.RunFollowersAsync(options, members, other, asJson, context.Stopping)
                 : members > 0 ? await ClassCommand.RunAsync(options, members, other, asJson, context.Stopping)
                 : isStranger ? await BotherAsync(options, connections, asJson, context.Stopping)
                 : backup > 0 ? await BackUpAsync(options, backup, asJson, context.Stopping)
@@ -225,6 +235,7 @@ internal static class BenchCommand
             ComparisonResult result = await new Comparison(options, number, other, Tell).RunAsync(cancellation);
             foreach (string line in asJson ? [result.ToJson()]
                 : options.Upgraded ? result.Lines("format 3", "format 2")
+                : options.Logging ? result.Lines("this level", "warning")
                 : options.Tls ? result.Lines("TLS", "plain") : result.Lines("here", "there"))
             {
                 Console.Out.WriteLine(line);
@@ -279,9 +290,10 @@ internal static class BenchCommand
         return ExitCode.Done;
     }
 
-    private static (int Members, int Slowdown) ReadClass(SettingsReader settings)
+    private static (int Members, int Slowdown, bool Follow) ReadClass(SettingsReader settings)
     {
         (int members, bool isSimulated) = (settings.Read(Class), settings.IsGiven(Simulate));
+        bool follow = settings.Read(Follow);
         if (isSimulated && (!settings.IsGiven(Class) || settings.IsGiven(Against) || settings.IsGiven(Peers)
             || settings.IsGiven(Seconds) || settings.IsGiven(Rounds)))
         {
@@ -291,12 +303,20 @@ internal static class BenchCommand
         {
             settings.Fault("--clients: cannot be combined with --class, which sets the number of clients");
         }
+        else if (follow && members < 3)
+        {
+            settings.Fault("--follow: needs --class of 3 or more");
+        }
+        else if (members > Limits.Members && !(follow && isSimulated))
+        {
+            settings.Fault($"--class: at most {Limits.Members}, except with both --follow and --simulate");
+        }
         else if (members == Limits.Members && !isSimulated)
         {
             settings.Fault($"--class: at most {members - 1} without --simulate, to leave room for the one-shot client");
         }
 
-        return (members, settings.Read(Simulate));
+        return (members, settings.Read(Simulate), follow);
     }
 
     private static int RunPow(BenchOptions options, bool asJson, CancellationToken cancellation)

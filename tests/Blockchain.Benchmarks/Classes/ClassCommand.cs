@@ -12,6 +12,7 @@ namespace Blockchain.Benchmarks.Classes;
 internal static class ClassCommand
 {
     private const int SimulatedCores = 2;
+    private const int SimulatedPayers = 100;
 
     private static readonly (string Title, Func<Burst, double> Read)[] BurstRows =
     [
@@ -33,6 +34,20 @@ internal static class ClassCommand
         .. BurstRows.Select(row => (row.Title, (Func<ClassResult, double>)(result => row.Read(result.Warm)))),
     ];
 
+    private static readonly (string Title, Func<FollowerResult, double> Read)[] FollowerRows =
+    [
+        ("transfer beside 2 idle, ms", result => result.BesideTwoMs),
+        ("transfer beside all, ms", result => result.BesideAllMs),
+        ("ratio of these", result => result.BesideAllMs / result.BesideTwoMs),
+        ("cores busy when idle", result => result.IdleCores),
+        ("an idle client's own transfer, ms", result => result.FirstMs),
+        ("all pay at once: paid", result => result.AllAtOnce.Paid),
+        ("all pay at once: p99, ms", result => result.AllAtOnce.P99Ms),
+        ("transfer after one freezes, ms", result => result.FrozenMs),
+        ("transfer after one is killed, ms", result => result.KilledMs),
+        ("views that these two caused", result => result.Views),
+    ];
+
     public static async Task<int> RunAsync(
         BenchOptions options, int clients, Checkout? other, bool asJson, CancellationToken cancel)
     {
@@ -43,42 +58,68 @@ internal static class ClassCommand
         Console.Error.WriteLine($"bench: starting {clients} clients; in each burst, all of them pay once");
         ClassResult here = await ClassRun.RunAsync(Checkout.Own, options, clients, cancel);
         ClassResult? there = other is null ? null : await ClassRun.RunAsync(other, options, clients, cancel);
-        Console.Out.WriteLine(asJson ? ToJson(new { here, there, postgres }) : Table(Rows, here, there, "there"));
+        Console.Out.WriteLine(
+            asJson ? ToJson(new { here, there, postgres }) : Table(clients, Rows, here, there, "there"));
         if (postgres is not null && !asJson)
         {
-            Console.Out.WriteLine(Environment.NewLine + Table(BurstRows, here.Warm, postgres, "PostgreSQL"));
+            Console.Out.WriteLine(
+                Environment.NewLine + Table(clients, BurstRows, here.Warm, postgres, "PostgreSQL"));
         }
 
         return here.Paid == clients ? ExitCode.Done : ExitCode.Failed;
-
-        string Table<T>((string, Func<T, double>)[] rows, T own, T? baseline, string name)
-        {
-            string[] header = [$"{clients} clients", ">here", $">{name}", $">here/{name}"];
-            TextTable table = new(baseline is null ? header[..2] : header);
-            foreach ((string title, Func<T, double> read) in rows)
-            {
-                double[] values = baseline is null ? [] : [read(baseline), read(own) / read(baseline)];
-                table.Add([title, Format(read(own)), .. values.Select(Format)]);
-            }
-
-            return string.Join(Environment.NewLine, table.Lines());
-        }
     }
 
-    public static int Simulate(int clients, int slowdown, bool asJson)
+    /// <summary>Measures idle followers, with another checkout's idle members as the baseline if one is given.
+    /// </summary>
+    public static async Task<int> RunFollowersAsync(
+        BenchOptions options, int clients, Checkout? other, bool asJson, CancellationToken cancel)
     {
-        ClassOutcome outcome = ClassSimulation.Run(seed: 1, clients, SimulatedCores, slowdown);
+        double? postgresMs = options.Postgres ? (await MeasurePostgresAsync(options, 1, cancel)).P50Ms : null;
+        Environment.SetEnvironmentVariable("TMPDIR", options.Data);
+        Console.Error.WriteLine($"bench: one member pays beside 2 idle clients, and then beside {clients}");
+        FollowerResult here = await FollowerRun.RunAsync(Checkout.Own, options, clients, follow: true, cancel);
+        FollowerResult? there =
+            other is null ? null : await FollowerRun.RunAsync(other, options, clients, follow: false, cancel);
+        Console.Out.WriteLine(
+            asJson ? ToJson(new { here, there, postgresMs }) : Table(clients, FollowerRows, here, there, "there"));
+        if (postgresMs is { } lone && !asJson)
+        {
+            Console.Out.WriteLine($"{Environment.NewLine}a lone payer in PostgreSQL: {Format(lone)} ms");
+        }
+
+        return here.AllAtOnce.Paid == clients && here.Views == 0 ? ExitCode.Done : ExitCode.Failed;
+    }
+
+    public static int Simulate(int clients, int slowdown, bool follow, bool asJson)
+    {
+        int payers = follow ? Math.Min(clients, SimulatedPayers) : clients;
+        ClassOutcome outcome = follow
+            ? ClassSimulation.RunFollowers(seed: 1, clients, SimulatedCores, slowdown, payers, atOnce: 5)
+            : ClassSimulation.Run(seed: 1, clients, SimulatedCores, slowdown);
         Console.Out.WriteLine(asJson
             ? ToJson(outcome)
-            : $"{outcome.Paid} of {clients} paid; {outcome.Views} views, {outcome.Evictions} evictions; "
+            : $"{outcome.Paid} of {payers} paid; {outcome.Views} views, {outcome.Evictions} evictions; "
                 + $"virtual time: {outcome.JoinMs} ms to join, then {outcome.PayMs} ms to pay");
-        return outcome.Paid == clients && outcome.Agreeing == clients ? ExitCode.Done : ExitCode.Failed;
+        return outcome.Paid == payers && outcome.Agreeing == clients ? ExitCode.Done : ExitCode.Failed;
     }
 
     private static async Task<Burst> MeasurePostgresAsync(BenchOptions options, int clients, CancellationToken cancel)
     {
         await using PostgresPeer peer = await PostgresPeer.StartAsync(Path.Combine(options.Data, "postgres"), cancel);
         return await peer.MeasureBurstsAsync(clients, options.Rounds, cancel);
+    }
+
+    private static string Table<T>(int clients, (string, Func<T, double>)[] rows, T own, T? baseline, string name)
+    {
+        string[] header = [$"{clients} clients", ">here", $">{name}", $">here/{name}"];
+        TextTable table = new(baseline is null ? header[..2] : header);
+        foreach ((string title, Func<T, double> read) in rows)
+        {
+            double[] values = baseline is null ? [] : [read(baseline), read(own) / read(baseline)];
+            table.Add([title, Format(read(own)), .. values.Select(Format)]);
+        }
+
+        return string.Join(Environment.NewLine, table.Lines());
     }
 
     private static string Format(double value) =>

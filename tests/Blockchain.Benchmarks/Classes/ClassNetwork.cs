@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Blockchain.Benchmarks.Network;
@@ -10,6 +11,7 @@ namespace Blockchain.Benchmarks.Classes;
 /// <summary>A bank and its clients with default options, each in a process of its own.</summary>
 internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDisposable
 {
+    private const int StartedAtOnce = 4;
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(180);
 
     private readonly HttpClient _http =
@@ -19,12 +21,12 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
     private string[] _addresses = [];
     private string _bank = string.Empty;
 
-    public double ProcessorSeconds => _processes.Sum(process => process.Usage().Processor.TotalSeconds);
+    private double ProcessorSeconds => _processes.Sum(process => process.Usage().Processor.TotalSeconds);
 
     public double ClientMiB => Stats.Median(_processes.Skip(1).Select(one => one.Usage().MemoryBytes / 1_048_576.0));
 
-    public async Task StartBankAsync(CancellationToken cancel) =>
-        _bank = await ReadAddressAsync(Start("the bank", "bank", "--with-parent", "--listen", "127.0.0.1:0"), cancel);
+    public async Task StartBankAsync(CancellationToken cancel) => _bank = await ReadAddressAsync(
+        Start("the bank", "bank", "--with-parent", "--listen", "127.0.0.1:0", "--deposit", "1000"), cancel);
 
     /// <summary>Starts all clients at once, and waits until each has installed a view with all of them.</summary>
     public async Task JoinAsync(int clients, CancellationToken cancel)
@@ -50,6 +52,27 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
                 $"the {clients} clients did not all join within {StartTimeout.TotalSeconds} s. Try a smaller --class.");
         }
     }
+
+    /// <summary>Starts more clients, a few at a time, and waits until each is a member or follows.</summary>
+    public async Task AddAsync(int clients, bool follow, CancellationToken cancel)
+    {
+        foreach (int[] group in Enumerable.Range(_addresses.Length, clients).Chunk(StartedAtOnce))
+        {
+            _addresses = [.. _addresses, .. await Task.WhenAll(group.Select(StartAsync))];
+        }
+
+        async Task<string> StartAsync(int number)
+        {
+            string[] role = follow ? ["--follow"] : [];
+            ChildProcess client =
+                Start(NameOf(number), ["client", "--stay", "--bank", _bank, "--name", NameOf(number), .. role]);
+            string address = await ReadAddressAsync(client, cancel);
+            await ReadAsync(client, cancel);
+            return address;
+        }
+    }
+
+    public ChildProcess Client(int number) => _processes[number + 1];
 
     /// <returns>Whether the transfer succeeded in time.</returns>
     public async Task<bool> PayAsync(int client, CancellationToken cancel)
@@ -86,6 +109,15 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
 
     public async Task<int> CountViewsAsync(CancellationToken cancel) =>
         (await _http.GetFromJsonAsync<JsonElement>($"{_addresses[0]}/queue", cancel)).GetProperty("epoch").GetInt32();
+
+    public async Task<double> MeasureIdleCoresAsync(TimeSpan duration, CancellationToken cancel)
+    {
+        await Task.Delay(3 * duration, cancel);
+        double before = ProcessorSeconds;
+        Stopwatch watch = Stopwatch.StartNew();
+        await Task.Delay(duration, cancel);
+        return (ProcessorSeconds - before) / watch.Elapsed.TotalSeconds;
+    }
 
     public async ValueTask DisposeAsync()
     {

@@ -24,10 +24,7 @@ internal static class ClassRun
         await network.StartBankAsync(cancel);
         TimeSpan joining = await TimeAsync(() => network.JoinAsync(clients, cancel));
 
-        await Task.Delay(3 * options.Seconds, cancel);
-        double before = network.ProcessorSeconds;
-        TimeSpan idle = await TimeAsync(() => Task.Delay(options.Seconds, cancel));
-        double idleCores = (network.ProcessorSeconds - before) / idle.TotalSeconds;
+        double idleCores = await network.MeasureIdleCoresAsync(options.Seconds, cancel);
         double memory = network.ClientMiB;
 
         Burst cold = await Burst.MeasureAsync(clients, 1, client => network.PayAsync(client, cancel));

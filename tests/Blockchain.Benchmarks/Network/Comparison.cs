@@ -3,6 +3,7 @@ using System.Text.Json;
 using Blockchain.Core;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
+using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Benchmarks.Network;
 
@@ -80,6 +81,7 @@ internal sealed class Comparison(BenchOptions options, int clients, Checkout oth
         {
             Data = Path.Combine(options.Data, $"{side}-{clients}-{batch}"), Tls = options.Tls && side == Here,
             Upgraded = options.Upgraded && side == Here,
+            LogLevel = options.Logging && side != Here ? LogLevel.Warning : options.LogLevel,
         };
         return BenchNetwork.StartAsync(checkout, own, clients, batch, cancellation);
     }

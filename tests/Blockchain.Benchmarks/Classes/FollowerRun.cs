@@ -1,0 +1,72 @@
+using System.Diagnostics;
+using Blockchain.Benchmarks.Network;
+using Blockchain.Host;
+
+namespace Blockchain.Benchmarks.Classes;
+
+/// <summary>What idle clients cost a member that pays. Latencies are medians of sequential transfers over HTTP.
+/// </summary>
+/// <param name="FirstMs">An idle client's own transfer, which for a follower includes its join.</param>
+/// <param name="Views">View changes that the frozen and the killed client caused.</param>
+internal sealed record FollowerResult(
+    double BesideTwoMs, double BesideAllMs, double IdleCores, double FirstMs, Burst AllAtOnce, double FrozenMs,
+    double KilledMs, int Views);
+
+/// <summary>One member pays beside two idle clients, and then beside many.</summary>
+internal static class FollowerRun
+{
+    private const int Transfers = 200;
+
+    // Longer than a follower stays in the lock group.
+    private static readonly TimeSpan Retirement = TimeSpan.FromSeconds(15);
+
+    /// <param name="follow">Whether the idle clients are followers, or members.</param>
+    public static async Task<FollowerResult> RunAsync(
+        Checkout checkout, BenchOptions options, int idle, bool follow, CancellationToken cancel)
+    {
+        await using ClassNetwork network = new(checkout, Path.Combine(options.Data, Path.GetRandomFileName()));
+        await network.StartBankAsync(cancel);
+        await network.AddAsync(1, follow: false, cancel);
+        await network.AddAsync(2, follow, cancel);
+        await Task.Delay(3 * options.Seconds, cancel);
+        double besideTwo = await MedianAsync();
+        await network.AddAsync(idle - 2, follow, cancel);
+        double idleCores = await network.MeasureIdleCoresAsync(options.Seconds, cancel);
+        double besideAll = await MedianAsync();
+
+        // This also loads every client's HTTP routes, which would otherwise dominate the next figure.
+        Burst burst = await Burst.MeasureAsync(idle, 1, client => network.PayAsync(client + 1, cancel));
+        await Task.Delay(Retirement, cancel);
+        double first = await TimeAsync(1);
+        await Task.Delay(Retirement, cancel);
+
+        int views = await network.CountViewsAsync(cancel);
+        await network.Client(idle).PauseAsync();
+        double frozen = await TimeAsync(0);
+        await network.Client(idle - 1).KillAsync();
+        double killed = await TimeAsync(0);
+        await Task.Delay(options.Seconds, cancel);
+        views = await network.CountViewsAsync(cancel) - views;
+        await network.Client(idle).ResumeAsync();
+        return new FollowerResult(besideTwo, besideAll, idleCores, first, burst, frozen, killed, views);
+
+        async Task<double> MedianAsync()
+        {
+            List<double> times = [];
+            while (times.Count < 2 * Transfers)
+            {
+                times.Add(await TimeAsync(0));
+            }
+
+            return Stats.Median(times.Skip(Transfers));
+        }
+
+        async Task<double> TimeAsync(int client)
+        {
+            Stopwatch watch = Stopwatch.StartNew();
+            return await network.PayAsync(client, cancel)
+                ? watch.Elapsed.TotalMilliseconds
+                : throw new CliException(ExitCode.Failed, "a transfer did not succeed in time.");
+        }
+    }
+}
