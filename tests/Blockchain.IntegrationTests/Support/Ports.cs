@@ -9,8 +9,9 @@ public static class Ports
 {
     // Below the range from which systems take ports for outgoing connections, so that no client of another test
     // gets the port between the look and the use.
-    private const int First = 21_000;
-    private const int Last = 31_000;
+    // The two test projects that run side by side get a range each.
+    private static readonly int First = typeof(Ports).Assembly.GetName().Name == "Blockchain.Tests" ? 21_000 : 26_000;
+    private static readonly int Last = First + 5_000;
     private static int _next = First + (Environment.ProcessId * 37 % (Last - First));
 
     /// <summary>A port of 127.0.0.1 that nobody listens on and that this test run has not handed out yet.</summary>

@@ -14,11 +14,14 @@ internal sealed class HeldClock : TimeProvider
     public override long GetTimestamp() => _isRunning ? base.GetTimestamp() : _heldAt;
 
     /// <summary>Lets time pass once the bank has heard that this account holds more than the ledger.</summary>
-    public async Task RunOnceHeardAsync(BankHost host, int account)
+    /// <param name="blocks">How many blocks it holds. The bank may recover them between two looks.</param>
+    public async Task RunOnceHeardAsync(BankHost host, int account, long blocks)
     {
         using CancellationTokenSource timeout = new(SmallNetwork.Patience);
         while (await host.Service.ReadAsync(
-            bank => bank.Phase == BankPhase.Gathering && bank.UnrecoveredBlocks(account) == 0, timeout.Token))
+            bank => bank.Phase == BankPhase.Gathering && bank.UnrecoveredBlocks(account) == 0
+                && bank.Ledger.Count < blocks,
+            timeout.Token))
         {
             await Task.Delay(20, timeout.Token);
         }

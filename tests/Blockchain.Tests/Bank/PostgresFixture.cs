@@ -38,6 +38,10 @@ public sealed class PostgresFixture : IAsyncLifetime
         if (WhyNot is null)
         {
             _server = await PostgresServer.StartAsync(_folder.File("server"), CancellationToken.None);
+
+            // The server never crashes here, and one slow flush would cost a bank its lease on the ledger.
+            Query("ALTER SYSTEM SET fsync = off");
+            Query("SELECT pg_reload_conf()");
         }
     }
 

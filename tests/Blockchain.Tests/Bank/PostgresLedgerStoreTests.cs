@@ -93,7 +93,7 @@ public sealed class PostgresLedgerStoreTests(PostgresFixture server) : LedgerSto
         Task<PostgresLedgerStore> waiting = Task.Run(() => standby.TakeAsync(isBackup: false, enough.Token));
 
         await known.Task.WaitAsync(Patience);
-        active.Standbys.Should().Be(1);
+        SpinWait.SpinUntil(() => active.Standbys == 1, Patience).Should().BeTrue();
         Append(active, 5, Sample.Blocks.Count - 5);
         waiting.IsCompleted.Should().BeFalse();
         active.Close();
@@ -103,7 +103,7 @@ public sealed class PostgresLedgerStoreTests(PostgresFixture server) : LedgerSto
         replay.Ledger.Count.Should().BeGreaterThanOrEqualTo(5);
         replay.Fits(taken).Should().BeTrue();
         replay.Complete(taken).Count.Should().Be(Sample.Blocks.Count);
-        taken.Standbys.Should().Be(0);
+        SpinWait.SpinUntil(() => taken.Standbys == 0, Patience).Should().BeTrue("its connection is closing");
     }
 
     [PostgresFact]

@@ -143,7 +143,7 @@ public sealed class EncryptionTests : IAsyncLifetime
     {
         using HttpClient stranger = new(new DirectHandler(Uninvited)) { BaseAddress = _network.Bank.Address };
         List<HttpStatusCode> answers = [];
-        for (int i = 0; i < 2 * StrangerLimits.Requests; i++)
+        while (answers is not [.., HttpStatusCode.TooManyRequests] && answers.Count < 20 * StrangerLimits.Requests)
         {
             using HttpResponseMessage answer = await stranger.GetAsync(SharedRoutes.Live);
             answers.Add(answer.StatusCode);

@@ -26,14 +26,14 @@ public sealed class RestoredBankTests
 
         // The bank believes one whom it does not know as far as it has signed itself what is shown to it.
         await SmallNetwork.UntilAsync(bob, client => client.Checkpoint?.Index == client.Ledger.Count - 1);
-        int before = await bob.Service.ReadAsync(client => client.View!.Epoch);
+        (int before, long blocks) = await bob.Service.ReadAsync(client => (client.View!.Epoch, client.Ledger.Count));
         await network.StopBankAsync();
 
         Directory.Delete(folder, recursive: true);
         Copy(copy, folder);
         Bank.HeldClock clock = new();
         await network.StartBankAsync(clock);
-        await clock.RunOnceHeardAsync(network.Bank, 2);
+        await clock.RunOnceHeardAsync(network.Bank, 2, blocks);
 
         await SmallNetwork.UntilAsync(bob, client => client.View?.Epoch > before && client.Phase == ClientPhase.Member);
         (await SmallNetwork.PayAsync(bob, 1, 2_00)).Block.Outcome.Should().Be(Outcome.Success);

@@ -16,7 +16,9 @@ internal sealed class SmallNetwork : IAsyncDisposable
     private readonly List<ClientHost> _clients = [];
     private BankHost? _bank;
     private Uri _address = null!;
-    private string _listen = "127.0.0.1:0";
+
+    // The bank is restarted on it, and an ephemeral port could go to another test meanwhile.
+    private readonly string _listen = $"127.0.0.1:{IntegrationTests.Support.Ports.Free()}";
 
     public BankHost Bank => _bank!;
 
@@ -45,7 +47,6 @@ internal sealed class SmallNetwork : IAsyncDisposable
         _bank = BankHost.Build(options, time: time, taken: taken);
         await Bank.StartAsync(default);
         _address = Bank.Invitation ?? Bank.Address;
-        _listen = _address.Authority;
     }
 
     public async Task StopBankAsync()

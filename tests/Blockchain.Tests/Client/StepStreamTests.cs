@@ -31,7 +31,7 @@ public sealed class StepStreamTests
         entered.GetProperty("inside").GetBoolean().Should().BeTrue();
         ordered.GetProperty("in").GetProperty("m").GetString().Should().Be("APPLY");
         (left.GetProperty("t").GetDouble() - entered.GetProperty("t").GetDouble())
-            .Should().BeGreaterThanOrEqualTo(Hold.TotalMilliseconds - 1);
+            .Should().BeGreaterThanOrEqualTo(Hold.TotalMilliseconds - 16, "timers follow the coarse system clock");
     }
 
     private sealed class Steps(Stream stream) : IAsyncDisposable

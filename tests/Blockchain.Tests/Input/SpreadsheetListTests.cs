@@ -162,7 +162,7 @@ public sealed class SpreadsheetListTests : IDisposable
 
         (int exit, string output) = await _alice.PayAsync(csv, "--strict");
 
-        output.Should().Match(warning);
+        output.Should().Match(warning).And.Contain("nothing new was paid");
         exit.Should().Be(1);
         _alice.Recorded.Should().Equal("3|1.00|b|");
     }

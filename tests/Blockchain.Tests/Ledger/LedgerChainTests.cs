@@ -75,7 +75,7 @@ public sealed class LedgerChainTests
         {
             Block[] blocks = Blocks(30);
             LedgerChain chain = new(LedgerScript.Run(LedgerScript.TwoMembers), new EverythingSigned());
-            Random random = new(keys.Aggregate(keys.Length, HashCode.Combine));
+            Random random = new(keys.Aggregate(keys.Length, (seed, key) => unchecked((seed * 31) + key)));
             random.Shuffle(blocks);
             Block[] arriving = [.. blocks, .. blocks.Take(keys.Length % 30)];
             foreach (Block block in arriving)

@@ -55,7 +55,7 @@ public sealed class AdminTests
         await SmallNetwork.UntilAsync(alice, process => process.InCriticalSection);
         await bob.Service.SubmitAsync(1, new Money(1), "");
 
-        BankStatusDto status = (BankStatusDto)(await site.AdminAsync("status")).Json;
+        BankStatusDto status = await site.StatusAsync(each => each.Accounts[1].WaitingFor.Length > 0);
 
         status.LockHolder.Should().Be("alice");
         status.Accounts[1].WaitingFor.Should().Equal("alice");

@@ -17,7 +17,7 @@ public sealed class RestoreTests
         ClientHost alice = await site.MemberAsync("alice");
         await site.BackupAsync();
         await alice.Service.SubmitAsync(1, new Money(1), "", count: 700);
-        await SmallNetwork.PayAsync(alice, 1, 1_00);
+        long blocks = (await SmallNetwork.PayAsync(alice, 1, 1_00)).Index + 1;
         await site.LoseBankAsync();
         await alice.DisposeAsync();
 
@@ -27,7 +27,7 @@ public sealed class RestoreTests
         await site.StartBankAsync();
         using Broadcast<BankEvent>.Listener warnings = site.Bank.Service.Events.Follow(e => e is BankEvent.Unheard);
         Task<ClientHost> member = site.MemberAsync("alice");
-        await clock.RunOnceHeardAsync(site.Bank, 2);
+        await clock.RunOnceHeardAsync(site.Bank, 2, blocks);
         await SmallNetwork.PayAsync(await member, 1, 1_00);
 
         (await site.BalancesAsync()).Should().Be("bob 19.00, alice 1.00");

@@ -47,7 +47,7 @@ public sealed class Format1Tests : IDisposable
         Bank.HeldClock clock = new();
         await network.StartBankAsync(clock);
         Task<Blockchain.Client.ClientHost> member = network.MemberAsync(Names[0]);
-        await clock.RunOnceHeardAsync(network.Bank, 1);
+        await clock.RunOnceHeardAsync(network.Bank, 1, old.Blocks.Count);
 
         await SmallNetwork.PayAsync(await member, 2, 1);
 

@@ -144,7 +144,7 @@ public sealed class CommandGrammarTests
         "transfer has no option --now; it has --key, --wait, --dry-run. If it is text, put the whole text in quotes.")]
     [InlineData("pay --dry-run",
         "pay: name one file, in quotes if it has spaces. Usage: pay FILE.csv [--atomic] "
-            + "[--dry-run] [--strict] [--yes], "
+            + "[--dry-run] [--strict] [--yes] [--allow-similar], "
         + "or pay TO AMOUNT [MEMO]")]
     [InlineData("balance 1 2", "balance: too many arguments. Usage: balance [CLIENT|all] [--at DATE]")]
     [InlineData("queue 1", "queue: too many arguments. Usage: queue")]

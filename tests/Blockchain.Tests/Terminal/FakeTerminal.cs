@@ -17,8 +17,9 @@ internal sealed class FakeTerminal(int columns = 40) : ITerminal, IDisposable
 
     public ConsoleKeyInfo? ReadKey()
     {
-        (ConsoleKeyInfo? key, _hasMore) = _keys.Take();
-        return key;
+        _keys.TryTake(out (ConsoleKeyInfo? Key, bool HasMore) next, Timeout.Infinite);
+        _hasMore = next.HasMore;
+        return next.Key;
     }
 
     /// <summary>Only within a burst, however long it takes: no test depends on the speed of the machine.</summary>
@@ -66,7 +67,8 @@ internal sealed class FakeTerminal(int columns = 40) : ITerminal, IDisposable
         Resized?.Invoke();
     }
 
-    public void Dispose() => _keys.Dispose();
+    /// <summary>Ends the input. A reader left waiting would keep a pool thread from every later test.</summary>
+    public void Dispose() => _keys.CompleteAdding();
 
     private void Add(ConsoleKeyInfo? key) => _keys.Add((key, false));
 

@@ -1,7 +1,8 @@
 namespace Blockchain.Tests.Terminal;
 
 /// <summary>A clock on which every delay is over at once, and has taken its time.</summary>
-internal sealed class HastyTime : TimeProvider
+/// <param name="periodsCount">Whether periodic timers also advance it, as fast as the machine runs them.</param>
+internal sealed class HastyTime(bool periodsCount = true) : TimeProvider
 {
     private long _now;
 
@@ -18,7 +19,7 @@ internal sealed class HastyTime : TimeProvider
 
         void Tick(object? of)
         {
-            Interlocked.Add(ref _now, period.Ticks);
+            Interlocked.Add(ref _now, periodsCount ? period.Ticks : 0);
             callback(of);
         }
     }
