@@ -19,7 +19,8 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     private const int LongList = 1_000;
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
-        "pay", [], "FILE.csv [--atomic] [--dry-run] [--strict] [--yes]", "pay a list of transfers", Read,
+        "pay", [], "FILE.csv [--atomic] [--dry-run] [--strict] [--yes] [--allow-similar]",
+        "pay a list of transfers", Read,
         "The columns are to, amount, key and memo. --atomic pays all rows or none, --dry-run only checks, "
             + "--strict refuses a doubtful list, and --yes accepts it. --allow-similar pays a key such as 17 after the "
             + "same payment as 0017.");
@@ -66,19 +67,20 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         BankWait wait = app.Wait(notice);
         BatchResult result = await app.Batches.RunAsync(OrderOf(pay, list), wait, cancellation);
         BatchPlan plan = result.Plan;
+        string nothing = plan.Items.Any(item => item.IsReplay) ? "nothing new was paid." : "nothing was paid.";
         switch (result.End)
         {
             case BatchEnd.Invalid:
                 string errors = $"{plan.Errors.Count} error{(plan.Errors.Count == 1 ? "" : "s")}";
-                return Refuse([.. plan.Errors.Lines, $"{pay.File} has {errors}: nothing was paid."]);
+                return Refuse([.. plan.Errors.Lines, $"{pay.File} has {errors}: {nothing}"]);
             case BatchEnd.Uncovered:
                 return Refuse(
-                    $"{pay.File} needs {Total(plan.Unpaid)} and the account has {plan.Available}: nothing was paid.");
+                    $"{pay.File} needs {Total(plan.Unpaid)} and the account has {plan.Available}: {nothing}");
             case BatchEnd.Unconfirmed or BatchEnd.Done when pay.Strict && plan.Warnings.Count > 0:
-                return Refuse($"{pay.File} has warnings, which --strict does not accept: nothing was paid.");
+                return Refuse($"{pay.File} has warnings, which --strict does not accept: {nothing}");
             case BatchEnd.Unconfirmed:
                 notice?.Invoke(Summary(plan));
-                return Reply.Error(ExitCode.Failed, Unconfirmed, $"{pay.File} was not confirmed; nothing was paid.");
+                return Reply.Error(ExitCode.Failed, Unconfirmed, $"{pay.File} was not confirmed; {nothing}");
             case BatchEnd.Rejected:
                 return Replies.Of(result.Rejection!);
             case BatchEnd.Pending:

@@ -38,8 +38,9 @@ internal sealed class Enrollment(
     public HashSet<int> ConnectedPeers { get; } = [];
 
     /// <summary>What a follower that does not want the lock tells the bank; null for every other client.</summary>
-    public ToBank.Follow? Role =>
-        WantsLock || context.IsQuitting ? null : new(IsTakingPart: Phase is ClientPhase.Member or ClientPhase.Installing);
+    public ToBank.Follow? Role => WantsLock || context.IsQuitting
+        ? null
+        : new(IsTakingPart: Phase is ClientPhase.Member or ClientPhase.Installing);
 
     /// <summary>Whether it has transfers to pay and has not held the lock in its latest view.</summary>
     public bool AwaitsTurn => intents.Count > 0 && Session is not { HasHadTurn: true };
