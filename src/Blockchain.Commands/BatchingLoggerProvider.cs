@@ -1,4 +1,5 @@
 using System.Text;
+using Blockchain.Host;
 using Microsoft.Extensions.Logging;
 using Serilog.Extensions.Logging;
 
@@ -9,7 +10,7 @@ namespace Blockchain.Commands;
 /// each would cost as much as the transfer. Those are formatted here and handed to Serilog many lines at a time. Any
 /// other event first flushes them, so the order is kept and a warning is never delayed.
 /// </summary>
-internal sealed class BatchingLoggerProvider : ILoggerProvider
+internal sealed class BatchingLoggerProvider : ILoggerProvider, IBufferedLog
 {
     private const int MaxBatchCharacters = 32 << 10;
     private static readonly TimeSpan MaxDelay = TimeSpan.FromMilliseconds(50);
@@ -59,7 +60,7 @@ internal sealed class BatchingLoggerProvider : ILoggerProvider
         }
     }
 
-    private void Flush()
+    public void Flush()
     {
         lock (_gate)
         {

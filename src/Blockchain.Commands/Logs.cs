@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Net.Sockets;
+using Blockchain.Host;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Serilog;
 using Serilog.Core;
@@ -46,6 +48,7 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
         {
             _batching = new BatchingLoggerProvider(_logger);
             logging.AddProvider(_batching).AddFilter<BatchingLoggerProvider>(null, LogLevel.Trace);
+            logging.Services.AddSingleton<IBufferedLog>(_batching);
         }
     }
 

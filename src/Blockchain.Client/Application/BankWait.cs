@@ -155,7 +155,12 @@ internal sealed class BankWait(
     {
         await (needs == Needs.Membership ? session.EnrollAsync(cancellation) : ValueTask.CompletedTask);
         ClientStatus status = await _queries.StatusAsync();
-        return (needs == Needs.Membership ? status.Phase == ClientPhase.Member : status.IsReady) ? null : status.Phase;
+
+        // Like a member, a follower that has lost the bank answers from what it has.
+        bool isReady = needs == Needs.Membership
+            ? status.Phase == ClientPhase.Member
+            : status.IsReady || (status is { HasFollowed: true, Phase: ClientPhase.Joining } && !session.BankReachable);
+        return isReady ? null : status.Phase;
     }
 
     private string? Report(string? line, string? previous)

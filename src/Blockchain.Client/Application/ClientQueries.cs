@@ -12,7 +12,7 @@ namespace Blockchain.Client.Application;
 /// <param name="Head">Hash of the last block, provisional ones included.</param>
 internal sealed record ClientStatus(
     int Id, long Clock, ClientPhase Phase, int Epoch, int[] Members, long Settled, int Provisional, Hash Head,
-    int Accounts, int NextInQueue, bool IsReady)
+    int Accounts, int NextInQueue, bool IsReady, bool HasFollowed)
 {
     public long Blocks => Settled + Provisional;
 }
@@ -37,7 +37,7 @@ internal sealed class ClientQueries(IClientSession session)
         process.Id, process.Clock, process.Phase, process.View?.Epoch ?? 0,
         [.. process.View?.Members.Select(member => member.Id) ?? []], process.Chain.SettledCount,
         process.Chain.Provisional.Count, process.Chain.Provisional is [.., var last] ? last.Hash : process.Ledger.Head,
-        process.Ledger.Accounts.Count, process.NextInQueue, process.IsReady));
+        process.Ledger.Accounts.Count, process.NextInQueue, process.IsReady, process.HasFollowed));
 
     public Task<Dictionary<int, string>> AccountNamesAsync() => session.ReadAsync(
         process => process.Ledger.Accounts.ToDictionary(account => account.Id, account => account.Name));

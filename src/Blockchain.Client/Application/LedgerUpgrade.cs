@@ -4,7 +4,6 @@ using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
-using Blockchain.Host.Loop;
 
 namespace Blockchain.Client.Application;
 
@@ -35,7 +34,6 @@ internal static class LedgerUpgrade
     public static async Task<Rejection?> EnsureAsync(
         IClientSession session, int transfers, CancellationToken cancellation)
     {
-        using Broadcast<ClientEvent>.Listener views = session.Events.Follow(each => each is ClientEvent.Installed);
         if (await session.ReadAsync(IsUpgraded))
         {
             return null;
@@ -49,10 +47,12 @@ internal static class LedgerUpgrade
         try
         {
             await session.UpgradeLedgerAsync(cancellation);
+            using CancellationTokenSource timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+            timeout.CancelAfter(BankWait.Patience);
+            await session.SyncAsync();
             while (!await session.ReadAsync(IsUpgraded))
             {
-                await views.Reader.WaitToReadAsync(cancellation).AsTask().WaitAsync(BankWait.Patience, cancellation);
-                views.Reader.TryRead(out _);
+                await Task.Delay(BankWait.LookAgain, timeout.Token);
             }
 
             return null;
@@ -63,8 +63,7 @@ internal static class LedgerUpgrade
                 ? "this operation needs a bank of version 0.4.0 or later. It was not submitted."
                 : refused.Message);
         }
-        catch (Exception error) when (
-            (error is TimeoutException || BankCalls.IsExpected(error)) && !cancellation.IsCancellationRequested)
+        catch (Exception error) when (BankCalls.IsExpected(error) && !cancellation.IsCancellationRequested)
         {
             return new Rejection(
                 RejectionCode.Unreachable,

@@ -92,6 +92,16 @@ public sealed class CommandRunner
     public async Task<Reply?> WaitForMembershipAsync(Command command, CancellationToken cancellationToken) =>
         await _app.Wait(_notice).ReadyAsync(command.Needs, cancellationToken) is { } no ? Replies.Of(no) : null;
 
+    /// <summary>A prompt does not wait for the bank, but an idle follower's chain can be seconds behind it.</summary>
+    internal async Task RefreshFollowerAsync(Command? command)
+    {
+        if (command?.Needs is not (null or Needs.Nothing)
+            && (await _app.Queries.StatusAsync()).Phase == Core.Protocol.ClientPhase.Following)
+        {
+            await _app.Session.SyncAsync();
+        }
+    }
+
     /// <summary>Hands a transfer to the client, which keeps it whatever happens from then on.</summary>
     /// <returns>The transfer under way, or the reply that refuses it or says that it was made before.</returns>
     public Task<(SubmitResult? Accepted, Reply? Answered)> SubmitAsync(Command.Transfer transfer) =>

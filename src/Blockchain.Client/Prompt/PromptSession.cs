@@ -195,6 +195,7 @@ public sealed class PromptSession : IDisposable
                 _editor.Notice($"  warning: {read.Warning}");
             }
 
+            await _runner.RefreshFollowerAsync(read.Command);
             switch (read.Command)
             {
                 case null:

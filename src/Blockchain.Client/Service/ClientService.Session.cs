@@ -22,8 +22,16 @@ internal sealed partial class ClientService
     public string BankAddress => calls.Address.Authority;
 
     /// <inheritdoc/>
-    public string LogPath => new DirectoryInfo(folder.Path).EnumerateFiles("client*.log")
-        .MaxBy(file => (file.Name.Length, file.LastWriteTimeUtc))?.FullName ?? string.Empty;
+    public string LogPath
+    {
+        get
+        {
+            // Whoever asks is about to read it.
+            log?.Flush();
+            return new DirectoryInfo(folder.Path).EnumerateFiles("client*.log")
+                .MaxBy(file => (file.Name.Length, file.LastWriteTimeUtc))?.FullName ?? string.Empty;
+        }
+    }
 
     /// <inheritdoc/>
     public bool BankReachable => bank.IsUp;

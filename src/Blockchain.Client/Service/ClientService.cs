@@ -20,7 +20,7 @@ namespace Blockchain.Client.Service;
 internal sealed partial class ClientService(
     IOptions<ClientOptions> options, ClientFolder folder, Inbox inbox, BankLink bank, PeerLinks peers, BankCalls calls,
     ChainWriter chain, IntentWriter intents, ClientMetrics metrics, TimeProvider time, ILogger<ClientService> logger,
-    DelayLine delays, HistoryWriter? history = null) : BackgroundService, IClientSession
+    DelayLine delays, HistoryWriter? history = null, Host.IBufferedLog? log = null) : BackgroundService, IClientSession
 {
     private const int MostBeforeFlush = 64;
 

@@ -23,7 +23,7 @@ internal sealed class BankMonitor
 
     public bool IsUp { get; private set; }
 
-    /// <summary>Whether the client holds no lease, so that heartbeats and ticks can be slow.</summary>
+    /// <summary>Whether the client holds no lease, so that ticks and answered heartbeats can be slow.</summary>
     public bool IsRelaxed
     {
         get;
@@ -46,7 +46,7 @@ internal sealed class BankMonitor
 
     private long NowMs => _tickMs ?? 0;
 
-    private int PeriodMs => IsRelaxed ? RelaxedPeriodMs : HeartbeatPeriodMs(_leaseMs);
+    private int PeriodMs => IsRelaxed && _unanswered == 0 ? RelaxedPeriodMs : HeartbeatPeriodMs(_leaseMs);
 
     public static int HeartbeatPeriodMs(int leaseMs) => Math.Clamp(leaseMs / HeartbeatsPerLease, 1, MaxPeriodMs);
 
@@ -89,6 +89,7 @@ internal sealed class BankMonitor
     public void Heard()
     {
         _delay.Observe(NowMs - (_askedMs ?? NowMs), NowMs);
+        _nextMs = IsRelaxed && _unanswered > 0 ? NowMs + RelaxedPeriodMs : _nextMs;
         (_unanswered, _askedMs) = (0, null);
     }
 }

@@ -7,6 +7,11 @@ namespace Blockchain.Core.Protocol;
 internal sealed class JoinRules(
     LedgerState ledger, BankLedger writer, Roster roster, JoinQueue joins, WriteGate gate, FollowerFeed followers)
 {
+    /// <summary>Missing blocks may contain a client's account or key, and even a suspended client may hold them. So
+    /// <see cref="Forbid"/> is not applied until they are recovered.</summary>
+    private bool MayLackBlocks => gate.State is GateState.PossibleCopy or GateState.Recovering
+        || (gate.CanRecover && gate.Policy.AwaitsAllAccounts);
+
     /// <summary>A member that cannot replay the ledger would never install a view, and so block all others.</summary>
     public bool CanReplay(ProgramVersion version) =>
         version.Reads(ledger.FirstFormat) && version.Reads(writer.NextFormat);
@@ -21,10 +26,7 @@ internal sealed class JoinRules(
     public JoinRefusal? Check(JoinRequest request, bool isKeyRetiring)
     {
         Account? account = ledger.FindOwner(request.PublicKey);
-
-        // Missing blocks may contain the client's account or its current key.
-        bool isDeferred = gate.State is GateState.PossibleCopy or GateState.Recovering
-            || (gate.CanRecover && (gate.Policy.AwaitsAllAccounts || request.Checkpoint?.Index >= ledger.Count));
+        bool isDeferred = MayLackBlocks || (gate.CanRecover && request.Checkpoint?.Index >= ledger.Count);
         return !CanReplay(request.Version) ? JoinRefusal.UpgradeRequired
             : account is null && !ClientName.IsFree(request.Name) ? JoinRefusal.InvalidName
             : (account is null ? ledger.HasKey(request.PublicKey) : isKeyRetiring) ? JoinRefusal.InvalidKey
@@ -44,7 +46,7 @@ internal sealed class JoinRules(
 
     /// <summary>Whether a connected client may go on following.</summary>
     public bool MayFollow(int client) => ledger.Find(client) is { } account
-        && !gate.Policy.Suspended.Contains(account.Name)
+        && (MayLackBlocks || !gate.Policy.Suspended.Contains(account.Name))
         && roster.VersionOf(client) is { } version && CanReplay(version);
 
     private bool IsNameRequested(JoinRequest request) => joins.Waiting.Any(other =>

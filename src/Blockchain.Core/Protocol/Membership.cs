@@ -40,8 +40,10 @@ internal sealed class Membership(
 
     private LedgerState Ledger => context.Ledger;
 
-    /// <summary>Whether a client is a member and will still be one in the next view.</summary>
-    public bool IsStaying(int client) => Ledger.IsMember(client) && !_leavers.Contains(client);
+    /// <summary>Whether the other members must go on waiting for a client: it is a member, and not about to be removed.
+    /// </summary>
+    public bool IsStaying(int client) =>
+        Ledger.IsMember(client) && !(_leavers.Contains(client) && _urgency == Urgency.Immediate);
 
     public bool IsRotatingKey(int account) => _newKeys.Exists(key => key.Account == account);
 

@@ -97,6 +97,12 @@ internal sealed class WriteGate(
         Phase = Ledger.Count == 0 ? BankPhase.Serving : BankPhase.Gathering;
         _deadlineMs = Ledger.Members.Count + _expected.Count > 0 ? _nowMs + start.LeaseMs : long.MaxValue;
         _reconnectedMs = _nowMs + FailureDetector.ReconnectMs;
+        if (start.MayBeBackup && Ledger.Members.Count == 0 && Ledger.Accounts.Count > 1)
+        {
+            // The first caller may be a payer that overtakes the running followers.
+            _followersMs = _reconnectedMs;
+        }
+
         foreach (int member in Ledger.Members)
         {
             detector.Await(member);

@@ -106,7 +106,7 @@ internal sealed class ClassBank
                     _calls[(int)refusal.Call](new ClientInput.JoinFailed(refusal.Reason));
                     break;
                 case BankOutput.Tell { Event: BankEvent.ViewMade }:
-                    Evictions += _members.Count(member => !Process.Ledger.IsMember(member) && !_retiring.Remove(member));
+                    Evictions += _members.Count(id => !Process.Ledger.IsMember(id) && !_retiring.Remove(id));
                     _members = [.. Process.Ledger.Members];
                     break;
             }

@@ -40,6 +40,20 @@ public sealed class FollowerHostTests
         (await SmallNetwork.PayAsync(bob, 1, 12_00)).Block.Outcome.Should().Be(Outcome.Success);
     }
 
+    [Fact]
+    public async Task A_follower_moves_the_ledger_to_format_3_from_outside_and_reads_without_the_bank()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        ClientHost bob = await FollowerAsync(network, "bob");
+
+        (await LedgerUpgrade.EnsureAsync(bob.Session, 1, default)).Should().BeNull();
+        await network.StopBankAsync();
+        await SmallNetwork.UntilAsync(bob, process => process.Phase == ClientPhase.Joining);
+
+        (await new BankWait(bob.Session, new Terminal.HastyTime(), null).ReadyAsync(Needs.Bank, default))
+            .Should().BeNull("it does not wait for a bank that it has lost");
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

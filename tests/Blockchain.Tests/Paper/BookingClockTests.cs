@@ -133,6 +133,7 @@ public sealed class BookingClockTests
     {
         _bank.WallMs += 40 * Day;
         _bank.Start(isEmpty: true);
+        _bank.Wait(FailureDetector.ReconnectMs);
         Connect(1, client);
         _bank.Step(new BankInput.Disconnected(1));
 

@@ -26,8 +26,9 @@ public sealed class FollowerAdmissionTests
     public void While_followers_reconnect_a_first_payer_waits_for_those_with_more_blocks()
     {
         _bank.Start(isEmpty: true, others: 2);
-        _bank.Follow(1);
         _bank.Hello(2);
+        _bank.Wait(400);
+        _bank.Follow(1);
         _bank.Wait(800);
         _bank.Follow(3);
         _bank.Wait(800);
@@ -48,6 +49,17 @@ public sealed class FollowerAdmissionTests
         _bank.Wait(2_000);
 
         _bank.Process.IsComplete.Should().BeTrue();
+    }
+
+    [Fact]
+    public void A_suspended_follower_keeps_its_link_during_a_restore()
+    {
+        _bank.Start(isEmpty: true, isRestore: true);
+        _bank.Step(new BankInput.SetPolicy(_bank.Process.Policy with { Suspended = ["alice"] }));
+        _bank.Step(new BankInput.Connected(1));
+
+        _bank.Process.Step(new BankInput.Received(1, new ToBank.Follow(false))).Should()
+            .NotContain(new BankOutput.Disconnect(1), "it may hold missing blocks");
     }
 
     [Fact]

@@ -136,6 +136,28 @@ public sealed class FollowerTests
     }
 
     [Fact]
+    public void A_retiring_follower_that_cannot_install_the_view_is_removed()
+    {
+        _network.Pay(3, 1, "1.00");
+        _network.RunFor(8_000);
+        _network.Clients[2].CanFetch = false;
+        _network.Feed(Limits.Bank, new BankInput.RecordTime());
+
+        _network.Pay(1, 2, "1.00");
+        _network.RunFor(8_000);
+
+        _network[1].Pending.Should().BeEmpty();
+    }
+
+    [Fact]
+    public void A_follower_redials_a_silent_bank_soon_after_its_first_unanswered_heartbeat()
+    {
+        _network.RunFor(6_500, hold: envelope => envelope.To == 3);
+
+        _network.Clients[2].Redials.Should().Be(1);
+    }
+
+    [Fact]
     public void A_suspended_follower_stops_with_the_reason()
     {
         _network.Feed(Limits.Bank, new BankInput.SetPolicy(_network.Bank.Policy with { Suspended = ["follower-3"] }));
