@@ -85,7 +85,7 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
         if (error is null && !isRetry)
         {
             _warnings.Add(row.Line, row.Warning);
-            _warnings.Add(row.Line, check.Warning ?? (similar is null
+            _warnings.Add(row.Line, check.Warning ?? (similar is null || lookalikes.Confirmed
                 ? null
                 : $"the key '{order.Key}' resembles that of line {similar.Line}, but counts as a different key."));
             _warnings.Add(row.Line, check.PayeeWarning);

@@ -6,7 +6,8 @@ namespace Blockchain.Client.Application;
 
 /// <summary>Detects a new idempotency key that may be a damaged copy of a used one.</summary>
 /// <param name="FromCsv">Whether a spreadsheet may have reformatted the key as a number.</param>
-/// <param name="Confirmed">Whether the user has overridden that guess, which leaves only a warning.</param>
+/// <param name="Confirmed">Whether the user has said that similar keys are new. Those that look the same are
+/// still refused.</param>
 internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = false)
 {
     /// <summary>For keys that were typed or sent by a program.</summary>
@@ -35,7 +36,7 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
                 "A spreadsheet may have reformatted the key. Use the original, or add --allow-similar to pay again.");
         }
 
-        return (null, matches is [var similar, ..]
+        return (null, !Confirmed && matches is [var similar, ..]
             ? $"the key '{key}' resembles '{similar.PaymentKey}' ({Describe(similar, ledger)}), but counts as a new "
                 + "key."
             : null);

@@ -257,6 +257,12 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
 
     private void LookAtBank()
     {
+        if (ExitCode != Host.ExitCode.Done)
+        {
+            // A client that has stopped closes its link itself, and has said why.
+            return;
+        }
+
         bool isReachable = session.BankReachable;
         string? trouble = isReachable ? null : session.BankTrouble;
         if (isReachable != _bankWasReachable)
@@ -264,7 +270,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
             Notice(isReachable ? "connected to the bank" : Wording.Of(new ClientEvent.BankUnreachable()));
         }
 
-        if (trouble is not null && trouble != _trouble)
+        if (trouble is not null && trouble != _trouble && (_trouble is null || session.IsAnswered))
         {
             Notice($"the bank cannot be reached: {trouble}");
         }

@@ -105,7 +105,9 @@ internal sealed partial class ClientService
             {
                 HttpRequestError: HttpRequestError.SecureConnectionError or HttpRequestError.ResponseEnded,
             };
-            _bankTrouble = fault.Message.TrimEnd('.');
+            _bankTrouble = fault is OperationCanceledException or ObjectDisposedException
+                ? "it does not answer"
+                : fault.Message.TrimEnd('.');
             answer = new ClientInput.JoinFailed(null);
         }
 

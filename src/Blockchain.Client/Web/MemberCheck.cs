@@ -14,8 +14,11 @@ internal sealed class MemberCheck(ClientApplication app) : IHealthCheck
         ClientStatus status = await app.Queries.StatusAsync().ConfigureAwait(false);
         return status.IsReady
             ? HealthCheckResult.Healthy()
-            : HealthCheckResult.Unhealthy(status.Phase == ClientPhase.Following
-                ? "the follower has not caught up with the bank"
-                : $"the client is not a member: {status.Phase}");
+            : HealthCheckResult.Unhealthy(status switch
+            {
+                { Phase: ClientPhase.Following } => "the follower has not caught up with the bank",
+                { Phase: ClientPhase.Joining, HasFollowed: true } => "the follower has lost its link to the bank",
+                _ => $"the client is not a member: {status.Phase}",
+            });
     }
 }

@@ -246,7 +246,7 @@ public sealed class BankProcess
         switch (input)
         {
             case BankInput.SetPolicy change:
-                _membership.OnPolicy(change.Policy);
+                _reception.OnPolicy(change.Policy);
                 break;
             case BankInput.OperatorWaiting:
                 _gate.WantWrite();

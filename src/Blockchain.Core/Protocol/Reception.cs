@@ -68,8 +68,16 @@ internal sealed class Reception(
         }
         else
         {
-            // The follower then joins again, and that refusal tells it why.
-            context.Emit(new BankOutput.Disconnect(client));
+            Dismiss(client);
+        }
+    }
+
+    public void OnPolicy(BankPolicy policy)
+    {
+        membership.OnPolicy(policy);
+        foreach (int client in roster.Connected.Where(client => roster.IsFollowing(client) && !rules.MayFollow(client)))
+        {
+            Dismiss(client);
         }
     }
 
@@ -169,6 +177,9 @@ internal sealed class Reception(
             views.Answer(join, IdOf(join), view);
         }
     }
+
+    /// <summary>A follower that loses its link joins again, and that refusal tells it why.</summary>
+    private void Dismiss(int follower) => context.Emit(new BankOutput.Disconnect(follower));
 
     private int IdOf(BankInput.Join join) => Ledger.FindOwner(join.Request.PublicKey)!.Id;
 

@@ -60,8 +60,9 @@ internal sealed class WriteGate(
     private bool HasDemand => Ledger.Members.Count + joins.Count + _reported.Count > _followers.Count || _isWriteWanted
         || _followers.Any(follower => Policy.AwaitsAllAccounts || recovery.Surplus(follower) > 0);
 
-    // No view names the followers, so the bank cannot know when all have reported.
-    private bool AreFollowersArriving => _nowMs < _followersMs && (start.MayBeBackup || Ledger.Members.Count == 0);
+    // No view names the followers, so any account that has not reported may be one.
+    private bool AreFollowersArriving => _nowMs < _followersMs && (start.MayBeBackup || Ledger.Members.Count == 0)
+        && Ledger.Accounts.Any(account => !account.IsClosed && !_reported.Contains(account.Id));
 
     /// <summary>Whether enough clients have reported to accept blocks that no checkpoint covers, and then to write.
     /// </summary>
@@ -97,12 +98,9 @@ internal sealed class WriteGate(
         Phase = Ledger.Count == 0 ? BankPhase.Serving : BankPhase.Gathering;
         _deadlineMs = Ledger.Members.Count + _expected.Count > 0 ? _nowMs + start.LeaseMs : long.MaxValue;
         _reconnectedMs = _nowMs + FailureDetector.ReconnectMs;
-        if (start.MayBeBackup && Ledger.Members.Count == 0 && Ledger.Accounts.Count > 1)
-        {
-            // The first caller may be a payer that overtakes the running followers.
-            _followersMs = _reconnectedMs;
-        }
 
+        // A payer or the members may overtake the running followers.
+        _followersMs = start.MayBeBackup ? _reconnectedMs : _followersMs;
         foreach (int member in Ledger.Members)
         {
             detector.Await(member);

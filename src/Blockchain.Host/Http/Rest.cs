@@ -38,8 +38,7 @@ public static class Rest
                 $"the response to {answer.RequestMessage?.RequestUri?.PathAndQuery} is invalid; the server may be "
                     + "another program or another version")),
             TransportExceptionFactory = (_, fault, _) => fault.InnerException is TimeoutException
-                ? new HttpRequestException(
-                    $"{http.BaseAddress} did not answer within {http.Timeout.TotalSeconds:0} s", fault)
+                ? new HttpRequestException($"{http.BaseAddress} did not answer in time", fault)
                 : fault,
         });
 

@@ -100,8 +100,7 @@ public sealed class RetryTests : IAsyncLifetime
         (batch.Status, batch.Warnings.Count).Should().Be(("SUCCESS", 0));
         (await _alice.RunAsync($"pay '{list}' --yes")).Output.Should()
             .Match("*seems to be paid*--allow-similar*nothing was paid*");
-        (await _alice.RunAsync($"pay '{list}' --allow-similar")).Output.Should()
-            .Match("warning: *resembles*1 SUCCESS*");
+        (await _alice.RunAsync($"pay '{list}' --allow-similar --strict")).Output.Should().Match("line*1 SUCCESS*");
 
         list = _alice.WriteList("to,amount,key\nbob,1,ma\u0308rz\n");
         (await _alice.RunAsync($"pay '{list}' --allow-similar")).Exit.Should().Be(1, "the keys look the same");

@@ -51,7 +51,7 @@ public sealed class WireFormTests
 
     [Fact]
     public Task A_body_that_stalls_is_given_up() =>
-        RefusesAsync(new StalledContent(), TimeSpan.FromMilliseconds(100), "*did not answer within*");
+        RefusesAsync(new StalledContent(), TimeSpan.FromMilliseconds(100), "*did not answer in time*");
 
     [Fact]
     public Task A_body_that_is_too_long_is_not_read() =>

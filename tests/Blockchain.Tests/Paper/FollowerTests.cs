@@ -162,7 +162,7 @@ public sealed class FollowerTests
     {
         _network.Feed(Limits.Bank, new BankInput.SetPolicy(_network.Bank.Policy with { Suspended = ["follower-3"] }));
 
-        _network.RunFor(6_000);
+        _network.RunFor(100);
 
         _network.Clients[2].Events[^1].Should().Be(new ClientEvent.JoinRefused(JoinRefusal.Suspended));
     }
