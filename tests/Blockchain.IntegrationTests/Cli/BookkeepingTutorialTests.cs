@@ -27,7 +27,14 @@ public sealed partial class BookkeepingTutorialTests
         {
             if (!line.StartsWith("$ ", StringComparison.Ordinal))
             {
-                await shell.WaitForOutputAsync(output => Words(output).EndsWith(Words(line), StringComparison.Ordinal));
+                // The page omits lines, and in a loop each line comes from another process.
+                string output;
+                do
+                {
+                    output = await shell.WaitForOutputAsync(_ => true);
+                }
+                while (!Words(output).EndsWith(Words(line), StringComparison.Ordinal));
+
                 continue;
             }
 
