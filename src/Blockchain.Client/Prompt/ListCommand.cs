@@ -22,8 +22,8 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         "pay", [], "FILE.csv [--atomic] [--dry-run] [--strict] [--yes] [--allow-similar]",
         "pay a list of transfers", Read,
         "The columns are to, amount, key and memo. --atomic pays all rows or none, --dry-run only checks, "
-            + "--strict refuses a doubtful list, and --yes accepts it. --allow-similar pays a key such as 17 after the "
-            + "same payment as 0017.");
+            + "--strict refuses a doubtful list, and --yes accepts it. --allow-similar pays rows whose keys resemble "
+            + "earlier ones (17 and 0017, INV-1 and inv-1) without a warning.");
 
     public static readonly string[] Flags = ["--allow-similar", "--atomic", "--dry-run", "--strict", "--yes"];
 

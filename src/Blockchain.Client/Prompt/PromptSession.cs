@@ -195,7 +195,7 @@ public sealed class PromptSession : IDisposable
                 _editor.Notice($"  warning: {read.Warning}");
             }
 
-            await _runner.RefreshFollowerAsync(read.Command);
+            await _runner.RefreshFollowerAsync(read.Command).WaitAsync(cancellationToken);
             switch (read.Command)
             {
                 case null:

@@ -16,8 +16,10 @@ internal sealed class MemberCheck(ClientApplication app) : IHealthCheck
             ? HealthCheckResult.Healthy()
             : HealthCheckResult.Unhealthy(status switch
             {
-                { Phase: ClientPhase.Following } => "the follower has not caught up with the bank",
-                { Phase: ClientPhase.Joining, HasFollowed: true } => "the follower has lost its link to the bank",
+                { Phase: ClientPhase.Joining, HasFollowed: true } when !app.Session.BankReachable =>
+                    "the follower has lost its link to the bank",
+                { Phase: ClientPhase.Following } or { Phase: ClientPhase.Joining, HasFollowed: true } =>
+                    "the follower has not caught up with the bank",
                 _ => $"the client is not a member: {status.Phase}",
             });
     }
