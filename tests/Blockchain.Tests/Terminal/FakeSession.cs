@@ -56,6 +56,10 @@ internal sealed class FakeSession(TestNetwork network, int id) : IClientSession
     /// <summary>Completes with the first transfer that is asked for.</summary>
     public Task Submitted => _submitted.Task;
 
+    public Func<Task> Sync { get; init; } = () => Task.CompletedTask;
+
+    public Task SyncAsync() => Sync();
+
     /// <summary>What reading blocks and balances fails with.</summary>
     public Exception? Fault { get; set; }
 
