@@ -200,6 +200,7 @@ public sealed class BankProcess
             _reception.AnswerUnlinked();
         }
 
+        _reception.AnswerAwaited();
         OpenGateIf(_reconciliation.RetryFetch());
         _log.SignIfDue();
         _followers.Tick();

@@ -171,15 +171,30 @@ internal sealed class Reception(
             return;
         }
 
-        foreach (BankInput.Join join in joins.Take(join => !rules.IsAdmissible(join) && !Ledger.IsMember(IdOf(join))
-            && context.NowMs - roster[IdOf(join)].AskedMs >= FailureDetector.ReconnectMs))
+        foreach (BankInput.Join join in joins.Take(join => IsOverdue(join) && !Ledger.IsMember(IdOf(join))))
         {
             views.Answer(join, IdOf(join), view);
         }
     }
 
+    /// <summary>Tells clients without a link their numbers during an explicit restore, which waits for every account's
+    /// hello. The answer lists no members, so it admits nobody.</summary>
+    public void AnswerAwaited()
+    {
+        if (Gate.CanRecover && Gate.Policy.AwaitsAllAccounts && log.IsViewDurable)
+        {
+            foreach (BankInput.Join join in joins.Take(join => IsOverdue(join) && !roster.IsConnected(IdOf(join))))
+            {
+                views.Answer(join, IdOf(join), views.Describe() with { Members = [] });
+            }
+        }
+    }
+
     /// <summary>A follower that loses its link joins again, and that refusal tells it why.</summary>
     private void Dismiss(int follower) => context.Emit(new BankOutput.Disconnect(follower));
+
+    private bool IsOverdue(BankInput.Join join) =>
+        !rules.IsAdmissible(join) && context.NowMs - roster[IdOf(join)].AskedMs >= FailureDetector.ReconnectMs;
 
     private int IdOf(BankInput.Join join) => Ledger.FindOwner(join.Request.PublicKey)!.Id;
 

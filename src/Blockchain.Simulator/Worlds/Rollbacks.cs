@@ -41,7 +41,7 @@ internal sealed class Rollbacks(World world)
     /// to several leases later.</summary>
     public void Restore()
     {
-        if (!IsPossible || world.Clients.Any(client => client.Id == 0))
+        if (!IsPossible)
         {
             return;
         }

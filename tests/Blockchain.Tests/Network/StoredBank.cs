@@ -18,6 +18,8 @@ internal sealed class StoredBank
 
     public List<BankEvent> Events { get; } = [];
 
+    public List<JoinAccepted> Answers { get; } = [];
+
     /// <summary>The bank's wall clock.</summary>
     public long WallMs { get; set; } = StoredMs;
 
@@ -62,6 +64,7 @@ internal sealed class StoredBank
     public void Step(BankInput input)
     {
         BankOutput[] outputs = [.. Process.Step(input)];
+        Answers.AddRange(outputs.OfType<BankOutput.AnswerJoin>().Select(join => join.Answer));
         Events.AddRange(outputs.OfType<BankOutput.Tell>().Select(tell => tell.Event));
         if (outputs.Any(output => output is BankOutput.Persist))
         {

@@ -35,6 +35,25 @@ public sealed class WriteGateTests
     public static TheoryData<GateState> States => new(Table.Keys);
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void An_explicit_restore_tells_a_client_without_a_chain_its_number(bool isViewEmpty)
+    {
+        StoredBank bank = new();
+        bank.Start(isViewEmpty, isRestore: true);
+        bank.Hello(1);
+
+        bank.Step(new BankInput.Join(1, new JoinRequest("bob", TestSignatures.KeyOf("bob"), 1, 1, "", null)));
+        bank.Wait(2_000);
+
+        bank.Answers.Should().ContainSingle().Which.Should()
+            .Match<JoinAccepted>(answer => answer.Id == 2 && answer.View.Members.Count == 0);
+        bank.Process.Gate.Should().Be(ExplicitRestore, "a join does not say which blocks the client holds");
+        bank.Hello(2);
+        bank.Process.Gate.Should().Be(Serving);
+    }
+
+    [Theory]
     [MemberData(nameof(States))]
     public void Each_input_leads_to_its_state_and_only_a_serving_bank_writes(GateState state)
     {
