@@ -41,8 +41,9 @@ internal static class ClassCommand
         ("ratio of these", result => result.BesideAllMs / result.BesideTwoMs),
         ("cores busy when idle", result => result.IdleCores),
         ("an idle client's own transfer, ms", result => result.FirstMs),
-        ("all pay at once: paid", result => result.AllAtOnce.Paid),
-        ("all pay at once: p99, ms", result => result.AllAtOnce.P99Ms),
+        ("all pay: at a time", result => result.AtATime),
+        ("all pay: paid", result => result.AllPay.Paid),
+        ("all pay: 99% done after, ms", result => result.AllPay.P99Ms),
         ("transfer after one freezes, ms", result => result.FrozenMs),
         ("transfer after one is killed, ms", result => result.KilledMs),
         ("views that these two caused", result => result.Views),
@@ -87,7 +88,7 @@ internal static class ClassCommand
             Console.Out.WriteLine($"{Environment.NewLine}a lone payer in PostgreSQL: {Format(lone)} ms");
         }
 
-        return here.AllAtOnce.Paid == clients && here.Views == 0 ? ExitCode.Done : ExitCode.Failed;
+        return here.AllPay.Paid == clients && here.Views == 0 ? ExitCode.Done : ExitCode.Failed;
     }
 
     public static int Simulate(int clients, int slowdown, bool follow, bool asJson)

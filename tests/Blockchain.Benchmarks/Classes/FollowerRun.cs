@@ -7,15 +7,18 @@ namespace Blockchain.Benchmarks.Classes;
 /// <summary>What idle clients cost a member that pays. Latencies are medians of sequential transfers over HTTP.
 /// </summary>
 /// <param name="FirstMs">An idle client's own transfer, which for a follower includes its join.</param>
+/// <param name="AllPay">Every idle client pays once, <paramref name="AtATime"/> at a time.</param>
 /// <param name="Views">View changes that the frozen and the killed client caused.</param>
 internal sealed record FollowerResult(
-    double BesideTwoMs, double BesideAllMs, double IdleCores, double FirstMs, Burst AllAtOnce, double FrozenMs,
-    double KilledMs, int Views);
+    double BesideTwoMs, double BesideAllMs, double IdleCores, double FirstMs, Burst AllPay, double FrozenMs,
+    double KilledMs, int Views, int AtATime);
 
 /// <summary>One member pays beside two idle clients, and then beside many.</summary>
 internal static class FollowerRun
 {
     private const int Transfers = 200;
+    private const int LargestBurst = 60;
+    private const int FewAtATime = 5;
 
     // Longer than a follower stays in the lock group.
     private static readonly TimeSpan Retirement = TimeSpan.FromSeconds(15);
@@ -35,7 +38,9 @@ internal static class FollowerRun
         double besideAll = await MedianAsync();
 
         // This also loads every client's HTTP routes, which would otherwise dominate the next figure.
-        Burst burst = await Burst.MeasureAsync(idle, 1, client => network.PayAsync(client + 1, cancel));
+        int atATime = idle <= LargestBurst ? idle : FewAtATime;
+        using SemaphoreSlim turns = new(atATime);
+        Burst burst = await Burst.MeasureAsync(idle, 1, PayInTurnAsync);
         await Task.Delay(Retirement, cancel);
         double first = await TimeAsync(1);
         await Task.Delay(Retirement, cancel);
@@ -48,7 +53,20 @@ internal static class FollowerRun
         await Task.Delay(options.Seconds, cancel);
         views = await network.CountViewsAsync(cancel) - views;
         await network.Client(idle).ResumeAsync();
-        return new FollowerResult(besideTwo, besideAll, idleCores, first, burst, frozen, killed, views);
+        return new FollowerResult(besideTwo, besideAll, idleCores, first, burst, frozen, killed, views, atATime);
+
+        async Task<bool> PayInTurnAsync(int client)
+        {
+            await turns.WaitAsync(cancel);
+            try
+            {
+                return await network.PayAsync(client + 1, cancel);
+            }
+            finally
+            {
+                turns.Release();
+            }
+        }
 
         async Task<double> MedianAsync()
         {
