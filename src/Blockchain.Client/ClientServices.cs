@@ -5,6 +5,7 @@ using Blockchain.Client.Links;
 using Blockchain.Client.Remote;
 using Blockchain.Client.Service;
 using Blockchain.Client.Web;
+using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;
@@ -57,6 +58,7 @@ internal static class ClientServices
         services.AddSingleton(new BankAddresses(new Uri(folder.Identity.Bank)));
         services.AddSingleton<ReaderCheck>();
         services.AddSingleton<BankCalls>();
+        services.AddSingleton(Pacing.ForDials(options.Follow));
         services.AddSingleton<PeerLinks>();
         services.AddSingleton(options.Delays);
         services.AddSingleton<DelayLine>();

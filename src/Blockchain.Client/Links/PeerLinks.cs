@@ -34,18 +34,19 @@ internal sealed partial class PeerLinks
     private readonly Dictionary<int, LinkConnection> _connections = [];
     private readonly Dictionary<int, (string Endpoint, CancellationTokenSource Stop)> _dials = [];
     private readonly HashSet<LinkConnection> _unwritten = [];
-    private readonly Pacing _pacing = Pacing.ForDials();
+    private readonly Pacing _pacing;
     private PeerMessage? _message;
     private byte[] _body = [];
 
     public PeerLinks(
         ClientFolder folder, Inbox inbox, DelayLine delay, Meter meter, IHostApplicationLifetime lifetime,
-        TimeProvider time, ILogger<PeerLinks> logger)
+        TimeProvider time, Pacing pacing, ILogger<PeerLinks> logger)
     {
         _folder = folder;
         _inbox = inbox;
         _delay = delay;
         _time = time;
+        _pacing = pacing;
         _logger = logger;
         _stop = lifetime.ApplicationStopping;
         _metrics = new PeerMetrics(meter);

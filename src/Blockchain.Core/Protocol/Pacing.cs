@@ -7,13 +7,20 @@ public sealed class Pacing
 
     private readonly int _perMemberMs;
     private readonly int _maxIntervalMs;
+    private readonly int _delayMs;
     private long _busyUntilMs;
 
-    private Pacing(int perMemberMs, int maxIntervalMs) => (_perMemberMs, _maxIntervalMs) = (perMemberMs, maxIntervalMs);
+    private Pacing(int perMemberMs, int maxIntervalMs, int delayMs = 0) =>
+        (_perMemberMs, _maxIntervalMs, _delayMs) = (perMemberMs, maxIntervalMs, delayMs);
 
     /// <summary>Spaces a client's new peer connections, so that the whole group does at most 100 handshakes a second.
     /// The bank relays messages meanwhile.</summary>
-    public static Pacing ForDials() => new(perMemberMs: 10, maxIntervalMs: int.MaxValue);
+    public static Pacing ForDials() => ForDials(follows: false);
+
+    /// <summary>Like <see cref="ForDials()"/>, but a follower first waits a minute. It has usually left the group by
+    /// then, and its handshakes would have cost more than its relayed messages.</summary>
+    public static Pacing ForDials(bool follows) =>
+        new(perMemberMs: 10, maxIntervalMs: int.MaxValue, delayMs: follows ? 60_000 : 0);
 
     /// <summary>Spaces the views that admit clients.</summary>
     internal static Pacing ForJoins() => new(perMemberMs: 50, maxIntervalMs: 3_000);
@@ -31,7 +38,8 @@ public sealed class Pacing
     internal bool TryReserve(int groupSize, long nowMs) =>
         WaitMs(groupSize, nowMs) == 0 && Reserve(groupSize, nowMs) == 0;
 
-    private long WaitMs(int groupSize, long nowMs) => groupSize <= SmallGroup ? 0 : Math.Max(0, _busyUntilMs - nowMs);
+    private long WaitMs(int groupSize, long nowMs) =>
+        groupSize <= SmallGroup ? 0 : _delayMs + Math.Max(0, _busyUntilMs - nowMs);
 
     private long IntervalMs(int groupSize) =>
         groupSize <= SmallGroup ? 0 : Math.Min(groupSize * _perMemberMs, _maxIntervalMs);

@@ -15,7 +15,7 @@ internal sealed class ClassClient(
     private const int RedialMs = 100;
 
     private readonly Machine.EventLoop _loop = new(machine);
-    private readonly Pacing _pacing = Pacing.ForDials();
+    private readonly Pacing _pacing = Pacing.ForDials(follows);
     private readonly Dictionary<int, ClassClient> _peers = [];
     private readonly HashSet<int> _dialled = [];
     private readonly HashSet<Type> _compiled = [];
@@ -120,12 +120,16 @@ internal sealed class ClassClient(
             Unlink(id);
         }
 
+        _dialled.IntersectWith(wanted.Select(peer => peer.Id));
         foreach (MemberInfo member in wanted.Where(peer => peer.Id < Process.Id && _dialled.Add(peer.Id)))
         {
             machine.After(_pacing.Reserve(wanted.Count + 1, machine.NowMs), () =>
             {
-                directory[member.Endpoint].Link(this);
-                Link(directory[member.Endpoint]);
+                if (_dialled.Contains(member.Id) && !_peers.ContainsKey(member.Id))
+                {
+                    directory[member.Endpoint].Link(this);
+                    Link(directory[member.Endpoint]);
+                }
             });
         }
     }

@@ -93,6 +93,16 @@ public sealed class FailureDetectionTests
             .Should().Equal(0, intervalMs, 2 * intervalMs);
     }
 
+    [Theory]
+    [InlineData(10, 0, 0)]
+    [InlineData(60, 60_000, 60_600)]
+    public void A_follower_dials_in_a_large_group_only_after_a_minute(int members, long firstMs, long secondMs)
+    {
+        Pacing pacing = Pacing.ForDials(follows: true);
+        pacing.Reserve(members, 5_000).Should().Be(firstMs);
+        pacing.Reserve(members, 5_000).Should().Be(secondMs);
+    }
+
     [Fact]
     public void Heads_reach_every_member_of_a_large_group_a_few_at_a_time()
     {
