@@ -42,8 +42,10 @@ internal static class ClassCommand
         ("cores busy when idle", result => result.IdleCores),
         ("an idle client's own transfer, ms", result => result.FirstMs),
         ("all pay: at a time", result => result.AtATime),
-        ("all pay: paid", result => result.AllPay.Paid),
-        ("all pay: 99% done after, ms", result => result.AllPay.P99Ms),
+        ("first time: paid", result => result.Cold.Paid),
+        ("first time: 99% done after, ms", result => result.Cold.P99Ms),
+        ("second time: paid", result => result.Warm.Paid),
+        ("second time: 99% done after, ms", result => result.Warm.P99Ms),
         ("transfer after one freezes, ms", result => result.FrozenMs),
         ("transfer after one is killed, ms", result => result.KilledMs),
         ("views that these two caused", result => result.Views),
@@ -88,7 +90,8 @@ internal static class ClassCommand
             Console.Out.WriteLine($"{Environment.NewLine}a lone payer in PostgreSQL: {Format(lone)} ms");
         }
 
-        return here.AllPay.Paid == clients && here.Views == 0 ? ExitCode.Done : ExitCode.Failed;
+        bool havePaid = here.Cold.Paid == clients && here.Warm.Paid == clients;
+        return havePaid && here.Views == 0 ? ExitCode.Done : ExitCode.Failed;
     }
 
     public static int Simulate(int clients, int slowdown, bool follow, bool asJson)

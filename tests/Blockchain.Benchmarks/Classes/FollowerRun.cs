@@ -7,11 +7,12 @@ namespace Blockchain.Benchmarks.Classes;
 /// <summary>What idle clients cost a member that pays. Latencies are medians of sequential transfers over HTTP.
 /// </summary>
 /// <param name="FirstMs">An idle client's own transfer, which for a follower includes its join.</param>
-/// <param name="AllPay">Every idle client pays once, <paramref name="AtATime"/> at a time.</param>
+/// <param name="Cold">Every idle client pays for the first time, <paramref name="AtATime"/> at a time.</param>
+/// <param name="Warm">They all pay again, once they have left the lock group.</param>
 /// <param name="Views">View changes that the frozen and the killed client caused.</param>
 internal sealed record FollowerResult(
-    double BesideTwoMs, double BesideAllMs, double IdleCores, double FirstMs, Burst AllPay, double FrozenMs,
-    double KilledMs, int Views, int AtATime);
+    double BesideTwoMs, double BesideAllMs, double IdleCores, double FirstMs, int AtATime, Burst Cold, Burst Warm,
+    double FrozenMs, double KilledMs, int Views);
 
 /// <summary>One member pays beside two idle clients, and then beside many.</summary>
 internal static class FollowerRun
@@ -37,10 +38,12 @@ internal static class FollowerRun
         double idleCores = await network.MeasureIdleCoresAsync(options.Seconds, cancel);
         double besideAll = await MedianAsync();
 
-        // This also loads every client's HTTP routes, which would otherwise dominate the next figure.
+        // The first round loads and compiles code in every client, which can take longer than the API's default wait.
         int atATime = idle <= LargestBurst ? idle : FewAtATime;
         using SemaphoreSlim turns = new(atATime);
-        Burst burst = await Burst.MeasureAsync(idle, 1, PayInTurnAsync);
+        Burst cold = await Burst.MeasureAsync(idle, 1, client => PayInTurnAsync(client, isCold: true));
+        await Task.Delay(Retirement, cancel);
+        Burst warm = await Burst.MeasureAsync(idle, 1, client => PayInTurnAsync(client, isCold: false));
         await Task.Delay(Retirement, cancel);
         double first = await TimeAsync(1);
         await Task.Delay(Retirement, cancel);
@@ -53,14 +56,14 @@ internal static class FollowerRun
         await Task.Delay(options.Seconds, cancel);
         views = await network.CountViewsAsync(cancel) - views;
         await network.Client(idle).ResumeAsync();
-        return new FollowerResult(besideTwo, besideAll, idleCores, first, burst, frozen, killed, views, atATime);
+        return new FollowerResult(besideTwo, besideAll, idleCores, first, atATime, cold, warm, frozen, killed, views);
 
-        async Task<bool> PayInTurnAsync(int client)
+        async Task<bool> PayInTurnAsync(int client, bool isCold)
         {
             await turns.WaitAsync(cancel);
             try
             {
-                return await network.PayAsync(client + 1, cancel);
+                return await network.PayAsync(client + 1, cancel, isCold);
             }
             finally
             {
