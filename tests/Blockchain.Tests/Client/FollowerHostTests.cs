@@ -4,6 +4,7 @@ using Blockchain.Client;
 using Blockchain.Client.Application;
 using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
+using Blockchain.Client.Web;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
@@ -52,6 +53,23 @@ public sealed class FollowerHostTests
 
         (await new BankWait(bob.Session, new Terminal.HastyTime(), null).ReadyAsync(Needs.Bank, default))
             .Should().BeNull("it does not wait for a bank that it has lost");
+        (await new MemberCheck(new ClientApplication(bob.Session, TimeProvider.System)).CheckHealthAsync(new()))
+            .Description.Should().Be("the follower has lost its link to the bank");
+    }
+
+    [Fact]
+    public async Task A_follower_pays_in_a_large_group_without_opening_links()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        for (int i = 0; i < Pacing.SmallGroup; i++)
+        {
+            await network.MemberAsync($"member{i}");
+        }
+
+        ClientHost bob = await FollowerAsync(network, "bob");
+
+        (await SmallNetwork.PayAsync(bob, 1, 1_00)).Block.Outcome.Should().Be(Outcome.Success);
+        (await bob.Service.ReadAsync(process => process.ConnectedPeers.Count)).Should().Be(0);
     }
 
     [Theory]
