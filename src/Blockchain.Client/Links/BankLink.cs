@@ -42,6 +42,13 @@ internal sealed partial class BankLink(
     /// process when it is up. On the loop only.</summary>
     public void Send(ToBank message)
     {
+        // A REQUEST carries its batch, so the copies for a large group could overflow the outbox and close the link.
+        // The protocol retransmits those that are dropped here.
+        if (message is ToBank.Relay { Frame.Message: PeerMessage.Request } && _heard is { IsCongested: true })
+        {
+            return;
+        }
+
         if (_clock?.Before(message) is { } report)
         {
             _heard?.Post(MessageCodec.Encode(report));

@@ -27,6 +27,10 @@ public sealed class LinkConnection(
     /// <summary>What was written so far, together with the other connections that share the counters.</summary>
     public LinkCounters Counters => _counters;
 
+    /// <summary>Whether half of the outbox is in use, so that a sender should hold back what it can send later.
+    /// </summary>
+    public bool IsCongested => _outbox.IsHalfFull;
+
     /// <summary>Puts a frame into the outbox and writes what waits there.</summary>
     /// <param name="frame">As for <see cref="Post(ReadOnlyMemory{byte})"/>.</param>
     public void Send(ReadOnlyMemory<byte> frame)

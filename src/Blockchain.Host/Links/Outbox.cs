@@ -23,6 +23,8 @@ internal sealed class Outbox(int limit)
         }
     }
 
+    public bool IsHalfFull => Interlocked.Read(ref _waitingBytes) >= limit / 2;
+
     /// <summary>Adds a frame, which may come in two pieces.</summary>
     /// <returns>False when there is no room left.</returns>
     public bool TryAdd(ReadOnlyMemory<byte> head, ReadOnlyMemory<byte> body)

@@ -6,6 +6,7 @@ using Blockchain.Client.Files;
 using Blockchain.Client.Links;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
@@ -66,6 +67,31 @@ public sealed class BankLinkTests : IAsyncDisposable
         link.Flush();
 
         (await NextAsync(_received)).Should().Be(new ToBank.Heartbeat(1, 2), "a hello must not reach a later link");
+    }
+
+    [Fact]
+    public async Task Relaying_a_full_batch_to_a_large_group_does_not_close_the_link()
+    {
+        BankLink link = await StartAsync();
+        await HearAsync<ClientInput.BankConnected>();
+        Transfer transfer = new(new TransferId(1), 1, 2, new Money(1), string.Empty, 0);
+        PeerMessage.Request request = new(new Token(1, 1), [.. Enumerable.Repeat(transfer, 8_000)]);
+
+        for (int peer = 2; peer <= 60; peer++)
+        {
+            link.Send(new ToBank.Relay(new Frame(1, 1, peer, 1, 0, 1, request)));
+        }
+
+        link.Send(new ToBank.Heartbeat(1, 2));
+        link.Flush();
+
+        int relayed = 0;
+        while (await NextAsync(_received) is not ToBank.Heartbeat)
+        {
+            relayed++;
+        }
+
+        relayed.Should().BeInRange(20, 58, "the rest are left to retransmission");
     }
 
     [Fact]
