@@ -64,6 +64,9 @@ internal sealed partial class PeerLinks
         }
     }
 
+    /// <summary>Counts a frame that is sent through the bank.</summary>
+    public void CountRelayed(Frame frame) => _metrics.Count(frame.Message);
+
     // What goes to all members goes to one after the other, and is encoded once.
     private ReadOnlyMemory<byte> BodyOf(PeerMessage message)
     {

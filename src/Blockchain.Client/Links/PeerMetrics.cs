@@ -4,7 +4,7 @@ using Blockchain.Host.Links;
 
 namespace Blockchain.Client.Links;
 
-/// <summary>Counts what a client sends on its direct links to other members.</summary>
+/// <summary>Counts what a client sends to other members.</summary>
 internal sealed class PeerMetrics
 {
     private long _requests;

@@ -25,6 +25,10 @@ internal sealed partial class ClientService
                 _held.Ask(apply, stoppingToken);
                 bank.Flush();
                 break;
+            case ClientOutput.ToBank { Message: ToBank.Relay relay }:
+                peers.CountRelayed(relay.Frame);
+                bank.Send(relay);
+                break;
             case ClientOutput.ToBank send:
                 bank.Send(send.Message);
                 break;
