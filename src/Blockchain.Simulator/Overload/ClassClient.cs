@@ -17,7 +17,7 @@ internal sealed class ClassClient(
     private readonly Machine.EventLoop _loop = new(machine);
     private readonly Pacing _pacing = Pacing.ForDials(follows);
     private readonly Dictionary<int, ClassClient> _peers = [];
-    private readonly HashSet<int> _dialled = [];
+    private readonly Dictionary<int, object> _dialled = [];
     private readonly HashSet<Type> _compiled = [];
     private int _bankLink;
     private bool _isBankUp;
@@ -120,12 +120,13 @@ internal sealed class ClassClient(
             Unlink(id);
         }
 
-        _dialled.IntersectWith(wanted.Select(peer => peer.Id));
-        foreach (MemberInfo member in wanted.Where(peer => peer.Id < Process.Id && _dialled.Add(peer.Id)))
+        _dialled.Keys.Except(wanted.Select(peer => peer.Id)).ToList().ForEach(id => _dialled.Remove(id));
+        foreach (MemberInfo member in wanted.Where(peer => peer.Id < Process.Id && !_dialled.ContainsKey(peer.Id)))
         {
+            object dial = _dialled[member.Id] = new();
             machine.After(_pacing.Reserve(wanted.Count + 1, machine.NowMs), () =>
             {
-                if (_dialled.Contains(member.Id) && !_peers.ContainsKey(member.Id))
+                if (_dialled.GetValueOrDefault(member.Id) == dial)
                 {
                     directory[member.Endpoint].Link(this);
                     Link(directory[member.Endpoint]);

@@ -2,8 +2,10 @@ using System.Net;
 using Blockchain.Bank.Admin;
 using Blockchain.Client;
 using Blockchain.Client.Application;
+using Blockchain.Client.Files;
 using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
+using Blockchain.Client.Service;
 using Blockchain.Client.Web;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -11,6 +13,7 @@ using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Blockchain.Tests.Client;
 
@@ -57,19 +60,18 @@ public sealed class FollowerHostTests
             .Description.Should().Be("the follower has lost its link to the bank");
     }
 
-    [Fact]
-    public async Task A_follower_pays_in_a_large_group_without_opening_links()
+    [Theory]
+    [InlineData(false, 0)]
+    [InlineData(true, 60_000)]
+    public void Only_a_follower_delays_its_links_in_a_large_group(bool follows, long delayMs)
     {
-        await using SmallNetwork network = await SmallNetwork.StartAsync();
-        for (int i = 0; i < Pacing.SmallGroup; i++)
-        {
-            await network.MemberAsync($"member{i}");
-        }
+        using TemporaryFolder data = new();
+        using ClientFolder folder = ClientFolder.Open(data.Path, "bob", "http://127.0.0.1:8000/");
+        using ServiceProvider services = new ServiceCollection()
+            .AddClient(new ClientOptions { Follow = follows, DataDirectory = data.Path }, folder, TimeProvider.System)
+            .BuildServiceProvider();
 
-        ClientHost bob = await FollowerAsync(network, "bob");
-
-        (await SmallNetwork.PayAsync(bob, 1, 1_00)).Block.Outcome.Should().Be(Outcome.Success);
-        (await bob.Service.ReadAsync(process => process.ConnectedPeers.Count)).Should().Be(0);
+        services.GetRequiredService<Pacing>().Reserve(Pacing.SmallGroup + 1, 0).Should().Be(delayMs);
     }
 
     [Theory]
