@@ -40,13 +40,14 @@ internal sealed partial class BankLink(
 
     /// <summary>Sends a message with the next <see cref="Flush"/>; dropped when the link is down, and said again by the
     /// process when it is up. On the loop only.</summary>
-    public void Send(ToBank message)
+    /// <returns>False if the message was dropped.</returns>
+    public bool Send(ToBank message)
     {
         // A REQUEST carries its batch, so the copies for a large group could overflow the outbox and close the link.
         // The protocol retransmits those that are dropped here.
         if (message is ToBank.Relay { Frame.Message: PeerMessage.Request } && _heard is { IsCongested: true })
         {
-            return;
+            return false;
         }
 
         if (_clock?.Before(message) is { } report)
@@ -55,6 +56,7 @@ internal sealed partial class BankLink(
         }
 
         _heard?.Post(MessageCodec.Encode(message));
+        return _heard is not null;
     }
 
     /// <summary>Writes what was sent. On the loop only.</summary>

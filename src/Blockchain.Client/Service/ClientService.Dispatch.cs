@@ -25,12 +25,12 @@ internal sealed partial class ClientService
                 _held.Ask(apply, stoppingToken);
                 bank.Flush();
                 break;
-            case ClientOutput.ToBank { Message: ToBank.Relay relay }:
-                peers.CountRelayed(relay.Frame);
-                bank.Send(relay);
-                break;
             case ClientOutput.ToBank send:
-                bank.Send(send.Message);
+                if (bank.Send(send.Message) && send.Message is ToBank.Relay relay)
+                {
+                    peers.CountRelayed(relay.Frame);
+                }
+
                 break;
             case ClientOutput.RedialBank:
                 bank.Redial();

@@ -77,11 +77,8 @@ public sealed class BankLinkTests : IAsyncDisposable
         Transfer transfer = new(new TransferId(1), 1, 2, new Money(1), string.Empty, 0);
         PeerMessage.Request request = new(new Token(1, 1), [.. Enumerable.Repeat(transfer, 8_000)]);
 
-        for (int peer = 2; peer <= 60; peer++)
-        {
-            link.Send(new ToBank.Relay(new Frame(1, 1, peer, 1, 0, 1, request)));
-        }
-
+        int sent = Enumerable.Range(2, 59)
+            .Count(peer => link.Send(new ToBank.Relay(new Frame(1, 1, peer, 1, 0, 1, request))));
         link.Send(new ToBank.Heartbeat(1, 2));
         link.Flush();
 
@@ -91,7 +88,7 @@ public sealed class BankLinkTests : IAsyncDisposable
             relayed++;
         }
 
-        relayed.Should().BeInRange(20, 58, "the rest are left to retransmission");
+        relayed.Should().Be(sent).And.BeInRange(20, 58, "the rest are left to retransmission");
     }
 
     [Fact]
