@@ -13,9 +13,10 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
 {
     private const int StartedAtOnce = 4;
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(180);
-    private static readonly TimeSpan PayTimeout = TimeSpan.FromSeconds(40);
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = StartTimeout };
+    private readonly HttpClient _http =
+        new(new SocketsHttpHandler { UseProxy = false }) { Timeout = TimeSpan.FromSeconds(40) };
+
     private readonly List<ChildProcess> _processes = [];
     private string[] _addresses = [];
     private string _bank = string.Empty;
@@ -73,9 +74,8 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
 
     public ChildProcess Client(int number) => _processes[number + 1];
 
-    /// <param name="isCold">Whether to wait as long as for a client to start.</param>
     /// <returns>Whether the transfer succeeded in time.</returns>
-    public async Task<bool> PayAsync(int client, CancellationToken cancel, bool isCold = false)
+    public async Task<bool> PayAsync(int client, CancellationToken cancel)
     {
         string token = File.ReadAllText(Path.Combine(ClientFolder.PathOf(data, NameOf(client)), "token"));
         using HttpRequestMessage request = new(HttpMethod.Post, $"{_addresses[client]}/transfers")
@@ -83,16 +83,9 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
             Content = JsonContent.Create(new { to = NameOf((client + 1) % _addresses.Length), amount = "0.01" }),
             Headers = { Authorization = new("Bearer", token.Trim()) },
         };
-        using CancellationTokenSource timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        timeout.CancelAfter(isCold ? StartTimeout : PayTimeout);
-        if (isCold)
-        {
-            request.Headers.Add("Prefer", FormattableString.Invariant($"wait={StartTimeout.TotalSeconds}"));
-        }
-
         try
         {
-            using HttpResponseMessage response = await _http.SendAsync(request, timeout.Token);
+            using HttpResponseMessage response = await _http.SendAsync(request, cancel);
             JsonElement body = await response.Content.ReadFromJsonAsync<JsonElement>(cancel);
             return body.GetProperty("status").ToString() == "SUCCESS";
         }

@@ -38,12 +38,12 @@ internal static class FollowerRun
         double idleCores = await network.MeasureIdleCoresAsync(options.Seconds, cancel);
         double besideAll = await MedianAsync();
 
-        // The first round loads and compiles code in every client, which can take longer than the API's default wait.
+        // The first round also loads and compiles code in every client, which would dominate the later figures.
         int atATime = idle <= LargestBurst ? idle : FewAtATime;
         using SemaphoreSlim turns = new(atATime);
-        Burst cold = await Burst.MeasureAsync(idle, 1, client => PayInTurnAsync(client, isCold: true));
+        Burst cold = await Burst.MeasureAsync(idle, 1, PayInTurnAsync);
         await Task.Delay(Retirement, cancel);
-        Burst warm = await Burst.MeasureAsync(idle, 1, client => PayInTurnAsync(client, isCold: false));
+        Burst warm = await Burst.MeasureAsync(idle, 1, PayInTurnAsync);
         await Task.Delay(Retirement, cancel);
         double first = await TimeAsync(1);
         await Task.Delay(Retirement, cancel);
@@ -58,12 +58,12 @@ internal static class FollowerRun
         await network.Client(idle).ResumeAsync();
         return new FollowerResult(besideTwo, besideAll, idleCores, first, atATime, cold, warm, frozen, killed, views);
 
-        async Task<bool> PayInTurnAsync(int client, bool isCold)
+        async Task<bool> PayInTurnAsync(int client)
         {
             await turns.WaitAsync(cancel);
             try
             {
-                return await network.PayAsync(client + 1, cancel, isCold);
+                return await network.PayAsync(client + 1, cancel);
             }
             finally
             {
