@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Diagnostics.Metrics;
 using Blockchain.Client.Application;
 using Blockchain.Client.Files;
@@ -73,7 +74,8 @@ internal static class ClientServices
     }
 
     // One that others use, and that runs beside them.
-    private static void AddPart<T>(this IServiceCollection services)
+    private static void AddPart<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] T>(
+        this IServiceCollection services)
         where T : BackgroundService
     {
         services.AddSingleton<T>();

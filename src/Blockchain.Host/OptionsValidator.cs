@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Microsoft.Extensions.Options;
 
 namespace Blockchain.Host;
@@ -14,7 +15,9 @@ public static class OptionsValidator
 {
     /// <summary>Gives the options as the parts of a host ask for them.</summary>
     /// <exception cref="OptionsValidationException">The options are wrong.</exception>
-    public static IOptions<TOptions> Check<TOptions>(TOptions options)
+    public static IOptions<TOptions> Check<
+        [DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicParameterlessConstructor)] TOptions>(
+        TOptions options)
         where TOptions : class, ICheckedOptions => options.Faults().ToArray() is [_, ..] faults
             ? throw new OptionsValidationException(Options.DefaultName, typeof(TOptions), faults)
             : Options.Create(options);

@@ -89,7 +89,7 @@ public sealed partial class PostgresAddress
     /// <param name="seconds">How long one may take to stand.</param>
     /// <param name="server">The only server that counts; null for all.</param>
     internal NpgsqlMultiHostDataSource Connect(string purpose, int seconds, string? server = null) =>
-        new NpgsqlDataSourceBuilder(new NpgsqlConnectionStringBuilder(_text.ConnectionString)
+        new NpgsqlSlimDataSourceBuilder(new NpgsqlConnectionStringBuilder(_text.ConnectionString)
         {
             Host = server ?? _text.Host,
 
@@ -99,7 +99,7 @@ public sealed partial class PostgresAddress
             Timeout = seconds,
             HostRecheckSeconds = 0,
             CancellationTimeout = -1,
-        }.ConnectionString).BuildMultiHost();
+        }.ConnectionString).EnableArrays().EnableTransportSecurity().EnableIntegratedSecurity().BuildMultiHost();
 
     /// <summary>The same for the one server that takes writes now. All are asked at once, and none is asked again for
     /// each connection: one that is gone without a word would hold up every one of them.</summary>

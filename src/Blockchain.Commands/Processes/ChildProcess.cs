@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Reflection;
 using System.Text;
 using System.Threading.Channels;
 using Blockchain.Host;
@@ -39,8 +38,7 @@ public sealed class ChildProcess : IAsyncDisposable
             ?? throw new CliException(
                 ExitCode.Failed, "cannot start a child process: the path of this executable is unknown.");
         bool isRuntime = Path.GetFileNameWithoutExtension(self) == "dotnet";
-        return StartFile(
-            title, self, isRuntime ? arguments.Prepend(Assembly.GetEntryAssembly()!.Location) : arguments);
+        return StartFile(title, self, isRuntime ? arguments.Prepend(Environment.GetCommandLineArgs()[0]) : arguments);
     }
 
     /// <summary>Starts any program that ends when its standard input does.</summary>

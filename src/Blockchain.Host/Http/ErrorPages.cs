@@ -24,7 +24,7 @@ public static partial class ErrorPages
             // A bad request or a timeout is not an error of this process, and the handler logs those that are.
             SuppressDiagnosticsCallback = static _ => true,
         });
-        app.UseStatusCodePages(static context => ForStatus(context.HttpContext).ExecuteAsync(context.HttpContext));
+        app.UseStatusCodePages(context => ForStatus(context.HttpContext, expected).ExecuteAsync(context.HttpContext));
     }
 
     private static async Task ExplainAsync(
@@ -53,21 +53,22 @@ public static partial class ErrorPages
         await page.ExecuteAsync(context);
     }
 
-    private static IResult ForStatus(HttpContext context) => context.Response.StatusCode switch
-    {
-        StatusCodes.Status404NotFound => Problems.NotFound(
-            $"{context.Request.Path} was not found. GET /openapi/v1.json lists the routes."),
-        StatusCodes.Status405MethodNotAllowed => Problems.Of(
-            405,
-            ProblemTypes.Prefix + "wrong-method",
-            "Method not allowed",
-            $"{context.Request.Path} does not support {context.Request.Method}."),
-        StatusCodes.Status413PayloadTooLarge => TooLarge(context),
-        StatusCodes.Status415UnsupportedMediaType => Problems.NotJson(),
-        StatusCodes.Status400BadRequest => Problems.BadRequest("the request cannot be read."),
-        int status => Problems.Of(
-            status, ProblemTypes.Prefix + "http", "The request failed", $"the status is {status}."),
-    };
+    private static IResult ForStatus(HttpContext context, Func<HttpRequest, string?> expected) =>
+        context.Response.StatusCode switch
+        {
+            StatusCodes.Status404NotFound => Problems.NotFound(
+                $"{context.Request.Path} was not found. GET /openapi/v1.json lists the routes."),
+            StatusCodes.Status405MethodNotAllowed => Problems.Of(
+                405,
+                ProblemTypes.Prefix + "wrong-method",
+                "Method not allowed",
+                $"{context.Request.Path} does not support {context.Request.Method}."),
+            StatusCodes.Status413PayloadTooLarge => TooLarge(context),
+            StatusCodes.Status415UnsupportedMediaType => Problems.NotJson(),
+            StatusCodes.Status400BadRequest => Problems.BadRequest(Reason(null, context.Request, expected)),
+            int status => Problems.Of(
+                status, ProblemTypes.Prefix + "http", "The request failed", $"the status is {status}."),
+        };
 
     // Each process has its own limit, so the request is asked.
     private static IResult TooLarge(HttpContext context) =>
@@ -76,8 +77,8 @@ public static partial class ErrorPages
     // What the platform says about JSON names the property and place; the message around it names types of this
     // program.
     private static string Reason(
-        BadHttpRequestException bad, HttpRequest request, Func<HttpRequest, string?> expected) =>
-        bad.InnerException switch
+        BadHttpRequestException? bad, HttpRequest request, Func<HttpRequest, string?> expected) =>
+        bad?.InnerException switch
         {
             System.Text.Json.JsonException { Path: { } path } json =>
                 $"the body is not the expected JSON, at {path} (line {json.LineNumber + 1}).",

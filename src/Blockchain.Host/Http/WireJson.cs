@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Serialization;
 
 namespace Blockchain.Host.Http;
@@ -40,4 +41,5 @@ namespace Blockchain.Host.Http;
 [JsonSerializable(typeof(VerifyAnswer))]
 [JsonSerializable(typeof(AllAnswer))]
 [JsonSerializable(typeof(LinesAnswer))]
+[JsonSerializable(typeof(JsonElement))]
 public sealed partial class WireJson : JsonSerializerContext;

@@ -1,4 +1,3 @@
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Xml.Linq;
 
@@ -7,16 +6,6 @@ namespace Blockchain.Lab.Exams;
 /// <summary>Verdicts for other programs. No times stand in them, so that the same work gives the same bytes.</summary>
 public static class Grades
 {
-    private static readonly JsonSerializerOptions Indented = new()
-    {
-        WriteIndented = true,
-        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
-        NewLine = "\n",
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
-
-    private static readonly JsonSerializerOptions OneLine = new(Indented) { WriteIndented = false };
-
     /// <summary>A verdict as text, with the explanation of a failure or a pointer to it.</summary>
     public static string Text(Verdict verdict, bool isExplained)
     {
@@ -29,21 +18,11 @@ public static class Grades
 
     /// <summary>A verdict as a line of JSON.</summary>
     public static string Json(Verdict verdict) => JsonSerializer.Serialize(
-        new
-        {
-            command = "lab",
-            level = verdict.Level.Name,
-            passed = verdict.Broken is null,
-            broken = NameOf(verdict),
-            summary = verdict.Summary,
-            explanation = verdict.Explanation,
-            steps = verdict.Steps,
-            seed = verdict.Seed,
-            checks = Schedules.CheckNames.Format(verdict.Level.Checks).Split(','),
-            remark = verdict.Remark,
-            searched = verdict.Searched,
-        },
-        OneLine);
+        new VerdictDto(
+            "lab", verdict.Level.Name, verdict.Broken is null, NameOf(verdict), verdict.Summary, verdict.Explanation,
+            verdict.Steps, verdict.Seed, Schedules.CheckNames.Format(verdict.Level.Checks).Split(','), verdict.Remark,
+            verdict.Searched),
+        GradeJson.OneLine.VerdictDto);
 
     /// <summary>As GitHub, GitLab, Jenkins and others read tests.</summary>
     public static string JUnit(IEnumerable<Verdict> verdicts)
@@ -71,19 +50,11 @@ public static class Grades
 
     /// <summary>Gradescope's results.json, with the points of each level.</summary>
     public static string Gradescope(IEnumerable<Verdict> verdicts) => JsonSerializer.Serialize(
-        new
-        {
-            stdout_visibility = "hidden",
-            tests = verdicts.Select(verdict => verdict.WithoutSeeds()).Select(verdict => new
-            {
-                name = verdict.Level.Name,
-                score = verdict.Score,
-                max_score = verdict.Level.Points,
-                status = verdict.Broken is null ? "passed" : "failed",
-                output = $"{verdict.Summary}\n{verdict.Explanation}{verdict.Remark}",
-            }),
-        },
-        Indented) + "\n";
+        new GradescopeResults("hidden", verdicts.Select(verdict => verdict.WithoutSeeds()).Select(verdict =>
+            new GradescopeTest(
+                verdict.Level.Name, verdict.Score, verdict.Level.Points, verdict.Broken is null ? "passed" : "failed",
+                $"{verdict.Summary}\n{verdict.Explanation}{verdict.Remark}"))),
+        GradeJson.Gradescope.GradescopeResults) + "\n";
 
     private static string? NameOf(Verdict verdict) => verdict.Broken?.ToString().ToLowerInvariant();
 

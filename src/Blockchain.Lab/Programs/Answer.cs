@@ -107,7 +107,7 @@ internal sealed record Answer(
     private static IEnumerable<string> Fields(JsonObject thing) => thing
         .OrderBy(field => field.Key switch { "kind" => 0, "clock" => 1, _ => 2 })
         .ThenBy(field => field.Key, StringComparer.Ordinal)
-        .Select(field => $"{JsonSerializer.Serialize(field.Key)}:{Write(field.Value)}");
+        .Select(field => $"{JsonValue.Create(field.Key).ToJsonString()}:{Write(field.Value)}");
 
     private static string Write(JsonNode? value) => value switch
     {

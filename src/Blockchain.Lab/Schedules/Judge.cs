@@ -1,4 +1,4 @@
-using System.Text.Json;
+using System.Text.Json.Nodes;
 using Blockchain.Core.Ledger;
 using Blockchain.Lab.Programs;
 
@@ -13,7 +13,7 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
 {
     private const int Deposit = 10;
     private readonly int[] _balances = [.. Enumerable.Repeat(Deposit, members.Count + 1)];
-    private readonly List<object[]> _chain = [];
+    private readonly JsonArray _chain = [];
 
     /// <summary>The first breach of each rule.</summary>
     public SortedDictionary<Rule, Breach> Breaches { get; } = [];
@@ -106,7 +106,7 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
         }
         else if (level.HasLedger)
         {
-            string right = JsonSerializer.Serialize(_chain);
+            string right = _chain.ToJsonString();
             foreach (Member member in members)
             {
                 Answer answer = askChain(member);
@@ -208,7 +208,7 @@ internal sealed class Judge(Level level, IReadOnlyList<Member> members)
         _balances[who.Id] -= isEnough ? pays.Amount : 0;
         _balances[pays.To] += isEnough ? pays.Amount : 0;
         who.Status = isEnough ? "SUCCESS" : "ABORT";
-        _chain.Add([who.Own?.Clock ?? 0, who.Id, pays.To, pays.Amount, who.Status]);
+        _chain.Add((JsonNode)new JsonArray(who.Own?.Clock ?? 0, who.Id, pays.To, pays.Amount, who.Status));
     }
 
     private static string Capital(Member who) => $"C{who.ToString()[1..]}";

@@ -6,16 +6,16 @@ using Blockchain.Lab.Programs;
 namespace Blockchain.Lab.Schedules;
 
 /// <summary>A schedule that can be rerun against a changed node. It is stored in the header of a trace file.</summary>
-public sealed class SavedSchedule
+public sealed partial class SavedSchedule
 {
     private const string Member = "schedule";
 
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    private static readonly ScheduleJson Json = new(new JsonSerializerOptions(JsonSerializerDefaults.Web)
     {
-        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false) },
+        Converters = { new JsonStringEnumConverter<EventKind>(JsonNamingPolicy.CamelCase, allowIntegerValues: false) },
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
-    };
+    });
 
     private readonly Content _content;
 
@@ -38,7 +38,7 @@ public sealed class SavedSchedule
     {
         try
         {
-            Content content = JsonSerializer.Deserialize<Header>(header, Json)?.Schedule
+            Content content = JsonSerializer.Deserialize(header, Json.Header)?.Schedule
                 ?? throw new FormatException("it contains no schedule");
             return content.Clients is >= Search.Few and <= Search.MaxClients
                 && content.Events.All(one => one is { Client: >= 1, From: >= 0 }
@@ -56,7 +56,7 @@ public sealed class SavedSchedule
     public string AddToHeader(string header)
     {
         JsonNode root = JsonNode.Parse(header)!;
-        root[Member] = JsonSerializer.SerializeToNode(_content, Json);
+        root[Member] = JsonSerializer.SerializeToNode(_content, Json.Content);
         return root.ToJsonString();
     }
 
@@ -102,4 +102,7 @@ public sealed class SavedSchedule
     private sealed record Content(string Level, string Checks, int Clients, Event[] Events);
 
     private sealed record Event(EventKind Kind, int Client, int From, int Cause, int Place, string? Message);
+
+    [JsonSerializable(typeof(Header))]
+    private sealed partial class ScheduleJson : JsonSerializerContext;
 }

@@ -42,7 +42,9 @@ internal sealed class ChainEndpoints(HeldChainReader reader)
             })
             : Problems.Unavailable("neither the bank nor a client can be reached.");
 
-    private async Task<IResult> StatementAsync([AsParameters] StatementRequest request, HttpContext http)
+    // The request delegate generator emits invalid code for [AsParameters] with nullable strings.
+    private async Task<IResult> StatementAsync(
+        string? account, string? from, string? to, string? format, HttpContext http)
     {
         LedgerState ledger = new();
         if (await reader.ReadAsync(http.RequestAborted) is not { Blocks: var blocks }
@@ -51,11 +53,11 @@ internal sealed class ChainEndpoints(HeldChainReader reader)
             return Problems.Unavailable("no valid ledger can be read from the bank or a client.");
         }
 
-        return !int.TryParse(request.Account, out int account) || ledger.Find(account) is null
+        return !int.TryParse(account, out int number) || ledger.Find(number) is null
             ? Problems.NotFound("no account has this number.")
-            : await request.AnswerAsync(http, period =>
+            : await new StatementRequest(account, from, to, format).AnswerAsync(http, period =>
             {
-                StatementBuilder statement = new(ledger, ledger.Count, account, period);
+                StatementBuilder statement = new(ledger, ledger.Count, number, period);
                 foreach (int i in statement.Ranges.SelectMany(range => Enumerable.Range((int)range.From, range.Count)))
                 {
                     statement.Add(blocks[i], i);

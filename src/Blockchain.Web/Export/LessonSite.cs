@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using Blockchain.Simulator.Lessons;
 using Blockchain.Web.Worlds;
 
@@ -26,7 +27,7 @@ public static class LessonSite
         {
             JsonObject content = StandalonePage.Content(
                 lesson.Script.Question, WorldEndpoints.Trace(lesson.Script, cancel));
-            content["lesson"] = JsonSerializer.SerializeToNode(LessonDto.From(lesson), JsonSerializerOptions.Web);
+            content["lesson"] = JsonSerializer.SerializeToNode(LessonDto.From(lesson), LessonJson.Default.LessonDto);
             content["script"] = lesson.Text;
             content["next"] = Lesson.All[(position + 1) % Lesson.All.Count].Name;
             File.WriteAllText(Path.Combine(folder, $"{lesson.Name}.html"), StandalonePage.Render(content));
@@ -54,3 +55,8 @@ public static class LessonSite
         + $"<strong>{WebUtility.HtmlEncode(lesson.Script.Title)}</strong><br>"
         + $"{WebUtility.HtmlEncode(lesson.Script.Question)}</span></a></li>";
 }
+
+/// <summary>A lesson as an exported page embeds it.</summary>
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSerializable(typeof(LessonDto))]
+internal sealed partial class LessonJson : JsonSerializerContext;

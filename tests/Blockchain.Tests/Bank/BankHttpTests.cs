@@ -205,6 +205,8 @@ public sealed class BankHttpTests(HostedBankWithTransfers bank) : IClassFixture<
     [InlineData("POST", "/join", "null", "the body must be a JSON object with 'ledger', 'name', ")]
     [InlineData("POST", "/leave", "", "the body must be a JSON object with 'client', 'epoch' and 'signature'.")]
     [InlineData("POST", "/leave", "null", "the body must be a JSON object with 'client', 'epoch' and 'signature'.")]
+    [InlineData("GET", "/ledger?limit=", "", "'limit' must be a whole number.")]
+    [InlineData("GET", "/checkpoint?index=", "", "the request cannot be read.")]
     [InlineData("GET", "/ledger?from=abc", "", "'from' must be a whole number from 0.")]
     [InlineData("GET", "/ledger?limit=abc", "", "'limit' must be a whole number.")]
     [InlineData("GET", "/accounts/1/history?from=99999999999999999999", "", "'from' must be a whole number from 0.")]

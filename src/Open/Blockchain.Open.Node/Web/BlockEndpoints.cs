@@ -20,24 +20,22 @@ internal sealed class BlockEndpoints(NodeService service)
     /// <summary>Adds the routes.</summary>
     public void Map(WebApplication app)
     {
-        Get(app, NodeRoutes.Blocks, BlocksAsync, "Blocks by height; ?transactions=true includes their transactions.");
-        Get(app, NodeRoutes.LastBlock, LastAsync, "The tip.");
-        Get(app, NodeRoutes.Block, BlockAsync, "A block.");
-        Get(app, NodeRoutes.BlockTransactions, TransactionsAsync, "The transactions of a block.");
-        Get(app, NodeRoutes.BlockTransaction, TransactionAsync, "A transaction of a block.");
-        Get(app, NodeRoutes.Inputs, InputsAsync, "The inputs of a transaction.");
-        Get(app, NodeRoutes.Input, InputAsync, "One input of a transaction, with its value.");
-        Get(app, NodeRoutes.Outputs, OutputsAsync, "The outputs of a transaction.");
-        Get(app, NodeRoutes.Output, OutputAsync, "One output of a transaction.");
-        Get(app, NodeRoutes.Proof, ProofAsync, "A Merkle proof that a transaction is in a block.");
-        Get(app, NodeRoutes.Proofs, ProofsAsync, "Merkle proofs for several transactions.");
-        Get(app, NodeRoutes.Chain, ChainAsync, "Blocks up to the given one, in canonical bytes.");
-        Get(app, NodeRoutes.Headers, HeadersAsync, "Headers, by height.");
-        Get(app, NodeRoutes.Forks, ForksAsync, "Headers of recent blocks on side branches.");
+        app.MapGet(NodeRoutes.Blocks, BlocksAsync)
+            .Describe("Blocks by height; ?transactions=true includes their transactions.");
+        app.MapGet(NodeRoutes.LastBlock, LastAsync).Describe("The tip.");
+        app.MapGet(NodeRoutes.Block, BlockAsync).Describe("A block.");
+        app.MapGet(NodeRoutes.BlockTransactions, TransactionsAsync).Describe("The transactions of a block.");
+        app.MapGet(NodeRoutes.BlockTransaction, TransactionAsync).Describe("A transaction of a block.");
+        app.MapGet(NodeRoutes.Inputs, InputsAsync).Describe("The inputs of a transaction.");
+        app.MapGet(NodeRoutes.Input, InputAsync).Describe("One input of a transaction, with its value.");
+        app.MapGet(NodeRoutes.Outputs, OutputsAsync).Describe("The outputs of a transaction.");
+        app.MapGet(NodeRoutes.Output, OutputAsync).Describe("One output of a transaction.");
+        app.MapGet(NodeRoutes.Proof, ProofAsync).Describe("A Merkle proof that a transaction is in a block.");
+        app.MapGet(NodeRoutes.Proofs, ProofsAsync).Describe("Merkle proofs for several transactions.");
+        app.MapGet(NodeRoutes.Chain, ChainAsync).Describe("Blocks up to the given one, in canonical bytes.");
+        app.MapGet(NodeRoutes.Headers, HeadersAsync).Describe("Headers, by height.");
+        app.MapGet(NodeRoutes.Forks, ForksAsync).Describe("Headers of recent blocks on side branches.");
     }
-
-    private static void Get(WebApplication app, string route, Delegate answer, string summary) =>
-        app.MapGet(route, answer).WithSummary(summary).ProducesProblem(400).ProducesProblem(404).ProducesProblem(503);
 
     private async Task<Ok<NodeBlocksDto>> BlocksAsync(
         string? from, string? limit, string? transactions, CancellationToken cancel)

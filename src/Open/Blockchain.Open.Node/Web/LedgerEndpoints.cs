@@ -21,20 +21,17 @@ internal sealed class LedgerEndpoints(NodeService service)
     /// <summary>Adds the routes.</summary>
     public void Map(WebApplication app)
     {
-        Get(app, NodeRoutes.Info, InfoAsync, "The network as this node knows it, with the rich list.");
-        Get(app, NodeRoutes.Transactions, PendingAsync, "The transactions in the mempool.");
-        Get(app, NodeRoutes.Transaction, TransactionAsync, "The status of a transaction.");
-        Get(app, NodeRoutes.Utxo, UtxoAsync, "The unspent outputs (UTXOs) of an address.");
-        Get(app, NodeRoutes.Address, AddressAsync, "Balance and history of an address.");
-        Get(app, NodeRoutes.Election, ElectionAsync, "An election and its tally.");
-        Get(app, NodeRoutes.Ballot, BallotAsync, "The ballot of a voter.");
+        app.MapGet(NodeRoutes.Info, InfoAsync).Describe("The network as this node knows it, with the rich list.");
+        app.MapGet(NodeRoutes.Transactions, PendingAsync).Describe("The transactions in the mempool.");
+        app.MapGet(NodeRoutes.Transaction, TransactionAsync).Describe("The status of a transaction.");
+        app.MapGet(NodeRoutes.Utxo, UtxoAsync).Describe("The unspent outputs (UTXOs) of an address.");
+        app.MapGet(NodeRoutes.Address, AddressAsync).Describe("Balance and history of an address.");
+        app.MapGet(NodeRoutes.Election, ElectionAsync).Describe("An election and its tally.");
+        app.MapGet(NodeRoutes.Ballot, BallotAsync).Describe("The ballot of a voter.");
         app.MapPost(NodeRoutes.Transactions, SubmitAsync)
             .WithSummary("Submits a transaction as JSON or bytes, and responds once it is on disk.")
             .ProducesProblem(400).ProducesProblem(413).ProducesProblem(415).ProducesProblem(503);
     }
-
-    private static void Get(WebApplication app, string route, Delegate answer, string summary) =>
-        app.MapGet(route, answer).WithSummary(summary).ProducesProblem(400).ProducesProblem(404).ProducesProblem(503);
 
     private async Task<Ok<NodeInfoDto>> InfoAsync(CancellationToken cancel) => TypedResults.Ok(
         await service.ReadAsync(

@@ -5,6 +5,7 @@ using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node.Http;
 using Blockchain.Open.Node.Service;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -13,6 +14,10 @@ namespace Blockchain.Open.Node.Web;
 /// <summary>Errors that only a node has; those of every process are <see cref="Problems"/>.</summary>
 internal static class NodeProblems
 {
+    /// <summary>Gives a query its OpenAPI summary, and lists the errors that any query can return.</summary>
+    public static void Describe(this RouteHandlerBuilder route, string summary) =>
+        route.WithSummary(summary).ProducesProblem(400).ProducesProblem(404).ProducesProblem(503);
+
     /// <summary>A transaction is not taken. The type names the rule.</summary>
     public static ProblemHttpResult Refused(Refusal refusal) => Problems.Of(
         StatusCodes.Status400BadRequest,
