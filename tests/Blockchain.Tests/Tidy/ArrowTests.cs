@@ -29,6 +29,7 @@ public sealed partial class ArrowTests
             "Blockchain.Open.Core", "Blockchain.Lab",
         ],
         ["Blockchain.Open.Core"] = ["Blockchain.Core"],
+        ["Blockchain.Open.NativeMiner"] = ["Blockchain.Open.Core"],
         ["Blockchain.Records"] = [],
         ["Blockchain.Open.Node"] = ["Blockchain.Records", "Blockchain.Open.Core", "Blockchain.Host", "Blockchain.Core"],
         ["Blockchain.Open.Simulator"] = ["Blockchain.Open.Core", "Blockchain.Simulator", "Blockchain.Core"],

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Blockchain.Open.Core.Proof;
+using Blockchain.Open.Node.Mining;
 
 namespace Blockchain.Open.Applications.Demo;
 
@@ -14,8 +15,7 @@ internal static class WorkRate
     {
         // A target that nothing meets, so that the whole range is hashed.
         Header header = new(1, BlockHash.Zero, default, 0, new CompactTarget(0x0301_0000), 0);
-        MinerPath path = MinerPaths.Fastest;
-        Miner.Search(header, 0, Range, path);
+        FastestMiner.Search(header, 0, Range);
         long hashes = 0;
         Stopwatch watch = Stopwatch.StartNew();
         Thread[] workers =
@@ -24,7 +24,7 @@ internal static class WorkRate
             {
                 while (watch.Elapsed < Sample)
                 {
-                    Miner.Search(header, 0, Range, path);
+                    FastestMiner.Search(header, 0, Range);
                     Interlocked.Add(ref hashes, Range);
                 }
             }) { IsBackground = true, Name = "rate" }),

@@ -87,12 +87,11 @@ internal sealed class MinerThreads(
 
     private void Run(ulong index)
     {
-        MinerPath path = MinerPaths.Fastest;
         while (WaitForJob() is { } job)
         {
             for (ulong extra = index; ReferenceEquals(Volatile.Read(ref _job), job); extra += (ulong)threads)
             {
-                if (Search(job, extra, path) is { } header)
+                if (Search(job, extra) is { } header)
                 {
                     Found(job, header, extra);
                 }
@@ -113,7 +112,7 @@ internal sealed class MinerThreads(
         }
     }
 
-    private Header? Search(Job job, ulong extra, MinerPath path)
+    private Header? Search(Job job, ulong extra)
     {
         Header header = job.Template.HeaderWith(extra);
         uint range = FirstRange;
@@ -126,7 +125,7 @@ internal sealed class MinerThreads(
 
             range = nonce == 0 ? FirstRange : Range;
             range = (uint)Math.Min(range, (ulong)uint.MaxValue - nonce + 1);
-            uint? hit = Miner.Search(header, (uint)nonce, range, path);
+            uint? hit = FastestMiner.Search(header, (uint)nonce, range);
             counters.Count(NodeCounters.Hashes, string.Empty, hit is { } at ? at - (uint)nonce + 1 : range);
             if (hit is { } value)
             {
