@@ -10,9 +10,13 @@ internal static class OpenFiles
     /// <summary>A client with a few links needs about 150.</summary>
     private const ulong Needed = 256;
 
-    /// <summary>The limit, where it is too low; else null.</summary>
-    public static ulong? TooFew =>
-        !OperatingSystem.IsWindows() && Read() is { } limit && limit < Needed ? limit : null;
+    /// <summary>OPEN_MAX, above which macOS can reject a soft limit.</summary>
+    private const ulong MacOpenMax = 10_240;
+
+    /// <summary>Raises the limit as far as allowed.</summary>
+    /// <returns>The limit if it is still too low; otherwise null.</returns>
+    public static ulong? RaiseAndCheck() =>
+        !OperatingSystem.IsWindows() && Raise() is { } limit && limit < Needed ? limit : null;
 
     /// <summary>Says what is too low.</summary>
     /// <returns>The exit code for a command that failed.</returns>
@@ -24,20 +28,28 @@ internal static class OpenFiles
         return 1;
     }
 
-    // The runtime has raised the limit as far as it may when this asks.
+    // The JIT runtime raises the soft limit at startup, but Native AOT does not. A bank needs more than 1,024.
     [UnsupportedOSPlatform("windows")]
-    private static ulong? Read() =>
-        getrlimit(OperatingSystem.IsLinux() ? 7 : 8, out Limit limit) == 0 ? limit.Current : null;
+    private static ulong? Raise()
+    {
+        int resource = OperatingSystem.IsLinux() ? 7 : 8;
+        if (getrlimit(resource, out Limit limit) != 0)
+        {
+            return null;
+        }
+
+        Limit raised = new(OperatingSystem.IsLinux() ? limit.Most : Math.Min(limit.Most, MacOpenMax), limit.Most);
+        return raised.Current > limit.Current && setrlimit(resource, in raised) == 0 ? raised.Current : limit.Current;
+    }
 
     [StructLayout(LayoutKind.Sequential)]
-    private readonly struct Limit
-    {
-        public readonly ulong Current;
-        public readonly ulong Most;
-    }
+    private readonly record struct Limit(ulong Current, ulong Most);
 
 #pragma warning disable IDE1006 // The name is the platform's.
     [DllImport("libc")]
     private static extern int getrlimit(int resource, out Limit limit);
+
+    [DllImport("libc")]
+    private static extern int setrlimit(int resource, in Limit limit);
 #pragma warning restore IDE1006
 }
