@@ -2,6 +2,7 @@
 root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 precompiled="$root/artifacts/program"
 cli="$precompiled/blockchain.dll"
+native="$root/artifacts/native/blockchain"
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_SKIP_FIRST_TIME_EXPERIENCE=1
 
 fail() {
@@ -51,6 +52,17 @@ build() {
     if ! DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x4000000 dotnet build "$1" -c Release -v quiet --nologo >"$log" 2>&1 </dev/null; then
         cat "$log" >&2
         fail "the build failed; what the compiler said stands above."
+    fi
+}
+
+# publish PROJECT FOLDER [OPTION...]: publishes quietly, and prints the compiler's output only if it fails.
+publish() {
+    log="$root/artifacts/publish.log" project=$1 output=$2
+    shift 2
+    if ! DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x4000000 dotnet publish "$project" -c Release -o "$output" "$@" \
+        -v quiet --nologo >"$log" 2>&1 </dev/null; then
+        cat "$log" >&2
+        fail "publishing ${project##*/} failed. See the output above."
     fi
 }
 

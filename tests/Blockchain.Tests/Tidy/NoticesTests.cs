@@ -11,6 +11,10 @@ public sealed class NoticesTests
         The blockchain tool is released under the MIT license. It bundles the packages
         below, each under its own license. The license and notice files that they
         provide are in the folder "licenses", next to the installed program.
+
+        The release archives also contain the .NET runtime and ASP.NET Core, by the
+        .NET Foundation and Contributors, under the MIT license. Their license and
+        notice files are in the same folder.
         """;
 
     private static readonly string[] Permissive =
