@@ -16,7 +16,8 @@ public sealed class BlockedTraceTests
         await bank.StartAsync(default);
         string[] client = ["client", "--bank", bank.Address.Authority, "--json", "--name"];
         string script = string.Join(';', Enumerable.Repeat("t ann 0.01", Transfers));
-        ProcessStartInfo start = new("dotnet", [ProcessRunner.Executable, .. client, "ann", "--trace", "--stay"])
+        string[] command = [.. TestedProgram.Command, .. client, "ann", "--trace", "--stay"];
+        ProcessStartInfo start = new(command[0], command[1..])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -16,11 +16,10 @@ public sealed partial class BookkeepingTutorialTests
         Dictionary<string, string> environment = new()
         {
             ["BLOCKCHAIN__CLIENT__BANK"] = address,
-            ["PROGRAM"] = ProcessRunner.Executable,
             ["LC_ALL"] = "C.UTF-8",
         };
         await using ProcessRunner shell = ProcessRunner.StartFile("sh", data, environment, "-e");
-        await shell.SendLineAsync("""blockchain() { dotnet "$PROGRAM" "$@" </dev/null; }""");
+        await shell.SendLineAsync($$"""blockchain() { {{TestedProgram.ShellCommand}} "$@" </dev/null; }""");
         string page = await File.ReadAllTextAsync(Repository.PathOf("docs", "bookkeeping.md"));
 
         foreach (string line in Transcript().Matches(page).SelectMany(block => block.Groups[1].Value.Split('\n')))

@@ -95,10 +95,10 @@ public sealed class UsageTests
         await using ProcessRunner runner = ProcessRunner.Start(
             data, new Dictionary<string, string> { ["BLOCKCHAIN_COMMAND"] = string.Empty }, "clien");
         runner.CloseInput();
-        string path = ProcessRunner.Executable;
-        string file = path.Contains(' ') ? $"\"{path}\"" : path;
+        string command = string.Join(
+            ' ', TestedProgram.Command.Select(word => word.Contains(' ') ? $"\"{word}\"" : word));
 
-        (await runner.WaitForExitAsync()).Errors.Should().Contain($"'dotnet {file} --help'");
+        (await runner.WaitForExitAsync()).Errors.Should().Contain($"'{command} --help'");
     }
 
     [Theory]
@@ -124,12 +124,25 @@ public sealed class UsageTests
         using TempFolder data = new();
         await using ProcessRunner shell = ProcessRunner.StartFile(
             "sh", data, new Dictionary<string, string>(),
-            "-c", $"ulimit -n 64; exec dotnet '{ProcessRunner.Executable}' client");
+            "-c", $"ulimit -n 64; exec {TestedProgram.ShellCommand} client");
 
         RunResult result = await shell.WaitForExitAsync();
 
         result.ExitCode.Should().Be(1, result.ToString());
         result.Errors.Should().StartWith("blockchain: only 64 files may be open at once, and 256 are needed.");
+    }
+
+    [UnixFact]
+    public async Task A_low_soft_limit_of_open_files_is_raised()
+    {
+        using TempFolder data = new();
+        await using ProcessRunner shell = ProcessRunner.StartFile(
+            "sh", data, new Dictionary<string, string>(),
+            "-c", $"ulimit -S -n 64; exec {TestedProgram.ShellCommand} --version");
+
+        RunResult result = await shell.WaitForExitAsync();
+
+        result.ExitCode.Should().Be(0, result.ToString());
     }
 
     [Theory]

@@ -125,7 +125,7 @@ public sealed class RestoreDrillTests : IAsyncLifetime
 
     private ProcessRunner Start(string machine, string line)
     {
-        line = line.Replace("scripts/blockchain", $"exec dotnet '{ProcessRunner.Executable}'")
+        line = line.Replace("scripts/blockchain", $"exec {TestedProgram.ShellCommand}")
             .Replace("/backups", $"'{_elsewhere.Path}'");
         string[] command = [.. _machines.Launcher(machine), "sh", "-c", line];
         ProcessRunner process =

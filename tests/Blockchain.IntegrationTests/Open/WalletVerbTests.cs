@@ -104,7 +104,7 @@ public sealed class WalletVerbTests(OpenNodeFixture node) : IClassFixture<OpenNo
     {
         await using ProcessRunner shell = ProcessRunner.StartFile(
             "/bin/sh", node.Data, new Dictionary<string, string>(),
-            "-c", $"dotnet '{ProcessRunner.Executable}' watch --node {node.Url} | head -n 1");
+            "-c", $"{TestedProgram.ShellCommand} watch --node {node.Url} | head -n 1");
 
         RunResult result = await shell.WaitForExitAsync();
 

@@ -19,12 +19,12 @@ public sealed class RollingUpgradeTests
     public async Task A_rolling_upgrade_under_load_loses_nothing()
     {
         await using FaultNetwork network = new(ProcessFaults.Seed, TimeSpan.FromSeconds(3));
-        network.Executable = await OldProgram.Value;
+        network.Command = ["dotnet", await OldProgram.Value];
         await network.StartAsync(clients: 3);
         using CancellationTokenSource enough = new();
         List<Task> loads = [.. network.Members.Select(member => member.LoadAsync(4, enough.Token))];
         await AllProgressAsync();
-        network.Executable = ProcessRunner.Executable;
+        network.Command = TestedProgram.Command;
 
         // First a new client with the old bank, then old clients with the new bank.
         await UpgradeAsync(0);
@@ -80,7 +80,7 @@ public sealed class RollingUpgradeTests
     {
         await using FaultNetwork network = new(ProcessFaults.Seed, TimeSpan.FromSeconds(3));
         await network.StartAsync(clients: 1);
-        network.Executable = await OldProgram.Value;
+        network.Command = ["dotnet", await OldProgram.Value];
         Member old = network.Add();
         old.Start();
         await network.WaitForMembershipAsync();
@@ -99,9 +99,9 @@ public sealed class RollingUpgradeTests
     public async Task A_follower_pays_an_old_member_at_an_old_bank_and_at_a_new_one()
     {
         await using FaultNetwork network = new(ProcessFaults.Seed, TimeSpan.FromSeconds(3));
-        network.Executable = await OldProgram.Value;
+        network.Command = ["dotnet", await OldProgram.Value];
         await network.StartAsync(clients: 1);
-        network.Executable = ProcessRunner.Executable;
+        network.Command = TestedProgram.Command;
 
         await PayAsync();
         await network.KillBankAsync();

@@ -24,10 +24,17 @@ public static class InProcess
     /// <param name="data">Stands for the user's data folder; null for command lines that have no use for one.</param>
     public static async Task<RunResult> RunAsync(TempFolder? data, params string[] arguments)
     {
+        string[] all = data is null ? arguments : [.. arguments, "--data", data.Path];
+        if (TestedProgram.Native is not null)
+        {
+            // The native program must pass the same tests, and starts quickly enough.
+            using TempFolder home = new();
+            return await ProcessRunner.RunAsync(home, all);
+        }
+
         using StringWriter output = new();
         using StringWriter errors = new();
         Current.Value = (output, errors);
-        string[] all = data is null ? arguments : [.. arguments, "--data", data.Path];
         int exitCode = await Task.Run(() => CommandLine.RunAsync(all)).WaitAsync(ProcessRunner.Patience);
         return new RunResult(exitCode, TextOf(output), TextOf(errors));
     }

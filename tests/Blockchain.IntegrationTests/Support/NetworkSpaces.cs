@@ -54,7 +54,7 @@ internal sealed class NetworkSpaces : IDisposable
     /// <summary>Starts <c>blockchain</c> on one of them.</summary>
     public ProcessRunner Start(string name, TempFolder data, params string[] arguments) => ProcessRunner.StartFile(
         "ip", data, new Dictionary<string, string>(),
-        ["netns", "exec", _prefix + name, "dotnet", ProcessRunner.Executable, .. arguments]);
+        ["netns", "exec", _prefix + name, .. TestedProgram.Command, .. arguments]);
 
     /// <summary>The command prefix that runs a program on one of them.</summary>
     public string[] Launcher(string name) => ["ip", "netns", "exec", _prefix + name];

@@ -31,9 +31,6 @@ public sealed class ProcessRunner : IAsyncDisposable
         _pumps = Task.WhenAll(Output.PumpAsync(process.StandardOutput), Errors.PumpAsync(process.StandardError));
     }
 
-    /// <summary>The built executable that the tests run.</summary>
-    public static string Executable { get; } = Path.Combine(AppContext.BaseDirectory, "blockchain.dll");
-
     /// <summary>Standard output.</summary>
     public OutputLines Output { get; } = new();
 
@@ -55,7 +52,7 @@ public sealed class ProcessRunner : IAsyncDisposable
     /// <summary>The same with more environment variables.</summary>
     public static ProcessRunner Start(
         TempFolder data, IReadOnlyDictionary<string, string> environment, params string[] arguments) =>
-        StartFile("dotnet", data, environment, [Executable, .. arguments]);
+        StartFile(TestedProgram.Command[0], data, environment, [.. TestedProgram.Command[1..], .. arguments]);
 
     /// <summary>Starts any program in the same manner, for example a script.</summary>
     public static ProcessRunner StartFile(
@@ -75,7 +72,7 @@ public sealed class ProcessRunner : IAsyncDisposable
             start.Environment[name] = value;
         }
 
-        string title = $"{file} {string.Join(' ', arguments.SkipWhile(argument => argument == Executable))}";
+        string title = $"{file} {string.Join(' ', arguments.SkipWhile(TestedProgram.Command.Contains))}";
         Process process = Process.Start(start) ?? throw new InvalidOperationException($"{title} did not start.");
         return new ProcessRunner(process, title);
     }
@@ -86,6 +83,7 @@ public sealed class ProcessRunner : IAsyncDisposable
     {
         start.Environment["BLOCKCHAIN_DATA"] = data.Path;
         start.Environment["BLOCKCHAIN_COMMAND"] = "blockchain";
+        start.Environment.Remove("BLOCKCHAIN_NATIVE");
         start.Environment["DOTNET_CLI_TELEMETRY_OPTOUT"] = "1";
 
         // These processes end before it pays to compile their code a second time, better: that takes a third of their

@@ -57,7 +57,7 @@ public sealed class PseudoTerminal : IAsyncDisposable
     /// <param name="line">Has the command at {0}.</param>
     public static PseudoTerminal StartIn(TempFolder data, string terminal, string line, params string[] arguments)
     {
-        string program = $"dotnet '{ProcessRunner.Executable}' {string.Join(' ', arguments)}";
+        string program = $"{TestedProgram.ShellCommand} {string.Join(' ', arguments)}";
         string command = $"stty cols {Columns} rows 24; {line.Replace("{0}", program, StringComparison.Ordinal)}";
         ProcessStartInfo start = new(Script!)
         {

@@ -24,6 +24,15 @@ public sealed class PostgresFactAttribute : FactAttribute
     }
 }
 
+/// <summary>A test of the release archive.</summary>
+public sealed class NativeFactAttribute : FactAttribute
+{
+    public NativeFactAttribute()
+    {
+        Skip = TestedProgram.Native is null ? "scripts/test --native runs it" : null;
+    }
+}
+
 /// <summary>A test that makes flushes fail with strace.</summary>
 public sealed class StraceFactAttribute : FactAttribute
 {

@@ -1,0 +1,68 @@
+using System.Runtime.Intrinsics.X86;
+using System.Security.Cryptography;
+using Blockchain.IntegrationTests.Node;
+using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
+
+namespace Blockchain.IntegrationTests.Releases;
+
+/// <summary>The native archive that scripts/release writes.</summary>
+public sealed class ArchiveTests
+{
+    private static readonly Dictionary<string, string> NoVariables = [];
+
+    [NativeFact]
+    public async Task The_unpacked_archive_runs_the_demo_through_a_link_without_dotnet()
+    {
+        using TempFolder data = new();
+        string name = File.ReadLines(Path.Combine(Path.GetDirectoryName(TestedProgram.Native)!, "README.txt")).First()
+            .Split(':')[0].Replace("(", "").Replace(")", "").Replace(' ', '-').ToLowerInvariant();
+        string archive = Repository.PathOf("artifacts", "release", $"{name}.tar.gz");
+        File.ReadAllText($"{archive}.sha256").Should()
+            .Be($"{Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(archive)))}  {name}.tar.gz\n");
+        new FileInfo(archive).Length.Should().BeLessThan(30_000_000);
+
+        await using ProcessRunner shell = ProcessRunner.StartFile("sh", data, NoVariables, "-ec", $"""
+            mkdir 'a folder' bin
+            tar -xzf '{archive}' -C 'a folder'
+            ln -s "$PWD/a folder/{name}/blockchain" bin
+            env -i PATH="$PWD/bin" HOME="$PWD" TMPDIR="$PWD" blockchain demo --port 0 </dev/null
+            """);
+        RunResult demo = await shell.WaitForExitAsync();
+
+        demo.ExitCode.Should().Be(0, demo.ToString());
+        demo.Output.Should().Contain("verified: ").And.Contain("balances sum to 30.00");
+        string folder = Path.Combine(data.Path, "a folder", name);
+        Directory.GetFiles(folder, "*.txt", SearchOption.AllDirectories)
+            .Select(file => Path.GetRelativePath(folder, file)).Should().Contain(
+            [
+                "LICENSE.txt", "THIRD-PARTY-NOTICES.txt", "licenses/libsodium/LICENSE.txt",
+                "licenses/Microsoft.NETCore.App/LICENSE.txt", "licenses/Microsoft.AspNetCore.App/LICENSE.txt",
+            ]);
+    }
+
+    [NativeFact]
+    public async Task The_miner_uses_the_widest_vectors_that_the_processor_has()
+    {
+        (string Hidden, string? Level)[] processors =
+        [
+            ("", Avx512F.VL.IsSupported ? "x86-64-v4" : Avx2.IsSupported ? "x86-64-v3" : null),
+            ("-AVX512F", Avx2.IsSupported ? "x86-64-v3" : null),
+            ("-AVX512F,-AVX2", null),
+        ];
+        foreach ((string hidden, string? level) in processors)
+        {
+            using TempFolder data = new();
+            await using NodeProcess node = await NodeProcess.StartBehindAsync(
+                ["env", $"GLIBC_TUNABLES=glibc.cpu.hwcaps={hidden}"], data, "miner", NodeProcess.Mining(1, 10));
+
+            await node.UntilHeightAsync(20);
+
+            if (OperatingSystem.IsLinux())
+            {
+                File.ReadLines($"/proc/{node.Process.Id}/maps").Where(line => line.EndsWith("miner.so"))
+                    .Select(line => line.Split('/')[^2]).Distinct().SingleOrDefault().Should().Be(level);
+            }
+        }
+    }
+}
