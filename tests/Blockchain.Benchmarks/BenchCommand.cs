@@ -105,6 +105,11 @@ internal static class BenchCommand
         Description = "Compare throughput at the log level in use with that at warning level.",
     };
 
+    private static readonly Option<bool> Native = new("--native")
+    {
+        Description = "Measure the native program instead of the precompiled one. Compare the two with --against .",
+    };
+
     private static readonly Option<bool> Json = CommonSettings.Json();
 
     /// <summary>Makes the command.</summary>
@@ -119,6 +124,7 @@ internal static class BenchCommand
             scripts/bench --clients 3,10 --seconds 2 --json
             scripts/bench --clients 10 --peers postgres
             scripts/bench --clients 3 --against ../older
+            scripts/bench --clients 3 --native --against .
             scripts/bench --clients 3 --tls
             scripts/bench --clients 3 --upgraded
             scripts/bench --class 30 --against ../older
@@ -135,7 +141,7 @@ internal static class BenchCommand
             [
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option,
-                Class.Option, Follow, Simulate.Option, Upgraded, Logging, Json,
+                Class.Option, Follow, Simulate.Option, Upgraded, Logging, Native, Json,
             ],
             RunAsync);
         command.Options.Add(new HelpOption());
@@ -177,6 +183,11 @@ internal static class BenchCommand
         if (kinds.Where(kind => kind.IsGiven).ToArray() is [var first, var second, ..])
         {
             settings.Fault($"{first.Name}: cannot be combined with {second.Name}");
+        }
+
+        if (settings.Read(Native) && (isPow || isGrowth || slowdown > 0 || Checkout.Native is null))
+        {
+            settings.Fault("--native: needs scripts/bench, and cannot take --pow, --growth or --simulate");
         }
 
         settings.ThrowIfFaulty();

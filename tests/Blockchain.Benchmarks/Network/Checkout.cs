@@ -9,17 +9,22 @@ internal sealed class Checkout
     private const string Program = "blockchain.dll";
     private const string Runtime = "dotnet";
     private static readonly string Output = Path.Combine("bin", "Release", "net10.0");
-    private readonly string _program;
+    private readonly string[] _program;
     private readonly string[] _load;
 
-    private Checkout(string program, string[] load)
+    private Checkout(string[] program, string[] load)
     {
         _program = program;
         _load = load;
     }
 
+    /// <summary>The native program, which <c>scripts/bench --native</c> builds; otherwise null.</summary>
+    public static string? Native { get; } = Environment.GetEnvironmentVariable("BLOCKCHAIN_NATIVE");
+
     /// <summary>The one that this program belongs to.</summary>
-    public static Checkout Own { get; } = Beside(typeof(Checkout).Assembly.Location);
+    public static Checkout Own { get; } = Native is null
+        ? Beside(typeof(Checkout).Assembly.Location)
+        : new([Native], [Path.GetFullPath("../../native-load/Blockchain.Benchmarks", Native)]);
 
     /// <summary>Another one, which may be older: there the load is a verb of the program itself.</summary>
     /// <exception cref="CliException">Nothing is built there.</exception>
@@ -41,7 +46,7 @@ internal sealed class Checkout
 
         string program = Path.Combine(folder, "src", "Blockchain.Cli", Output, Program);
         return File.Exists(program)
-            ? new Checkout(program, [program, "bench-load"])
+            ? new Checkout([Runtime, program], [Runtime, program, "bench-load"])
             : throw new CliException(
                 ExitCode.Usage,
                 $"there is no built program in {folder}. Name a checkout of this project, and build it with "
@@ -51,13 +56,13 @@ internal sealed class Checkout
     /// <summary>Starts <c>blockchain</c>.</summary>
     /// <param name="title">What to call it when it fails.</param>
     public ChildProcess Start(string title, params IEnumerable<string> arguments) =>
-        ChildProcess.StartFile(title, Runtime, [_program, .. arguments]);
+        ChildProcess.StartFile(title, _program[0], [.. _program[1..], .. arguments]);
 
     /// <summary>Starts a process that runs clients under load.</summary>
     /// <param name="title">What to call it when it fails.</param>
     public ChildProcess StartLoad(string title, params IEnumerable<string> arguments) =>
-        ChildProcess.StartFile(title, Runtime, [.. _load, .. arguments]);
+        ChildProcess.StartFile(title, _load[0], [.. _load[1..], .. arguments]);
 
     private static Checkout Beside(string benchmarks) => new(
-        Path.Combine(Path.GetDirectoryName(benchmarks)!, Program), [benchmarks, LoadCommand.Name]);
+        [Runtime, Path.Combine(Path.GetDirectoryName(benchmarks)!, Program)], [Runtime, benchmarks, LoadCommand.Name]);
 }

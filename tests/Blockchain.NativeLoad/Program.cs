@@ -1,0 +1,3 @@
+using Blockchain.Benchmarks;
+
+return await LoadCommand.Create().Parse(args).InvokeAsync(new() { ProcessTerminationTimeout = null });
