@@ -24,14 +24,14 @@ internal static class AccountEndpoints
         RouteGroupBuilder group = routes.MapGroup(string.Empty).RequireOwner();
         group.MapGet("/balance", BalanceAsync).WithName("getBalance")
             .WithSummary("The account's balance, from the bank.").Produces<AccountBalance>().ProducesProblem(503);
-        group.MapGet("/history", HistoryAsync).ValidatePaging().WithName("getHistory")
+        group.MapGet("/history", HistoryAsync).WithName("getHistory")
             .WithSummary("A page of the account's settled transfers, oldest first, starting at block 'from'.")
             .Produces<PaymentPage>().ProducesProblem(400);
         group.MapGet("/statement", StatementAsync).WithName("getStatement")
             .WithSummary("An account's statement for a period, as json, text, csv or hledger.")
             .Produces<Statement>().AlsoProduces("text/plain").AlsoProduces("text/csv")
             .ProducesProblem(400).ProducesProblem(404);
-        group.MapGet($"{ClientRoutes.Transfers}/stream", Stream).ValidatePaging().WithName("streamTransfers")
+        group.MapGet($"{ClientRoutes.Transfers}/stream", Stream).WithName("streamTransfers")
             .WithSummary("The account's settled transfers as server-sent events. The event id is the block index.")
             .Produces<Payment>(200, "text/event-stream").ProducesProblem(400);
     }

@@ -22,7 +22,7 @@ internal static class ClientEndpoints
     /// <summary>Adds the routes of a client.</summary>
     public static void MapClient(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet(ClientRoutes.Chain, ChainAsync).ValidatePaging().WithName("getChain")
+        routes.MapGet(ClientRoutes.Chain, ChainAsync).WithName("getChain")
             .WithSummary($"Blocks of the chain: JSON, or canonical bytes when {BlockStream.ContentType} is accepted.")
             .ProducesBlocks();
         routes.MapGet(ClientRoutes.Queue, QueueAsync).WithName("getQueue").WithTags(ClientOpenApi.StateTags)

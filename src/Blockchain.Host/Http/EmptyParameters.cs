@@ -12,7 +12,7 @@ internal static class EmptyParameters
     {
         if (context.Request.QueryString.HasValue
             && context.GetEndpoint()?.Metadata.GetOrderedMetadata<IParameterBindingMetadata>().Any(parameter =>
-                parameter.HasTryParse && context.Request.Query[parameter.Name] is [""]) == true)
+                parameter.HasTryParse && context.Request.Query[parameter.Name].Contains("")) == true)
         {
             context.Response.StatusCode = StatusCodes.Status400BadRequest;
             return Task.CompletedTask;

@@ -38,8 +38,10 @@ internal sealed class NodeEndpoints(NodeCollector collector, BlockArchive archiv
         nodes.MapGet("/blocks/{block}", BlockAsync);
         nodes.MapGet("/transactions/{txid}", (string txid, CancellationToken cancel) =>
             AskAsync(api => FindTransactionAsync(api, txid, cancel)));
-        nodes.MapGet("/addresses/{address}", (string address, int? from, CancellationToken cancel) =>
-            AskAsync(api => api.GetAddressAsync(address, from ?? 0, Entries, cancel)));
+        nodes.MapGet("/addresses/{address}", (string address, string? from, CancellationToken cancel) =>
+            int.TryParse(from ?? "0", CultureInfo.InvariantCulture, out int first)
+                ? AskAsync(api => api.GetAddressAsync(address, first, Entries, cancel))
+                : throw new FormatException(PageQuery.FromRule));
     }
 
     /// <param name="block">Its hash, or its height on the chain.</param>

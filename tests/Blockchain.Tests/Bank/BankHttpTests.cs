@@ -206,6 +206,7 @@ public sealed class BankHttpTests(HostedBankWithTransfers bank) : IClassFixture<
     [InlineData("POST", "/leave", "", "the body must be a JSON object with 'client', 'epoch' and 'signature'.")]
     [InlineData("POST", "/leave", "null", "the body must be a JSON object with 'client', 'epoch' and 'signature'.")]
     [InlineData("GET", "/ledger?limit=", "", "'limit' must be a whole number.")]
+    [InlineData("GET", "/ledger?from=&from=", "", "'from' must be a whole number from 0.")]
     [InlineData("GET", "/checkpoint?index=", "", "the request cannot be read.")]
     [InlineData("GET", "/ledger?from=abc", "", "'from' must be a whole number from 0.")]
     [InlineData("GET", "/ledger?limit=abc", "", "'limit' must be a whole number.")]
