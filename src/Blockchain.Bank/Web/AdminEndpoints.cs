@@ -83,6 +83,11 @@ internal static class AdminEndpoints
 
     private static async ValueTask<object?> RunAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {
+        if (call.Arguments.Select(MissingField).OfType<string>().FirstOrDefault() is { } field)
+        {
+            return Problems.BadRequest($"'{field}' is required.");
+        }
+
         try
         {
             return await next(call);
@@ -92,6 +97,13 @@ internal static class AdminEndpoints
             return Problems.Of(refused.Status, refused.Type, refused.Title, refused.Message);
         }
     }
+
+    private static string? MissingField(object? body) => body switch
+    {
+        DepositBody { Account: null } or LimitBody { Account: null } or CloseBody { Account: null } => "account",
+        DepositBody { Amount: null } or LimitBody { Amount: null } => "amount",
+        _ => null,
+    };
 
     private static IResult Deny(BankService service, HttpContext context)
     {

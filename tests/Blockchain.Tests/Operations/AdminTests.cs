@@ -1,5 +1,6 @@
 using System.Net;
 using System.Reflection;
+using System.Text.Json.Nodes;
 using Blockchain.Client;
 using Blockchain.Core;
 using Blockchain.Core.Ledger;
@@ -88,6 +89,30 @@ public sealed class AdminTests
 
         site.Bank.Service.Policy.Should().BeEquivalentTo(BankPolicy.Default with { UpgradedAccounts = [1] });
         BackupTests.ShouldBeOwnerOnly(site.PathOf("bank/admin.json"));
+    }
+
+    [Fact]
+    public async Task A_missing_field_of_an_order_is_refused_by_name()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        using HttpClient http = new(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = site.Bank.Address };
+        http.DefaultRequestHeaders.Authorization = new(
+            "Bearer", (string?)JsonNode.Parse(File.ReadAllText(site.PathOf("bank/admin.json")))!["token"]);
+        (string Route, string Body, string Field)[] requests =
+        [
+            ("deposit", """{"account":"bob"}""", "amount"), ("deposit", """{"amount":"1"}""", "account"),
+            ("limit", """{"account":"bob"}""", "amount"), ("limit", "{}", "account"),
+            ("close", """{"account":null}""", "account"),
+        ];
+
+        foreach ((string route, string body, string field) in requests)
+        {
+            using HttpResponseMessage response = await http.PostAsync(
+                $"/admin/{route}", new StringContent(body, null, "application/json"));
+
+            response.StatusCode.Should().Be(HttpStatusCode.BadRequest, $"{route} {body}");
+            (await response.Content.ReadAsStringAsync()).Should().Contain($"'{field}' is required.");
+        }
     }
 
     [Fact]
