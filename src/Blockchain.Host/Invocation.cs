@@ -32,15 +32,15 @@ public static partial class Invocation
             return null;
         }
 
-        if (Path.GetFileNameWithoutExtension(process) != Program)
+        if (Path.GetFileNameWithoutExtension(process) == "dotnet")
         {
-            return $"{Path.GetFileNameWithoutExtension(process)} "
-                + Quote(Path.Combine(AppContext.BaseDirectory, $"{Program}.dll"));
+            return $"dotnet {Quote(Path.Combine(AppContext.BaseDirectory, $"{Program}.dll"))}";
         }
 
         string[] folders = Environment.GetEnvironmentVariable("PATH")?.Split(Path.PathSeparator) ?? [];
         FileInfo? installed = folders.Where(folder => folder.Length > 0)
-            .Select(folder => new FileInfo(Path.Combine(folder, Path.GetFileName(process))))
+            .Select(folder =>
+                new FileInfo(Path.Combine(folder, OperatingSystem.IsWindows() ? $"{Program}.exe" : Program)))
             .FirstOrDefault(file => file.Exists);
         string? target = installed?.ResolveLinkTarget(returnFinalTarget: true)?.FullName ?? installed?.FullName;
         return target == process ? null : Quote(process);

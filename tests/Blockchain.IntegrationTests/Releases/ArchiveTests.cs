@@ -15,8 +15,7 @@ public sealed class ArchiveTests
     public async Task The_unpacked_archive_runs_the_demo_through_a_link_without_dotnet()
     {
         using TempFolder data = new();
-        string name = File.ReadLines(Path.Combine(Path.GetDirectoryName(TestedProgram.Native)!, "README.txt")).First()
-            .Split(':')[0].Replace("(", "").Replace(")", "").Replace(' ', '-').ToLowerInvariant();
+        string name = ArchiveName();
         string archive = Repository.PathOf("artifacts", "release", $"{name}.tar.gz");
         File.ReadAllText($"{archive}.sha256").Should()
             .Be($"{Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(archive)))}  {name}.tar.gz\n");
@@ -42,12 +41,30 @@ public sealed class ArchiveTests
     }
 
     [NativeFact]
+    public async Task A_renamed_copy_without_the_libraries_gives_usable_advice()
+    {
+        using TempFolder data = new();
+        string copy = data.Sub("ledger");
+        File.Copy(TestedProgram.Native!, copy);
+        Dictionary<string, string> environment = new() { ["BLOCKCHAIN_COMMAND"] = "" };
+
+        await using ProcessRunner typo = ProcessRunner.StartFile(copy, data, environment, "clien");
+        await using ProcessRunner bank =
+            ProcessRunner.StartFile(copy, data, environment, "bank", "--listen", "127.0.0.1:0");
+
+        (await typo.WaitForExitAsync()).Errors.Should().Contain($"'{copy} --help'");
+        (await bank.WaitForExitAsync()).Errors.Should().Contain("Keep the unpacked folder").And.Contain("e_sqlite3")
+            .And.NotContain("   at ");
+    }
+
+    [NativeFact]
     public async Task The_miner_uses_the_widest_vectors_that_the_processor_has()
     {
+        string? avx2 = Avx2.IsSupported && ArchiveName().EndsWith("-linux-x64") ? "x86-64-v3" : null;
         (string Hidden, string? Level)[] processors =
         [
-            ("", Avx512F.VL.IsSupported ? "x86-64-v4" : Avx2.IsSupported ? "x86-64-v3" : null),
-            ("-AVX512F", Avx2.IsSupported ? "x86-64-v3" : null),
+            ("", avx2 is not null && Avx512F.VL.IsSupported ? "x86-64-v4" : avx2),
+            ("-AVX512F", avx2),
             ("-AVX512F,-AVX2", null),
         ];
         foreach ((string hidden, string? level) in processors)
@@ -65,4 +82,9 @@ public sealed class ArchiveTests
             }
         }
     }
+
+    // The first line is "Blockchain VERSION (PLATFORM): ...".
+    private static string ArchiveName() =>
+        File.ReadLines(Path.Combine(Path.GetDirectoryName(TestedProgram.Native)!, "README.txt")).First()
+            .Split("):")[0].Replace(" (", " ").Replace(' ', '-').ToLowerInvariant();
 }
