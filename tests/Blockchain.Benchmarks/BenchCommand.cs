@@ -196,6 +196,7 @@ internal static class BenchCommand
             return RunPow(options, asJson, context.Stopping);
         }
 
+        Tell($"measuring the {(Checkout.Native is null ? "precompiled" : "native")} program");
         DirectoryInfo scratch = Directory.CreateDirectory(
             Path.Combine(Path.GetFullPath(data), string.Create(
                 CultureInfo.InvariantCulture, $"blockchain-bench-{Environment.ProcessId}")));

@@ -24,7 +24,7 @@ internal sealed class Checkout
     /// <summary>The one that this program belongs to.</summary>
     public static Checkout Own { get; } = Native is null
         ? Beside(typeof(Checkout).Assembly.Location)
-        : new([Native], [Path.GetFullPath("../../native-load/Blockchain.Benchmarks", Native)]);
+        : new([Native], [Path.GetFullPath("../../native-load/Blockchain.NativeLoad", Native)]);
 
     /// <summary>Another one, which may be older: there the load is a verb of the program itself.</summary>
     /// <exception cref="CliException">Nothing is built there.</exception>

@@ -12,7 +12,7 @@ namespace Blockchain.Benchmarks.Network;
 
 /// <summary>
 /// A process with clients under load, told by lines on standard input what to do. It answers each with a line of names
-/// and values, separated by blanks; <see cref="LoadProcess"/> is the other end.
+/// and values, separated by blanks; <c>LoadProcess</c> is the other end.
 /// </summary>
 internal sealed class LoadServer(ClientOptions options, IReadOnlyList<string> names, LogLevel level) : IAsyncDisposable
 {
