@@ -67,13 +67,13 @@ publish() {
 }
 
 # Publishes the program to $precompiled, with native code for a fast start. Where the ReadyToRun compiler cannot be
-# restored or run, this falls back to a plain build.
+# restored or run, this falls back to a plain build. The analyzers are left to scripts/test, to shorten the first run.
 precompile() {
     next="$precompiled.next"
     rm -rf "$next"
     [ ! -t 2 ] || echo "${0##*/}: building, which takes a minute or two the first time" >&2
     if ! DOTNET_TieredPGO=0 DOTNET_GCgen0size=0x4000000 dotnet publish "$root/src/Blockchain.Cli" -c Release \
-        --use-current-runtime -p:Precompile=true -o "$next" -v quiet --nologo \
+        --use-current-runtime -p:Precompile=true -p:RunAnalyzers=false -o "$next" -v quiet --nologo \
         >"$root/artifacts/precompile.log" 2>&1 </dev/null; then
         build "$root/src/Blockchain.Cli"
         echo "${0##*/}: precompilation failed, so commands start more slowly. See artifacts/precompile.log." >&2
