@@ -23,6 +23,11 @@ public static class Failures
         StoreFaultException or NewerFormatException or ListenFaultException => (ExitCode.Failed, fault.Message),
         InvariantException => (
             ExitCode.Integrity, $"{fault.Message}. This is a bug.{Environment.NewLine}{fault}"),
+        _ when fault.GetBaseException() is DllNotFoundException missing => (
+            ExitCode.Failed,
+            "a library that belongs beside the program is missing or cannot be loaded. Keep the unpacked folder "
+                + $"together, and link to the program instead of copying it.{Environment.NewLine}"
+                + missing.Message.TrimEnd()),
         ApiException or FormatFaultException or PlatformNotSupportedException => (ExitCode.Failed, fault.Message),
         WrongKeyException => (ExitCode.Unreachable, fault.Message),
         HttpRequestException or SocketException => (
@@ -38,11 +43,6 @@ public static class Failures
             ExitCode.Failed, $"{fault.Message} Create its folder, or specify another file."),
         FileNotFoundException => (ExitCode.Failed, $"{fault.Message} Specify an existing file."),
         IOException => (ExitCode.Failed, fault.Message),
-        _ when fault.GetBaseException() is DllNotFoundException missing => (
-            ExitCode.Failed,
-            "a library that belongs beside the program is missing or cannot be loaded. Keep the unpacked folder "
-                + $"together, and link to the program instead of copying it.{Environment.NewLine}"
-                + missing.Message.Split(". ")[0] + "."),
         _ => (ExitCode.Failed, $"unexpected: {fault.Message}{Environment.NewLine}{fault}"),
     };
 
