@@ -21,33 +21,8 @@ public static class AtomicBatch
     internal static bool Starts(Transfer first, int size) =>
         size <= Limits.AtomicTransfers && first.Terms == new TransferTerms.Atomic(first.Id, size);
 
-    /// <summary>The outcomes of a batch that comes next. Each row is decided as if the successful rows before it had
-    /// been paid. If any row fails, it keeps its reason and the others abort with it.</summary>
-    internal static Outcome[] Decide(IReadOnlyList<Transfer> rows, LedgerState ledger)
-    {
-        Outcome[] outcomes = new Outcome[rows.Count];
-        HashSet<string> keys = [];
-        long spent = 0;
-        for (int i = 0; i < rows.Count; i++)
-        {
-            string key = rows[i].PaymentKey;
-            outcomes[i] = key.Length > 0 && keys.Contains(key) ? Outcome.PaymentKeyUsed : ledger.Decide(rows[i], spent);
-            if (outcomes[i] == Outcome.Success)
-            {
-                spent += rows[i].Amount.Minor;
-                keys.Add(key);
-            }
-        }
-
-        return Array.TrueForAll(outcomes, static each => each == Outcome.Success)
-            ? outcomes
-            : Array.ConvertAll(outcomes, static each => each == Outcome.Success ? Outcome.BatchAborted : each);
-    }
-
     /// <summary>Whether a request that comes next is a batch with other outcomes than the rules give. Asked before its
     /// first block is appended, so that half a batch never counts.</summary>
     internal static bool IsMisreported(IReadOnlyList<Block> request, LedgerState ledger) =>
-        request[0] is Block.Payment { Transfer.Terms: TransferTerms.Atomic }
-        && !Decide([.. request.Cast<Block.Payment>().Select(row => row.Transfer)], ledger)
-            .SequenceEqual(request.Cast<Block.Payment>().Select(row => row.Outcome));
+        request[0] is Block.Payment { Transfer.Terms: TransferTerms.Atomic } && !Evaluator.Confirms(request, ledger);
 }

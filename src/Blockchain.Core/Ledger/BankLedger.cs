@@ -209,14 +209,12 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
         int count = request.Transfers.Count;
         Block[] blocks = new Block[count];
         Hash[] hashes = new Hash[count];
-        bool isAtomic = request.Transfers[0].Terms is TransferTerms.Atomic;
-        Outcome[] outcomes = isAtomic ? AtomicBatch.Decide(request.Transfers, state) : new Outcome[count];
+        Outcome[] outcomes = Evaluator.Evaluate(request.Transfers, state);
         long? bookedMs = state.Format >= Block.BookkeepingFormat ? BookingTime(UnixMs) : null;
         OwnerSignature owner = new(count, request.Signature);
         for (int seq = 0; seq < count; seq++)
         {
             Transfer transfer = request.Transfers[seq];
-            outcomes[seq] = isAtomic ? outcomes[seq] : state.Decide(transfer);
             blocks[seq] = new Block.Payment(
                 request.Epoch, new BlockKey(request.Token, seq), transfer, outcomes[seq],
                 seq == 0 ? owner : null, bookedMs);

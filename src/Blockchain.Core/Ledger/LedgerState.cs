@@ -29,6 +29,9 @@ public sealed class LedgerState
 
     private int[] _members = [];
 
+    // Its overlay stays empty.
+    private Evaluator? _evaluator;
+
     // Deposits plus all increases of credit limits: a bound on every balance.
     private long _issued;
 
@@ -152,60 +155,13 @@ public sealed class LedgerState
         };
 
     /// <summary>The outcome of a single transfer if it comes next.</summary>
-    public Outcome Decide(Transfer transfer) => Decide(transfer, reserved: 0);
+    public Outcome Decide(Transfer transfer) => (_evaluator ??= new(this)).Decide(transfer);
 
     /// <summary>The outcome of a transfer whose idempotency key has already been paid.</summary>
     public static Outcome DecideRetry(Transfer retry, Transfer paid) =>
         (paid.To, paid.Amount, paid.Memo, paid.RefundOf) == (retry.To, retry.Amount, retry.Memo, retry.RefundOf)
             ? Outcome.AlreadyPaid
             : Outcome.PaymentKeyUsed;
-
-    /// <param name="reserved">What earlier transfers of its request, not appended yet, take from the payer.</param>
-    /// <param name="refunded">What they refund of the same original. Both are in minor units.</param>
-    internal Outcome Decide(Transfer transfer, long reserved, long refunded = 0)
-    {
-        if (transfer.PaymentKey.Length > 0 && FindPaid(transfer.From, transfer.PaymentKey) is { } paid)
-        {
-            return DecideRetry(transfer, paid);
-        }
-
-        if (!transfer.Amount.IsTransferable)
-        {
-            return Outcome.InvalidAmount;
-        }
-
-        if (transfer.To == transfer.From)
-        {
-            return Outcome.SelfTransfer;
-        }
-
-        Account? to = Find(transfer.To);
-        bool hasPayee = transfer.Terms is TransferTerms.Withdrawal ? transfer.To == Limits.Bank : to is not null;
-        if (!hasPayee || Find(transfer.From) is not { } from)
-        {
-            return Outcome.UnknownAccount;
-        }
-
-        if (from.IsClosed || to is { IsClosed: true })
-        {
-            return Outcome.AccountClosed;
-        }
-
-        if (transfer.RefundOf is { } id)
-        {
-            if (FindRefundable(id) is not { } original || (original.Payee, original.Payer) != (from.Id, transfer.To))
-            {
-                return Outcome.NotRefundable;
-            }
-
-            if (transfer.Amount.Minor > original.Remaining.Minor - refunded)
-            {
-                return Outcome.RefundExceeded;
-            }
-        }
-
-        return from.Available.Minor - reserved >= transfer.Amount.Minor ? Outcome.Success : Outcome.InsufficientFunds;
-    }
 
     /// <summary>Checks that the block may stand next, and if so appends it.</summary>
     /// <returns><see cref="LedgerFault.None"/>, or why not; then nothing has changed.</returns>
@@ -395,7 +351,7 @@ public sealed class LedgerState
         bool isRight = first.Outcome == Outcome.Success
             ? row.Outcome == Outcome.Success && Decide(row.Transfer) == Outcome.Success
             : row.Outcome != Outcome.Success
-                && (_batch.Count + 1 < size || !AtomicBatch.IsMisreported([.. _batch, row], this));
+                && (_batch.Count + 1 < size || Evaluator.Confirms([.. _batch, row], this));
         return isRight ? LedgerFault.None : LedgerFault.WrongOutcome;
     }
 
@@ -443,8 +399,7 @@ public sealed class LedgerState
                 break;
             case (Outcome.Success, TransferTerms.Refund refund):
                 _transfers.TryFind(refund.Original, out var place);
-                Money remaining = new(_refundable[place.Index].Remaining.Minor - transfer.Amount.Minor);
-                _refundable[place.Index] = new Refundable(transfer.To, transfer.From, remaining);
+                _refundable[place.Index] = _refundable[place.Index].Less(transfer.Amount);
                 break;
             case (Outcome.Success, _):
                 _refundable[_hashes.Count] = new Refundable(transfer.From, transfer.To, transfer.Amount);
