@@ -36,6 +36,15 @@ public static class Limits
     /// <summary>Characters in the name of a client.</summary>
     public const int NameCharacters = 32;
 
+    /// <summary>Characters in the display name of an account.</summary>
+    public const int DisplayNameCharacters = 70;
+
+    /// <summary>Guardians of an account.</summary>
+    public const int Guardians = 16;
+
+    /// <summary>Accounts in one import. Each takes two of the 65,536 places in a view change.</summary>
+    public const int ImportedAccounts = 10_000;
+
     /// <summary>Characters in the memo of a transfer.</summary>
     public const int MemoCharacters = 70;
 

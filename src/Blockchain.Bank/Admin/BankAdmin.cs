@@ -99,7 +99,11 @@ internal sealed class BankAdmin(BankService service) : IBankOperator
 
     /// <inheritdoc/>
     public Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancellationToken) =>
-        _books.UpgradeAsync(confirm, cancellationToken);
+        UpgradeToAsync(Block.BookkeepingFormat, confirm, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<UpgradeDto> UpgradeToAsync(int format, bool confirm, CancellationToken cancellationToken) =>
+        _books.UpgradeAsync(format, confirm, cancellationToken);
 
     /// <inheritdoc/>
     public Task<FinalizedDto> FinalizeAsync(string date, CancellationToken cancellationToken) =>

@@ -17,7 +17,8 @@ internal static class BookingCommands
             "Credits an account, at most once per KEY.", Deposit),
         new("limit", "NAME AMOUNT [--yes]", "bob 100", "Lets a balance fall to minus AMOUNT.", Limit),
         new("close", "NAME [--yes]", "bob", "Permanently closes an account whose balance is zero.", Close),
-        new("upgrade", "[--yes]", "", "Moves the ledger to format 3; --yes accepts locking out old clients.", Upgrade),
+        new("upgrade", "[--format 3|4] [--yes]", "",
+            "Moves the ledger to format 3 or 4; --yes accepts locking out old clients.", Upgrade),
     ];
 
     private static AdminAction? Deposit(CommandWords words)
@@ -97,10 +98,11 @@ internal static class BookingCommands
 
     private static AdminAction? Upgrade(CommandWords words)
     {
-        Arguments arguments = Read("upgrade", words);
-        return arguments.Values is not [] ? null : async (bank, cancel) =>
+        Arguments arguments = Read("upgrade", words, ["--format"]);
+        int format = arguments["--format"] switch { null or "3" => 3, "4" => 4, _ => 0 };
+        return arguments.Values is not [] || format == 0 ? null : async (bank, cancel) =>
         {
-            UpgradeDto result = await bank.UpgradeAsync(arguments.Has(Yes), cancel);
+            UpgradeDto result = await bank.UpgradeToAsync(format, arguments.Has(Yes), cancel);
             return new(result, $"the ledger {(result.Changed ? "now" : "already")} has format {result.Format}");
         };
     }

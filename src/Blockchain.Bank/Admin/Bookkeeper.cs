@@ -62,34 +62,24 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             : Book(bank, new OperatorOrder.Close(account.Id), body.Confirm),
         cancel);
 
-    public Task<UpgradeDto> UpgradeAsync(bool confirm, CancellationToken cancel) => _orders.RunAsync(
-        bank =>
-        {
-            RequireConfirmation(bank, confirm);
-            bool isDue = bank.Ledger.Format < Block.BookkeepingFormat;
-            return !isDue || _orders.TryAppend(bank, new BankInput.Book(Order: null))
-                ? new UpgradeDto(bank.Ledger.Format, isDue)
-                : null;
-        },
-        cancel);
+    public Task<UpgradeDto> UpgradeAsync(int format, bool confirm, CancellationToken cancel)
+    {
+        ThrowIfInvalid(format is Block.BookkeepingFormat or Block.MandateFormat ? null : "the format must be 3 or 4.");
+        return _orders.RunAsync(
+            bank =>
+            {
+                FormatGuard.RequireConfirmation(bank, (byte)format, confirm);
+                bool isDue = bank.Ledger.Format < format;
+                return !isDue || _orders.TryAppend(bank, new BankInput.Book(Order: null) { Format = (byte)format })
+                    ? new UpgradeDto(bank.Ledger.Format, isDue)
+                    : null;
+            },
+            cancel);
+    }
 
     private static BookingDto Unchanged(Account account) => new(
         account.Id, account.Name, Changed: false, Block: null, Txid: null, account.Balance.ToString(),
         account.CreditLimit.ToString(), account.IsClosed);
-
-    private static void RequireConfirmation(BankProcess bank, bool isConfirmed)
-    {
-        IEnumerable<int> older = bank.Ledger.Accounts.Select(each => each.Id).Except(bank.Policy.UpgradedAccounts);
-        if (bank.Ledger.Format < Block.BookkeepingFormat && !isConfirmed && older.Any())
-        {
-            throw OrderRunner.Conflict(
-                "confirmation-required",
-                "this moves the ledger to format 3, which clients before 0.4.0 cannot read. Last seen with an older "
-                    + $"client: {string.Join(", ", BankStatus.Names(bank, older))}. Upgrade and start those clients "
-                    + "first, or have the operator run 'admin upgrade --yes', which locks them out until they upgrade. "
-                    + "Nothing was changed.");
-        }
-    }
 
     // The bank cannot take a deposit back, so a key that was probably retyped needs confirmation, not just a warning.
     private static void ThrowIfLookalike(LedgerState ledger, OperatorOrder.Deposit order, bool isConfirmed)
@@ -140,7 +130,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
                 : $"{fault.Describe()}; {account.Name} has {account.Balance}.");
         }
 
-        RequireConfirmation(bank, isConfirmed);
+        FormatGuard.RequireConfirmation(bank, order.Format, isConfirmed);
         long index = bank.Ledger.Count;
         if (!_orders.TryAppend(bank, new BankInput.Book(order)))
         {

@@ -84,7 +84,9 @@ internal static class PostgresAppend
         Set(9, changed);
         Set(10, changed.Select(account => minor.GetValueOrDefault(account)).ToArray());
         Set(11, changed.Select(account => keys.GetValueOrDefault(account)).ToArray());
-        Set(12, batch.NeedsMixedStore ? PostgresLedger.MixedFormat : 0);
+        Set(12, batch.NeedsMandateStore ? PostgresLedger.MandateFormat
+            : batch.NeedsMixedStore ? PostgresLedger.MixedFormat
+            : 0);
 
         void Set<T>(int place, T value) => ((NpgsqlParameter<T>)append.Parameters[place]).TypedValue = value;
     }

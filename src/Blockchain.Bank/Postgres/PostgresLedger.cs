@@ -16,6 +16,9 @@ public sealed class PostgresLedger : ILedgerReader
     /// <summary>The store format of a ledger that 0.3.1 cannot read: not all its blocks have format 2.</summary>
     internal const int MixedFormat = 2;
 
+    /// <summary>The store format of a ledger with blocks of format 4.</summary>
+    internal const int MandateFormat = 3;
+
     private const int Format = 1;
     private const string UndefinedTable = "42P01";
     private const string UndefinedSchema = "3F000";
@@ -170,7 +173,7 @@ public sealed class PostgresLedger : ILedgerReader
     private void CheckFormat()
     {
         int format = Query($"SELECT format FROM {Schema}.writer", static row => row.GetInt32(0))[0];
-        if (format > MixedFormat)
+        if (format > MandateFormat)
         {
             throw StoreFaults.Newer(_address.ToString(), $"format {format}");
         }

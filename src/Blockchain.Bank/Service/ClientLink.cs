@@ -67,7 +67,7 @@ internal sealed class ClientLink(
 
         bool holds = message is ToBank.Apply { Request: var request }
             && _signatures.Verify(key, request.Digest(service.LedgerId), request.Signature);
-        if (!service.TryReceive(new BankInput.Received(client, message, holds)))
+        if (!service.TryReceive(new BankInput.Received(client, message, holds), this, key))
         {
             throw new LinkFaultException("the bank is stopping or overloaded");
         }

@@ -14,6 +14,9 @@ public sealed class SqliteLedger : ILedgerReader
     /// <summary>The store format of a ledger that 0.3.1 cannot read: not all its blocks have format 2.</summary>
     internal const long MixedFormat = 3;
 
+    /// <summary>The store format of a ledger with blocks of format 4.</summary>
+    internal const long MandateFormat = 4;
+
     private const long Format = 2;
     private const int MinBlockBytes = 20;
     private const int NoCheckpointOnClose = 1006;
@@ -220,7 +223,7 @@ public sealed class SqliteLedger : ILedgerReader
             throw new IntegrityException(-1, "ledger.db has an invalid format version");
         }
 
-        if (format is > MixedFormat)
+        if (format is > MandateFormat)
         {
             string writer = ReadMeta("program") is string program ? $", version {program}" : string.Empty;
             throw StoreFaults.Newer(_folder.Database, $"format {format}{writer}");

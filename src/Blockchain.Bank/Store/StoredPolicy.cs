@@ -11,7 +11,8 @@ namespace Blockchain.Bank.Store;
 internal sealed record StoredPolicy(
     int Version, long DepositMinor, bool AdmissionOpen, string[] Suspended, bool AwaitsAllAccounts,
     int[]? UpgradedAccounts = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? ReleasedAccounts = null)
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? ReleasedAccounts = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? Format4Accounts = null)
 {
     private const int Format = 1;
     private const string Origin = "the policy stored with the ledger";
@@ -34,6 +35,7 @@ internal sealed record StoredPolicy(
                 AwaitsAllAccounts = stored.AwaitsAllAccounts,
                 UpgradedAccounts = stored.UpgradedAccounts ?? [],
                 ReleasedAccounts = stored.ReleasedAccounts ?? [],
+                Format4Accounts = stored.Format4Accounts ?? [],
             };
     }
 
@@ -41,7 +43,8 @@ internal sealed record StoredPolicy(
     public static string Serialize(BankPolicy policy) => JsonSerializer.Serialize(
         new StoredPolicy(
             Format, policy.Deposit.Minor, policy.IsAdmissionOpen, [.. policy.Suspended], policy.AwaitsAllAccounts,
-            [.. policy.UpgradedAccounts], policy.ReleasedAccounts.Count > 0 ? [.. policy.ReleasedAccounts] : null),
+            [.. policy.UpgradedAccounts], policy.ReleasedAccounts.Count > 0 ? [.. policy.ReleasedAccounts] : null,
+            policy.Format4Accounts.Count > 0 ? [.. policy.Format4Accounts] : null),
         StoreJson.Default.StoredPolicy);
 
     /// <summary>Stores a policy unless the store already has it.</summary>

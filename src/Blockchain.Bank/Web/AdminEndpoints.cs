@@ -49,14 +49,15 @@ internal static class AdminEndpoints
             .WithSummary("Sets an account's credit limit.");
         routes.MapPost(AdminRoutes.Close, admin.CloseAsync).WithName("closeAccount")
             .WithSummary("Closes an account whose balance is zero.");
-        routes.MapPost(AdminRoutes.Upgrade, admin.UpgradeAsync).WithName("upgradeLedger")
-            .WithSummary("Moves the ledger to format 3.");
+        routes.MapPost(AdminRoutes.Upgrade, (bool confirm, CancellationToken cancel, int format = 3) =>
+            admin.UpgradeToAsync(format, confirm, cancel)).WithName("upgradeLedger")
+            .WithSummary("Moves the ledger to format 3 or 4.");
         routes.MapPost(AdminRoutes.Finalize, admin.FinalizeAsync).WithName("finalizePeriod")
             .WithSummary("Makes statements final up to a past day.");
         routes.MapPost(AdminRoutes.ConfirmDate, admin.ConfirmDateAsync).WithName("confirmDate")
             .WithSummary("Confirms a clock that the bank doubts.");
         app.MapPost(BankRoutes.Upgrade, UpgradeForClientAsync).AddEndpointFilter(RunAsync).WithName("requestUpgrade")
-            .WithSummary("Moves the ledger to format 3, unless that would lock out older clients.")
+            .WithSummary("Moves the ledger to format 3 or 4, unless that would lock out older clients.")
             .Produces(204).ProducesProblem(403).ProducesProblem(409).ProducesProblem(503);
     }
 
@@ -71,13 +72,14 @@ internal static class AdminEndpoints
     private static async Task<IResult> UpgradeForClientAsync(
         UpgradeBody body, BankService service, CancellationToken cancel)
     {
+        byte format = body.Format ?? Core.Ledger.Block.BookkeepingFormat;
         if (service.FindKey(body.Account) is not { } key || !Signature.TryParse(body.Signature, out Signature signature)
-            || !new EcdsaP256().Verify(key, UpgradeBody.Digest(service.LedgerId, body.Account), signature))
+            || !new EcdsaP256().Verify(key, UpgradeBody.Digest(service.LedgerId, body.Account, format), signature))
         {
             return BankProblems.BadSignature("the request is not signed with the account's key.");
         }
 
-        await new BankAdmin(service).UpgradeAsync(confirm: false, cancel);
+        await new BankAdmin(service).UpgradeToAsync(format, confirm: false, cancel);
         return TypedResults.NoContent();
     }
 

@@ -61,8 +61,8 @@ internal sealed record Receipt(
                 if (payment.Transfer.Id == id)
                 {
                     found = new Receipt(
-                        ledger.LedgerId, ledger.BankKey, ledger.Find(payment.Transfer.From)!.PublicKey, index, previous,
-                        payment, [], request[0].Owner!.Value.Signature, following,
+                        ledger.LedgerId, ledger.BankKey, ledger.Find(payment.Transfer.Signer)!.PublicKey, index,
+                        previous, payment, [], request[0].Owner!.Value.Signature, following,
                         await FindCheckpointAsync(source, earlier, index, cancellation));
                 }
             }
@@ -161,7 +161,7 @@ internal sealed record Receipt(
         bool isPart = Payment.Format == 1
             ? Request.Count == 0 && Transfers.ElementAtOrDefault(place) == Transfer
             : place < Request.Count && Request[place] == Transfer.Digest();
-        return isPart && Transfer.From == token.Client && signatures.Verify(PayerKey, signed, Signature)
+        return isPart && Transfer.Signer == token.Client && signatures.Verify(PayerKey, signed, Signature)
             ? null
             : "the transfer was not signed with the payer's key";
     }

@@ -173,6 +173,8 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
                 Block.KeyChange change => (string.Empty, wording.Account(change.Account), string.Empty, "new key"),
                 OperatorBlock { Order: var order } => (
                     string.Empty, wording.Account(order.Account), ToDto(block).Amount ?? string.Empty, string.Empty),
+                ImportBlock { Terms: var terms } => (
+                    string.Empty, wording.Account(terms.Account), $"{new Money(-terms.Debt.Minor)}", "imported"),
                 Block.Payment payment => (
                     wording.Account(payment.Transfer.From),
                     payment.Transfer.To == Limits.Bank ? string.Empty : wording.Account(payment.Transfer.To),
@@ -211,6 +213,9 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
         };
     }
 
+    private static string Fields(SettingDto setting) =>
+        $"setting={System.Text.Json.JsonSerializer.Serialize(setting, WireJson.Default.SettingDto)} ";
+
     private static string[] Whole(BlockDto block, StoredBlock? next)
     {
         string content = block.Kind switch
@@ -220,9 +225,12 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
             "KEY" => $"  key: account={block.Account} public_key={block.PublicKey}",
             "DEPOSIT" => $"  deposit: account={block.Account} amount={block.Amount} timestamp='{block.Timestamp}' "
                 + $"memo='{Wording.Plain(block.Memo!)}' payment_key='{Wording.Plain(block.PaymentKey ?? "")}' "
+                + (block.ValueDate is null ? string.Empty : $"value_date={block.ValueDate:O} ")
                 + $"txid={block.Txid}",
             "LIMIT" => $"  limit: account={block.Account} amount={block.Amount} timestamp='{block.Timestamp}'",
             "CLOSE" => $"  close: account={block.Account} timestamp='{block.Timestamp}'",
+            "IMPORT" => $"  import: account={block.Account} debt={block.Amount} limit={block.CreditLimit} "
+                + string.Concat(block.Settings!.Select(Fields)).TrimEnd(),
             _ => $"  transaction: sender_id={block.From} recipient_id={block.To} amount={block.Amount} "
                 + $"sender_logic_clock={block.Clock} timestamp='{block.Timestamp}' status='{block.Status}'"
                 + $"{(block.Reason is null ? string.Empty : $" reason='{block.Reason}'")} "
@@ -232,6 +240,9 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
                 + (block.Withdrawal ? "withdrawal=true " : string.Empty)
                 + (block.RefundOf is null ? string.Empty : $"refund_of={block.RefundOf} ")
                 + (block.Batch is null ? string.Empty : $"batch={block.Batch} ")
+                + (block.Collection ? "collection=true " : string.Empty)
+                + (block.CorrectionOf is null ? string.Empty : $"correction_of={block.CorrectionOf} ")
+                + (block.Setting is null ? string.Empty : Fields(block.Setting))
                 + $"txid={block.Txid}",
         };
         string following = next is null ? "None" : $"{next.Block.Kind} {Wording.Of(next.Block.Key)} {next.Hash.Short}";

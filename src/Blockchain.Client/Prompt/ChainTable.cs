@@ -49,6 +49,7 @@ internal static class ChainTable
         Block.View view => $"membership: view {view.Epoch}",
         Block.KeyChange change => $"{names.Client(change.Account)} has a new key",
         OperatorBlock signed => names.Of(signed.Order),
+        ImportBlock import => names.Of(import.Terms),
         _ => throw new ArgumentOutOfRangeException(nameof(block)),
     };
 

@@ -176,6 +176,8 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 return installed.View.Epoch <= _shownEpoch ? null : ViewNotice.Of(installed.View, installed.Cause);
             case ClientEvent.Following following when following.Epoch <= _shownEpoch:
                 return null;
+            case ClientEvent.Affected affected:
+                return affected.Index < _seenBlocks ? null : Wording.Of(happened) + Replies.Details(affected.Transfer);
             case ClientEvent.Evicted evicted:
                 return $"the bank removed this client from view {evicted.Epoch}; rejoining";
             case ClientEvent.Reordered late:

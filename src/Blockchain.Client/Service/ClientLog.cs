@@ -40,6 +40,7 @@ internal static class ClientLog
         ClientEvent.ReplyHeard => (2015, "ReplyReceived", LogLevel.Trace),
         ClientEvent.Reordered => (2016, "ChainReordered", LogLevel.Information),
         ClientEvent.Following => (2017, "Following", LogLevel.Information),
+        ClientEvent.Affected => (2018, "AccountAffected", LogLevel.Information),
         _ => throw new InvariantException("the events of a client are closed"),
     };
 
@@ -54,6 +55,7 @@ internal static class ClientLog
         ClientEvent.Settled e =>
             [.. Properties(e.Block.Transfer), new("Index", e.Index), new("Outcome", e.Block.Outcome)],
         ClientEvent.Received e => [new("Index", e.Index), new("Count", e.Transfers.Count)],
+        ClientEvent.Affected e => [.. Properties(e.Transfer), new("Index", e.Index)],
         ClientEvent.Refused e => [new("Token", e.Token), new("Reason", e.Reason)],
         ClientEvent.Installed e => [new("Epoch", e.View.Epoch), new("Cause", e.Cause)],
         ClientEvent.Evicted e => [new("Epoch", e.Epoch)],

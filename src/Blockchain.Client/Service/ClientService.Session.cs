@@ -83,10 +83,14 @@ internal sealed partial class ClientService
     }
 
     /// <inheritdoc/>
-    public async Task UpgradeLedgerAsync(CancellationToken cancellationToken)
+    public Task UpgradeLedgerAsync(CancellationToken cancellationToken) =>
+        UpgradeLedgerAsync(Block.BookkeepingFormat, cancellationToken);
+
+    /// <inheritdoc/>
+    public async Task UpgradeLedgerAsync(byte format, CancellationToken cancellationToken)
     {
         (Hash ledger, int account) = await ReadAsync(process => (process.Ledger.LedgerId, process.Id));
-        await calls.UpgradeAsync(ledger, account, cancellationToken);
+        await calls.UpgradeAsync(ledger, account, format, cancellationToken);
     }
 
     /// <inheritdoc/>
@@ -309,8 +313,12 @@ internal sealed partial class ClientService
         for (int i = 0; i < ids.Length; i++)
         {
             PaymentOrder order = orders[i];
-            submits[i] = new(ids[i], order.To, order.Amount, order.Memo, now, order.PaymentKey) { Terms = order.Terms };
-            history?.Invoked(submits[i], folder.Identity.Id);
+            submits[i] = new(ids[i], order.To, order.Amount, order.Memo, now, order.PaymentKey)
+            {
+                Terms = order.Terms,
+                From = order.From,
+            };
+            history?.Invoked(submits[i], order.From ?? folder.Identity.Id);
         }
 
         return submits;

@@ -89,6 +89,9 @@ public interface IClientSession
     /// <exception cref="ApiException">The operator has to confirm it (409), or the bank is too old (404).</exception>
     Task UpgradeLedgerAsync(CancellationToken cancellationToken) => throw new NotSupportedException();
 
+    /// <summary>The same for format 3 or 4. A bank that does not know the format answers 403.</summary>
+    Task UpgradeLedgerAsync(byte format, CancellationToken cancellationToken) => UpgradeLedgerAsync(cancellationToken);
+
     /// <summary>Cancels a pending transfer. Completes when the cancellation is on disk.</summary>
     /// <returns>False if it is not pending, or the bank may already have received it.</returns>
     Task<bool> CancelAsync(TransferId id) => Task.FromResult(false);

@@ -9,8 +9,11 @@ namespace Blockchain.Client.Service;
 /// <param name="PaymentKey">Under which it is made once at most; empty for none.</param>
 public sealed record PaymentOrder(int To, Money Amount, string Memo, string PaymentKey)
 {
-    /// <summary>Makes it a withdrawal or a refund; null for a plain transfer.</summary>
+    /// <summary>Null for a plain transfer.</summary>
     public TransferTerms? Terms { get; init; }
+
+    /// <inheritdoc cref="ClientInput.Submit.From"/>
+    public int? From { get; init; }
 }
 
 /// <summary>What became of a submitted transfer.</summary>

@@ -45,6 +45,13 @@ internal static class ClientEventJson
             ("txids", received.Transfers.Select(transfer => transfer.Id.ToString())),
             ("from", received.Transfers.Select(transfer => transfer.From)),
             ("amounts", received.Transfers.Select(transfer => transfer.Amount.ToString()))),
+        ClientEvent.Affected { Transfer: var transfer } affected => Item(
+            "affected",
+            ("index", affected.Index),
+            ("txid", transfer.Id.ToString()),
+            ("operation", transfer.Operation),
+            ("signer", transfer.Signer),
+            ("amount", transfer.Amount.ToString())),
         ClientEvent.Refused refused => OfToken("refused", refused.Token, ("reason", refused.Reason.ToString())),
         ClientEvent.Installed { View: var view } installed => Item(
             "view",

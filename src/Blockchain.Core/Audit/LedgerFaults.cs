@@ -34,6 +34,8 @@ public static class LedgerFaults
         LedgerFault.WrongAmount => "the amount is out of range, or more than the ledger can hold",
         LedgerFault.DuplicateKey => "an earlier deposit has the same idempotency key",
         LedgerFault.BalanceNotZero => "only an account with a balance of zero can be closed",
+        LedgerFault.NotApproved => "the owner has not signed the new key, and too few guardians have approved it",
+        LedgerFault.WrongImport => "its terms are invalid, or its account was not opened in the same view change",
         _ => throw new InvariantException($"{(int)fault} is no fault of a ledger"),
     };
 }

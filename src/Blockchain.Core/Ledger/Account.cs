@@ -28,14 +28,25 @@ public sealed class Account(int id, string name, Money deposit, PublicKey public
     /// <summary>Whether the operator has closed it, so that its balance stays zero.</summary>
     public bool IsClosed { get; internal set; }
 
-    /// <summary>Its outgoing transfers that have an idempotency key, aborted ones included, in chain order.</summary>
+    /// <summary>What its owner has authorized others to do.</summary>
+    public Mandate Mandate { get; internal set; } = Mandate.None;
+
+    /// <summary>Whether it was imported and still has the temporary key, which the treasurer holds.</summary>
+    public bool IsManaged { get; internal set; }
+
+    /// <summary>The view change in which it can still get an <see cref="ImportBlock"/>; null once it cannot.</summary>
+    internal Token? ImportableAt { get; set; }
+
+    /// <summary>The transfers that it signed with an idempotency key, aborted ones included, in chain order.</summary>
     public IReadOnlyList<Transfer> KeyedTransfers => _keyed;
 
     internal void AddKeyed(Transfer transfer) => _keyed.Add(transfer);
 
-    internal void Add(long minor)
+    /// <param name="isOpening">Whether this is an imported debt, which may exceed the credit limit.</param>
+    internal void Add(long minor, bool isOpening = false)
     {
         Balance = new Money(checked(Balance.Minor + minor));
-        Invariant.Holds(minor >= 0 || Balance.Minor >= -CreditLimit.Minor, $"account {Id} stays within its limit");
+        Invariant.Holds(
+            minor >= 0 || isOpening || Balance.Minor >= -CreditLimit.Minor, $"account {Id} stays within its limit");
     }
 }

@@ -29,16 +29,19 @@ public abstract record ApplyResult
 /// <param name="rules">The rules in force; all of them but in a simulation.</param>
 public sealed class BankLedger(LedgerState state, Func<long, Block> read, ProtocolRules rules = ProtocolRules.All)
 {
-    private bool _isUpgrading;
+    private byte _format;
 
     /// <summary>The bank's wall clock, from which requests get their booking time.</summary>
     public long UnixMs { get; set; }
 
     /// <summary>The format of the bank's next block.</summary>
-    public byte NextFormat => _isUpgrading ? Block.BookkeepingFormat : state.NextFormat;
+    public byte NextFormat => Math.Max(_format, state.NextFormat);
 
     /// <summary>Moves the ledger to format 3 with the next view.</summary>
-    public void Upgrade() => _isUpgrading = true;
+    public void Upgrade() => Upgrade(Block.BookkeepingFormat);
+
+    /// <summary>Moves the ledger to at least this format with the next view.</summary>
+    public void Upgrade(byte format) => _format = Math.Max(_format, format);
 
     /// <summary>Rule 7, in its order: known transfers, epoch, membership and signature, fence, then the rows.</summary>
     /// <param name="signatureHolds">Whether the signature over the request is that client's.</param>
@@ -68,12 +71,18 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
     /// its token might overtake one that the members have already agreed on.</summary>
     public OperatorBlock Sign(OperatorOrder order, Func<Hash, Signature> sign) =>
         new OperatorBlock(state.Epoch, new BlockKey(NextToken, 0), BookingTime(UnixMs), order, default)
-            .Signed(state.LedgerId, sign);
+        { Format = Math.Max(NextFormat, order.Format) }.Signed(state.LedgerId, sign);
 
     /// <summary>A view change that starts with an order from <see cref="Sign"/>, if there is one.</summary>
     public (IReadOnlyList<Block> Blocks, IReadOnlyList<Hash> Hashes) ChangeView(
         IReadOnlyList<int> members, IReadOnlyList<NewKey> keys, IReadOnlyList<NewAccount> joiners, PublicKey bankKey,
-        long unixMs, OperatorBlock? order)
+        long unixMs, OperatorBlock? order) => ChangeView(members, keys, joiners, bankKey, unixMs, order, imports: []);
+
+    /// <summary>The same with accounts that <see cref="LedgerState.CanImport"/> accepts. They get their numbers before
+    /// the joiners do.</summary>
+    public (IReadOnlyList<Block> Blocks, IReadOnlyList<Hash> Hashes) ChangeView(
+        IReadOnlyList<int> members, IReadOnlyList<NewKey> keys, IReadOnlyList<NewAccount> joiners, PublicKey bankKey,
+        long unixMs, OperatorBlock? order, IReadOnlyList<ImportedAccount> imports)
     {
         Token token = NextToken;
         List<Block> blocks = [];
@@ -91,12 +100,18 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
             { Format = NextFormat });
         }
 
-        foreach (NewAccount joiner in joiners)
+        foreach (NewAccount joiner in imports.Select(import => import.Account).Concat(joiners))
         {
             Add(new Block.Open(
                 state.Epoch, new BlockKey(token, blocks.Count), unixMs, state.Accounts.Count + 1, joiner.Name,
                 joiner.Deposit, joiner.PublicKey)
             { Format = NextFormat });
+        }
+
+        foreach (ImportedAccount import in imports)
+        {
+            Add(new ImportBlock(
+                state.Epoch, new BlockKey(token, blocks.Count), unixMs, import.Terms, import.Signature));
         }
 
         Add(new Block.View(state.Epoch + 1, new BlockKey(token, blocks.Count), unixMs, members, bankKey)
@@ -183,14 +198,13 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
             return Refusal.NotMember;
         }
 
-        if (!signatureHolds || request.Token.Client != client || request.Transfers.Any(t => t.From != client))
+        if (!signatureHolds || request.Token.Client != client || request.Transfers.Any(t => t.Signer != client))
         {
             return Refusal.BadSignature;
         }
 
-        if (state.Format < Block.BookkeepingFormat
-            ? request.Transfers.Any(static transfer => transfer.Terms is not null)
-            : !AtomicBatch.IsWellFormed(request.Transfers))
+        if (request.Transfers.Any(transfer => transfer.Terms?.Format > state.Format)
+            || !AtomicBatch.IsWellFormed(request.Transfers))
         {
             return Refusal.Malformed;
         }
@@ -206,18 +220,13 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
     private ApplyResult.Applied Append(SignedRequest request)
     {
         long firstIndex = state.Count;
-        int count = request.Transfers.Count;
-        Block[] blocks = new Block[count];
-        Hash[] hashes = new Hash[count];
         Outcome[] outcomes = Evaluator.Evaluate(request.Transfers, state);
         long? bookedMs = state.Format >= Block.BookkeepingFormat ? BookingTime(UnixMs) : null;
-        OwnerSignature owner = new(count, request.Signature);
-        for (int seq = 0; seq < count; seq++)
+        Block[] blocks = Block.Payment.OfRequest(
+            request.Epoch, request.Token, request.Transfers, outcomes, request.Signature, bookedMs, state.Format);
+        Hash[] hashes = new Hash[blocks.Length];
+        for (int seq = 0; seq < blocks.Length; seq++)
         {
-            Transfer transfer = request.Transfers[seq];
-            blocks[seq] = new Block.Payment(
-                request.Epoch, new BlockKey(request.Token, seq), transfer, outcomes[seq],
-                seq == 0 ? owner : null, bookedMs);
             AppendOne(blocks[seq]);
             hashes[seq] = state.Head;
         }
@@ -242,5 +251,6 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
 public sealed record NewAccount(string Name, PublicKey PublicKey, Money Deposit);
 
 /// <summary>Another key for an account.</summary>
-/// <param name="Signature">By the account's key before, over <see cref="Block.KeyChange.Digest"/>.</param>
+/// <param name="Signature">By the account's key before, over <see cref="Block.KeyChange.Digest"/>; zeros for a key
+/// that guardians have approved.</param>
 public sealed record NewKey(int Account, PublicKey PublicKey, Signature Signature);

@@ -8,7 +8,7 @@ namespace Blockchain.Core.Ledger;
 /// <summary>
 /// One row of the ledger. Its canonical bytes hold every field and nothing derived: neither index nor hash.
 /// Closed: <see cref="Open"/>, <see cref="View"/>, <see cref="Payment"/>, <see cref="KeyChange"/>,
-/// <see cref="OperatorBlock"/>.
+/// <see cref="OperatorBlock"/>, <see cref="ImportBlock"/>.
 /// </summary>
 public abstract class Block
 {
@@ -17,6 +17,9 @@ public abstract class Block
 
     /// <summary>The format with booking times, <see cref="TransferTerms"/> and <see cref="OperatorBlock"/>.</summary>
     public const byte BookkeepingFormat = 3;
+
+    /// <summary>The format with <see cref="Mandate"/>s, collections, corrections, recovery and import.</summary>
+    public const byte MandateFormat = 4;
 
     private byte[]? _canonical;
     private byte _format = FormatVersion;
@@ -58,7 +61,7 @@ public abstract class Block
     /// <summary>The transfer that it records, if any. A deposit is a transfer from <see cref="Limits.Bank"/>.</summary>
     public virtual (Transfer Transfer, Outcome Outcome)? Movement => null;
 
-    /// <summary>OPEN, VIEW, TRANSFER, KEY, DEPOSIT, LIMIT or CLOSE.</summary>
+    /// <summary>OPEN, VIEW, TRANSFER, KEY, DEPOSIT, LIMIT, CLOSE or IMPORT.</summary>
     public abstract string Kind { get; }
 
     /// <summary>The canonical bytes; encoded once and used for hash, wire and file.</summary>
@@ -103,7 +106,9 @@ public abstract class Block
             Payment.Code when version == 1 => Payment.ReadFormat1(ref reader, epoch, key),
             Payment.Code => Payment.Read(ref reader, epoch, key, version),
             KeyChange.Code when version > 1 => KeyChange.Read(ref reader, epoch, key),
-            _ when version >= BookkeepingFormat && OperatorOrder.IsKind(kind) =>
+            ImportBlock.Code when version >= MandateFormat =>
+                new ImportBlock(epoch, key, reader.U64(), OpeningTerms.Read(ref reader), reader.Signature()),
+            _ when OperatorOrder.IsKind(kind, version) =>
                 new OperatorBlock(epoch, key, reader.U64(), OperatorOrder.Read(ref reader, kind), reader.Signature()),
             _ => throw new FormatFaultException($"{kind} is not a known kind of block"),
         };
@@ -303,13 +308,18 @@ public abstract class Block
         public OwnerSignature? Owner => _owner?.Value;
 
         /// <inheritdoc/>
-        public override ImmutableArray<Posting> Postings => Outcome != Outcome.Success ? []
+        public override ImmutableArray<Posting> Postings => Outcome != Outcome.Success || Transfer.Terms is Setting ? []
             : Transfer.To == Limits.Bank ? [Debit]
             : [Debit, new(Transfer.To, Transfer.Amount, Transfer.From)];
 
         /// <inheritdoc/>
-        public override ImmutableArray<int> AffectedAccounts =>
-            Transfer.From == Transfer.To || Transfer.To == Limits.Bank ? [Transfer.From] : [Transfer.From, Transfer.To];
+        public override ImmutableArray<int> AffectedAccounts => Transfer.Terms switch
+        {
+            Setting setting => [.. setting.Accounts.Prepend(Transfer.From).Distinct()],
+            TransferTerms.Correction { Signer: var signer } when signer != Transfer.From => [Transfer.From, signer],
+            _ when Transfer.From == Transfer.To || Transfer.To == Limits.Bank => [Transfer.From],
+            _ => [Transfer.From, Transfer.To],
+        };
 
         private Posting Debit => new(Transfer.From, new Money(-Transfer.Amount.Minor), Transfer.To);
 
@@ -338,14 +348,22 @@ public abstract class Block
         /// <summary>The same in format 3, unless the booking time is null.</summary>
         public static Block[] OfRequest(
             int epoch, Token token, IReadOnlyList<Transfer> transfers, IReadOnlyList<Outcome> outcomes,
-            Signature signature, long? bookedMs)
+            Signature signature, long? bookedMs) =>
+            OfRequest(epoch, token, transfers, outcomes, signature, bookedMs, BookkeepingFormat);
+
+        /// <summary>The same in a ledger of this format.</summary>
+        public static Block[] OfRequest(
+            int epoch, Token token, IReadOnlyList<Transfer> transfers, IReadOnlyList<Outcome> outcomes,
+            Signature signature, long? bookedMs, byte format)
         {
+            format = bookedMs is null ? FormatVersion : Math.Max(format, BookkeepingFormat);
             Block[] blocks = new Block[transfers.Count];
             OwnerSignature owner = new(blocks.Length, signature);
             for (int seq = 0; seq < blocks.Length; seq++)
             {
                 blocks[seq] = new Payment(
-                    epoch, new BlockKey(token, seq), transfers[seq], outcomes[seq], seq == 0 ? owner : null, bookedMs);
+                    epoch, new BlockKey(token, seq), transfers[seq], outcomes[seq], seq == 0 ? owner : null, bookedMs)
+                { Format = format };
             }
 
             return blocks;
@@ -357,10 +375,17 @@ public abstract class Block
             Outcome outcome = Outcomes.Read(ref reader);
             Transfer transfer = Transfer.Read(ref reader);
             OwnerSignature? owner = key.Seq == 0 ? OwnerSignature.Read(ref reader) : null;
-            return bookedMs is not null || (transfer.Terms is null && outcome <= Outcome.PaymentKeyUsed)
+            return format >= FormatOf(transfer, outcome)
                 ? new Payment(epoch, key, transfer, outcome, owner, bookedMs)
-                : throw new FormatFaultException("format 2 has no transfer terms and no outcome above 6");
+                : throw new FormatFaultException($"format {format} does not have these terms or this outcome");
         }
+
+        /// <summary>The first format, from 2, that has the terms of a transfer and this outcome.</summary>
+        public static byte FormatOf(Transfer transfer, Outcome outcome) => Math.Max(
+            transfer.Terms?.Format ?? FormatVersion,
+            outcome > Outcome.RefundExceeded ? MandateFormat
+                : outcome > Outcome.PaymentKeyUsed ? BookkeepingFormat
+                : FormatVersion);
 
         internal static Payment ReadFormat1(ref CanonicalReader reader, int epoch, BlockKey key)
         {
@@ -420,6 +445,10 @@ public abstract class Block
         /// <summary>The word of the holder of the key before.</summary>
         public Signature Signature { get; } = signature;
 
+        /// <summary>Whether the account's guardians authorize the key, by their approvals in earlier blocks. The
+        /// signature is then all zeros.</summary>
+        public bool IsRecovery => Format >= MandateFormat && Signature == default;
+
         /// <inheritdoc/>
         public override ImmutableArray<Posting> Postings => [];
 
@@ -429,8 +458,8 @@ public abstract class Block
         private protected override byte KindCode => Code;
 
         /// <inheritdoc/>
-        public override RequiredSignature GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group) =>
-            new(Account, Digest(ledger, Account, PublicKey), Signature);
+        public override RequiredSignature? GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group) =>
+            IsRecovery ? null : new(Account, Digest(ledger, Account, PublicKey), Signature);
 
         /// <summary>SHA-256 of what the holder of the key before signs.</summary>
         /// <param name="ledger">Hash of the ledger's first block.</param>

@@ -1,7 +1,7 @@
 namespace Blockchain.Core.Ledger;
 
 /// <summary>
-/// Decides the outcomes of transfers (FORMAT.md, rules 16 and 17). Ordering, replay, recovery and previews all use it.
+/// Decides the outcomes of transfers (FORMAT.md, rules 16 to 21), for ordering, replay, recovery and previews.
 /// It never changes the ledger: the effects of a request's earlier transfers go into an overlay, which is discarded.
 /// </summary>
 internal sealed class Evaluator(LedgerState ledger)
@@ -9,6 +9,7 @@ internal sealed class Evaluator(LedgerState ledger)
     private readonly Dictionary<int, long> _moved = [];
     private readonly Dictionary<(int Account, string Key), Transfer> _paid = [];
     private readonly Dictionary<TransferId, Refundable> _refundable = [];
+    private readonly Dictionary<int, Mandate> _mandates = [];
 
     /// <summary>The outcomes of a request that comes next. In an atomic batch that fails, each failed row keeps its
     /// reason and the others abort with it.</summary>
@@ -35,14 +36,45 @@ internal sealed class Evaluator(LedgerState ledger)
         Evaluate([.. request.Cast<Block.Payment>().Select(row => row.Transfer)], ledger)
             .SequenceEqual(request.Cast<Block.Payment>().Select(row => row.Outcome));
 
-    /// <summary>The outcome of a transfer after the ledger and the overlay.</summary>
-    public Outcome Decide(Transfer transfer)
+    /// <summary>The outcome of a setting other than an approval, in a ledger with this many accounts.</summary>
+    public static Outcome DecideOwnSetting(Setting setting, int owner, int accounts)
     {
-        if (transfer.PaymentKey.Length > 0 && DecideKey(transfer) is { } used)
+        bool isValid = setting switch
         {
-            return used;
+            Setting.Allow allow => allow.Amount.Minor is >= 0 and <= Limits.AmountMinor,
+            Setting.Guardians { Threshold: var threshold, Members: var members } =>
+                threshold >= Math.Min(1, members.Length) && threshold <= members.Length
+                && members.Length <= Limits.Guardians && members.SequenceEqual(members.Distinct().Order()),
+            _ => true,
+        };
+        return !isValid ? Outcome.InvalidSetting
+            : setting.Accounts.Contains(owner) ? Outcome.SelfTransfer
+            : setting.Accounts.Any(id => id < 1 || id > accounts) ? Outcome.UnknownAccount
+            : Outcome.Success;
+    }
+
+    /// <summary>The outcome of a transfer after the ledger and the overlay.</summary>
+    public Outcome Decide(Transfer transfer) =>
+        (transfer.PaymentKey.Length > 0 ? DecideKey(transfer) : null)
+            ?? (transfer.Terms is Setting setting ? DecideSetting(transfer, setting) : DecidePayment(transfer));
+
+    private Outcome? DecideKey(Transfer transfer)
+    {
+        if (_paid.TryGetValue((transfer.Signer, transfer.PaymentKey), out Transfer? sibling))
+        {
+            // A row of an atomic batch is not paid until the whole batch is.
+            return transfer.Terms is TransferTerms.Atomic
+                ? Outcome.PaymentKeyUsed
+                : LedgerState.DecideRetry(transfer, sibling);
         }
 
+        return ledger.FindPaid(transfer.Signer, transfer.PaymentKey) is { } paid
+            ? LedgerState.DecideRetry(transfer, paid)
+            : null;
+    }
+
+    private Outcome DecidePayment(Transfer transfer)
+    {
         if (!transfer.Amount.IsTransferable)
         {
             return Outcome.InvalidAmount;
@@ -54,57 +86,99 @@ internal sealed class Evaluator(LedgerState ledger)
         }
 
         Account? to = ledger.Find(transfer.To);
-        bool hasPayee = transfer.Terms is TransferTerms.Withdrawal ? transfer.To == Limits.Bank : to is not null;
+        bool hasPayee = transfer.HasPayee ? to is not null : transfer.To == Limits.Bank;
         if (!hasPayee || ledger.Find(transfer.From) is not { } from)
         {
             return Outcome.UnknownAccount;
         }
 
-        if (from.IsClosed || to is { IsClosed: true })
+        if (from.IsClosed || to is { IsClosed: true } || ledger.Find(transfer.Signer) is { IsClosed: true })
         {
             return Outcome.AccountClosed;
         }
 
-        Outcome terms = transfer.RefundOf is { } original ? DecideRefund(transfer, original) : Outcome.Success;
+        Outcome terms = transfer.Terms switch
+        {
+            TransferTerms.Refund refund => DecideRefund(transfer, refund.Original),
+            TransferTerms.Correction correction => DecideCorrection(transfer, correction),
+            TransferTerms.Collection when transfer.Amount.Minor
+                > MandateOf(from.Id).Allowances.GetValueOrDefault(transfer.To).Remaining.Minor =>
+                Outcome.AllowanceExceeded,
+            _ => Outcome.Success,
+        };
         long available = from.Balance.Minor + _moved.GetValueOrDefault(from.Id) + from.CreditLimit.Minor;
         return terms == Outcome.Success && transfer.Amount.Minor > available ? Outcome.InsufficientFunds : terms;
     }
 
-    private Outcome? DecideKey(Transfer transfer)
-    {
-        if (_paid.TryGetValue((transfer.From, transfer.PaymentKey), out Transfer? sibling))
-        {
-            // A row of an atomic batch is not paid until the whole batch is.
-            return transfer.Terms is TransferTerms.Atomic
-                ? Outcome.PaymentKeyUsed
-                : LedgerState.DecideRetry(transfer, sibling);
-        }
-
-        return ledger.FindPaid(transfer.From, transfer.PaymentKey) is { } paid
-            ? LedgerState.DecideRetry(transfer, paid)
-            : null;
-    }
-
     private Outcome DecideRefund(Transfer refund, TransferId id) =>
-        FindRefundable(id) is not { } original || (original.Payee, original.Payer) != (refund.From, refund.To)
+        FindReversible(id) is not { } original || (original.Payee, original.Payer) != (refund.From, refund.To)
             ? Outcome.NotRefundable
         : refund.Amount.Minor > original.Remaining.Minor ? Outcome.RefundExceeded
         : Outcome.Success;
 
-    private Refundable? FindRefundable(TransferId id) =>
-        _refundable.TryGetValue(id, out Refundable changed) ? changed : ledger.FindRefundable(id);
+    private Outcome DecideCorrection(Transfer transfer, TransferTerms.Correction terms)
+    {
+        Outcome outcome = DecideRefund(transfer, terms.Deposit);
+        if (outcome != Outcome.Success || terms.Signer == transfer.From)
+        {
+            return outcome;
+        }
+
+        Mandate mandate = MandateOf(transfer.From);
+        Money remaining = FindReversible(terms.Deposit)!.Value.Less(transfer.Amount).Remaining;
+        return !mandate.Guardians.Members.Contains(terms.Signer) ? Outcome.NotGuardian
+            : !mandate.IsApproved(new Setting.ApproveCorrection(transfer.From, terms.Deposit, remaining))
+                ? Outcome.NotApproved
+            : Outcome.Success;
+    }
+
+    private Outcome DecideSetting(Transfer transfer, Setting setting) =>
+        transfer.Amount != Money.Zero ? Outcome.InvalidAmount
+        : transfer.To != Limits.Bank || ledger.Find(transfer.From) is not { } signer ? Outcome.UnknownAccount
+        : signer.IsClosed ? Outcome.AccountClosed
+        : setting is Setting.Approval approval ? DecideApproval(signer.Id, approval)
+        : DecideOwnSetting(setting, signer.Id, ledger.Accounts.Count);
+
+    private Outcome DecideApproval(int guardian, Setting.Approval approval) => approval switch
+    {
+        _ when ledger.Find(approval.Account) is null => Outcome.UnknownAccount,
+        _ when ledger.Find(approval.Account)!.IsClosed => Outcome.AccountClosed,
+        _ when !MandateOf(approval.Account).Guardians.Members.Contains(guardian) => Outcome.NotGuardian,
+        Setting.ApproveKey key => ledger.HasKey(key.Key) ? Outcome.InvalidSetting : Outcome.Success,
+        Setting.ApproveCorrection correction
+            when FindReversible(correction.Deposit) is { Payer: Limits.Bank } deposit
+                && deposit.Payee == approval.Account =>
+            correction.Remaining.Minor < deposit.Remaining.Minor ? Outcome.Success : Outcome.RefundExceeded,
+        _ => Outcome.NotRefundable,
+    };
+
+    private Mandate MandateOf(int account) => _mandates.GetValueOrDefault(account) ?? ledger.Find(account)!.Mandate;
+
+    private Refundable? FindReversible(TransferId id) =>
+        _refundable.TryGetValue(id, out Refundable changed) ? changed : ledger.FindReversible(id);
 
     private void Apply(Transfer transfer)
     {
         _moved[transfer.From] = _moved.GetValueOrDefault(transfer.From) - transfer.Amount.Minor;
+        _moved[transfer.To] = _moved.GetValueOrDefault(transfer.To) + transfer.Amount.Minor;
         if (transfer.PaymentKey.Length > 0)
         {
-            _paid[(transfer.From, transfer.PaymentKey)] = transfer;
+            _paid[(transfer.Signer, transfer.PaymentKey)] = transfer;
+        }
+
+        if (Mandate.ChangedBy(transfer) is { } account)
+        {
+            _mandates[account] = MandateOf(account).After(transfer);
         }
 
         if (transfer.RefundOf is { } original)
         {
-            _refundable[original] = FindRefundable(original)!.Value.Less(transfer.Amount);
+            _refundable[original] = FindReversible(original)!.Value.Less(transfer.Amount);
+        }
+        else if (transfer.Terms is TransferTerms.Collection)
+        {
+            // No other transfer of a request can be refunded by the request's signer.
+            _refundable[transfer.Id] = new Refundable(transfer.From, transfer.To, transfer.Amount);
         }
     }
 }

@@ -32,7 +32,8 @@ public sealed record KeyUse(KeyState State, Transfer? First, long? Block)
     /// <param name="pending">The payer's transfer with that key, in case the ledger has not paid one yet.</param>
     public static KeyUse Of(Transfer order, LedgerState ledger, Transfer? pending = null)
     {
-        if (order.PaymentKey.Length == 0 || (ledger.FindPaid(order.From, order.PaymentKey) ?? pending) is not { } first)
+        if (order.PaymentKey.Length == 0
+            || (ledger.FindPaid(order.Signer, order.PaymentKey) ?? pending) is not { } first)
         {
             return New;
         }

@@ -73,4 +73,10 @@ public enum LedgerFault
 
     /// <summary>An account is closed although its balance is not zero.</summary>
     BalanceNotZero,
+
+    /// <summary>A key is replaced without the owner's signature, and too few guardians have approved it.</summary>
+    NotApproved,
+
+    /// <summary>Opening terms are invalid, or are not in the view change that opens their account.</summary>
+    WrongImport,
 }

@@ -21,7 +21,7 @@ public sealed class LedgerState
     private readonly List<Transfer> _keyedDeposits = [];
     private readonly PagedList<Hash> _hashes = [];
 
-    // By block index; the default value for blocks that cannot be refunded.
+    // By block index; the default value for blocks that cannot be refunded or corrected.
     private readonly PagedList<Refundable> _refundable = [];
 
     // The rows so far of an atomic batch whose last row has not come yet.
@@ -80,8 +80,11 @@ public sealed class LedgerState
     /// <summary>The deposits that have an idempotency key, in chain order.</summary>
     public IReadOnlyList<Transfer> KeyedDeposits => _keyedDeposits;
 
-    /// <summary>Sum of all deposits, opening deposits included.</summary>
+    /// <summary>Sum of all deposits and opening balances, less the corrections.</summary>
     public Money Deposits { get; private set; }
+
+    /// <summary>Sum of all successful corrections.</summary>
+    public Money Corrections { get; private set; }
 
     /// <summary>Sum of all successful withdrawals.</summary>
     public Money Withdrawals { get; private set; }
@@ -135,8 +138,22 @@ public sealed class LedgerState
 
     /// <summary>What can still be refunded of a transfer; null unless it moved money between two accounts and is not
     /// itself a refund.</summary>
-    public Refundable? FindRefundable(TransferId id) =>
-        _transfers.TryFind(id, out var place) && _refundable[place.Index] is { Payer: > 0 } found ? found : null;
+    public Refundable? FindRefundable(TransferId id) => FindReversible(id) is { Payer: > 0 } found ? found : null;
+
+    /// <summary>The same, or what can still be corrected of a deposit, whose payer is <see cref="Limits.Bank"/>.
+    /// </summary>
+    public Refundable? FindReversible(TransferId id) =>
+        _transfers.TryFind(id, out var place) && _refundable[place.Index] is { Payee: > 0 } found ? found : null;
+
+    /// <summary>Whether these accounts can be opened next, in this order.</summary>
+    public bool CanImport(IReadOnlyList<ImportedAccount> imports) =>
+        imports.Count is > 0 and <= Limits.ImportedAccounts
+        && imports.DistinctBy(each => each.Account.Name, _names.Comparer).Count() == imports.Count
+        && imports.DistinctBy(each => each.Account.PublicKey).Count() == imports.Count
+        && imports.Index().All(row => row.Item is var (account, terms, _)
+            && terms.Account == _accounts.Count + row.Index + 1 && terms.IsValid(_accounts.Count + imports.Count)
+            && CanOpen(account.Name, account.PublicKey) && account.Deposit.Minor is >= 0 and <= Limits.AmountMinor)
+        && imports.Sum(each => (decimal)each.Account.Deposit.Minor + each.Terms.Issued) <= Limits.IssuedMinor - _issued;
 
     /// <summary>Why an operator's order cannot come next; <see cref="LedgerFault.None"/> if it can.</summary>
     public LedgerFault Check(OperatorOrder order) => Find(order.Account) is not { IsClosed: false } account
@@ -159,9 +176,7 @@ public sealed class LedgerState
 
     /// <summary>The outcome of a transfer whose idempotency key has already been paid.</summary>
     public static Outcome DecideRetry(Transfer retry, Transfer paid) =>
-        (paid.To, paid.Amount, paid.Memo, paid.RefundOf) == (retry.To, retry.Amount, retry.Memo, retry.RefundOf)
-            ? Outcome.AlreadyPaid
-            : Outcome.PaymentKeyUsed;
+        IntentOf(paid) == IntentOf(retry) ? Outcome.AlreadyPaid : Outcome.PaymentKeyUsed;
 
     /// <summary>Checks that the block may stand next, and if so appends it.</summary>
     /// <returns><see cref="LedgerFault.None"/>, or why not; then nothing has changed.</returns>
@@ -184,6 +199,12 @@ public sealed class LedgerState
     /// it lets happen must be found by its checkers, not stopped here.
     /// </summary>
     internal void AppendUnchecked(Block block, Hash hash) => Append(block, hash);
+
+    private static (int, int, Money, string, TransferTerms?) IntentOf(Transfer transfer) => (
+        transfer.From, transfer.To, transfer.Amount, transfer.Memo,
+        transfer.Terms is TransferTerms.Atomic or TransferTerms.Withdrawal ? null : transfer.Terms);
+
+    private bool CanOpen(string name, PublicKey key) => ClientName.IsValid(name) && !HasName(name) && !HasKey(key);
 
     private LedgerFault Check(Block block)
     {
@@ -219,8 +240,10 @@ public sealed class LedgerState
             Block.Open open => CheckOpen(open),
             Block.Payment payment => CheckPayment(payment),
             Block.KeyChange change => CheckKeyChange(change),
-            OperatorBlock { Key.Token.Client: not Limits.Bank } => LedgerFault.WrongMaker,
-            OperatorBlock signed => signed.Epoch == Epoch ? Check(signed.Order) : LedgerFault.WrongEpoch,
+            { Key.Token.Client: not Limits.Bank } => LedgerFault.WrongMaker,
+            _ when block.Epoch != Epoch => LedgerFault.WrongEpoch,
+            OperatorBlock signed => signed.Format < signed.Order.Format ? LedgerFault.WrongFormat : Check(signed.Order),
+            ImportBlock import => CheckImport(import),
             _ => throw new InvariantException("the kinds of block are closed"),
         };
     }
@@ -265,8 +288,7 @@ public sealed class LedgerState
             return LedgerFault.WrongEpoch;
         }
 
-        if (open.Account != _accounts.Count + 1 || HasName(open.Name) || !ClientName.IsValid(open.Name)
-            || _owners.ContainsKey(open.PublicKey))
+        if (open.Account != _accounts.Count + 1 || !CanOpen(open.Name, open.PublicKey))
         {
             return LedgerFault.WrongAccount;
         }
@@ -288,10 +310,16 @@ public sealed class LedgerState
             return LedgerFault.WrongEpoch;
         }
 
-        return Find(change.Account) is null || _owners.ContainsKey(change.PublicKey)
-            ? LedgerFault.WrongAccount
+        return Find(change.Account) is not { } account || HasKey(change.PublicKey) ? LedgerFault.WrongAccount
+            : change.IsRecovery && !account.Mandate.ApprovedKeys.Contains(change.PublicKey) ? LedgerFault.NotApproved
             : LedgerFault.None;
     }
+
+    private LedgerFault CheckImport(ImportBlock import) =>
+        Find(import.Terms.Account) is { IsClosed: false } account && account.ImportableAt == import.Key.Token
+            && import.Terms.IsValid(_accounts.Count) && import.Terms.Issued <= Math.Max(0, Limits.IssuedMinor - _issued)
+            ? LedgerFault.None
+            : LedgerFault.WrongImport;
 
     private LedgerFault CheckPayment(Block.Payment payment)
     {
@@ -312,7 +340,7 @@ public sealed class LedgerState
             return LedgerFault.NotMember;
         }
 
-        if (payment.Transfer.From != token.Client)
+        if (payment.Transfer.Signer != token.Client)
         {
             return LedgerFault.NotOwner;
         }
@@ -328,7 +356,7 @@ public sealed class LedgerState
             return LedgerFault.DuplicateTransfer;
         }
 
-        if (payment.Transfer.Terms is not null && payment.Format < Block.BookkeepingFormat)
+        if (payment.Format < payment.Transfer.Terms?.Format)
         {
             return LedgerFault.WrongFormat;
         }
@@ -372,6 +400,7 @@ public sealed class LedgerState
         {
             Deposits = new Money(Deposits.Minor + deposit.Amount.Minor);
             _transfers.Set(deposit.Id, _hashes.Count, outcome);
+            _refundable[_hashes.Count] = new Refundable(Limits.Bank, account.Id, deposit.Amount);
             if (deposit.PaymentKey.Length > 0)
             {
                 _paid.Add((Limits.Bank, deposit.PaymentKey), deposit);
@@ -392,19 +421,51 @@ public sealed class LedgerState
             _batch.Add(payment);
         }
 
-        switch (payment.Outcome, transfer.Terms)
+        if (payment.Outcome != Outcome.Success)
         {
-            case (Outcome.Success, TransferTerms.Withdrawal):
-                Withdrawals = new Money(Withdrawals.Minor + transfer.Amount.Minor);
-                break;
-            case (Outcome.Success, TransferTerms.Refund refund):
-                _transfers.TryFind(refund.Original, out var place);
-                _refundable[place.Index] = _refundable[place.Index].Less(transfer.Amount);
-                break;
-            case (Outcome.Success, _):
-                _refundable[_hashes.Count] = new Refundable(transfer.From, transfer.To, transfer.Amount);
-                break;
+            return;
         }
+
+        if (Mandate.ChangedBy(transfer) is { } id)
+        {
+            _accounts[id - 1].Mandate = _accounts[id - 1].Mandate.After(transfer);
+        }
+
+        if (transfer.RefundOf is { } original && _transfers.TryFind(original, out var place))
+        {
+            _refundable[place.Index] = _refundable[place.Index].Less(transfer.Amount);
+        }
+        else if (transfer.HasPayee)
+        {
+            _refundable[_hashes.Count] = new Refundable(transfer.From, transfer.To, transfer.Amount);
+        }
+
+        if (transfer.Terms is TransferTerms.Withdrawal)
+        {
+            Withdrawals = new Money(Withdrawals.Minor + transfer.Amount.Minor);
+        }
+        else if (transfer.Terms is TransferTerms.Correction)
+        {
+            Corrections = new Money(Corrections.Minor + transfer.Amount.Minor);
+            Deposits = new Money(Deposits.Minor - transfer.Amount.Minor);
+        }
+    }
+
+    private void ApplyImport(OpeningTerms terms)
+    {
+        Account account = Find(terms.Account)!;
+        account.Mandate = terms.Settings.Aggregate(account.Mandate, (mandate, setting) => mandate.With(setting));
+        (account.CreditLimit, account.IsManaged, account.ImportableAt) = (terms.CreditLimit, true, null);
+        _issued += terms.Issued;
+        Deposits = new Money(Deposits.Minor - terms.Debt.Minor);
+    }
+
+    private void ApplyKeyChange(Block.KeyChange change)
+    {
+        Account account = Find(change.Account)!;
+        (account.PublicKey, account.IsManaged, account.ImportableAt) = (change.PublicKey, false, null);
+        account.Mandate = account.Mandate.WithoutApprovals();
+        _owners.Add(change.PublicKey, change.Account);
     }
 
     private void Append(Block block, Hash hash)
@@ -421,7 +482,10 @@ public sealed class LedgerState
                 ViewToken = view.Key.Token;
                 break;
             case Block.Open open:
-                _accounts.Add(new Account(open.Account, open.Name, Money.Zero, open.PublicKey));
+                _accounts.Add(new Account(open.Account, open.Name, Money.Zero, open.PublicKey)
+                {
+                    ImportableAt = open.Key.Token,
+                });
                 _names.Add(open.Name, open.Account);
                 _owners.Add(open.PublicKey, open.Account);
                 _issued += open.Deposit.Minor;
@@ -438,14 +502,16 @@ public sealed class LedgerState
                 IndexKey(payment.Transfer, payment.Outcome);
                 break;
             case Block.KeyChange change:
-                Find(change.Account)!.PublicKey = change.PublicKey;
-                _owners.Add(change.PublicKey, change.Account);
+                ApplyKeyChange(change);
+                break;
+            case ImportBlock import:
+                ApplyImport(import.Terms);
                 break;
         }
 
         foreach (Posting posting in block.Postings)
         {
-            _accounts[posting.Account - 1].Add(posting.Amount.Minor);
+            _accounts[posting.Account - 1].Add(posting.Amount.Minor, isOpening: block is ImportBlock);
             Total = new Money(checked(Total.Minor + posting.Amount.Minor));
         }
 
@@ -463,10 +529,10 @@ public sealed class LedgerState
             return;
         }
 
-        Find(transfer.From)?.AddKeyed(transfer);
+        Find(transfer.Signer)?.AddKeyed(transfer);
         if (outcome == Outcome.Success)
         {
-            _paid[(transfer.From, transfer.PaymentKey)] = transfer;
+            _paid[(transfer.Signer, transfer.PaymentKey)] = transfer;
         }
     }
 }

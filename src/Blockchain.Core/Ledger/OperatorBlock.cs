@@ -6,12 +6,12 @@ namespace Blockchain.Core.Ledger;
 /// <summary>An <see cref="OperatorOrder"/> signed by the bank: kind DEPOSIT, LIMIT or CLOSE.</summary>
 public sealed class OperatorBlock : Block
 {
-    /// <summary>Creates the block, in format 3.</summary>
+    /// <summary>Creates the block, in the first format that has its order.</summary>
     public OperatorBlock(int epoch, BlockKey key, long unixMs, OperatorOrder order, Signature signature)
         : base(epoch, key)
     {
         (UnixMs, Order, Signature) = (unixMs, order, signature);
-        Format = BookkeepingFormat;
+        Format = order.Format;
     }
 
     /// <summary>What the operator ordered.</summary>
@@ -54,7 +54,7 @@ public sealed class OperatorBlock : Block
 
     /// <summary>The same block with a new signature.</summary>
     public OperatorBlock Signed(Hash ledger, Func<Hash, Signature> sign) =>
-        new(Epoch, Key, UnixMs, Order, sign(Digest(ledger)));
+        new(Epoch, Key, UnixMs, Order, sign(Digest(ledger))) { Format = Format };
 
     /// <inheritdoc/>
     public override RequiredSignature GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group) =>

@@ -40,6 +40,18 @@ public enum Outcome : byte
 
     /// <summary>ABORT: the refunds would add up to more than the original.</summary>
     RefundExceeded = 10,
+
+    /// <summary>ABORT: a collection is more than what remains of its allowance.</summary>
+    AllowanceExceeded = 11,
+
+    /// <summary>ABORT: the signer is not a guardian of the account.</summary>
+    NotGuardian = 12,
+
+    /// <summary>ABORT: too few guardians have approved this correction.</summary>
+    NotApproved = 13,
+
+    /// <summary>ABORT: an allowance or threshold is out of range, a guardian is repeated, or a key was used.</summary>
+    InvalidSetting = 14,
 }
 
 /// <summary>Words for outcomes, the same on screens, in JSON and in logs.</summary>
@@ -62,6 +74,10 @@ public static class Outcomes
         Outcome.BatchAborted => "BATCH_ABORTED",
         Outcome.NotRefundable => "NOT_REFUNDABLE",
         Outcome.RefundExceeded => "REFUND_EXCEEDED",
+        Outcome.AllowanceExceeded => "ALLOWANCE_EXCEEDED",
+        Outcome.NotGuardian => "NOT_GUARDIAN",
+        Outcome.NotApproved => "NOT_APPROVED",
+        Outcome.InvalidSetting => "INVALID_SETTING",
         _ => throw new InvariantException($"{(byte)outcome} is no outcome"),
     };
 
@@ -88,7 +104,7 @@ public static class Outcomes
     public static Outcome Read(ref CanonicalReader reader)
     {
         byte code = reader.U8();
-        return code <= (byte)Outcome.RefundExceeded
+        return code <= (byte)Outcome.InvalidSetting
             ? (Outcome)code
             : throw new FormatFaultException($"{code} is not a valid transfer outcome");
     }

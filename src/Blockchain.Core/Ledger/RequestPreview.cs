@@ -16,7 +16,7 @@ internal static class RequestPreview
 
         bool Fits(Block.Payment row) =>
             (row.Format, row.Epoch, row.BookedMs, row.Key.Seq) == (first.Format, first.Epoch, first.BookedMs, ids.Count)
-            && row.Transfer.From == first.Key.Token.Client
+            && row.Transfer.Signer == first.Key.Token.Client
             && ids.Add(row.Transfer.Id) && !ledger.TryFind(row.Transfer.Id, out _, out _);
     }
 }

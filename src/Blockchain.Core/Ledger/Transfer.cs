@@ -4,7 +4,7 @@ using Blockchain.Core.Bytes;
 namespace Blockchain.Core.Ledger;
 
 /// <summary>What a user asked for: one payment from the sender's own account.</summary>
-/// <param name="From">The paying account; the client that signs.</param>
+/// <param name="From">The paying account.</param>
 /// <param name="Memo">A note for people, at most 70 characters.</param>
 /// <param name="UnixMs">The sender's wall clock in milliseconds since 1970; information only, nothing is decided by
 /// it.</param>
@@ -19,16 +19,24 @@ public sealed record Transfer(
     /// <summary>Null for a plain transfer.</summary>
     public TransferTerms? Terms { get; init; }
 
-    /// <summary>The transfer that this one refunds, if it is a refund.</summary>
-    public TransferId? RefundOf => (Terms as TransferTerms.Refund)?.Original;
+    /// <summary>The transfer that this one refunds, or the deposit that it corrects.</summary>
+    public TransferId? RefundOf =>
+        (Terms as TransferTerms.Refund)?.Original ?? (Terms as TransferTerms.Correction)?.Deposit;
 
-    /// <summary>TRANSFER, DEPOSIT, WITHDRAWAL or REFUND.</summary>
-    public string Operation => Terms switch
+    /// <summary>The account that signs it and owns its idempotency key. That is the payer, except in a collection and
+    /// in a guardian's correction.</summary>
+    public int Signer => Terms switch
     {
-        TransferTerms.Withdrawal => "WITHDRAWAL",
-        TransferTerms.Refund => "REFUND",
-        _ => From == Limits.Bank ? "DEPOSIT" : "TRANSFER",
+        TransferTerms.Collection => To,
+        TransferTerms.Correction correction => correction.Signer,
+        _ => From,
     };
+
+    /// <summary>Whether <see cref="To"/> must be an account. Otherwise it must be <see cref="Limits.Bank"/>.</summary>
+    public bool HasPayee => Terms is not (TransferTerms.Withdrawal or TransferTerms.Correction or Setting);
+
+    /// <summary>TRANSFER, DEPOSIT, WITHDRAWAL, REFUND, COLLECTION, CORRECTION, or the name of a setting.</summary>
+    public string Operation => Terms?.Kind.Name ?? (From == Limits.Bank ? "DEPOSIT" : "TRANSFER");
 
     /// <summary>Bytes that this transfer takes.</summary>
     public int EncodedBytes => FixedBytes + Encoding.UTF8.GetByteCount(Memo) + Encoding.UTF8.GetByteCount(PaymentKey)

@@ -111,6 +111,13 @@ public abstract record FromBank
     /// <summary>Another client, with which a follower can compare checkpoints.</summary>
     public sealed record Contact(MemberInfo Peer) : FromBank;
 
+    /// <summary>The accounts that the operator has suspended. A new link starts with none.</summary>
+    public sealed record Suspended(IReadOnlyList<int> Accounts) : FromBank
+    {
+        /// <summary>The first <see cref="ProgramVersion.Protocol"/> that has it.</summary>
+        public const int SinceProtocol = 4;
+    }
+
     /// <summary>A question that the client's host answers without changing any protocol state.</summary>
     public abstract record Query(long Id) : FromBank
     {

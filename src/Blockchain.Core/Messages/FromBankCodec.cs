@@ -16,6 +16,7 @@ internal static class FromBankCodec
     private const byte GetLockStateKind = 39;
     private const byte BookedReceiptKind = 40;
     private const byte ContactKind = 41;
+    private const byte SuspendedKind = 42;
 
     public static void Write(CanonicalWriter writer, FromBank message)
     {
@@ -67,6 +68,15 @@ internal static class FromBankCodec
                 writer.U32(contact.Peer.Id);
                 writer.Text(contact.Peer.Endpoint);
                 break;
+            case FromBank.Suspended suspended:
+                writer.U8(SuspendedKind);
+                writer.U16(checked((ushort)suspended.Accounts.Count));
+                foreach (int account in suspended.Accounts)
+                {
+                    writer.U32(account);
+                }
+
+                break;
             default:
                 throw new InvariantException($"{message.GetType().Name} has no number");
         }
@@ -93,8 +103,20 @@ internal static class FromBankCodec
             GetBlocksKind => new FromBank.GetBlocks(reader.U64(), reader.U64()),
             GetLockStateKind => new FromBank.GetLockState(reader.U64()),
             ContactKind => new FromBank.Contact(new MemberInfo(reader.U32(), reader.Text(Limits.EndpointCharacters))),
+            SuspendedKind => new FromBank.Suspended(ReadAccounts(ref reader)),
             _ => throw new FormatFaultException($"{kind} is not a known kind of message from the bank"),
         };
+    }
+
+    private static List<int> ReadAccounts(ref CanonicalReader reader)
+    {
+        List<int> accounts = [];
+        for (int count = reader.U16(); accounts.Count < count;)
+        {
+            accounts.Add(reader.U32());
+        }
+
+        return accounts;
     }
 
     private static Refusal ReadRefusal(ref CanonicalReader reader)

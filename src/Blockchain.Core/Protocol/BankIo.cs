@@ -65,7 +65,15 @@ public abstract record BankInput
     /// recorded unless <see cref="BankProcess.IsComplete"/> and the ledger allows the order; the host retries. An order
     /// that the ledger allows ends the wait of an idle bank.</summary>
     /// <param name="Order">Null to change only the format.</param>
-    public sealed record Book(OperatorOrder? Order) : BankInput;
+    public sealed record Book(OperatorOrder? Order) : BankInput
+    {
+        /// <summary>The format to move to, if it is higher than the order needs.</summary>
+        public byte Format { get; init; } = Block.BookkeepingFormat;
+    }
+
+    /// <summary>Moves the ledger to format 4 and opens all of these accounts or none, under the same conditions as
+    /// <see cref="Book"/>.</summary>
+    public sealed record Import(IReadOnlyList<ImportedAccount> Accounts) : BankInput;
 
     /// <summary>Makes an idle bank stop waiting for a first client, without an order.</summary>
     public sealed record OperatorWaiting : BankInput;

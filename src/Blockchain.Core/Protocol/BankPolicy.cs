@@ -19,6 +19,9 @@ public sealed record BankPolicy(Money Deposit)
     /// has that format.</summary>
     public IReadOnlyList<int> UpgradedAccounts { get; init; } = [];
 
+    /// <summary>The same for format 4.</summary>
+    public IReadOnlyList<int> Format4Accounts { get; init; } = [];
+
     /// <summary>Set by a restore: the bank appends nothing of its own until every account has reported and handed
     /// over the blocks that the backup lacks.</summary>
     public bool AwaitsAllAccounts { get; init; }

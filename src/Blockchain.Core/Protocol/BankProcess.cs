@@ -253,7 +253,10 @@ public sealed class BankProcess
                 _gate.WantWrite();
                 break;
             case BankInput.Book book:
-                _sequencer.Book(book.Order);
+                _sequencer.Book(book.Order, book.Format);
+                break;
+            case BankInput.Import import:
+                _sequencer.Import(import.Accounts);
                 break;
             case BankInput.RecordTime:
                 _sequencer.RecordTime();

@@ -54,7 +54,7 @@ internal sealed class CommitLog(BankContext context, Roster roster)
             Balances.Add(block);
             if (block is Block.Payment payment)
             {
-                _payers.Add(payment.Transfer.From);
+                _payers.Add(payment.Transfer.Signer);
             }
         }
 

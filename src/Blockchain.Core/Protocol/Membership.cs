@@ -16,6 +16,7 @@ internal sealed class Membership(
     private readonly HashSet<int> _leavers = [];
     private readonly List<NewKey> _newKeys = [];
     private OperatorBlock? _order;
+    private IReadOnlyList<ImportedAccount> _imports = [];
     private Urgency _urgency;
     private long _lastViewMs;
 
@@ -122,17 +123,26 @@ internal sealed class Membership(
 
     public void RotateKey(NewKey key, ISignatureScheme signatures)
     {
-        if (Ledger.Find(key.Account) is { } account && !Ledger.HasKey(key.PublicKey)
-            && !_newKeys.Exists(other => other.Account == key.Account || other.PublicKey == key.PublicKey)
-            && signatures.Verify(
-                account.PublicKey, Block.KeyChange.Digest(Ledger.LedgerId, key.Account, key.PublicKey), key.Signature))
+        if (Ledger.Find(key.Account) is { } account && key.Signature != default && signatures.Verify(
+            account.PublicKey, Block.KeyChange.Digest(Ledger.LedgerId, key.Account, key.PublicKey), key.Signature))
         {
-            _newKeys.Add(key);
-            gate.WantWrite();
-            joins.Refuse(account.PublicKey, JoinRefusal.InvalidKey);
-            context.Emit(new BankOutput.Disconnect(key.Account));
-            WantView($"{account.Name} has a new key");
+            ReplaceKey(account, key);
         }
+    }
+
+    /// <summary>Asks for a view if guardians have now approved a key. The view decides which keys still are.</summary>
+    public void OnKeyApproved()
+    {
+        if (Ledger.Accounts.Any(account => account.Mandate.ApprovedKeys.Any(key => !Ledger.HasKey(key))))
+        {
+            WantView("guardians approved a key");
+        }
+    }
+
+    public void Import(IReadOnlyList<ImportedAccount> accounts)
+    {
+        _imports = accounts;
+        WantView($"the operator imported {accounts.Count} account{(accounts.Count == 1 ? "" : "s")}");
     }
 
     /// <summary>Asks for a view on the operator's behalf.</summary>
@@ -145,10 +155,13 @@ internal sealed class Membership(
 
     public void ChangeViewIfDue()
     {
-        if (_cause is not { } cause || gate.Phase != BankPhase.Serving || !log.IsViewDurable || !IsDue())
+        if (_cause is null || gate.Phase != BankPhase.Serving || !log.IsViewDurable || !IsDue())
         {
             return;
         }
+
+        RecoverAccounts();
+        RefuseClashingJoins();
 
         // Recovered blocks, the operator or a new format may have ruled out a join while it waited.
         joins.Refuse(rules.Forbid);
@@ -170,8 +183,44 @@ internal sealed class Membership(
         }
 
         members.RemoveWhere(IsRotatingKey);
-        Append([.. members], opened, admitted, cause);
+        Append([.. members], opened, admitted, _cause);
     }
+
+    private void ReplaceKey(Account account, NewKey key)
+    {
+        if (Ledger.HasKey(key.PublicKey) || IsRotatingKey(key.Account) || IsAboutToBeUsed(key.PublicKey))
+        {
+            return;
+        }
+
+        _newKeys.Add(key);
+        gate.WantWrite();
+        joins.Refuse(account.PublicKey, JoinRefusal.InvalidKey);
+        context.Emit(new BankOutput.Disconnect(key.Account));
+        WantView($"{account.Name} has a new key");
+    }
+
+    private bool IsAboutToBeUsed(PublicKey key) =>
+        _newKeys.Exists(other => other.PublicKey == key) || _imports.Any(import => import.Account.PublicKey == key);
+
+    // Derived from the ledger at every view, so a crash after the last approval loses nothing.
+    private void RecoverAccounts()
+    {
+        foreach (Account account in Ledger.Accounts.Where(static account => !account.Mandate.Approvals.IsEmpty))
+        {
+            foreach (PublicKey key in account.Mandate.ApprovedKeys)
+            {
+                ReplaceKey(account, new NewKey(account.Id, key, Signature: default));
+            }
+        }
+    }
+
+    // Such a client joins again, and then finds the account that has its key or its name.
+    private void RefuseClashingJoins() => joins.Refuse(request => Ledger.FindOwner(request.PublicKey) is null
+        && (IsAboutToBeUsed(request.PublicKey)
+            || _imports.Any(import => import.Account.Name.Equals(request.Name, StringComparison.OrdinalIgnoreCase)))
+            ? JoinRefusal.Repeated
+            : null);
 
     /// <summary>Rule 18: followers come and go only when every member that was waiting has had its turn.</summary>
     private bool IsDue()
@@ -241,8 +290,8 @@ internal sealed class Membership(
         long from = Ledger.Count;
         long unixMs = clock.ForView(isAttended: opened.Count > 0 || roster.Connected.Any());
         (IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes) =
-            writer.ChangeView(members, [.. _newKeys], opened, context.State.BankKey, unixMs, _order);
-        (_cause, _urgency, _order, _lastViewMs) = (null, default, null, context.NowMs);
+            writer.ChangeView(members, [.. _newKeys], opened, context.State.BankKey, unixMs, _order, _imports);
+        (_cause, _urgency, _order, _imports, _lastViewMs) = (null, default, null, [], context.NowMs);
         _leavers.Clear();
         _newKeys.Clear();
         log.Persist(from, blocks, hashes);

@@ -25,6 +25,11 @@ internal sealed class Reception(
         presence.IsSoleNewLink = !roster.IsConnected(client);
         presence.Progress.Restart();
         roster.Detector.Connected(client);
+        if (Gate.Policy.Suspended.Count > 0)
+        {
+            SendSuspended([client]);
+        }
+
         views.Send(client);
         log.SendHead(client);
         membership.TryAdmit(joins.Find(client));
@@ -74,7 +79,13 @@ internal sealed class Reception(
 
     public void OnPolicy(BankPolicy policy)
     {
+        bool isChanged = !policy.Suspended.SequenceEqual(Gate.Policy.Suspended);
         membership.OnPolicy(policy);
+        if (isChanged)
+        {
+            SendSuspended(roster.Connected);
+        }
+
         foreach (int client in roster.Connected.Where(client => roster.IsFollowing(client) && !rules.MayFollow(client)))
         {
             Dismiss(client);
@@ -187,6 +198,16 @@ internal sealed class Reception(
             {
                 views.Answer(join, IdOf(join), views.Describe() with { Members = [] });
             }
+        }
+    }
+
+    private void SendSuspended(IEnumerable<int> clients)
+    {
+        FromBank.Suspended message = new(
+            [.. Gate.Policy.Suspended.Select(name => Ledger.FindNamed(name)?.Id).OfType<int>().Take(ushort.MaxValue)]);
+        foreach (int client in clients.Where(id => roster.VersionOf(id)?.Protocol >= FromBank.Suspended.SinceProtocol))
+        {
+            context.Send(client, message);
         }
     }
 

@@ -45,7 +45,8 @@ internal sealed class Replica(
     public void Insert(int epoch, Token token, IReadOnlyList<Transfer> transfers, Applied applied)
     {
         Chain.Insert(
-            Block.Payment.OfRequest(epoch, token, transfers, applied.Outcomes, applied.Signature, applied.BookedMs),
+            Block.Payment.OfRequest(
+                epoch, token, transfers, applied.Outcomes, applied.Signature, applied.BookedMs, Ledger.Format),
             applied.FirstIndex);
         if (Chain.Rehashed.Count > 0)
         {
@@ -244,6 +245,12 @@ internal sealed class Replica(
             {
                 TellReceived(index);
             }
+        }
+        else if (block is Block.Payment { Transfer: { Terms.Format: >= Block.MandateFormat } transfer } other
+            && other.Outcome == Outcome.Success && other.AffectedAccounts.Contains(context.Id))
+        {
+            TellReceived(index - 1);
+            context.Tell(new ClientEvent.Affected(index, transfer));
         }
     }
 

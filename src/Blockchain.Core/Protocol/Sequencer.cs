@@ -37,6 +37,11 @@ internal sealed class Sequencer(
                     request.Token, request.Token, applied.FirstIndex, applied.Outcomes, applied.Hashes[^1])
                 { BookedMs = applied.Blocks[0].BookedMs });
                 context.Tell(new BankEvent.Ordered(applied.FirstIndex, request.Token, applied.Outcomes));
+                if (request.Transfers.Any(static transfer => transfer.Terms is Setting.ApproveKey))
+                {
+                    membership.OnKeyApproved();
+                }
+
                 break;
             case ApplyResult.Recorded recorded:
                 context.Send(client, new FromBank.Receipt(
@@ -49,25 +54,34 @@ internal sealed class Sequencer(
         }
     }
 
-    /// <param name="order">Null to move the ledger to format 3 and nothing else.</param>
-    public void Book(OperatorOrder? order)
+    /// <param name="order">Null to move the ledger to the format and nothing else.</param>
+    public void Book(OperatorOrder? order, byte format)
     {
-        bool isDue = order is null ? Ledger.Format < Block.BookkeepingFormat : Ledger.Check(order) == LedgerFault.None;
+        bool isDue = order is null ? Ledger.Format < format : Ledger.Check(order) == LedgerFault.None;
         if (!isDue || !TryBeginOrder())
         {
             return;
         }
 
-        writer.Upgrade();
+        writer.Upgrade(Math.Max(format, order?.Format ?? 0));
         writer.UnixMs = clock.UnixMs;
         if (order is null)
         {
-            membership.Record(null, "the ledger moves to format 3");
+            membership.Record(null, $"the ledger moves to format {format}");
         }
         else
         {
             Func<Hash, Signature> sign = context.State.SignOrder ?? throw new InvariantException("the host signs");
             membership.Record(writer.Sign(order, sign), Wording.With(Ledger).Of(order));
+        }
+    }
+
+    public void Import(IReadOnlyList<ImportedAccount> accounts)
+    {
+        if (Ledger.CanImport(accounts) && TryBeginOrder())
+        {
+            writer.Upgrade(Block.MandateFormat);
+            membership.Import(accounts);
         }
     }
 

@@ -122,7 +122,7 @@ internal sealed class TransferIntake
     private void Reject(TransferId id, SubmitFault fault) => _context.Tell(new ClientEvent.Rejected(id, fault));
 
     private Transfer TransferOf(ClientInput.Submit order) =>
-        new(order.Id, _context.Id, order.To, order.Amount, order.Memo, order.UnixMs, order.PaymentKey)
+        new(order.Id, order.From ?? _context.Id, order.To, order.Amount, order.Memo, order.UnixMs, order.PaymentKey)
         {
             Terms = order.Terms,
         };
@@ -131,10 +131,12 @@ internal sealed class TransferIntake
     {
         _ when _context.Id == 0 || Ledger.Find(_context.Id) is null => SubmitFault.NoAccount,
         _ when _context.IsQuitting => SubmitFault.Stopped,
-        { Amount.IsTransferable: false } => SubmitFault.InvalidAmount,
-        _ when submit.To == _context.Id => SubmitFault.SelfTransfer,
-        { Terms: not null } when Ledger.Format < Block.BookkeepingFormat => SubmitFault.OldFormat,
-        _ when !HasPayee(submit) => SubmitFault.UnknownAccount,
+        { Terms: Setting, Amount.Minor: not 0 } or { Terms: not Setting, Amount.IsTransferable: false } =>
+            SubmitFault.InvalidAmount,
+        _ when submit.To == (submit.From ?? _context.Id) => SubmitFault.SelfTransfer,
+        _ when Ledger.Format < submit.Terms?.Format => SubmitFault.OldFormat,
+        _ when !HasParties(TransferOf(submit)) => SubmitFault.UnknownAccount,
+        { Terms: Setting setting } when !CanEncode(setting) => SubmitFault.InvalidSetting,
         _ when !Fits(submit.Memo, Limits.MemoCharacters) || !Fits(submit.PaymentKey, Limits.PaymentKeyCharacters)
             || submit.UnixMs < 0 => SubmitFault.InvalidMemo,
         _ when Intents.Contains(submit.Id) || Ledger.TryFind(submit.Id, out _, out _) => SubmitFault.DuplicateId,
@@ -142,8 +144,19 @@ internal sealed class TransferIntake
         _ => null,
     };
 
-    private bool HasPayee(ClientInput.Submit submit) =>
-        submit.Terms is TransferTerms.Withdrawal ? submit.To == Limits.Bank : Ledger.Find(submit.To) is not null;
+    private bool HasParties(Transfer transfer) => transfer.Signer == _context.Id
+        && Ledger.Find(transfer.From) is not null
+        && (transfer.HasPayee ? Ledger.Find(transfer.To) is not null : transfer.To == Limits.Bank);
+
+    private static bool CanEncode(Setting setting) => setting.Accounts.All(id => id >= 0) && setting switch
+    {
+        Setting.Allow allow => allow.Amount.Minor >= 0,
+        Setting.Guardians { Threshold: var threshold, Members.Length: var count } =>
+            threshold is >= 0 and <= Limits.Guardians && count <= Limits.Guardians,
+        Setting.DisplayName name => Fits(name.Text, Limits.DisplayNameCharacters),
+        Setting.ApproveCorrection correction => correction.Remaining.Minor >= 0,
+        _ => true,
+    };
 
     private static bool Fits(string text, int limit) => Characters.ArePlain(text) && Characters.Count(text) <= limit;
 }

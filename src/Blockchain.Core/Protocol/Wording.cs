@@ -25,11 +25,36 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     /// <summary>A transfer: "alice pays bob 5.00".</summary>
     public string Of(Transfer transfer) => transfer switch
     {
+        { Terms: Setting setting } => $"{Client(transfer.From)} {Of(setting)}",
+        { Terms: TransferTerms.Collection } =>
+            $"{Client(transfer.To)} collects {transfer.Amount} from {Client(transfer.From)}",
+        { Terms: TransferTerms.Correction } =>
+            $"{Client(transfer.Signer)} reverses {transfer.Amount} of a deposit"
+                + (transfer.Signer == transfer.From ? string.Empty : $" to {Client(transfer.From)}"),
         { From: Limits.Bank } => Deposit(transfer.To, transfer.Amount),
         { Terms: TransferTerms.Withdrawal } => $"{Client(transfer.From)} withdraws {transfer.Amount}",
         { Terms: TransferTerms.Refund } => $"{Client(transfer.From)} refunds {Client(transfer.To)} {transfer.Amount}",
         _ => Pays(transfer.From, transfer.To, transfer.Amount.ToString()),
     };
+
+    /// <summary>A setting, without its signer: "allows club to collect 300.00".</summary>
+    public string Of(Setting setting) => setting switch
+    {
+        Setting.Allow { Amount.Minor: 0 } revoked => $"revokes the allowance of {Client(revoked.Collector)}",
+        Setting.Allow allow => $"allows {Client(allow.Collector)} to collect {allow.Amount}",
+        Setting.Guardians { Members: [] } => "removes all guardians",
+        Setting.Guardians guardians => $"names guardians: any {guardians.Threshold} of {List(guardians.Members)}",
+        Setting.DisplayName { Text: "" } => "removes the display name",
+        Setting.DisplayName name => $"sets the display name \"{Plain(name.Text)}\"",
+        Setting.ApproveKey key => $"approves a new key for {Client(key.Account)}",
+        Setting.ApproveCorrection correction =>
+            $"approves correcting a deposit to {Client(correction.Account)} down to {correction.Remaining}",
+        _ => throw new InvariantException("every setting has a description"),
+    };
+
+    /// <summary>The terms of an imported account.</summary>
+    public string Of(OpeningTerms terms) =>
+        $"{Client(terms.Account)} is imported{(terms.Debt == Money.Zero ? string.Empty : $", owing {terms.Debt}")}";
 
     /// <summary>An operator's order.</summary>
     public string Of(OperatorOrder order) => order switch
@@ -54,6 +79,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         ClientEvent.Left left => $"request {left.Token} leaves the critical section",
         ClientEvent.Settled settled => $"{Place(settled.Block, settled.Index)}   {Balance(settled)}",
         ClientEvent.Received received => $"received: {Of(received.Transfers)}",
+        ClientEvent.Affected affected => $"{Of(affected.Transfer)}   block {affected.Index}",
         ClientEvent.Refused refused => $"request {refused.Token} is refused by the bank: {Of(refused.Reason)}",
         ClientEvent.Installed installed => Of(installed.View, installed.Cause),
         ClientEvent.Evicted evicted => $"view {evicted.Epoch} is without this client",
@@ -132,7 +158,10 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         SubmitFault.TooManyPending =>
             $"{Limits.PendingTransfers} transfers are already pending. Wait until some have settled.",
         SubmitFault.DuplicateId => "the id of the transfer was used before. Try again.",
-        SubmitFault.OldFormat => "the ledger has not moved to format 3, which this operation needs.",
+        SubmitFault.OldFormat => "the ledger has not moved to the format that this operation needs.",
+        SubmitFault.InvalidSetting =>
+            $"an account has at most {Limits.Guardians} guardians, and its display name is plain text of at most "
+                + $"{Limits.DisplayNameCharacters} characters.",
         SubmitFault.InvalidBatch => $"an atomic batch has 1 to {Limits.AtomicTransfers} transfers.",
         SubmitFault.Cancelled => "the transfer was cancelled.",
         SubmitFault.Stopped => "the client is leaving or has stopped. Start it again under its name.",

@@ -53,9 +53,20 @@ public static class BlockJson
                 Signature = payment.Owner?.Signature.ToString(),
                 Booked = payment.BookedMs is { } booked ? FormatTime(booked) : null,
                 Withdrawal = payment.Transfer.Terms is TransferTerms.Withdrawal,
-                RefundOf = payment.Transfer.RefundOf?.ToString(),
+                RefundOf = (payment.Transfer.Terms as TransferTerms.Refund)?.Original.ToString(),
                 Batch = (payment.Transfer.Terms as TransferTerms.Atomic)?.Batch.ToString(),
                 BatchSize = (payment.Transfer.Terms as TransferTerms.Atomic)?.Size,
+                Collection = payment.Transfer.Terms is TransferTerms.Collection,
+                CorrectionOf = (payment.Transfer.Terms as TransferTerms.Correction)?.Deposit.ToString(),
+                Setting = payment.Transfer.Terms is Setting setting ? SettingDto.From(setting) : null,
+            },
+            ImportBlock { Terms: var terms } import => dto with
+            {
+                Account = terms.Account,
+                Amount = terms.Debt.ToString(),
+                CreditLimit = terms.CreditLimit.ToString(),
+                Settings = [.. terms.Settings.Select(SettingDto.From)],
+                Signature = import.Signature.ToString(),
             },
             OperatorBlock signed => WithOrder(
                 dto with { Account = signed.Order.Account, Signature = signed.Signature.ToString() }, signed.Order),
@@ -101,8 +112,11 @@ public static class BlockJson
                 epoch, key, time, Parse.Number(dto.Account, "account"), Parse.Key(dto.PublicKey, "publicKey"),
                 Parse.Signature(dto.Signature, "signature"))
             { Format = format },
-            _ when format >= Block.BookkeepingFormat =>
-                new OperatorBlock(epoch, key, time, ToOrder(dto), Parse.Signature(dto.Signature, "signature")),
+            "IMPORT" when format >= Block.MandateFormat =>
+                new ImportBlock(epoch, key, time, ToOpeningTerms(dto), Parse.Signature(dto.Signature, "signature")),
+            _ when format >= Block.BookkeepingFormat && ToOrder(dto) is var order && format >= order.Format =>
+                new OperatorBlock(epoch, key, time, order, Parse.Signature(dto.Signature, "signature"))
+                { Format = format },
             _ => throw Parse.Fault("kind"),
         };
         return block;
@@ -121,6 +135,7 @@ public static class BlockJson
             Amount = deposit.Amount.ToString(),
             Memo = deposit.Memo,
             PaymentKey = deposit.Key.Length > 0 ? deposit.Key : null,
+            ValueDate = deposit.ValueDate,
         },
         OperatorOrder.Limit limit => dto with { Amount = limit.Amount.ToString() },
         OperatorOrder.Close => dto,
@@ -132,24 +147,45 @@ public static class BlockJson
         "DEPOSIT" => new OperatorOrder.Deposit(
             Parse.Number(dto.Account, "account"), ParseAmount(dto.Amount), ParseId(dto.Txid, "txid"),
             Parse.Text(dto.Memo, Limits.MemoCharacters, "memo"),
-            Parse.Text(dto.PaymentKey ?? string.Empty, Limits.PaymentKeyCharacters, "paymentKey")),
+            Parse.Text(dto.PaymentKey ?? string.Empty, Limits.PaymentKeyCharacters, "paymentKey"))
+        { ValueDate = dto.ValueDate },
         "LIMIT" => new OperatorOrder.Limit(Parse.Number(dto.Account, "account"), ParseAmount(dto.Amount)),
         "CLOSE" => new OperatorOrder.Close(Parse.Number(dto.Account, "account")),
         _ => throw Parse.Fault("kind"),
     };
 
-    private static TransferTerms? ToTerms(BlockDto dto) =>
-        (dto.Withdrawal, dto.RefundOf, dto.Batch, dto.BatchSize) switch
-        {
-            (false, null, null, null) => null,
-            (true, null, null, null) => new TransferTerms.Withdrawal(),
-            (false, { } original, null, null) => new TransferTerms.Refund(ParseId(original, "refundOf")),
-            (false, null, { } batch, int size and >= 0 and <= ushort.MaxValue) =>
-                new TransferTerms.Atomic(ParseId(batch, "batch"), size),
-            _ => throw new FormatFaultException("withdrawal, refundOf, batch and batchSize do not fit together"),
-        };
+    private static OpeningTerms ToOpeningTerms(BlockDto dto) =>
+        dto.Settings?.Select(each => each?.ToSetting()).ToArray() is
+            [Setting.DisplayName name, Setting.Guardians guardians, .. var rest]
+            && rest is [] or [Setting.Allow { Collector: > 0 }]
+            ? new OpeningTerms(
+                Parse.Number(dto.Account, "account"), ParseAmount(dto.Amount), ParseAmount(dto.CreditLimit), name.Text,
+                guardians, rest.FirstOrDefault() as Setting.Allow)
+            : throw Parse.Fault("settings");
 
-    private static TransferId ParseId(string? text, string name) =>
+    private static TransferTerms? ToTerms(BlockDto dto)
+    {
+        TransferTerms?[] stated =
+        [
+            dto.Withdrawal ? new TransferTerms.Withdrawal() : null,
+            dto.RefundOf is { } original ? new TransferTerms.Refund(ParseId(original, "refundOf")) : null,
+            (dto.Batch, dto.BatchSize) switch
+            {
+                (null, null) => null,
+                (var batch, int size and >= 0 and <= ushort.MaxValue) =>
+                    new TransferTerms.Atomic(ParseId(batch, "batch"), size),
+                _ => throw Parse.Fault("batchSize"),
+            },
+            dto.Collection ? new TransferTerms.Collection() : null,
+            dto.CorrectionOf is { } id ? new TransferTerms.Correction(ParseId(id, "correctionOf"), dto.Client) : null,
+            dto.Setting?.ToSetting(),
+        ];
+        return stated.Count(static terms => terms is not null) <= 1
+            ? Array.Find(stated, static terms => terms is not null)
+            : throw new FormatFaultException("a transfer has only one kind of terms");
+    }
+
+    internal static TransferId ParseId(string? text, string name) =>
         TransferId.TryParse(text, out TransferId id) ? id : throw Parse.Fault(name);
 
     private static Block.Payment ToPayment(BlockDto dto, byte format, int epoch, BlockKey key, long time)
@@ -175,9 +211,9 @@ public static class BlockJson
             Parse.Text(dto.PaymentKey ?? string.Empty, Limits.PaymentKeyCharacters, "paymentKey"))
         { Terms = ToTerms(dto) };
         long? booked = format >= Block.BookkeepingFormat ? ParseTime(dto.Booked, "booked") : null;
-        if (booked is null && (transfer.Terms is not null || outcome > Outcome.PaymentKeyUsed))
+        if (Block.Payment.FormatOf(transfer, outcome) is var needed && needed > Math.Max(format, ImpliedFormat))
         {
-            throw new FormatFaultException("this transfer needs format 3");
+            throw new FormatFaultException($"this transfer needs format {needed}");
         }
 
         if (format == 1 && (dto.PaymentKey is not null || outcome > Outcome.InvalidAmount))
@@ -201,7 +237,7 @@ public static class BlockJson
             : throw Parse.Fault("members");
 
     // Not Money.Parse: a ledger may hold amounts that no transfer may ask for, as aborted blocks or a deposit of 0.
-    private static Money ParseAmount(string? text)
+    internal static Money ParseAmount(string? text)
     {
         const int Decimals = 3;
         if (text is not null && text.Length > Decimals && text[^Decimals] == '.'

@@ -19,6 +19,18 @@ public sealed record AccountDto(int Id, string Name, string Balance, string Publ
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Closed { get; init; }
 
+    /// <summary>The owner's name for people; omitted for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? DisplayName { get; init; }
+
+    /// <summary>True for an imported account that its member has not claimed; otherwise omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Managed { get; init; }
+
+    /// <summary>Its guardians and allowances; omitted for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public MandateDto? Mandate { get; init; }
+
     void IJsonOnDeserialized.OnDeserialized()
     {
         const NumberStyles Signed = NumberStyles.AllowDecimalPoint | NumberStyles.AllowLeadingSign;
@@ -127,7 +139,7 @@ public sealed record BlockDto
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Format { get; init; }
 
-    /// <summary>OPEN, VIEW, TRANSFER, KEY, DEPOSIT, LIMIT or CLOSE.</summary>
+    /// <summary>OPEN, VIEW, TRANSFER, KEY, DEPOSIT, LIMIT, CLOSE or IMPORT.</summary>
     public required string Kind { get; init; }
 
     /// <summary>The view in which it was made.</summary>
@@ -189,7 +201,31 @@ public sealed record BlockDto
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? BatchSize { get; init; }
 
-    /// <summary>OPEN, KEY, DEPOSIT, LIMIT and CLOSE: number of the account.</summary>
+    /// <summary>TRANSFER: true if the payee signed it, within an allowance.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Collection { get; init; }
+
+    /// <summary>TRANSFER: the id of the deposit that it corrects.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? CorrectionOf { get; init; }
+
+    /// <summary>TRANSFER: the setting that it makes instead of moving money.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SettingDto? Setting { get; init; }
+
+    /// <summary>DEPOSIT: its value date.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? ValueDate { get; init; }
+
+    /// <summary>IMPORT: the account's credit limit.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? CreditLimit { get; init; }
+
+    /// <summary>IMPORT: the display name, the guardians, and the allowance if there is one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SettingDto[]? Settings { get; init; }
+
+    /// <summary>OPEN, KEY, DEPOSIT, LIMIT, CLOSE and IMPORT: number of the account.</summary>
     public int? Account { get; init; }
 
     /// <summary>OPEN: name of the client.</summary>

@@ -14,6 +14,11 @@ public interface IBankOperator : IBankAdmin
     [Post(AdminRoutes.Finalize)]
     Task<FinalizedDto> FinalizeAsync(string date, CancellationToken cancellationToken);
 
+    /// <summary>Moves the ledger to format 3 or 4.</summary>
+    /// <param name="confirm">Whether to go ahead even if that locks out older clients.</param>
+    [Post(AdminRoutes.Upgrade)]
+    Task<UpgradeDto> UpgradeToAsync(int format, bool confirm, CancellationToken cancellationToken);
+
     /// <summary>Confirms the bank's clock, provided that it shows this day.</summary>
     [Post(AdminRoutes.ConfirmDate)]
     Task<ConfirmedTimeDto> ConfirmDateAsync(string date, CancellationToken cancellationToken);

@@ -15,6 +15,9 @@ public static class WireConvert
         {
             CreditLimit = account.CreditLimit == Money.Zero ? null : account.CreditLimit.ToString(),
             Closed = account.IsClosed,
+            DisplayName = account.Mandate.DisplayName is { Length: > 0 } name ? name : null,
+            Managed = account.IsManaged,
+            Mandate = MandateDto.From(account.Mandate),
         };
 
     /// <summary>A checkpoint.</summary>
