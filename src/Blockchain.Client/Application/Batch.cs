@@ -1,4 +1,5 @@
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Csv;
 
 namespace Blockchain.Client.Application;
 
@@ -98,24 +99,4 @@ internal sealed record BatchPlan(IReadOnlyList<BatchItem> Items, Findings Errors
 
     /// <summary>A decimal, because a list can ask for more than <see cref="Money"/> holds.</summary>
     public static decimal Sum(IEnumerable<BatchItem> items) => items.Sum(item => item.Order.Amount.Minor / 100m);
-}
-
-/// <summary>Counts the errors or warnings about a list, and keeps the first 20.</summary>
-internal sealed class Findings
-{
-    private const int MaxKept = 20;
-    private readonly List<string> _first = [];
-
-    public int Count { get; private set; }
-
-    /// <summary>The kept messages, then how many were left out.</summary>
-    public IReadOnlyList<string> Lines => Count > MaxKept ? [.. _first, $"and {Count - MaxKept} more"] : _first;
-
-    public void Add(int line, string? message)
-    {
-        if (message is not null && ++Count <= MaxKept)
-        {
-            _first.Add($"line {line}: {message}");
-        }
-    }
 }

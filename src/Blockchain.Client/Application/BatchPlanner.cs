@@ -2,6 +2,7 @@ using Blockchain.Client.Service;
 using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;

@@ -29,7 +29,8 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
                     + "different one to pay again.");
         }
 
-        if (FromCsv && !Confirmed && Array.Find(sameMoney, each => IsResaved(each.PaymentKey, key)) is { } resaved)
+        if (FromCsv && !Confirmed
+            && Array.Find(sameMoney, each => KeyForms.IsResaved(each.PaymentKey, key)) is { } resaved)
         {
             return Refuse(
                 resaved,
@@ -52,7 +53,4 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
     public static string Describe(Transfer transfer, LedgerState ledger) =>
         $"{(ledger.TryFind(transfer.Id, out long at, out _) ? $"block {at}" : "pending")}: "
             + Wording.With(ledger).Of(transfer);
-
-    private static bool IsResaved(string original, string key) =>
-        KeyForms.Resaved(original) == KeyForms.Resaved(key) || KeyForms.Truncated(original) == key;
 }

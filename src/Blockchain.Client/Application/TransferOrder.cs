@@ -39,10 +39,7 @@ internal sealed record TransferOrder(string To, Money Amount, string Memo, strin
         NumberOf(account) ?? ledger.FindNamed(account)?.Id;
 
     public static Rejection? CheckAccount(string account) =>
-        NumberOf(account) >= 1 || (ClientName.IsValid(account) && !account.All(char.IsAsciiDigit))
-            ? null
-            : Rejection.Invalid(
-                $"{Rejection.Excerpt(account)} is not a client name or number. 'balance all' shows the clients.");
+        FieldText.CheckAccount(account) is { } error ? Rejection.Invalid(error) : null;
 
     /// <param name="amount">Null where it is optional and was left out.</param>
     public static Rejection? CheckFields(string? amount, string memo, string? key, out Money money)

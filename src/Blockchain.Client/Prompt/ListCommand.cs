@@ -4,6 +4,7 @@ using Blockchain.Client.Csv;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 

@@ -32,6 +32,13 @@ public static partial class FieldText
         };
     }
 
+    /// <summary>Checks the name or number of an account.</summary>
+    public static string? CheckAccount(string account) =>
+        (int.TryParse(account, NumberStyles.None, CultureInfo.InvariantCulture, out int number) && number >= 1)
+            || (ClientName.IsValid(account) && !account.All(char.IsAsciiDigit))
+            ? null
+            : $"{Excerpt(account)} is not a client name or number. 'balance all' shows the clients.";
+
     /// <summary>Checks a memo.</summary>
     public static string? CheckMemo(string memo) => CheckText("memo", memo, Limits.MemoCharacters);
 

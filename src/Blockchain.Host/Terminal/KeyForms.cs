@@ -47,6 +47,10 @@ public static class KeyForms
         ? key[..SpreadsheetDigits].PadRight(key.Length, '0')
         : null;
 
+    /// <summary>Whether a spreadsheet may have made this key of the original.</summary>
+    public static bool IsResaved(string original, string key) =>
+        Resaved(original) == Resaved(key) || Truncated(original) == key;
+
     private static string Fold(char c) => c switch
     {
         _ when char.IsWhiteSpace(c) => " ",

@@ -1,4 +1,4 @@
-namespace Blockchain.Client.Csv;
+namespace Blockchain.Host.Csv;
 
 /// <summary>Notices a file that may have lost its end in a download, a pipe or a paste.</summary>
 internal static class CutRow

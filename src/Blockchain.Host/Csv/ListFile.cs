@@ -1,10 +1,12 @@
-namespace Blockchain.Client.Csv;
+namespace Blockchain.Host.Csv;
 
-/// <summary>Loads the bytes of a transfer list from a file or a pipe.</summary>
-internal static class ListFile
+/// <summary>Loads the bytes of a list from a file or a pipe.</summary>
+public static class ListFile
 {
+    /// <summary>The size of the largest list.</summary>
     public const int MaxBytes = 16 << 20;
 
+    /// <summary>Reads all of it.</summary>
     /// <param name="path">A file, a pipe, or "-" for standard input.</param>
     /// <exception cref="InvalidDataException">It is a folder, too large, or cannot be read.</exception>
     public static byte[] Read(string path)

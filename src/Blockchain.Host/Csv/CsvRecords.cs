@@ -2,7 +2,7 @@ using System.Globalization;
 using CsvHelper;
 using CsvHelper.Configuration;
 
-namespace Blockchain.Client.Csv;
+namespace Blockchain.Host.Csv;
 
 /// <summary>A non-empty CSV record.</summary>
 /// <param name="Line">The line on which it starts, from 1.</param>

@@ -1,11 +1,11 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Blockchain.Client.Application;
+using Blockchain.Core.Ledger;
 using Blockchain.Host.Terminal;
 
-namespace Blockchain.Client.Csv;
+namespace Blockchain.Host.Csv;
 
-/// <summary>Turns the data rows of one file into orders, and detects rows that saving or typing has damaged.</summary>
+/// <summary>Turns the data rows of one file into entries, and detects rows that saving or typing has damaged.</summary>
 /// <param name="isAssumed">Whether the file's encoding is a guess.</param>
 internal sealed partial class RowReader(ListHeader header, bool isAssumed)
 {
@@ -14,22 +14,22 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
     private (string Sign, int Line)? _currency;
     private bool _hasTextAfterAmount;
 
-    public BatchRow Read(CsvRecord record)
+    public ListRow Read(CsvRecord record)
     {
         CellAmount amount = CellAmount.Of(record[header.Amount]);
         if ((CheckShape(record) ?? CheckAmount(record, amount)) is { } error)
         {
-            return new BatchRow(record.Line, null, error);
+            return new ListRow(record.Line, null, error);
         }
 
         string key = record[header.Key];
         string memo = Breaks().IsMatch(record[header.Memo])
             ? string.Join(' ', Breaks().Split(record[header.Memo]).Select(part => part.Trim(' ')).Where(p => p != ""))
             : record[header.Memo];
-        if (!TransferOrder.TryCreate(
-            record[header.To].Trim(), amount.Plain, memo, key, out var order, out var rejection))
+        string? dateError = CellDate.Parse(record[header.Date], out DateOnly? date);
+        if ((CheckFields(record, memo, out Money money) ?? dateError) is { } invalid)
         {
-            return new BatchRow(record.Line, null, rejection.Message);
+            return new ListRow(record.Line, null, invalid);
         }
 
         (string? splitError, string? splitWarning) = CheckSplitAmount(record);
@@ -45,15 +45,18 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
         string? keyWarning = DateKey().IsMatch(key) || KeyForms.Truncated(key) == key
             ? $"the key {key} may be a spreadsheet's date or rounded number, and not the key that was typed."
             : null;
-        string from = record[header.From].Trim();
-        return new BatchRow(
-            record.Line, order, splitError ?? keyError, Join(splitWarning ?? keyWarning, CheckMemo(record, memo)),
-            from.Length == 0 ? null : from);
+        ListEntry entry = new(record[header.Party].Trim(), money, memo, key)
+        {
+            Own = record[header.Own].Trim() is { Length: > 0 } own ? own : null,
+            Date = date,
+        };
+        return new ListRow(
+            record.Line, entry, splitError ?? keyError, Join(splitWarning ?? keyWarning, CheckMemo(record, memo)));
     }
 
     /// <summary>Once all rows are read: a possibly split amount is an error if other rows show that the next column
     /// does not hold numbers.</summary>
-    public BatchRow Review(BatchRow row) =>
+    public ListRow Review(ListRow row) =>
         _hasTextAfterAmount && _splitLines.TryGetValue(row.Line, out string? split) ? row with { Error = split } : row;
 
     /// <summary>How many lines of a record have a payee, an amount and a key when read on their own.</summary>
@@ -63,18 +66,9 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
     /// <summary>Checks that a record is one row, whose cells all have headings.</summary>
     public string? CheckCells(CsvRecord record)
     {
-        if (record.HasBadQuote)
+        if (header.CheckCells(record) is { } error)
         {
-            return "a quote is unclosed or misplaced. Put the whole cell in quotes, and double any quote inside it.";
-        }
-
-        for (int column = 0; column < record.Cells.Length; column++)
-        {
-            if (!header.IsNamed(column) && !string.IsNullOrWhiteSpace(record[column]))
-            {
-                return $"the row has more cells than headings: '{Rejection.Excerpt(record[column])}' in column "
-                    + $"{column + 1} has no heading. Quote cells that contain the delimiter, or name the column.";
-            }
+            return error;
         }
 
         // Two ditto marks form one valid quoted cell around the rows between them.
@@ -87,10 +81,15 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
     private static string? Join(string? first, string? second) =>
         first is null || second is null ? first ?? second : $"{first} Also, {second}";
 
-    private bool IsTransfer(string line) => CsvRecords.Read(line, header.Delimiter)
-        .Any(record => TransferOrder.TryCreate(
-            record[header.To].Trim(), CellAmount.Of(record[header.Amount]).Plain, string.Empty, record[header.Key],
-            out _, out _));
+    private string? CheckFields(CsvRecord record, string memo, out Money amount)
+    {
+        string? amountError = FieldText.ParseAmount(CellAmount.Of(record[header.Amount]).Plain, out amount);
+        return FieldText.CheckAccount(record[header.Party].Trim()) ?? amountError ?? FieldText.CheckMemo(memo)
+            ?? FieldText.CheckKey(record[header.Key]);
+    }
+
+    private bool IsTransfer(string line) =>
+        CsvRecords.Read(line, header.Delimiter).Any(record => CheckFields(record, string.Empty, out _) is null);
 
     // A swallowed row may be invalid itself, so a delimited number is evidence enough.
     private bool HoldsPartOfRow(string memo) => memo.Contains('\n') && memo.Split('\n').Any(line =>
@@ -110,7 +109,7 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
     private string? CheckMemo(CsvRecord record, string memo) => Join(
         memo == record[header.Memo] ? null : "each line break or tab in the memo was replaced with a space.",
         isAssumed && !Ascii.IsValid(memo)
-            ? $"the file is not UTF-8. Read as {ListText.Assumed}, the memo is '{Rejection.Excerpt(memo)}'."
+            ? $"the file is not UTF-8. Read as {ListText.Assumed}, the memo is '{FieldText.Excerpt(memo)}'."
             : null);
 
     private string? CheckAmount(CsvRecord record, CellAmount amount)
@@ -138,7 +137,7 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
     {
         (string amount, string next) = (record[header.Amount], record[header.Amount + 1]);
         bool validIfJoined = (header.Key < header.Amount || record[header.Key + 1].Length > 0)
-            && (header.To < header.Amount || record[header.To + 1].Length > 0);
+            && (header.Party < header.Amount || record[header.Party + 1].Length > 0);
         if (header.Delimiter != ',' || !validIfJoined || next is not [>= '0' and <= '9', ..])
         {
             return default;

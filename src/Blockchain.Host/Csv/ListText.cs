@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace Blockchain.Client.Csv;
+namespace Blockchain.Host.Csv;
 
 /// <summary>The decoded text of a transfer list, with LF for every line ending.</summary>
 /// <param name="IsAssumed">Whether it is not Unicode, and was read as <see cref="Assumed"/>.</param>

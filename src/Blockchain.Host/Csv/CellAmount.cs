@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Blockchain.Host.Terminal;
 
-namespace Blockchain.Client.Csv;
+namespace Blockchain.Host.Csv;
 
 /// <summary>An amount as a spreadsheet formats it, in any locale.</summary>
 /// <param name="Plain">Digits and a decimal point if the meaning is certain; otherwise the cell unchanged.</param>

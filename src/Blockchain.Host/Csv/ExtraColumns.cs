@@ -1,7 +1,6 @@
-using Blockchain.Client.Application;
 using Blockchain.Host.Terminal;
 
-namespace Blockchain.Client.Csv;
+namespace Blockchain.Host.Csv;
 
 /// <summary>Finds rows that the otherwise ignored columns set apart: another currency, or the opposite direction. A
 /// column is judged by its values, because its heading can be anything.</summary>
@@ -44,7 +43,7 @@ internal static class ExtraColumns
         (int Line, string Currency)[] found =
         [
             .. cells.Select(cell => (cell.Record.Line, Currency: Currencies.Of(cell.Text)
-                    ?? (isDeclared ? Rejection.Excerpt(cell.Text.ToUpperInvariant()) : string.Empty)))
+                    ?? (isDeclared ? FieldText.Excerpt(cell.Text.ToUpperInvariant()) : string.Empty)))
                 .Where(each => each.Currency.Length > 0),
         ];
         bool areWords = !isDeclared && found.All(each => Currencies.IsWordlike(each.Currency))
@@ -118,8 +117,8 @@ internal static class ExtraColumns
     private static IEnumerable<(int Line, string Error)> Opposites(Side[] sides) =>
         sides.Where(side => side.IsDebit != sides[0].IsDebit).Select(side => (
             side.Line,
-            $"this row says '{Rejection.Excerpt(side.Text)}' and line {sides[0].Line} says "
-                + $"'{Rejection.Excerpt(sides[0].Text)}': they go in opposite directions. Keep only the rows to pay."));
+            $"this row says '{FieldText.Excerpt(side.Text)}' and line {sides[0].Line} says "
+                + $"'{FieldText.Excerpt(sides[0].Text)}': they go in opposite directions. Keep only the rows to pay."));
 
     private readonly record struct Cell(CsvRecord Record, string Text);
 

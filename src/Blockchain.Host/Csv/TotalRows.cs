@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Blockchain.Client.Application;
+using Blockchain.Host.Terminal;
 
-namespace Blockchain.Client.Csv;
+namespace Blockchain.Host.Csv;
 
 /// <summary>Recognizes the total and subtotal rows of a list, and checks them against its transfers.</summary>
 internal static partial class TotalRows
@@ -18,10 +18,10 @@ internal static partial class TotalRows
 
     /// <summary>An error for each total that is wrong, and for a transfer that the totals leave out.</summary>
     /// <param name="transfers">In the order of their lines.</param>
-    public static IEnumerable<BatchRow> Check(ListHeader header, List<CsvRecord> totals, List<BatchRow> transfers)
+    public static IEnumerable<ListRow> Check(ListHeader header, List<CsvRecord> totals, List<ListRow> transfers)
     {
         // An unreadable row has its own error, and no sum is known.
-        if (totals.Count == 0 || transfers.Exists(row => row.Order is null))
+        if (totals.Count == 0 || transfers.Exists(row => row.Entry is null))
         {
             yield break;
         }
@@ -40,15 +40,15 @@ internal static partial class TotalRows
             decimal[] sums = next == 0 ? [all] : section == 0 ? [above] : [above, section];
             if (!Readings(CellAmount.Of(total[header.Amount])).Any(sums.Contains))
             {
-                yield return new BatchRow(total.Line, null, string.Create(
+                yield return new ListRow(total.Line, null, string.Create(
                     CultureInfo.InvariantCulture,
-                    $"the total is {Rejection.Excerpt(total[header.Amount])}, but the rows add up to {sums[0]:0.00}."));
+                    $"the total is {FieldText.Excerpt(total[header.Amount])}, but the rows add up to {sums[0]:0.00}."));
             }
         }
 
         if (next > 0 && next < transfers.Count)
         {
-            yield return new BatchRow(
+            yield return new ListRow(
                 transfers[next].Line, null,
                 $"this row is below the total on line {totals[^1].Line}. Move the total to the end, or remove it.");
         }
@@ -56,13 +56,13 @@ internal static partial class TotalRows
 
     private static string? LabelOf(ListHeader header, CsvRecord record)
     {
-        bool isPlainTotal = record[header.To].Contains("total", StringComparison.OrdinalIgnoreCase);
-        int[] columns = isPlainTotal ? [header.To, header.Key] : [header.To, header.Key, header.Memo];
+        bool isPlainTotal = record[header.Party].Contains("total", StringComparison.OrdinalIgnoreCase);
+        int[] columns = isPlainTotal ? [header.Party, header.Key] : [header.Party, header.Key, header.Memo];
         string[] cells = [.. columns.Select(column => record[column].Trim()).Where(cell => cell.Length > 0)];
         return string.IsNullOrWhiteSpace(record[header.Amount]) || cells.Length > 1 ? null : string.Concat(cells);
     }
 
-    private static decimal AmountOf(BatchRow row) => row.Order!.Amount.Minor / 100m;
+    private static decimal AmountOf(ListRow row) => row.Entry!.Amount.Minor / 100m;
 
     // The rows themselves settle whether a total of 1,200 has decimals or thousands.
     private static decimal[] Readings(CellAmount total) =>

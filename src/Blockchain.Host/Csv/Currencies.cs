@@ -1,4 +1,4 @@
-namespace Blockchain.Client.Csv;
+namespace Blockchain.Host.Csv;
 
 /// <summary>Recognizes currencies by ISO 4217 code, sign or common name.</summary>
 internal static class Currencies

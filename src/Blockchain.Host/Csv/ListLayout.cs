@@ -1,0 +1,52 @@
+namespace Blockchain.Host.Csv;
+
+/// <summary>The columns of one kind of list.</summary>
+public sealed class ListLayout
+{
+    internal ListLayout(string[] required, string[] optional, string rule) =>
+        (Required, Known, Rule) = (required, [.. required, .. optional], rule);
+
+    /// <summary>Transfers to the accounts in <c>to</c>.</summary>
+    public static ListLayout Payments { get; } = new(
+        ["to", "amount", "key"], ["memo", "from"], "The columns are to, amount, key and, optionally, memo.")
+    {
+        Own = "from",
+    };
+
+    /// <summary>Collections from the accounts in <c>from</c>.</summary>
+    public static ListLayout Collections { get; } = new(
+        ["from", "amount", "key"], ["memo", "to"], "The columns are from, amount, key and, optionally, memo.")
+    {
+        Own = "to",
+    };
+
+    /// <summary>Deposits to the accounts in <c>to</c> or, without that column, in <c>name</c>.</summary>
+    public static ListLayout Deposits { get; } = new(
+        ["to", "amount", "key"], ["memo", "date"],
+        "The columns are to (or name), amount, key and, optionally, memo and date.")
+    {
+        Canonical = static names =>
+        [
+            .. names.Select(name => name switch
+            {
+                "name" when !names.Contains("to") => "to",
+                "value date" or "value_date" or "valuedate" => "date",
+                _ => name,
+            }),
+        ],
+    };
+
+    /// <summary>The first one names each row's account.</summary>
+    internal string[] Required { get; }
+
+    internal string[] Known { get; }
+
+    /// <summary>The columns, as an error message lists them.</summary>
+    internal string Rule { get; }
+
+    /// <summary>The column that may name the account that runs the list; null for none.</summary>
+    internal string? Own { get; private init; }
+
+    /// <summary>Replaces other spellings in a row of lowercase headings.</summary>
+    internal Func<string[], string[]> Canonical { get; init; } = static names => names;
+}

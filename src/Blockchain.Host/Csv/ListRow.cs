@@ -1,0 +1,21 @@
+using Blockchain.Core.Ledger;
+
+namespace Blockchain.Host.Csv;
+
+/// <summary>One row of an <see cref="AmountList"/>.</summary>
+/// <param name="Line">Its line in the file, from 1.</param>
+/// <param name="Entry">Null if the row could not be read.</param>
+/// <param name="Error">Why it must not be booked. Does not apply to an entry that the ledger already has.</param>
+/// <param name="Warning">Why it might not mean what it says.</param>
+public sealed record ListRow(int Line, ListEntry? Entry, string? Error = null, string? Warning = null);
+
+/// <summary>The well-formed cells of a row.</summary>
+/// <param name="Party">Name or number of the account that is paid, collected from or credited.</param>
+public sealed record ListEntry(string Party, Money Amount, string Memo, string Key)
+{
+    /// <summary>The account that runs the list, if the row names one.</summary>
+    public string? Own { get; init; }
+
+    /// <summary>The value date of a deposit, if the row has one.</summary>
+    public DateOnly? Date { get; init; }
+}
