@@ -14,7 +14,7 @@ import json
 import re
 import sys
 from collections import namedtuple
-from datetime import datetime, timezone
+from datetime import date, datetime, timezone
 from itertools import chain
 
 # NIST P-256 (FIPS 186-5, SP 800-186).
@@ -26,13 +26,15 @@ G = (0x6B17D1F2E12C4247F8BCE6E563A440F277037D812DEB33A0F4A13945D898C296,
 
 MAX_AMOUNT = 10**15
 OUTCOMES = [None, "INSUFFICIENT_FUNDS", "UNKNOWN_ACCOUNT", "SELF_TRANSFER", "INVALID_AMOUNT", "ALREADY_PAID",
-            "PAYMENT_KEY_USED", "ACCOUNT_CLOSED", "BATCH_ABORTED", "NOT_REFUNDABLE", "REFUND_EXCEEDED"]
-WITHDRAWAL, REFUND, ATOMIC = b"\x81", b"\x82", b"\x83"
+            "PAYMENT_KEY_USED", "ACCOUNT_CLOSED", "BATCH_ABORTED", "NOT_REFUNDABLE", "REFUND_EXCEEDED",
+            "ALLOWANCE_EXCEEDED", "NOT_GUARDIAN", "NOT_APPROVED", "INVALID_SETTING"]
+WITHDRAWAL, REFUND, ATOMIC, COLLECTION, CORRECTION, ALLOW, GUARDIANS, DISPLAY_NAME, APPROVE_KEY, APPROVE_CORRECTION = (
+    bytes([tag]) for tag in range(129, 139))
 COMMON_MEMBERS = "index kind epoch clock client seq timestamp previousHash hash settled"
 KIND_MEMBERS = {"OPEN": "account name amount publicKey", "VIEW": "members bankKey",
                 "TRANSFER": "txid from to amount status reason memo paymentKey", "KEY": "account publicKey signature",
                 "DEPOSIT": "account amount txid memo paymentKey signature", "LIMIT": "account amount signature",
-                "CLOSE": "account signature"}
+                "CLOSE": "account signature", "IMPORT": "account amount signature"}
 LATER_MEMBERS = {"format": 1, "paymentKey": None, "transfers": None}
 NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]{0,30}[A-Za-z0-9_-])?")
 
@@ -46,7 +48,7 @@ class NewerFormat(Exception):
 
 
 def check_format(number):
-    if number > 3:
+    if number > 4:
         raise NewerFormat(f"the ledger was written by a newer version (format {number})")
     require(number > 0, "its format is unknown")
     return number
@@ -124,9 +126,30 @@ class Reader:
         require(len(text) <= characters, "a text is too long")
         return text
 
-    def terms(self):
+    def terms(self, format_):
         """The bytes of a transfer's terms; empty if it has none."""
-        return self.raw({WITHDRAWAL: 1, REFUND: 17, ATOMIC: 19}.get(self.data[self.at:self.at + 1], 0))
+        start, tag = self.at, self.data[self.at:self.at + 1]
+        if format_ >= 3 and WITHDRAWAL <= tag <= (ATOMIC if format_ == 3 else APPROVE_CORRECTION):
+            self.fields(self.raw(1))
+        return self.data[start:self.at]
+
+    def fields(self, tag):
+        """The fields of the terms with this tag."""
+        if tag in (REFUND, ATOMIC, CORRECTION):
+            return self.raw(16), self.number({REFUND: 0, ATOMIC: 2, CORRECTION: 4}[tag])
+        if tag == ALLOW:
+            return self.number(4), self.number(8)
+        if tag == GUARDIANS:
+            threshold, count = self.number(1), self.number(1)
+            require(count <= 16, "it names too many guardians")
+            return threshold, [self.number(4) for _ in range(count)]
+        if tag == DISPLAY_NAME:
+            return (self.text(70),)
+        if tag == APPROVE_KEY:
+            account, key = self.number(4), self.raw(65)
+            require(key[0] == 4, "it approves something that is not a key")
+            return account, None, key
+        return (self.number(4), self.raw(16), self.number(8)) if tag == APPROVE_CORRECTION else ()
 
 
 class Row(namedtuple("Row", "id sender receiver amount memo key terms outcome")):
@@ -135,8 +158,20 @@ class Row(namedtuple("Row", "id sender receiver amount memo key terms outcome"))
     def original(self):
         return self.terms[1:] if self.terms[:1] == REFUND else None
 
+    def tag(self):
+        return self.terms[:1]
+
+    def fields(self):
+        return Reader(self.terms[1:]).fields(self.tag())
+
+    def signer(self):
+        if self.tag() == CORRECTION:
+            return self.fields()[1]
+        return self.receiver if self.tag() == COLLECTION else self.sender
+
     def content(self):
-        return self.receiver, self.amount, self.memo, self.original()
+        terms = b"" if self.tag() in (WITHDRAWAL, ATOMIC) else self.terms
+        return self.sender, self.receiver, self.amount, self.memo, terms
 
 
 class Ledger:
@@ -151,6 +186,8 @@ class Ledger:
         self.hashes, self.format = [], 0
         self.limits, self.closed, self.refundable, self.batch = {}, set(), {}, []
         self.time = self.issued = self.deposits = self.withdrawals = 0
+        self.allowances, self.guardians, self.remains, self.importable = {}, {}, {}, {}
+        self.approvals = {}  # by account, then by (guardian, deposit or None for a key): the approved value
 
     def add(self, block):
         reader = Reader(block)
@@ -163,12 +200,13 @@ class Ledger:
         require(format_ == self.format or (format_ > self.format and key[1] == 0), "its format is not allowed here")
         self.format = format_
         require(not self.request or key[:2] == self.key[:2], "the request before it is not finished")
-        require(1 <= kind <= (3, 4, 7)[format_ - 1], "its kind is unknown")
-        if kind != 3 or format_ == 3:
+        require(1 <= kind <= (3, 4, 7, 9)[format_ - 1], "its kind is unknown")
+        if kind != 3 or format_ >= 3:
             time = reader.number(8)
             require(format_ < 3 or (time == self.time if self.request else time >= self.time), "its time is wrong")
             self.time = max(self.time, time)
-        (self.open, self.view, self.pay, self.change_key, self.order)[min(kind, 5) - 1](reader, epoch, key)
+        rules = {1: self.open, 2: self.view, 3: self.pay, 4: self.change_key, 9: self.import_account}
+        rules.get(kind, self.order)(reader, epoch, key)
         require(reader.at == len(block), "bytes follow it")
         self.head = hashlib.sha256(self.head + block).digest()
         self.hashes.append(self.head)
@@ -187,6 +225,7 @@ class Ledger:
         require(deposit <= MAX_AMOUNT and self.issued < 2**63, "its deposit is too large")
         self.balances[account], self.keys[account] = deposit, public
         self.names.add(name.lower())
+        self.importable[account], self.approvals[account] = key[:2], {}
         self.all_keys.add(public)
 
     def change_key(self, reader, epoch, key):
@@ -195,9 +234,29 @@ class Ledger:
         require(account in self.keys, "there is no such account")
         require(public[0] == 4 and public not in self.all_keys, "its key is taken or no key")
         signed = b"blockchain/key/1" + self.ledger + account.to_bytes(4, "big") + public
-        require(verifies(self.keys[account], signed, signature), "it was not signed with the key before")
-        self.keys[account] = public
+        if self.format >= 4 and not any(signature):
+            require(self.is_approved(account, None, public), "too few guardians approved its key")
+        else:
+            require(verifies(self.keys[account], signed, signature), "it was not signed with the key before")
+        self.keys[account], self.approvals[account] = public, {}
         self.all_keys.add(public)
+        self.importable.pop(account, None)
+
+    def import_account(self, reader, epoch, key):
+        start, account, debt, limit = reader.at, reader.number(4), reader.number(8), reader.number(8)
+        _, guardians, allowance = (reader.fields(tag) for tag in (DISPLAY_NAME, GUARDIANS, ALLOW))
+        signed = b"blockchain/import/1" + self.ledger + reader.data[start:reader.at]
+        require(key[1] == 0 and epoch == self.epoch, "its maker or epoch is wrong")
+        require(self.importable.pop(account, None) == key[:2] and account not in self.closed, "its account is not new")
+        self.issued += debt + limit
+        require(max(debt, limit) <= MAX_AMOUNT and (debt + limit == 0 or self.issued <= 2**62), "it is too large")
+        require(verifies(self.keys[account], signed, reader.raw(64)), "the account did not sign it")
+        for tag, fields in [(GUARDIANS, guardians)] + [(ALLOW, allowance)] * any(allowance):
+            require(self.decide_setting(account, tag, fields) == 0, "one of its settings is invalid")
+            self.apply_setting(account, tag, fields)
+        self.balances[account] -= debt
+        self.withdrawals += debt
+        self.limits[account] = limit
 
     def view(self, reader, epoch, key):
         bank_key, count = reader.raw(65), reader.number(2)
@@ -212,7 +271,7 @@ class Ledger:
         kind, account, issued = reader.data[1], reader.number(4), 0
         require(key[1] == 0 and epoch == self.epoch, "its maker or epoch is wrong")
         require(account in self.balances and account not in self.closed, "its account is not open")
-        if kind == 5:
+        if kind in (5, 8):
             issued, id_, _, name = reader.number(8), reader.raw(16), reader.text(70), reader.text(64)
             require(0 < issued <= MAX_AMOUNT, "its amount is out of range")
             require(id_ not in self.ids and not (name and (0, name) in self.paid), "its id or key was used before")
@@ -220,6 +279,10 @@ class Ledger:
             self.paid[0, name] = id_
             self.balances[account] += issued
             self.deposits += issued
+            self.remains[account, id_] = issued
+            if kind == 8:
+                day = reader.number(4)
+                date(day // 10_000, day // 100 % 100, day % 100)  # raises ValueError unless it is valid
         elif kind == 6:
             limit = reader.number(8)
             require(limit <= MAX_AMOUNT, "its amount is out of range")
@@ -236,11 +299,12 @@ class Ledger:
         outcome, start = reader.number(1), reader.at
         id_, sender, receiver, amount = reader.raw(16), reader.number(4), reader.number(4), reader.number(8)
         reader.number(8)
-        memo, terms = reader.text(70), reader.terms() if self.format > 2 else b""
+        memo, terms = reader.text(70), reader.terms(self.format)
         name = reader.text(64) if self.format > 1 else ""
         transfer = reader.data[start:reader.at]
         require(epoch == self.epoch and key[1] in self.members, "its maker is no member of its view")
-        require(sender == key[1], "it pays from another's account")
+        row = Row(id_, sender, receiver, amount, memo, name, terms, outcome)
+        require(row.signer() == key[1], "it pays from another's account")
         require(key[2] == len(self.request), "its place in the request is wrong")
         require(id_ not in self.ids, "its id stands in an earlier block")
         if key[2] == 0:
@@ -249,7 +313,6 @@ class Ledger:
             require(0 < self.transfers <= 8190, "its request has too many transfers, or none")
         self.request.append(transfer)
         self.ids.add(id_)
-        row = Row(id_, sender, receiver, amount, memo, name, terms, outcome)
         if self.batch or terms[:1] == ATOMIC:
             self.add_to_batch(row)
         else:
@@ -273,28 +336,95 @@ class Ledger:
                 self.apply(self.batch.pop(0))
 
     def decide(self, row, spent=0):
-        if row.key and (row.sender, row.key) in self.paid:
-            return 5 if self.paid[row.sender, row.key] == row.content() else 6
+        if row.key and (row.signer(), row.key) in self.paid:
+            return 5 if self.paid[row.signer(), row.key] == row.content() else 6
+        if row.tag() >= ALLOW:
+            if row.amount or row.receiver or row.sender in self.closed:
+                return 4 if row.amount else 2 if row.receiver else 7
+            decide = self.decide_approval if row.tag() >= APPROVE_KEY else self.decide_setting
+            return decide(row.sender, row.tag(), row.fields())
         if not 0 < row.amount <= MAX_AMOUNT:
             return 4
         if row.sender == row.receiver:
             return 3
-        if row.receiver not in ([0] if row.terms == WITHDRAWAL else self.balances):
+        payees = [0] if row.tag() in (WITHDRAWAL, CORRECTION) else self.balances
+        if row.sender not in self.balances or row.receiver not in payees:
             return 2
-        if row.sender in self.closed or row.receiver in self.closed:
+        if self.closed & {row.sender, row.receiver, row.signer()}:
             return 7
-        if row.original():
-            left = self.refundable.get((row.original(), row.receiver, row.sender))
-            if left is None or left < row.amount:
-                return 9 if left is None else 10
-        return 1 if self.balances[row.sender] + self.limits.get(row.sender, 0) - spent < row.amount else 0
+        funds = self.balances[row.sender] + self.limits.get(row.sender, 0) - spent
+        return self.decide_terms(row) or (1 if funds < row.amount else 0)
+
+    def decide_terms(self, row):
+        if row.tag() == COLLECTION:
+            return 11 if row.amount > self.allowances.get((row.sender, row.receiver), 0) else 0
+        if row.tag() not in (REFUND, CORRECTION):
+            return 0
+        id_ = row.fields()[0]
+        left = (self.refundable.get((id_, row.receiver, row.sender)) if row.tag() == REFUND
+                else self.remains.get((row.sender, id_)))
+        if left is None or left < row.amount:
+            return 9 if left is None else 10
+        if row.signer() == row.sender:
+            return 0
+        if not self.is_guardian(row.signer(), row.sender):
+            return 12
+        return 0 if self.is_approved(row.sender, id_, left - row.amount) else 13
+
+    def decide_setting(self, owner, tag, fields):
+        named = []
+        if tag == ALLOW:
+            named = [fields[0]]
+            if fields[1] > MAX_AMOUNT:
+                return 14
+        elif tag == GUARDIANS:
+            threshold, named = fields
+            if named != sorted(set(named)) or not min(1, len(named)) <= threshold <= len(named):
+                return 14
+        return 3 if owner in named else 0 if all(each in self.balances for each in named) else 2
+
+    def decide_approval(self, guardian, tag, fields):
+        account, deposit, value = fields
+        if account not in self.balances or account in self.closed:
+            return 7 if account in self.closed else 2
+        if not self.is_guardian(guardian, account):
+            return 12
+        if tag == APPROVE_KEY:
+            return 14 if value in self.all_keys else 0
+        return 9 if (account, deposit) not in self.remains else 0 if value < self.remains[account, deposit] else 10
+
+    def is_guardian(self, guardian, account):
+        return guardian in self.guardians.get(account, (0, []))[1]
+
+    def is_approved(self, account, deposit, value):
+        threshold, guardians = self.guardians.get(account, (0, []))
+        return 0 < threshold <= sum(self.approvals[account].get((each, deposit)) == value for each in guardians)
+
+    def apply_setting(self, owner, tag, fields):
+        if tag == ALLOW:
+            self.allowances[owner, fields[0]] = fields[1]
+        elif tag == GUARDIANS:
+            self.guardians[owner], self.approvals[owner] = fields, {}
+        elif tag != DISPLAY_NAME:
+            account, deposit, value = fields
+            self.approvals[account][owner, deposit] = value
 
     def apply(self, row):
         if row.outcome != 0:
             return
-        self.paid[row.sender, row.key] = row.content()
+        self.paid[row.signer(), row.key] = row.content()
+        if row.tag() >= ALLOW:
+            self.apply_setting(row.sender, row.tag(), row.fields())
+            return
         self.balances[row.sender] -= row.amount
-        if row.terms == WITHDRAWAL:
+        if row.tag() == COLLECTION:
+            self.allowances[row.sender, row.receiver] -= row.amount
+        if row.tag() == CORRECTION:
+            deposit = row.fields()[0]
+            self.remains[row.sender, deposit] -= row.amount
+            self.approvals[row.sender] = {
+                key: value for key, value in self.approvals[row.sender].items() if key[1] != deposit}
+        if row.receiver == 0:
             self.withdrawals += row.amount
             return
         self.balances[row.receiver] += row.amount
@@ -367,8 +497,6 @@ def check_block_members(block):
     require_members(block, " ".join([COMMON_MEMBERS, "transfers", *KIND_MEMBERS.values()]))
     require(all(name in own or value is None for name, value in block.items()), "it has a value of another kind")
     require(block["settled"] is True and block["status"] in (None, "SUCCESS", "ABORT"), "its status was changed")
-    require(block["amount"] is None or re.fullmatch(r"(0|[1-9][0-9]*)\.[0-9]{2}", block["amount"]),
-            "its amount is malformed")
 
 
 def checkpoint_bytes(checkpoint):
@@ -378,6 +506,7 @@ def checkpoint_bytes(checkpoint):
 
 
 def minor(text):
+    require(re.fullmatch(r"(0|[1-9][0-9]*)\.[0-9]{2}", text), "its amount is malformed")
     whole, cents = text.split(".")
     return int(whole) * 100 + int(cents)
 
@@ -398,15 +527,43 @@ def pop_terms(block):
         return REFUND + bytes.fromhex(block.pop("refundOf"))
     if "batch" in block:
         return ATOMIC + bytes.fromhex(block.pop("batch")) + block.pop("batchSize").to_bytes(2, "big")
-    return b""
+    if "collection" in block:
+        require(block.pop("collection") is True, "'collection' is not true")
+        return COLLECTION
+    if "correctionOf" in block:
+        return CORRECTION + bytes.fromhex(block.pop("correctionOf")) + block["client"].to_bytes(4, "big")
+    return encode_setting(block.pop("setting")) if "setting" in block else b""
 
 
-def encode_order(block, kind):
-    body = block["account"].to_bytes(4, "big") + (minor(block["amount"]).to_bytes(8, "big") if kind < 7 else b"")
-    if kind == 5:
+def encode_setting(setting):
+    tag, members = {"ALLOW": (ALLOW, "account amount"), "GUARDIANS": (GUARDIANS, "threshold guardians"),
+                    "DISPLAY_NAME": (DISPLAY_NAME, "text"), "APPROVE_KEY": (APPROVE_KEY, "account publicKey"),
+                    "APPROVE_CORRECTION": (APPROVE_CORRECTION, "account deposit amount")}[setting["type"]]
+    require_members(setting, "type " + members)
+    encoders = {
+        "account": lambda number: number.to_bytes(4, "big"), "amount": lambda text: minor(text).to_bytes(8, "big"),
+        "threshold": lambda number: bytes([number]), "publicKey": bytes.fromhex, "deposit": bytes.fromhex,
+        "guardians": lambda numbers: bytes([len(numbers)]) + b"".join(each.to_bytes(4, "big") for each in numbers),
+        "text": lambda text: len(text.encode()).to_bytes(2, "big") + text.encode()}
+    return tag + b"".join(encoders[name](setting[name]) for name in members.split())
+
+
+def pop_import_terms(block):
+    """Removes the limit and the settings from the JSON of an IMPORT, and returns their bytes."""
+    settings = [encode_setting(setting) for setting in block.pop("settings")]
+    no_allowance = ALLOW + bytes(12)
+    require(no_allowance not in settings, "it lists an allowance for nobody")
+    settings += [no_allowance] * (len(settings) == 2)
+    require([each[:1] for each in settings] == [DISPLAY_NAME, GUARDIANS, ALLOW], "its settings are malformed")
+    return minor(block.pop("creditLimit")).to_bytes(8, "big") + b"".join(each[1:] for each in settings)
+
+
+def encode_order(block, kind, terms):
+    body = block["account"].to_bytes(4, "big") + (minor(block["amount"]).to_bytes(8, "big") if kind != 7 else b"")
+    if kind in (5, 8):
         texts = block["memo"].encode(), (block["paymentKey"] or "").encode()
         body += bytes.fromhex(block["txid"]) + b"".join(len(text).to_bytes(2, "big") + text for text in texts)
-    return body + bytes.fromhex(block["signature"])
+    return body + terms + bytes.fromhex(block["signature"])
 
 
 def encode(block):
@@ -415,16 +572,22 @@ def encode(block):
     require(block.get("format") != 2, "format 2 is never stated")
     format_ = check_format(block.pop("format", 2))
     booked, terms = b"", b""
-    if format_ == 3 and block["kind"] == "TRANSFER":
+    if format_ >= 3 and block["kind"] == "TRANSFER":
         booked, terms = milliseconds(block.pop("booked")).to_bytes(8, "big"), pop_terms(block)
+    elif block["kind"] == "IMPORT":
+        terms = pop_import_terms(block)
+    elif block["kind"] == "DEPOSIT" and "valueDate" in block:
+        require(re.fullmatch(r"[0-9]{4}-[0-9]{2}-[0-9]{2}", block["valueDate"]), "its value date is malformed")
+        terms = int(block.pop("valueDate").replace("-", "")).to_bytes(4, "big")
     check_block_members(block)
     require(format_ > 1 or (block["paymentKey"], block["transfers"]) == (None, None), "it has values of format 2")
     time = milliseconds(block["timestamp"]).to_bytes(8, "big")
-    kind = list(KIND_MEMBERS).index(block["kind"]) + 1
+    kind = 9 if block["kind"] == "IMPORT" else list(KIND_MEMBERS).index(block["kind"]) + 1
+    kind = 8 if kind == 5 and terms else kind
     head = bytes([format_, kind]) + block["epoch"].to_bytes(4, "big") + block["clock"].to_bytes(8, "big")
     head += block["client"].to_bytes(4, "big") + block["seq"].to_bytes(2, "big") + booked
     if kind > 4:
-        return head + time + encode_order(block, kind)
+        return head + time + encode_order(block, kind, terms)
     if kind == 1:
         name = block["name"].encode()
         return head + time + block["account"].to_bytes(4, "big") + len(name).to_bytes(2, "big") + name + minor(
@@ -505,12 +668,16 @@ def verify_receipt(receipt):
     else:
         domain, parts = b"blockchain/request/2", [bytes.fromhex(part) for part in receipt["request"]]
         own = hashlib.sha256(data[29 if "booked" in block else 21:None if block["seq"] else -66]).digest()
-    require(own == parts[block["seq"]] and block["from"] == block["client"], "the payer signed another payment")
+    signer = block["to" if "collection" in block else "client" if "correctionOf" in block else "from"]
+    require(own == parts[block["seq"]] and signer == block["client"], "the payer signed another payment")
     signed = domain + ledger + data[2:18] + len(parts).to_bytes(2, "big") + b"".join(parts)
     require(verifies(bytes.fromhex(receipt["payerKey"]), signed, bytes.fromhex(receipt["signature"])),
             "the payer did not sign it")
-    verb = "withdraws" if "withdrawal" in block else f"{'refunds' if 'refundOf' in block else 'pays'} account {{to}}"
-    return ("account {from} " + verb + " {amount}: {status}, block {index}").format(**block)
+    actions = {"withdrawal": "withdraws {amount}", "refundOf": "refunds account {to} {amount}",
+               "collection": "collects {amount} from account {from}", "setting": "signs the setting {setting[type]}",
+               "correctionOf": "corrects a deposit to account {from} by {amount}"}
+    action = next((text for member, text in actions.items() if member in block), "pays account {to} {amount}")
+    return ("account {client} " + action + ": {status}, block {index}").format(**block)
 
 
 def from_hex(data):

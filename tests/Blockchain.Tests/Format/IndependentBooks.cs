@@ -1,25 +1,31 @@
 namespace Blockchain.Tests.Format;
 
-/// <summary>The rules about money in FORMAT.md (6 and 12 to 17), for <see cref="IndependentLedger"/>. It derives what
+/// <summary>The rules about money in FORMAT.md (6 and 12 to 23), for <see cref="IndependentLedger"/>. It derives what
 /// it needs from the list of paid transfers, where the product keeps indexes.</summary>
 internal sealed class IndependentBooks
 {
     private const long MaxAmount = 1_000_000_000_000_000;
+    private const string KeyChanged = "00";
     private readonly List<Row> _paid = [];
     private readonly HashSet<string> _depositKeys = [];
     private readonly HashSet<int> _closed = [];
     private readonly Dictionary<int, long> _limits = [];
+    private readonly Dictionary<(int Account, string Id), long> _deposits = [];
     private Int128 _issued;
 
     public Dictionary<int, long> Balances { get; } = [];
+
+    /// <summary>Every key that an account has or had, in hexadecimal.</summary>
+    public HashSet<string> Keys { get; } = [];
 
     public bool IsOpen(int account) => Balances.ContainsKey(account) && !_closed.Contains(account);
 
     public bool Open(int account, long deposit) =>
         Balances.TryAdd(account, deposit) && (_issued += deposit) <= long.MaxValue;
 
-    public bool Deposit(int account, long amount, string key)
+    public bool Deposit(int account, long amount, string id, string key)
     {
+        _deposits[(account, id)] = amount;
         Balances[account] += amount;
         return amount is > 0 and <= MaxAmount && (key == "" || _depositKeys.Add(key)) && Issue(amount);
     }
@@ -32,6 +38,23 @@ internal sealed class IndependentBooks
     }
 
     public bool Close(int account) => Balances[account] == 0 && _closed.Add(account);
+
+    public bool Import(int account, long debt, long limit, string guardians, string allowance)
+    {
+        Balances[account] -= debt;
+        _limits[account] = limit;
+        string[] terms = allowance.All(digit => digit == '0') ? ["87" + guardians] : ["87" + guardians, "86" + allowance];
+        return Math.Max(debt, limit) <= MaxAmount && (debt + limit == 0 || Issue(debt + limit))
+            && Apply([.. terms.Select(each => new Row("", account, 0, 0, "", each, "", 0))]);
+    }
+
+    /// <summary>Records a KEY block, and says whether the guardians had approved its key.</summary>
+    public bool ChangeKey(int account, string key)
+    {
+        bool isApproved = IsApproved(account, $"89{account:X8}", key);
+        _paid.Add(new("", account, 0, 0, "", KeyChanged, "", 0));
+        return isApproved;
+    }
 
     /// <summary>Applies a whole request, and says whether its outcomes are right.</summary>
     public bool Apply(List<Row> request)
@@ -74,29 +97,114 @@ internal sealed class IndependentBooks
 
     private long Decide(Row row)
     {
-        if (row.Key != "" && _paid.Find(old => (old.From, old.Key) == (row.From, row.Key)) is { } old)
+        if (row.Key != "" && _paid.Find(old => (old.Signer, old.Key) == (row.Signer, row.Key)) is { } old)
         {
-            return (old.To, old.Amount, old.Memo, old.Original) == (row.To, row.Amount, row.Memo, row.Original) ? 5 : 6;
+            return old.Content == row.Content ? 5 : 6;
+        }
+
+        if (row.Tag >= 134)
+        {
+            return row.Amount != 0 ? 4
+                : row.To != 0 ? 2
+                : _closed.Contains(row.From) ? 7
+                : row.Tag >= 137 ? DecideApproval(row) : DecideSetting(row);
         }
 
         Row? original = row.Original is null ? null : _paid.Find(
             each => (each.Id, each.From, each.To, each.Original) == (row.Original, row.To, row.From, null));
         return row.Amount is 0 or > MaxAmount ? 4
             : row.From == row.To ? 3
-            : (row.Terms == "81" ? row.To != 0 : !Balances.ContainsKey(row.To)) ? 2
-            : _closed.Overlaps([row.From, row.To]) ? 7
+            : !Balances.ContainsKey(row.From) ? 2
+            : (row.Tag is 129 or 133 ? row.To != 0 : !Balances.ContainsKey(row.To)) ? 2
+            : _closed.Overlaps([row.From, row.To, row.Signer]) ? 7
             : row.Original is not null && original is null ? 9
             : original is not null && Refunded(original) + row.Amount > original.Amount ? 10
+            : row.Tag == 132 && row.Amount > Allowance(row.From, row.To) ? 11
+            : row.Tag == 133 && DecideCorrection(row) is not 0 and var refusal ? refusal
             : row.Amount > Balances[row.From] + _limits.GetValueOrDefault(row.From) ? 1
             : 0;
     }
 
+    private long DecideCorrection(Row row) =>
+        Remains(row.From, row.Hex(0, 16)) is not { } remains ? 9
+        : row.Amount > remains ? 10
+        : row.Signer == row.From ? 0
+        : GuardiansOf(row.From)?.Named.Contains(row.Signer) != true ? 12
+        : IsApproved(row.From, $"8A{row.From:X8}{row.Hex(0, 16)}", $"{remains - row.Amount:X16}") ? 0 : 13;
+
+    private long DecideSetting(Row row)
+    {
+        int[] named = row.Named;
+        bool isValid = row.Tag switch
+        {
+            134 => row.Number(4, 8) <= MaxAmount,
+            135 => named.Order().Distinct().SequenceEqual(named) && row.Number(0, 1) <= named.Length
+                && (row.Number(0, 1) > 0 || named.Length == 0),
+            _ => true,
+        };
+        return !isValid ? 14 : named.Contains(row.From) ? 3 : named.All(Balances.ContainsKey) ? 0 : 2;
+    }
+
+    private long DecideApproval(Row row)
+    {
+        int account = (int)row.Number(0, 4);
+        return !Balances.ContainsKey(account) ? 2
+            : _closed.Contains(account) ? 7
+            : GuardiansOf(account)?.Named.Contains(row.From) != true ? 12
+            : row.Tag == 137 ? (Keys.Contains(row.Hex(4, 65)) ? 14 : 0)
+            : Remains(account, row.Hex(4, 16)) is not { } remains ? 9
+            : row.Number(20, 8) < remains ? 0 : 10;
+    }
+
     private long Refunded(Row original) => _paid.Where(each => each.Original == original.Id).Sum(each => each.Amount);
+
+    private long? Remains(int account, string deposit) => _deposits.TryGetValue((account, deposit), out long amount)
+        ? amount - _paid.Where(each => each.Tag == 133 && each.Hex(0, 16) == deposit).Sum(each => each.Amount)
+        : null;
+
+    private long Allowance(int owner, int collector)
+    {
+        int last = _paid.FindLastIndex(each => each.Tag == 134 && (each.From, each.Named[0]) == (owner, collector));
+        return last < 0 ? 0 : _paid[last].Number(4, 8)
+            - _paid.Skip(last).Where(each => (each.Tag, each.From, each.To) == (132, owner, collector))
+                .Sum(each => each.Amount);
+    }
+
+    private Row? GuardiansOf(int account) => _paid.FindLast(each => each.Tag == 135 && each.From == account);
+
+    /// <summary>An approval's terms are its subject (tag, account and any deposit) followed by its value.</summary>
+    private bool IsApproved(int account, string subject, string value)
+    {
+        int voided = _paid.FindLastIndex(each => each.From == account && (each.Tag == 135 || each.Terms == KeyChanged
+            || (each.Tag == 133 && subject == $"8A{account:X8}{each.Hex(0, 16)}")));
+        List<Row> open = _paid[(voided + 1)..].FindAll(each => each.Terms.StartsWith(subject, StringComparison.Ordinal));
+        return GuardiansOf(account) is { Named.Length: > 0 } guardians && guardians.Number(0, 1)
+            <= guardians.Named.Count(guardian => open.FindLast(each => each.From == guardian)?.Terms == subject + value);
+    }
 
     /// <summary>A transfer; its id and terms are in hexadecimal.</summary>
     public sealed record Row(
         string Id, int From, int To, long Amount, string Memo, string Terms, string Key, long Outcome)
     {
-        public string? Original => Terms is ['8', '2', .. var id] ? id : null;
+        public int Tag { get; } = Terms == "" ? 0 : Convert.ToInt32(Terms[..2], 16);
+
+        public string? Original => Tag == 130 ? Hex(0, 16) : null;
+
+        public int Signer => Tag switch { 132 => To, 133 => (int)Number(16, 4), _ => From };
+
+        public (int, int, long, string, string) Content => (From, To, Amount, Memo, Tag is 129 or 131 ? "" : Terms);
+
+        /// <summary>The collector of an allowance, or the guardians.</summary>
+        public int[] Named => Tag switch
+        {
+            134 => [(int)Number(0, 4)],
+            135 => [.. Enumerable.Range(0, (int)Number(1, 1)).Select(i => (int)Number(2 + (4 * i), 4))],
+            _ => [],
+        };
+
+        /// <summary>Bytes of the terms, counted from after the tag.</summary>
+        public string Hex(int offset, int length) => Terms.Substring(2 + (2 * offset), 2 * length);
+
+        public long Number(int offset, int length) => Convert.ToInt64(Hex(offset, length), 16);
     }
 }

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 
@@ -11,7 +12,7 @@ namespace Blockchain.Tests.Format;
 internal sealed class IndependentLedger
 {
     private readonly Dictionary<int, byte[]> _keys = [];
-    private readonly HashSet<string> _allKeys = [];
+    private readonly Dictionary<int, long> _importableAt = [];
     private readonly HashSet<string> _names = [];
     private readonly IndependentBooks _books = new();
     private readonly List<IndependentBooks.Row> _rows = [];
@@ -49,9 +50,9 @@ internal sealed class IndependentLedger
         (long Clock, int Client, int Seq) key = (Number(8), (int)Number(4), (int)Number(2));
         Require(Count == 0 ? kind == 2 : key.CompareTo(_last) > 0, "order");
         Require(_request.Count == 0 || (key.Clock, key.Client) == (_last.Clock, _last.Client), "unfinished request");
-        Require(format == _format || (format == 3 && key.Client == 0), "format");
+        Require(format == _format || (format > _format && format <= 4 && key.Client == 0), "format");
         _format = format;
-        if (kind != 3 || format == 3)
+        if (kind != 3 || format >= 3)
         {
             long time = Number(8);
             Require(format < 3 || (_request.Count > 0 ? time == _time : time >= _time), "time");
@@ -62,6 +63,7 @@ internal sealed class IndependentLedger
         {
             case 1:
                 Open(epoch, key.Client);
+                _importableAt[Balances.Count] = key.Clock;
                 break;
             case 2:
                 View(epoch, key.Client);
@@ -72,8 +74,12 @@ internal sealed class IndependentLedger
             case 4:
                 ChangeKey(epoch, key.Client);
                 break;
-            case 5 or 6 or 7 when format == 3:
+            case 5 or 6 or 7 when format >= 3:
+            case 8 when format >= 4:
                 Order(kind, epoch, key.Client);
+                break;
+            case 9 when format >= 4:
+                Import(epoch, key);
                 break;
             default:
                 throw new InvalidDataException("kind");
@@ -131,9 +137,58 @@ internal sealed class IndependentLedger
             .. Encoding.ASCII.GetBytes("blockchain/key/1"), .. Convert.FromHexString(_ledgerId), .. Bytes(4, account),
             .. key,
         ];
-        Require(client == 0 && epoch == _epoch && key[0] == 4 && _allKeys.Add(Convert.ToHexString(key)), "key");
-        Require(_keys.ContainsKey(account) && Verifies(_keys[account], signed, Take(64)), "key signature");
+        Require(client == 0 && epoch == _epoch && key[0] == 4 && _books.Keys.Add(Convert.ToHexString(key)), "key");
+        byte[] signature = Take(64);
+        bool isRecovery = _format >= 4 && signature.All(each => each == 0);
+        bool isApproved = _books.ChangeKey(account, Convert.ToHexString(key));
+        Require(!isRecovery || isApproved, "approvals");
+        Require(_keys.ContainsKey(account) && (isRecovery || Verifies(_keys[account], signed, signature)),
+            "key signature");
         _keys[account] = key;
+        _importableAt.Remove(account);
+    }
+
+    private void Import(long epoch, (long Clock, int Client, int Seq) key)
+    {
+        int start = _at;
+        (int account, long debt, long limit) = ((int)Number(4), Number(8), Number(8));
+        Fields(136);
+        (string guardians, string allowance) = (Fields(135), Fields(134));
+        byte[] signed = [.. "blockchain/import/1"u8, .. Convert.FromHexString(_ledgerId), .. _block[start.._at]];
+        Require(key.Client == 0 && epoch == _epoch && _books.IsOpen(account), "import");
+        Require(_importableAt.Remove(account, out long opened) && opened == key.Clock, "imported account");
+        Require(Verifies(_keys[account], signed, Take(64)), "import signature");
+        Require(_books.Import(account, debt, limit, guardians, allowance), "imported terms");
+    }
+
+    /// <summary>Reads the fields of the terms with this tag, and returns them in hexadecimal.</summary>
+    private string Fields(long tag)
+    {
+        int start = _at;
+        int[] widths = tag switch
+        {
+            130 => [16],
+            131 => [16, 2],
+            133 => [16, 4],
+            134 => [4, 8],
+            135 => [1, 1, .. Enumerable.Repeat(4, _block.ElementAtOrDefault(_at + 1))],
+            137 => [4, 65],
+            138 => [4, 16, 8],
+            _ => [],
+        };
+        Require(widths.Length <= 2 + 16, "number of guardians");
+        foreach (int width in widths)
+        {
+            long value = width <= 8 ? Number(width) : Take(width)[0];
+            Require(width != 65 || value == 4, "key");
+        }
+
+        if (tag == 136)
+        {
+            Text(70);
+        }
+
+        return Convert.ToHexString(_block[start.._at]);
     }
 
     private void Open(long epoch, int client)
@@ -144,7 +199,7 @@ internal sealed class IndependentLedger
         byte[] key = Take(65);
         Require(client == 0 && epoch == _epoch && account == Balances.Count + 1, "open");
         Require(_names.Add(name.ToUpperInvariant()) && deposit <= 1_000_000_000_000_000 && key[0] == 4, "open");
-        Require(_allKeys.Add(Convert.ToHexString(key)), "open");
+        Require(_books.Keys.Add(Convert.ToHexString(key)), "open");
         Require(_books.Open((int)account, deposit), "open");
         _keys.Add((int)account, key);
     }
@@ -170,11 +225,14 @@ internal sealed class IndependentLedger
         long amount = Number(8);
         Number(8);
         string memo = Text(70);
-        int tag = _format == 3 ? _block.ElementAtOrDefault(_at) : 0;
-        string terms = Convert.ToHexString(Take(tag switch { 129 => 1, 130 => 17, 131 => 19, _ => 0 }));
+        int tag = _block.ElementAtOrDefault(_at);
+        bool hasTerms = tag >= 129 && tag <= _format switch { 3 => 131, 4 => 138, _ => 0 };
+        string terms = hasTerms ? $"{Number(1):X2}{Fields(tag)}" : "";
         string name = Text(64);
         byte[] transfer = _block[start.._at];
-        Require(epoch == _epoch && _members.Contains(key.Client) && from == key.Client && _ids.Add(id), "transfer");
+        IndependentBooks.Row row = new(id, from, to, amount, memo, terms, name, outcome);
+        Require(epoch == _epoch && _members.Contains(key.Client) && _ids.Add(id), "transfer");
+        Require(row.Signer == key.Client, "signer");
         Require(key.Seq == _request.Count, "place");
         if (key.Seq == 0)
         {
@@ -184,19 +242,22 @@ internal sealed class IndependentLedger
 
         _request.Add(transfer);
         Require(_request.Count <= _transfers && _transfers <= 8_190, "number of transfers");
-        _rows.Add(new(id, from, to, amount, memo, terms, name, outcome));
+        _rows.Add(row);
     }
 
     private void Order(long kind, long epoch, int client)
     {
         int account = (int)Number(4);
         Require(client == 0 && epoch == _epoch && _books.IsOpen(account), "order");
-        if (kind == 5)
+        if (kind is 5 or 8)
         {
             long amount = Number(8);
-            Require(_ids.Add(Convert.ToHexString(Take(16))), "deposit id");
+            string id = Convert.ToHexString(Take(16));
+            Require(_ids.Add(id), "deposit id");
             Text(70);
-            Require(_books.Deposit(account, amount, Text(64)), "deposit");
+            Require(_books.Deposit(account, amount, id, Text(64)), "deposit");
+            Require(kind == 5 || DateOnly.TryParseExact(
+                $"{Number(4):D8}", "yyyyMMdd", CultureInfo.InvariantCulture, DateTimeStyles.None, out _), "value date");
         }
         else
         {
