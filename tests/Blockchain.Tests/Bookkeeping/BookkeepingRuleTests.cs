@@ -166,7 +166,8 @@ public sealed class BookkeepingRuleTests
 
         independent.Balances.Values.Should().Equal(_books.State.Accounts.Select(account => account.Balance.Minor));
         _books.Blocks.OfType<Block.Payment>().Select(block => block.Outcome).Distinct()
-            .Order().Should().Equal(Enum.GetValues<Outcome>().Except([AccountClosed]));
+            .Order().Should()
+            .Equal(Enum.GetValues<Outcome>().Where(it => it is <= RefundExceeded and not AccountClosed));
 
         long Amount() => 2_00 * random.Next(5);
 

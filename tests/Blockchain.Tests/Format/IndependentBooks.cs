@@ -43,7 +43,7 @@ internal sealed class IndependentBooks
     {
         Balances[account] -= debt;
         _limits[account] = limit;
-        string[] terms = allowance.All(digit => digit == '0') ? ["87" + guardians] : ["87" + guardians, "86" + allowance];
+        string[] terms = allowance.Trim('0') == "" ? ["87" + guardians] : ["87" + guardians, "86" + allowance];
         return Math.Max(debt, limit) <= MaxAmount && (debt + limit == 0 || Issue(debt + limit))
             && Apply([.. terms.Select(each => new Row("", account, 0, 0, "", each, "", 0))]);
     }
@@ -177,9 +177,9 @@ internal sealed class IndependentBooks
     {
         int voided = _paid.FindLastIndex(each => each.From == account && (each.Tag == 135 || each.Terms == KeyChanged
             || (each.Tag == 133 && subject == $"8A{account:X8}{each.Hex(0, 16)}")));
-        List<Row> open = _paid[(voided + 1)..].FindAll(each => each.Terms.StartsWith(subject, StringComparison.Ordinal));
+        List<Row> open = _paid[(voided + 1)..].FindAll(row => row.Terms.StartsWith(subject, StringComparison.Ordinal));
         return GuardiansOf(account) is { Named.Length: > 0 } guardians && guardians.Number(0, 1)
-            <= guardians.Named.Count(guardian => open.FindLast(each => each.From == guardian)?.Terms == subject + value);
+            <= guardians.Named.Count(guardian => open.FindLast(row => row.From == guardian)?.Terms == subject + value);
     }
 
     /// <summary>A transfer; its id and terms are in hexadecimal.</summary>

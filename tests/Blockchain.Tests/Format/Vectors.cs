@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
 
 namespace Blockchain.Tests.Format;
 
@@ -21,12 +22,15 @@ internal sealed partial class Vectors
     public Vectors(IReadOnlyDictionary<string, Dictionary<string, string>> document)
     {
         _document = document;
-        AddKeys();
+        AddKeys(_bank, _alice, _bob, _carol);
         AddLedger();
         AddMessages();
         AddProofs();
         AddFiles();
         AddFormat3();
+        AddKeys(Format4Vectors.Dave, Format4Vectors.Erin);
+        Format4 = new Format4Vectors([.. Ledger, .. Format3], All, SignatureOf).Blocks;
+        Add("SUSPENDED", new FromBank.Suspended([3]));
     }
 
     /// <summary>Fields of each vector, by its name.</summary>
@@ -34,15 +38,18 @@ internal sealed partial class Vectors
 
     public IReadOnlyList<Block> Ledger { get; private set; } = [];
 
+    /// <summary>The blocks that follow <see cref="Format3"/>.</summary>
+    public IReadOnlyList<Block> Format4 { get; }
+
     private SignedRequest Request { get; set; } = null!;
 
     public Checkpoint Checkpoint { get; private set; } = null!;
 
     private Hash LedgerId => Ledger[0].HashAfter(Hash.Empty);
 
-    private void AddKeys()
+    private void AddKeys(params TestKey[] keys)
     {
-        foreach (TestKey key in (TestKey[])[_bank, _alice, _bob, _carol])
+        foreach (TestKey key in keys)
         {
             All.Add($"key {key.Name}", new()
             {
@@ -160,7 +167,7 @@ internal sealed partial class Vectors
 
     private static BlockKey KeyAt(long clock, int client, int seq = 0) => new(new Token(clock, client), seq);
 
-    private static TransferId IdOf(long unixMs, ushort number) =>
+    internal static TransferId IdOf(long unixMs, ushort number) =>
         new(((UInt128)unixMs << 80) | ((UInt128)7 << 76) | ((UInt128)2 << 62) | number);
 
     private static string Hex(ReadOnlySpan<byte> bytes) => Convert.ToHexStringLower(bytes);

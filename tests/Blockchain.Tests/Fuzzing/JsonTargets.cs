@@ -18,7 +18,7 @@ internal static class JsonTargets
 
     public static IReadOnlyList<FuzzTarget> All { get; } =
     [
-        new("block-json", 3_000, [.. Samples.Blocks.Concat(Samples.Vectors.Format3).Select(Json)], bytes => Takes(
+        new("block-json", 3_000, [.. Samples.AllFormats.Select(Json)], bytes => Takes(
             bytes, WireJson.Default.BlockDto, BlockJson.ToBlock, AgreesWithItsBytes)),
         new(
             "join-body", 2_000,

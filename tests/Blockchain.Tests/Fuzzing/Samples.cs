@@ -29,6 +29,8 @@ internal static class Samples
         }
     }
 
+    public static IEnumerable<Block> AllFormats => [.. Blocks, .. Vectors.Format3, .. Vectors.Format4];
+
     public static byte[] Of(string vector, string field) => Convert.FromHexString(Vectors.All[vector][field]);
 
     public static byte[][] Messages(int firstKind, int lastKind) =>

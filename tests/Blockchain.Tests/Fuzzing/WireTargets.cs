@@ -17,7 +17,7 @@ internal static class WireTargets
     public static IReadOnlyList<FuzzTarget> All { get; } =
     [
         new("block", 4_000,
-            [.. Samples.Blocks.Concat(Samples.Vectors.Format3).Select(block => block.Canonical.ToArray())], TakesBlock),
+            [.. Samples.AllFormats.Select(block => block.Canonical.ToArray())], TakesBlock),
         new("frame", 4_000, Samples.Messages(1, 15), bytes => Recodes(
             bytes, static bytes => MessageCodec.Encode(MessageCodec.DecodeFrame(bytes)))),
         new("to-bank", 4_000, Samples.Messages(16, 31), bytes => Recodes(

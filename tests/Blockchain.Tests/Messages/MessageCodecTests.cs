@@ -14,7 +14,7 @@ public sealed class MessageCodecTests
         "request", "reply", "release", "release without rows", "head", "ack", "hello", "hello with checkpoint",
         "heartbeat", "apply", "relay", "leave", "view", "receipt", "refused", "durable", "signed",
         "relayed", "blocks", "lock state", "get blocks", "get lock state", "wall clock", "follow",
-        "waiting heartbeat", "contact",
+        "waiting heartbeat", "contact", "suspended",
     ];
 
     public static TheoryData<string> Kinds => new(AllKinds);
@@ -144,6 +144,7 @@ public sealed class MessageCodecTests
         "wall clock" => MessageCodec.Encode(new ToBank.WallClock(random.NextInt64())),
         "follow" => MessageCodec.Encode(new ToBank.Follow(random.Next(2) == 0)),
         "waiting heartbeat" => MessageCodec.Encode(new ToBank.Heartbeat(random.Next(), 7) { AwaitsTurn = true }),
+        "suspended" => MessageCodec.Encode(new FromBank.Suspended([.. Enumerable.Range(1, random.Next(9))])),
         "contact" => MessageCodec.Encode(new FromBank.Contact(new MemberInfo(random.Next(), Text(random)))),
         "leave" => MessageCodec.Encode(new ToBank.Leave()),
         "view" => MessageCodec.Encode(new FromBank.NewView(new ViewInfo(

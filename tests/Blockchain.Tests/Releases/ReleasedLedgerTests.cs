@@ -1,8 +1,12 @@
 using System.Text.Json.Nodes;
+using Blockchain.Bank.Admin;
 using Blockchain.Bank.Postgres;
+using Blockchain.Bank.Store;
 using Blockchain.Cli;
 using Blockchain.Cli.Ledgers;
+using Blockchain.Cli.Operations;
 using Blockchain.Client;
+using Blockchain.Client.Service;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
@@ -28,7 +32,10 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
         await using SmallNetwork network = new();
         release.Unpack(archive, network.DataDirectory);
 
-        await ContinueAsync(network, release.Expected(archive));
+        await MoveToFormat4Async(network, await ContinueAsync(network, release.Expected(archive)));
+
+        using SqliteLedgerStore store = SqliteLedgerStore.Open(new(Path.Combine(network.DataDirectory, "bank")));
+        store.Query("SELECT value FROM meta WHERE name = 'format'").Should().Be(4, "0.4.0 must refuse it");
     }));
 
     [PostgresFact]
@@ -41,10 +48,13 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
             release.Unpack(archive, network.DataDirectory);
             (await CommandLine.RunAsync(["copy", Path.Combine(network.DataDirectory, "bank"), store])).Should().Be(0);
 
-            await ContinueAsync(network, release.Expected(archive));
+            ClientHost[] clients = await ContinueAsync(network, release.Expected(archive));
 
-            postgres.Query($"SELECT format FROM {PostgresAddress.Parse(store).Schema}.writer")
+            string query = $"SELECT format FROM {PostgresAddress.Parse(store).Schema}.writer";
+            postgres.Query(query)
                 .Should().Be(release.Version == "0.3.1" ? 1 : 2, "0.3.1 must refuse exactly what it cannot read");
+            await MoveToFormat4Async(network, clients);
+            postgres.Query(query).Should().Be(3, "0.4.0 must refuse it");
         }
     }
 
@@ -72,7 +82,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
             await source.CreateCommand(File.ReadAllText(release.PathOf("postgres.sql"))).ExecuteNonQueryAsync();
             release.Unpack("clean.tar.gz", network.DataDirectory);
 
-            await ContinueAsync(network, release.Expected("postgres.sql"));
+            await MoveToFormat4Async(network, await ContinueAsync(network, release.Expected("postgres.sql")));
         }
     }
 
@@ -140,10 +150,48 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
     internal static LedgerSource Source(string text) =>
         LedgerSources.FindOne(text, new DataFolders(AppContext.BaseDirectory));
 
-    private static async Task ContinueAsync(SmallNetwork network, JsonNode expected)
+    /// <summary>The bank's store, and then the folders of the clients.</summary>
+    private static string[] SourcesOf(SmallNetwork network) =>
+    [
+        network.Store ?? Path.Combine(network.DataDirectory, "bank"),
+        .. Names.Select(name => Path.Combine(network.DataDirectory, "clients", name)),
+    ];
+
+    private static async Task MoveToFormat4Async(SmallNetwork network, ClientHost[] clients)
     {
-        string store = network.Store ?? Path.Combine(network.DataDirectory, "bank");
-        string[] all = [store, .. Names.Select(name => Path.Combine(network.DataDirectory, "clients", name))];
+        await network.StartBankAsync();
+        await RunningBank.CallAsync(
+            new LedgerFolder(Path.Combine(network.DataDirectory, "bank")),
+            (bank, _) => AdminCommands.All.Single(command => command.Name == "upgrade")
+                .Parse((string[])["--format", "4", "--yes"])(bank, default),
+            string.Empty);
+        await SubmitAsync(clients[1], new(0, Money.Zero, "", "") { Terms = new Setting.Allow(1, new Money(1)) });
+        await SubmitAsync(clients[0], new(1, new(1), "dues", "") { From = 2, Terms = new TransferTerms.Collection() });
+
+        await network.StopBankAsync();
+        string[] all = SourcesOf(network);
+        await ShouldVerifyAsync(all);
+        string file = Path.Combine(network.DataDirectory, "export.jsonl");
+        await using (FileStream export = File.Create(file))
+        {
+            await Source(all[0]).ExportAsync(export, default);
+        }
+
+        ShouldPassPython(file);
+
+        static async Task SubmitAsync(ClientHost client, PaymentOrder order)
+        {
+            await SmallNetwork.UntilAsync(client, process => process.Ledger.Format == Block.MandateFormat);
+            SubmitResult result = await client.Service.SubmitAsync(order);
+            result.Fault.Should().BeNull();
+            (await result.Settled.WaitAsync(SmallNetwork.Patience)).Block.Outcome.Should().Be(Outcome.Success);
+        }
+    }
+
+    private static async Task<ClientHost[]> ContinueAsync(SmallNetwork network, JsonNode expected)
+    {
+        string[] all = SourcesOf(network);
+        string store = all[0];
         LedgerState before = await ShouldMatchAsync(store, expected);
         await ShouldVerifyAsync(all);
 
@@ -172,6 +220,8 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
                 await Source(store).ReadAsync(LedgerExport.Refuse, default).ElementAtAsync((int)index));
             ((Block.Payment)block).Transfer.Memo.Should().Be($"{pending["memo"]}");
         }
+
+        return clients;
     }
 
     private static async Task<LedgerState> ShouldMatchAsync(string source, JsonNode expected)
