@@ -17,8 +17,8 @@ internal static class HelpPages
           demo, ui                    Watch the protocol in a terminal or a browser
           lab, soak                   Check your own node; simulate faults
         Audit:
-          verify, diff                Verify ledgers; compare two copies
-          statement, receipt, export  Write out an account, a transfer or a ledger
+          verify, diff, export        Verify, compare or write out ledgers
+          statement, report, receipt  Show one account, all accounts or one transfer
         Operate:
           admin                       Control a running bank and its accounts
           invite, token               Print the invitation or an HTTP bearer token

@@ -106,12 +106,12 @@ internal sealed class BankAdmin(BankService service) : IBankOperator
         _books.UpgradeAsync(format, confirm, cancellationToken);
 
     /// <inheritdoc/>
-    public Task<FinalizedDto> FinalizeAsync(string date, CancellationToken cancellationToken) =>
-        _time.FinalizeAsync(date, cancellationToken);
+    public Task<FinalizedDto> FinalizeAsync(string date, string? tz, CancellationToken cancellationToken) =>
+        _time.FinalizeAsync(date, tz, cancellationToken);
 
     /// <inheritdoc/>
-    public Task<ConfirmedTimeDto> ConfirmDateAsync(string date, CancellationToken cancellationToken) =>
-        _time.ConfirmAsync(date, cancellationToken);
+    public Task<ConfirmedTimeDto> ConfirmDateAsync(string date, string? tz, CancellationToken cancellationToken) =>
+        _time.ConfirmAsync(date, tz, cancellationToken);
 
     private static Account Find(BankProcess bank, string account)
     {

@@ -10,44 +10,53 @@ internal static class ClockCommands
 {
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
-        new("finalize", "DATE", "2026-05", "Makes statements final up to a past day or month.", Finalize),
-        new("confirm-date", "DATE", "2026-05-17", "Confirms a clock that the bank doubts. DATE is today.", Confirm),
+        new("finalize", "DATE [--tz ZONE]", "2026-05", "Makes statements final up to a past day, month or year.",
+            Finalize),
+        new("confirm-date", "DATE [--tz ZONE]", "2026-05-17", "Confirms a clock that the bank doubts. DATE is today.",
+            Confirm),
     ];
 
     private static AdminAction? Finalize(CommandWords line)
     {
-        if (line.Words is not [var text])
+        if (Parse("finalize", line) is not var (period, zone))
         {
             return null;
         }
 
-        DateOnly day = Parse(text).To!.Value;
         return async (bank, cancel) =>
         {
-            FinalizedDto result = await bank.FinalizeAsync($"{day:O}", cancel);
-            return new(result, $"statements up to {result.Through} are {(result.Changed ? "now" : "already")} final");
+            FinalizedDto result = await bank.FinalizeAsync($"{period.To:O}", zone, cancel);
+            string through = result.Through + period.Zone.Id?.Insert(0, " in ");
+            return new(result, $"statements up to {through} are {(result.Changed ? "now" : "already")} final");
         };
     }
 
     private static AdminAction? Confirm(CommandWords line)
     {
-        if (line.Words is not [var text] || (Parse(text) is var day && day.From != day.To))
+        if (Parse("confirm-date", line) is not var (day, zone) || day.From != day.To)
         {
             return null;
         }
 
         return async (bank, cancel) =>
         {
-            ConfirmedTimeDto result = await bank.ConfirmDateAsync($"{day.To:O}", cancel);
+            ConfirmedTimeDto result = await bank.ConfirmDateAsync($"{day.To:O}", zone, cancel);
             return new(result, $"the bank's clock is confirmed: {result.Time}");
         };
     }
 
-    private static Period Parse(string text)
+    private static (Period Period, string? Zone)? Parse(string command, CommandWords line)
     {
+        Arguments arguments = new(command, line, ["--tz"], []);
+        if (arguments.Fault is { } fault)
+        {
+            throw new CliException(ExitCode.Usage, fault.Message);
+        }
+
         try
         {
-            return Period.Parse(text, text);
+            string? zone = arguments["--tz"];
+            return arguments.Values is [var date] ? (Period.Parse(date.Text, date.Text, zone), zone) : null;
         }
         catch (FormatException error)
         {

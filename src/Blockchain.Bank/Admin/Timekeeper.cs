@@ -10,7 +10,7 @@ namespace Blockchain.Bank.Admin;
 /// <summary>Carries out the operator's commands about the bank's time.</summary>
 internal sealed class Timekeeper(BankService service)
 {
-    // The operator may give a local date, and time zones reach 14 hours from UTC.
+    // A date without a zone may be local, and time zones reach 14 hours from UTC.
     private const long TimeZoneMs = 14 * 3_600_000;
 
     private readonly OrderRunner _orders = new(service);
@@ -18,9 +18,9 @@ internal sealed class Timekeeper(BankService service)
     private long WallMs => service.Time.GetUtcNow().ToUnixTimeMilliseconds();
 
     /// <summary>Records the bank's time in the chain, unless it already has one after this day.</summary>
-    public Task<FinalizedDto> FinalizeAsync(string date, CancellationToken cancel)
+    public Task<FinalizedDto> FinalizeAsync(string date, string? zone, CancellationToken cancel)
     {
-        Period period = Parse(date);
+        Period period = Parse(date, zone);
         bool wasOpen = false;
         return _orders.RunAsync(
             bank =>
@@ -35,22 +35,22 @@ internal sealed class Timekeeper(BankService service)
                     }
                 }
 
-                service.Log.AdminCommand("finalize", $"{period.To:O}");
+                service.Log.AdminCommand("finalize", $"{period.To:O}{period.Zone.Id?.Insert(0, " ")}");
                 return new FinalizedDto($"{period.To:O}", wasOpen);
             },
             cancel);
     }
 
     /// <summary>Trusts the bank's clock if it shows this day.</summary>
-    public Task<ConfirmedTimeDto> ConfirmAsync(string date, CancellationToken cancel)
+    public Task<ConfirmedTimeDto> ConfirmAsync(string date, string? zone, CancellationToken cancel)
     {
-        Period day = Parse(date);
-        long nowMs = WallMs;
-        if (day.From != day.To || nowMs < day.FromMs - TimeZoneMs || nowMs >= day.UntilMs + TimeZoneMs)
+        Period day = Parse(date, zone);
+        (long nowMs, long slackMs) = (WallMs, zone is null ? TimeZoneMs : 0);
+        if (day.From != day.To || nowMs < day.FromMs - slackMs || nowMs >= day.UntilMs + slackMs)
         {
             throw OrderRunner.Conflict(
                 "wrong-date",
-                $"the bank's clock shows {Period.TimeOf(nowMs):yyyy-MM-dd HH:mm} UTC, not {date}. If the clock is "
+                $"the bank's clock shows {day.Zone.Format(nowMs)}, not {date}. If the clock is "
                     + "wrong, correct it; the bank needs no restart.");
         }
 
@@ -59,11 +59,11 @@ internal sealed class Timekeeper(BankService service)
         return service.ChangeAsync(_ => ((BankInput)new BankInput.ConfirmClock(nowMs), result), cancel);
     }
 
-    private static Period Parse(string date)
+    private static Period Parse(string date, string? zone)
     {
         try
         {
-            return Period.Parse(date, date);
+            return Period.Parse(date, date, zone);
         }
         catch (FormatException error)
         {
@@ -76,7 +76,8 @@ internal sealed class Timekeeper(BankService service)
     {
         if (WallMs < period.UntilMs)
         {
-            throw OrderRunner.Conflict("not-ended", $"{period.To:O} has not ended in UTC, so it cannot be final.");
+            throw OrderRunner.Conflict(
+                "not-ended", $"{period.To:O} has not ended in {period.Zone}, so it cannot be final.");
         }
 
         if (bank.BookingMs < period.UntilMs || bank.Ledger.Bookings.LatestMs > WallMs + BookingIndex.ClockToleranceMs)

@@ -1,4 +1,4 @@
-using System.Globalization;
+using Blockchain.Host.Statements;
 
 namespace Blockchain.Cli.Ledgers;
 
@@ -7,6 +7,9 @@ namespace Blockchain.Cli.Ledgers;
 /// <param name="Backup">When it was backed up; null if it is not a backup.</param>
 internal readonly record struct Recency(DateTimeOffset? LastBlock, DateTimeOffset? Backup)
 {
+    /// <summary>The time zone of <see cref="Describe"/>.</summary>
+    public Zone Zone { get; init; }
+
     /// <summary>For a source that has been read.</summary>
     /// <param name="lastBlockMs">The Unix time of its last block, which a faulty payer may have chosen.</param>
     public static Recency Of(LedgerSource source, long? lastBlockMs) => new(
@@ -20,7 +23,7 @@ internal readonly record struct Recency(DateTimeOffset? LastBlock, DateTimeOffse
     public IEnumerable<string> Describe(DateTimeOffset now) =>
         new[] { Line("last block dated", LastBlock, now), Line("backup taken", Backup, now) }.OfType<string>();
 
-    private static string? Line(string label, DateTimeOffset? time, DateTimeOffset now)
+    private string? Line(string label, DateTimeOffset? time, DateTimeOffset now)
     {
         if (time is not { } at)
         {
@@ -33,6 +36,6 @@ internal readonly record struct Recency(DateTimeOffset? LastBlock, DateTimeOffse
             0 => string.Empty,
             var days => $" ({VerificationText.Plural(days, "day")} ago)",
         };
-        return string.Create(CultureInfo.InvariantCulture, $"{label} {at.UtcDateTime:yyyy-MM-dd HH:mm} UTC{age}");
+        return $"{label} {Zone.Format(at.ToUnixTimeMilliseconds())}{age}";
     }
 }

@@ -18,6 +18,7 @@ public static class All
         TokenVerb.Create(),
         ClientVerb.Create(),
         StatementVerb.Create(),
+        ReportVerb.Create(),
         ExportVerb.Create(),
         ReceiptVerb.Create(),
         VerifyVerb.Create(),

@@ -3,6 +3,7 @@ using Blockchain.Cli.Ledgers;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
+using Blockchain.Host.Statements;
 
 namespace Blockchain.Cli.Verbs;
 
@@ -22,25 +23,27 @@ public static class ExportVerb
         };
         Setting<string> data = CommonSettings.Data();
         Setting<string?> output = OutputFile.Setting();
+        ZoneSetting tz = new();
         return Verb.Create(
             "export",
             "Exports a ledger's settled blocks and the bank's signature, or a node's chain, as JSON Lines. 'verify' "
                 + "checks the result.",
             "blockchain export http://127.0.0.1:8000 --output ledger.jsonl\nblockchain export alice\n"
                 + "blockchain export http://127.0.0.1:8100 > chain.jsonl",
-            [source, output.Option, data.Option],
+            [source, output.Option, tz.Option, data.Option],
             context =>
             {
                 string? folder = context.Settings.Read(data);
                 string? path = context.Settings.Read(output);
+                Zone zone = tz.Read(context.Settings);
                 context.Settings.ThrowIfFaulty();
                 return RunAsync(
-                    context.Parsed.GetRequiredValue(source), DataFolders.Find(folder), path, context.Stopping);
+                    context.Parsed.GetRequiredValue(source), DataFolders.Find(folder), path, zone, context.Stopping);
             });
     }
 
     private static async Task<int> RunAsync(
-        string text, DataFolders folders, string? path, CancellationToken cancellation)
+        string text, DataFolders folders, string? path, Zone zone, CancellationToken cancellation)
     {
         LedgerSource source = await LedgerSources.FindOne(text, folders).ResolveAsync(cancellation);
         if (path is not null)
@@ -53,7 +56,8 @@ public static class ExportVerb
             await source.ExportAsync(output, cancellation);
         }
 
-        foreach (string line in Recency.Of(source, source.LastExportedMs).Describe(TimeProvider.System.GetUtcNow()))
+        Recency recency = Recency.Of(source, source.LastExportedMs) with { Zone = zone };
+        foreach (string line in recency.Describe(TimeProvider.System.GetUtcNow()))
         {
             await Console.Error.WriteLineAsync(line);
         }

@@ -1,8 +1,8 @@
 using System.CommandLine;
-using System.Text;
 using Blockchain.Cli.Ledgers;
+using Blockchain.Client.Application;
 using Blockchain.Commands;
-using Blockchain.Commands.Settings;
+using Blockchain.Core.Ledger;
 using Blockchain.Host;
 using Blockchain.Host.Statements;
 
@@ -17,70 +17,24 @@ internal sealed class StatementVerb
         """;
 
     private readonly Argument<string> _name = new("NAME") { Description = "The account's name or number." };
-
-    private readonly Argument<string> _source = new("SOURCE")
-    {
-        Description = "An export, a client's name or folder, a stopped bank, an address, or a PostgreSQL store.",
-    };
-
-    private readonly Setting<string> _from = new(
-        "--from", "First day (YYYY-MM-DD) or month (YYYY-MM), in UTC.", "DATE", null, text => text);
-
-    private readonly Setting<string> _to = new("--to", "Last day or month, inclusive.", "DATE", null, text => text);
-    private readonly Setting<string> _format = new("--format", "text, csv, json or hledger.", "FORMAT", "text", t => t);
-
-    private readonly Option<bool> _bom = new("--bom")
-    {
-        Description = "Start a CSV statement with a byte order mark, so that Excel reads it as UTF-8.",
-    };
-
-    private readonly Setting<string?> _output = OutputFile.Setting();
-    private readonly Setting<string> _data = CommonSettings.Data();
+    private readonly StatementSettings _settings = new();
 
     public static Command Create() => new StatementVerb().Build();
 
     private Command Build() => Verb.Create(
-        "statement", "Verifies a ledger and prints an account's statement.", Examples,
-        [_name, _source, _from.Option, _to.Option, _format.Option, _bom, _output.Option, _data.Option], RunAsync);
+        "statement", "Verifies a ledger and prints an account's statement.", Examples, [_name, .. _settings.Symbols],
+        RunAsync);
 
     private async Task<int> RunAsync(VerbContext context)
     {
-        (Period period, StatementFormat format) = ReadRequest(context.Settings);
-        (string? path, string? data) = (context.Settings.Read(_output), context.Settings.Read(_data));
-        bool withBom = context.Settings.Read(_bom);
-        if (withBom && format != StatementFormat.Parse("csv"))
-        {
-            context.Settings.Fault("--bom requires --format csv.");
-        }
-
-        context.Settings.ThrowIfFaulty();
-        LedgerSource source = await LedgerSources
-            .FindOne(context.Parsed.GetRequiredValue(_source), DataFolders.Find(data)).ResolveAsync(context.Stopping);
-        StatementBuilder statement = await VerifiedStatement.ReadAsync(
-            source, context.Parsed.GetRequiredValue(_name), period, context.Stopping);
-        foreach (string note in new[] { source.Note, period.To is null ? statement.Extent : statement.Caveat }
-            .OfType<string>())
-        {
-            await Console.Error.WriteLineAsync(note);
-        }
-
-        string text = (withBom ? "\ufeff" : string.Empty) + format.Render(statement.Build());
-        await (path is null
-            ? Console.Out.WriteAsync(text)
-            : OutputFile.WriteAsync(
-                path, source.Title, file => file.WriteAsync(Encoding.UTF8.GetBytes(text)).AsTask()));
+        StatementJob job = _settings.Read(context);
+        string name = context.Parsed.GetRequiredValue(_name);
+        VerifiedLedger ledger = await job.AuditAsync(context.Stopping);
+        Account account = ledger.State.Find(TransferOrder.Resolve(name, ledger.State) ?? 0) ?? throw new CliException(
+            ExitCode.Failed, $"{ledger.Source.Title} has no account {Rejection.Excerpt(name)}.");
+        StatementBuilder statement = new(ledger.State, ledger.Count, account.Id, job.Period);
+        await job.ReadAsync(ledger, [statement], context.Stopping);
+        await job.WriteAsync(job.Format.Render(statement.Build()));
         return ExitCode.Done;
-    }
-
-    private (Period Period, StatementFormat Format) ReadRequest(SettingsReader reader)
-    {
-        try
-        {
-            return (Period.Parse(reader.Read(_from), reader.Read(_to)), StatementFormat.Parse(reader.Read(_format)!));
-        }
-        catch (FormatException error)
-        {
-            throw new CliException(ExitCode.Usage, error.Message, error);
-        }
     }
 }

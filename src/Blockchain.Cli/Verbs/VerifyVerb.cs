@@ -3,6 +3,7 @@ using Blockchain.Cli.Ledgers;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
+using Blockchain.Host.Statements;
 
 namespace Blockchain.Cli.Verbs;
 
@@ -29,25 +30,28 @@ public static class VerifyVerb
         Setting<string> bankKey = new(
             "--bank-key", "Expected hash of the bank's public key, obtained from its operator.", "HASH", null,
             BankKeyHash.Parse);
+        ZoneSetting tz = new();
         Option<bool> json = CommonSettings.Json();
         return Verb.Create(
             "verify",
             "Audits ledgers (hash links, order, balances, signatures and transfer ids) and checks that they agree.",
             Examples,
-            [sources, data.Option, bankKey.Option, json],
+            [sources, data.Option, bankKey.Option, tz.Option, json],
             context =>
             {
                 string? folder = context.Settings.Read(data);
                 string? key = context.Settings.Read(bankKey);
                 bool asJson = context.Settings.Read(json);
+                Zone zone = tz.Read(context.Settings);
                 context.Settings.ThrowIfFaulty();
                 return RunAsync(
-                    context.Parsed.GetRequiredValue(sources), DataFolders.Find(folder), key, asJson, context.Stopping);
+                    context.Parsed.GetRequiredValue(sources), DataFolders.Find(folder), key, asJson, zone,
+                    context.Stopping);
             });
     }
 
     private static async Task<int> RunAsync(
-        string[] texts, DataFolders folders, string? bankKey, bool asJson, CancellationToken cancellation)
+        string[] texts, DataFolders folders, string? bankKey, bool asJson, Zone zone, CancellationToken cancellation)
     {
         // Restore refuses a backup that has lost its manifest. Other readers need only its ledger, and accept it.
         LedgerSource[] sources =
@@ -58,7 +62,8 @@ public static class VerifyVerb
         SourceResult[] results = new SourceResult[sources.Length];
         for (int i = 0; i < sources.Length; i++)
         {
-            results[i] = await Verification.AuditAsync(sources[i], bankKey, cancellation);
+            SourceResult result = await Verification.AuditAsync(sources[i], bankKey, cancellation);
+            results[i] = result with { Recency = result.Recency with { Zone = zone } };
         }
 
         Parting? parting = Verification.FindParting(results);

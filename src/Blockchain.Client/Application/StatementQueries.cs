@@ -17,15 +17,30 @@ internal sealed class StatementQueries(IClientSession session)
             int id = account is null ? process.Id : TransferOrder.Resolve(account, ledger) ?? 0;
             return ledger.Find(id) is null ? null : new StatementBuilder(ledger, ledger.Count, id, period);
         });
-        foreach ((long from, int count) in statement?.Ranges ?? [])
+        return statement is null ? null : await FillAsync(statement, cancellation);
+    }
+
+    /// <summary>The statements of all accounts.</summary>
+    public async Task<StatementBuilder> ReadAllAsync(Period period, CancellationToken cancellation) => await FillAsync(
+        await session.ReadAsync(process => new StatementBuilder(
+            process.Ledger, process.Ledger.Count, process.Ledger.Accounts.Select(account => account.Id), period)),
+        cancellation);
+
+    private async Task<StatementBuilder> FillAsync(StatementBuilder statement, CancellationToken cancellation)
+    {
+        foreach ((long from, int count) in statement.Ranges)
         {
             cancellation.ThrowIfCancellationRequested();
             foreach (StoredBlock stored in await session.ReadBlocksAsync(from, count))
             {
-                statement!.Add(stored.Block, stored.Index);
+                statement.Add(stored.Block, stored.Index);
             }
         }
 
-        return statement;
+        return await session.ReadAsync(process =>
+        {
+            statement.Complete(process.Ledger);
+            return statement;
+        });
     }
 }

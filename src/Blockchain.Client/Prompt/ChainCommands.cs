@@ -56,7 +56,7 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
             ExitCode.Done, Whole(ToDto(block), next.FirstOrDefault()), new ChainAnswer("block", [ToDto(block)]));
     }
 
-    public async Task<Reply> HistoryAsync(int? account, long? last)
+    public async Task<Reply> HistoryAsync(int? account, long? last, Zone zone)
     {
         int id = account ?? (await queries.StatusAsync()).Id;
         int most = (int)Math.Min(last ?? DefaultBlocks, MaxBlocks);
@@ -91,9 +91,10 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
         }
 
         ChainAnswer answer = new("history", [.. shown.Select(ToDto)], count - shown.Count);
-        return new Reply(ExitCode.Done, lines, answer with { Dates = [.. shown.Select(DateOf)] });
+        return new Reply(ExitCode.Done, lines, answer with { Dates = [.. shown.Select(TimeOf)] });
 
-        DateTime DateOf(StoredBlock block) => Period.TimeOf(times.Of(block.Block, block.Index));
+        DateTime TimeOf(StoredBlock block) => Period.TimeOf(times.Of(block.Block, block.Index));
+        DateOnly DateOf(StoredBlock block) => zone.DayOf(times.Of(block.Block, block.Index));
     }
 
     private async Task<StoredBlock?> FindAsync(string which)
@@ -159,7 +160,7 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
 
     /// <param name="dateOf">If given, the date and memo are shown instead of the hash.</param>
     private static IEnumerable<string> Table(
-        IEnumerable<StoredBlock> blocks, Wording wording, Func<StoredBlock, DateTime>? dateOf = null)
+        IEnumerable<StoredBlock> blocks, Wording wording, Func<StoredBlock, DateOnly>? dateOf = null)
     {
         string[] last = dateOf is not null ? ["settled", "date", "memo"] : ["hash", "settled"];
         TextTable table = new([">block", "key", "kind", "from", "to", ">amount", "status", .. last]);

@@ -18,7 +18,7 @@ internal static class ChainTable
             [.. Fold(blocks).Select(run => ChainRow(run, names))], columns).Concat(Footnote(blocks));
 
     public static IEnumerable<string> History(
-        IReadOnlyCollection<StoredBlock> blocks, Wording names, int columns, Func<StoredBlock, DateTime> dateOf)
+        IReadOnlyCollection<StoredBlock> blocks, Wording names, int columns, Func<StoredBlock, DateOnly> dateOf)
     {
         return Fit([">block", "date", "entry", "status"], [.. blocks.Select(Row)], columns).Concat(Footnote(blocks));
 

@@ -108,7 +108,11 @@ public abstract record Command
 
     /// <summary>Balances at the end of a day, from the client's chain.</summary>
     /// <param name="Account">Null for the client's own.</param>
-    public sealed record BalanceAt(AccountWord? Account, bool AllAccounts, DateOnly Day) : Command;
+    public sealed record BalanceAt(AccountWord? Account, bool AllAccounts, DateOnly Day) : Command
+    {
+        /// <summary>The time zone of the day.</summary>
+        public Zone Zone { get; init; }
+    }
 
     /// <summary>An account's statement.</summary>
     /// <param name="Account">Null for the client's own.</param>
@@ -141,7 +145,11 @@ public abstract record Command
     /// <summary>The payments of an account.</summary>
     /// <param name="Account">The account; null for the own one.</param>
     /// <param name="Last">How many of them from the end; null for the default.</param>
-    public sealed record History(AccountWord? Account, long? Last) : Command;
+    public sealed record History(AccountWord? Account, long? Last) : Command
+    {
+        /// <summary>The time zone of the dates.</summary>
+        public Zone Zone { get; init; }
+    }
 
     /// <summary>Audit of the own chain.</summary>
     public sealed record Verify : Command;

@@ -124,9 +124,9 @@ public sealed class CommandRunner
         Command.Chain chain => await _chain.ChainAsync(chain.Last, chain.Full),
         Command.OneBlock block => await _chain.BlockAsync(block.Which),
         Command.History { Account: { } account } history => await FindAsync(account) is { } id
-            ? await _chain.HistoryAsync(id, history.Last)
+            ? await _chain.HistoryAsync(id, history.Last, history.Zone)
             : await NotFoundAsync(account),
-        Command.History history => await _chain.HistoryAsync(null, history.Last),
+        Command.History history => await _chain.HistoryAsync(null, history.Last, history.Zone),
         Command.Trace trace => TraceCommand.Run(trace, _app.Session),
         Command.Delay delay => await DelayCommand.RunAsync(delay, _app),
         Command.Queue => await _state.QueueAsync(),

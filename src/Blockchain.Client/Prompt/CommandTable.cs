@@ -61,17 +61,21 @@ public static class CommandTable
     [
         ("Money",
         [
-            new("balance", ["bal", "b"], "[CLIENT|all] [--at DATE]", "show balances", 3,
+            new("balance", ["bal", "b"], "[CLIENT|all] [--at DATE]", "show balances", 5,
                 words => StatementCommand.ReadBalance(words, ReadBalance))
             {
-                Details = "--at shows them as of the end of a day.",
+                Details = "--at shows them as of the end of a day, month or year, in UTC or in --tz ZONE.",
             },
             TransferCommand.Spec,
             ListCommand.Spec,
             TransferCommand.WithdrawSpec,
             TransferCommand.RefundSpec,
             CancelCommand.Spec,
-            new("history", [], "[CLIENT] [last N]", "list an account's transfers", 3, ReadHistory),
+            new("history", [], "[CLIENT] [last N]", "list an account's transfers", 5,
+                words => StatementCommand.ReadHistory(words, ReadHistory))
+            {
+                Details = "Dates are in UTC, or in --tz ZONE.",
+            },
             StatementCommand.Spec,
         ]),
         ("Chain",

@@ -12,14 +12,15 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
 {
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "statement", [], "[CLIENT] [--from DATE] [--to DATE]",
-        "show a dated statement", Read, "--format is text, csv, json or hledger.");
+        "show a dated statement", Read,
+        "DATE is a day, month or year, in UTC or in --tz ZONE. --format is text, csv, json or hledger.");
 
-    /// <summary>Reads the words of <c>balance</c> with its option.</summary>
-    /// <param name="readCurrent">Reads the words that remain without the option.</param>
+    /// <summary>Reads the words of <c>balance</c> with its options.</summary>
+    /// <param name="readCurrent">Reads the words that remain without the options.</param>
     public static ReadResult ReadBalance(
         IReadOnlyList<string> words, Func<IReadOnlyList<string>, ReadResult> readCurrent)
     {
-        Arguments arguments = new("balance", new CommandWords(words, null), ["--at"], []);
+        Arguments arguments = new("balance", new CommandWords(words, null), ["--at", "--tz"], []);
         if (arguments.Fault is not null || arguments.Values.Count > 1)
         {
             return arguments.Fault
@@ -27,15 +28,34 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
         }
 
         ReadResult current = readCurrent([.. arguments.Values.Select(word => word.Text)]);
-        return current.Command is { } command && arguments["--at"] is { } at
-            ? Catch(() => new Command.BalanceAt(
-                (command as Command.Balance)?.Account, command is Command.Balances, Period.Parse(null, at).To!.Value))
-            : current;
+        if (current.Command is not { } command || arguments["--at"] is not { } at)
+        {
+            return current.Command is not null && arguments.Has("--tz")
+                ? new ParseFault("balance: --tz requires --at DATE.")
+                : current;
+        }
+
+        return Catch(() => new Command.BalanceAt(
+            (command as Command.Balance)?.Account, command is Command.Balances, Period.Parse(null, at).To!.Value)
+        {
+            Zone = Zone.Parse(arguments["--tz"]),
+        });
+    }
+
+    /// <summary>Reads the words of <c>history</c> with its option.</summary>
+    /// <param name="readRest">Reads the words that remain without the option.</param>
+    public static ReadResult ReadHistory(IReadOnlyList<string> words, Func<IReadOnlyList<string>, ReadResult> readRest)
+    {
+        Arguments arguments = new("history", new CommandWords(words, null), ["--tz"], []);
+        ReadResult rest = arguments.Fault ?? readRest([.. arguments.Values.Select(word => word.Text)]);
+        return rest.Command is Command.History history
+            ? Catch(() => history with { Zone = Zone.Parse(arguments["--tz"]) })
+            : rest;
     }
 
     public async Task<Reply> RunAsync(Command.Statement command, CancellationToken cancellation)
     {
-        if (await ReadAsync(command.Account, command.Period, notice, cancellation) is not { } statement)
+        if (await ReadAsync(command.Account, command.Period, cancellation) is not { } statement)
         {
             return NotFound(command.Account);
         }
@@ -48,21 +68,17 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
 
     public async Task<Reply> RunAsync(Command.BalanceAt command, CancellationToken cancellation)
     {
-        Period day = new(command.Day, command.Day);
+        Period day = new(command.Day, command.Day) { Zone = command.Zone };
         if (!command.AllAccounts)
         {
-            return await ReadAsync(command.Account, day, notice, cancellation) is { } one
+            return await ReadAsync(command.Account, day, cancellation) is { } one
                 ? StateCommands.Render(LineOf(one))
                 : NotFound(command.Account);
         }
 
-        List<BalanceLine> lines = [];
-        foreach (int account in (await app.Queries.AccountNamesAsync()).Keys.Order())
-        {
-            lines.Add(LineOf((await ReadAsync(account, day, lines.Count == 0 ? notice : null, cancellation))!));
-        }
-
-        return StateCommands.Render([.. lines]);
+        StatementBuilder all = await app.Statements.ReadAllAsync(day, cancellation);
+        Warn(all);
+        return StateCommands.Render([.. all.Accounts.Select(all.Build).Select(LineOf)]);
     }
 
     private static BalanceLine LineOf(Statement statement) =>
@@ -73,7 +89,7 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
 
     private static ReadResult Read(CommandWords words)
     {
-        Arguments arguments = new("statement", words, ["--from", "--to", "--format"], []);
+        Arguments arguments = new("statement", words, ["--from", "--to", "--tz", "--format"], []);
         if (arguments.Fault is not null || arguments.Values.Count > 1)
         {
             return arguments.Fault ?? new ParseFault($"statement: too many arguments. Usage: {Spec.Usage}");
@@ -83,7 +99,8 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
         return account is not null && TransferOrder.CheckAccount(account) is { } invalid
             ? new ParseFault(invalid.Message)
             : Catch(() => new Command.Statement(
-                account is null ? null : AccountWord.Of(account), Period.Parse(arguments["--from"], arguments["--to"]),
+                account is null ? null : AccountWord.Of(account),
+                Period.Parse(arguments["--from"], arguments["--to"], arguments["--tz"]),
                 StatementFormat.Parse(arguments["--format"] ?? "text")));
     }
 
@@ -99,15 +116,18 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
         }
     }
 
-    private async Task<Statement?> ReadAsync(
-        AccountWord? account, Period period, Action<string>? warn, CancellationToken cancellation)
+    private async Task<Statement?> ReadAsync(AccountWord? account, Period period, CancellationToken cancellation)
     {
         StatementBuilder? statement = await app.Statements.ReadAsync(account?.ToString(), period, cancellation);
+        Warn(statement);
+        return statement?.Build();
+    }
+
+    private void Warn(StatementBuilder? statement)
+    {
         if (statement?.Caveat is { } caveat)
         {
-            warn?.Invoke(caveat);
+            notice?.Invoke(caveat);
         }
-
-        return statement?.Build();
     }
 }

@@ -83,8 +83,9 @@ internal static class AccountEndpoints
 
     // The request delegate generator emits invalid code for [AsParameters] with nullable strings.
     private static Task<IResult> StatementAsync(
-        string? account, string? from, string? to, string? format, HttpContext http, ClientApplication app) =>
-        new StatementRequest(account, from, to, format).AnswerAsync(http, async period =>
+        string? account, string? from, string? to, string? format, string? tz, HttpContext http,
+        ClientApplication app) =>
+        new StatementRequest(account, from, to, format) { TimeZone = tz }.AnswerAsync(http, async period =>
         {
             await app.Wait().ReadyAsync(Needs.Chain, http.RequestAborted);
             return await app.Statements.ReadAsync(account, period, http.RequestAborted);

@@ -10,8 +10,12 @@ public sealed class BookingIndex
     public const long ClockToleranceMs = 5 * 60_000;
 
     private const int SegmentBlocks = 1_024;
-    private const long DayMs = 86_400_000;
-    private readonly List<long> _firstOfEachDay = [];
+
+    // Every time zone's midnight is on a quarter hour of UTC.
+    private const long QuarterHourMs = 15 * 60_000;
+    private readonly List<long> _firstOfEachQuarterHour = [];
+    private readonly List<long> _accountOpenedMs = [];
+    private readonly List<(long Ms, int Account, string Text)> _displayNames = [];
     private readonly List<Segment> _segments = [];
     private readonly List<BookingTimes.Gap> _gaps = [];
 
@@ -23,9 +27,18 @@ public sealed class BookingIndex
 
     /// <summary>Whether a period is over and the chain has a bank time after it. A time in the future does not count:
     /// it came from a wrong clock, and entries of the period may be booked under it.</summary>
-    /// <param name="untilMs">The end of the period, exclusive: midnight in UTC.</param>
-    public bool IsFinal(long untilMs, long nowMs) =>
-        nowMs >= untilMs && _firstOfEachDay.Exists(time => time >= untilMs && time <= nowMs + ClockToleranceMs);
+    /// <param name="untilMs">The end of the period, exclusive: midnight in any time zone.</param>
+    public bool IsFinal(long untilMs, long nowMs) => nowMs >= untilMs
+        && _firstOfEachQuarterHour.Exists(time => time >= untilMs && time <= nowMs + ClockToleranceMs);
+
+    /// <summary>How many accounts were opened before a time. They are those with the lowest numbers.</summary>
+    public int AccountsOpenedBefore(long untilMs) =>
+        untilMs == long.MaxValue ? _accountOpenedMs.Count : _accountOpenedMs.FindLastIndex(time => time < untilMs) + 1;
+
+    /// <summary>The last display name that each account set before a time; empty if it removed its name.</summary>
+    public IReadOnlyDictionary<int, string> DisplayNamesBefore(long untilMs) => _displayNames
+        .TakeWhile(change => change.Ms < untilMs).GroupBy(change => change.Account)
+        .ToDictionary(changes => changes.Key, changes => changes.Last().Text);
 
     /// <summary>A snapshot that gives the booking time of each block so far.</summary>
     public BookingTimes Times() => new([.. _gaps]);
@@ -37,14 +50,27 @@ public sealed class BookingIndex
     public (IReadOnlyList<(long From, int Count)> Ranges, Money Earlier) Find(
         int account, long count, long fromMs, long untilMs)
     {
+        (IReadOnlyList<(long, int)> ranges, Func<int, Money> earlier) = Find(count, fromMs, untilMs);
+        return (ranges, earlier(account));
+    }
+
+    /// <summary>The same for any number of accounts.</summary>
+    public (IReadOnlyList<(long From, int Count)> Ranges, Func<int, Money> Earlier) Find(
+        long count, long fromMs, long untilMs)
+    {
         List<(long, int)> ranges = [];
-        long earlier = 0;
+        List<(Segment First, Segment Next)> skipped = [];
         for (int i = 0; (long)i * SegmentBlocks < count; i++)
         {
             long first = (long)i * SegmentBlocks;
             if (_segments[i].MaxMs < fromMs && first + SegmentBlocks < count)
             {
-                earlier += _segments[i + 1].BalanceOf(account) - _segments[i].BalanceOf(account);
+                if (skipped.Count == 0 || skipped[^1].Next != _segments[i])
+                {
+                    skipped.Add((_segments[i], _segments[i]));
+                }
+
+                skipped[^1] = (skipped[^1].First, _segments[i + 1]);
             }
             else if (_segments[i].MinMs < untilMs)
             {
@@ -52,7 +78,7 @@ public sealed class BookingIndex
             }
         }
 
-        return (ranges, new Money(earlier));
+        return (ranges, id => new Money(skipped.Sum(run => run.Next.BalanceOf(id) - run.First.BalanceOf(id))));
     }
 
     /// <param name="accounts">The accounts before the block.</param>
@@ -66,9 +92,9 @@ public sealed class BookingIndex
         bool inGap = _gaps is [.., { End: long.MaxValue }];
         if (block.BookedMs is { } booked && booked >= LatestMs)
         {
-            if (_firstOfEachDay.Count == 0 || booked / DayMs > LatestMs / DayMs)
+            if (_firstOfEachQuarterHour.Count == 0 || booked / QuarterHourMs > LatestMs / QuarterHourMs)
             {
-                _firstOfEachDay.Add(booked);
+                _firstOfEachQuarterHour.Add(booked);
             }
 
             (LatestMs, LatestPayerMs) = (booked, 0);
@@ -86,6 +112,18 @@ public sealed class BookingIndex
         long time = Math.Max(block.BookedMs ?? block.UnixMs, LatestMs);
         Segment last = _segments[^1];
         (last.MinMs, last.MaxMs) = (Math.Min(last.MinMs, time), Math.Max(last.MaxMs, time));
+        switch (block)
+        {
+            case Block.Payment { Transfer.Terms: Setting.DisplayName name, Outcome: Outcome.Success } setting:
+                _displayNames.Add((time, setting.Transfer.From, name.Text));
+                break;
+            case Block.Open:
+                _accountOpenedMs.Add(time);
+                break;
+            case ImportBlock { Terms: var terms }:
+                _displayNames.Add((time, terms.Account, terms.DisplayName));
+                break;
+        }
     }
 
     private void CloseGap(long end)

@@ -10,9 +10,10 @@ public interface IBankOperator : IBankAdmin
     [Post(AdminRoutes.ReleaseAccount)]
     Task<ReleaseDto> ReleaseAccountAsync(string account, CancellationToken cancellationToken);
 
-    /// <summary>Records the bank's time, so that statements up to a past day or month are final.</summary>
+    /// <summary>Records the bank's time, so that statements up to a past day, month or year are final.</summary>
+    /// <param name="tz">The time zone of the date; null for UTC.</param>
     [Post(AdminRoutes.Finalize)]
-    Task<FinalizedDto> FinalizeAsync(string date, CancellationToken cancellationToken);
+    Task<FinalizedDto> FinalizeAsync(string date, string? tz, CancellationToken cancellationToken);
 
     /// <summary>Moves the ledger to format 3 or 4.</summary>
     /// <param name="confirm">Whether to go ahead even if that locks out older clients.</param>
@@ -20,6 +21,7 @@ public interface IBankOperator : IBankAdmin
     Task<UpgradeDto> UpgradeToAsync(int format, bool confirm, CancellationToken cancellationToken);
 
     /// <summary>Confirms the bank's clock, provided that it shows this day.</summary>
+    /// <param name="tz">The time zone of the date; null for any.</param>
     [Post(AdminRoutes.ConfirmDate)]
-    Task<ConfirmedTimeDto> ConfirmDateAsync(string date, CancellationToken cancellationToken);
+    Task<ConfirmedTimeDto> ConfirmDateAsync(string date, string? tz, CancellationToken cancellationToken);
 }

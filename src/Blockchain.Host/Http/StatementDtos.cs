@@ -1,6 +1,8 @@
+using System.Text.Json.Serialization;
+
 namespace Blockchain.Host.Http;
 
-/// <summary>An account's postings in a period. Amounts have two decimals; dates and times are UTC.</summary>
+/// <summary>An account's postings in a period. Amounts have two decimals; times are UTC.</summary>
 /// <param name="Ledger">Hash of the ledger's first block.</param>
 /// <param name="From">The first day; null for the start of the ledger.</param>
 /// <param name="To">The last day; null for the end of the ledger.</param>
@@ -16,13 +18,38 @@ public sealed record Statement(
 
     /// <summary>Says that the statement is not final, and how recent it is; null if it is final.</summary>
     public string? Note { get; init; }
+
+    /// <summary>The time zone of the dates; absent for UTC.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? TimeZone { get; init; }
+
+    /// <summary>The display name at the end of the period; absent for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? DisplayName { get; init; }
 }
 
 /// <summary>One posting of a <see cref="Statement"/>.</summary>
 /// <param name="Time">The booking time.</param>
-/// <param name="Operation">OPEN, TRANSFER, DEPOSIT, WITHDRAWAL or REFUND.</param>
+/// <param name="Operation">OPEN, TRANSFER, DEPOSIT, WITHDRAWAL, REFUND, COLLECTION or CORRECTION.</param>
 /// <param name="Counterparty">The other account's name; null for money that enters or leaves the ledger.</param>
 /// <param name="Amount">Negative for a debit.</param>
 /// <param name="Balance">The balance after it.</param>
 public sealed record StatementEntry(
-    DateTime Time, long Block, string Operation, string? Counterparty, string Memo, string Amount, string Balance);
+    DateTime Time, long Block, string Operation, string? Counterparty, string Memo, string Amount, string Balance)
+{
+    /// <summary>The booking date in the statement's time zone; absent for UTC.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? Date { get; init; }
+
+    /// <summary>The day on which a deposit arrived; absent if it was not stated.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? ValueDate { get; init; }
+
+    /// <summary>For a correction, the block of the deposit.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? CorrectsBlock { get; init; }
+
+    /// <summary>The other account's display name at the end of the period; absent for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? CounterpartyDisplayName { get; init; }
+}

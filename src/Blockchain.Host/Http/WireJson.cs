@@ -33,6 +33,7 @@ namespace Blockchain.Host.Http;
 [JsonSerializable(typeof(BalanceAnswer))]
 [JsonSerializable(typeof(BalancesAnswer))]
 [JsonSerializable(typeof(Statement))]
+[JsonSerializable(typeof(Report))]
 [JsonSerializable(typeof(ChainAnswer))]
 [JsonSerializable(typeof(QueueAnswer))]
 [JsonSerializable(typeof(WhyAnswer))]

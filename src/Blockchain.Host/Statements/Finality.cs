@@ -7,7 +7,8 @@ internal sealed class Finality
 {
     public Finality(BookingIndex bookings, Period period, long nowMs)
     {
-        Latest = $"the bank's latest time in this copy of the ledger is {Format(bookings.LatestMs)}";
+        Zone zone = period.Zone;
+        Latest = $"the bank's latest time in this copy of the ledger is {zone.Format(bookings.LatestMs)}";
         if (bookings.IsFinal(period.UntilMs, nowMs))
         {
             return;
@@ -17,16 +18,17 @@ internal sealed class Finality
         ClockWarning = isAhead
             ? "the ledger is ahead of this machine's clock, so recent entries may have later dates and be missing."
             : bookings.LatestPayerMs > nowMs + BookingIndex.ClockToleranceMs
-                ? $"a payer's clock has dated a transfer {Format(bookings.LatestPayerMs)}, which is in the future. "
-                    + "It gets the bank's time when a client with a correct clock next joins or leaves."
+                ? $"a payer's clock has dated a transfer {zone.Format(bookings.LatestPayerMs)}, which is in the "
+                    + "future. It gets the bank's time when a client with a correct clock next joins or leaves."
                 : null;
         bool hasEnded = nowMs >= period.UntilMs;
-        Note = $"not final: latest bank time {Format(bookings.LatestMs)}";
+        Note = $"not final: latest bank time {zone.Format(bookings.LatestMs)}";
         string reason = !hasEnded ? $"{period.To:O} has not ended"
             : isAhead ? $"{Latest}, which is in the future"
             : $"{Latest}, before the end of {period.To:O}";
+        string finalize = $"admin finalize {period.To:O}{zone.Id?.Insert(0, " --tz ")}";
         string? advice = ClockWarning is not null ? $" Warning: {ClockWarning}"
-            : hasEnded ? $" If the copy is current, ask the operator to run 'admin finalize {period.To:O}'."
+            : hasEnded ? $" If the copy is current, ask the operator to run '{finalize}'."
             : null;
         Caveat = period.To is null ? ClockWarning : $"not final: {reason}.{advice}";
     }
@@ -42,6 +44,4 @@ internal sealed class Finality
 
     /// <summary>What to tell the user beside the statement; null for nothing.</summary>
     public string? Caveat { get; }
-
-    private static string Format(long unixMs) => $"{Period.TimeOf(unixMs):yyyy-MM-dd HH:mm} UTC";
 }

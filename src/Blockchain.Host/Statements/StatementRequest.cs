@@ -11,7 +11,11 @@ public sealed record StatementRequest(
     [FromQuery(Name = "account")] string? Account, [FromQuery(Name = "from")] string? From,
     [FromQuery(Name = "to")] string? To, [FromQuery(Name = "format")] string? Format)
 {
-    private static readonly string[] Names = ["account", "from", "to", "format"];
+    private static readonly string[] Names = ["account", "from", "to", "format", "tz"];
+
+    /// <summary>The time zone of the dates; null for UTC.</summary>
+    [FromQuery(Name = "tz")]
+    public string? TimeZone { get; init; }
 
     /// <summary>Validates the query and answers it.</summary>
     /// <param name="read">Reads the statement; null if there is no such account.</param>
@@ -26,7 +30,7 @@ public sealed record StatementRequest(
         StatementFormat format;
         try
         {
-            (period, format) = (Period.Parse(From, To), StatementFormat.Parse(Format ?? "json"));
+            (period, format) = (Period.Parse(From, To, TimeZone), StatementFormat.Parse(Format ?? "json"));
         }
         catch (FormatException error)
         {

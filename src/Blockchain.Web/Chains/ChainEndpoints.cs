@@ -44,7 +44,7 @@ internal sealed class ChainEndpoints(HeldChainReader reader)
 
     // The request delegate generator emits invalid code for [AsParameters] with nullable strings.
     private async Task<IResult> StatementAsync(
-        string? account, string? from, string? to, string? format, HttpContext http)
+        string? account, string? from, string? to, string? format, string? tz, HttpContext http)
     {
         LedgerState ledger = new();
         if (await reader.ReadAsync(http.RequestAborted) is not { Blocks: var blocks }
@@ -55,7 +55,7 @@ internal sealed class ChainEndpoints(HeldChainReader reader)
 
         return !int.TryParse(account, out int number) || ledger.Find(number) is null
             ? Problems.NotFound("no account has this number.")
-            : await new StatementRequest(account, from, to, format).AnswerAsync(http, period =>
+            : await new StatementRequest(account, from, to, format) { TimeZone = tz }.AnswerAsync(http, period =>
             {
                 StatementBuilder statement = new(ledger, ledger.Count, number, period);
                 foreach (int i in statement.Ranges.SelectMany(range => Enumerable.Range((int)range.From, range.Count)))
@@ -63,6 +63,7 @@ internal sealed class ChainEndpoints(HeldChainReader reader)
                     statement.Add(blocks[i], i);
                 }
 
+                statement.Complete(ledger);
                 return Task.FromResult<StatementBuilder?>(statement);
             });
     }

@@ -93,6 +93,8 @@ public sealed class AccountApiTests : IAsyncLifetime
 
         using HttpClient http = Authorized();
         (await http.GetStringAsync("/statement?format=csv")).Should().Contain(",bob,0.01,10.01,live\n");
+        (await http.GetStringAsync("/statement?tz=Asia/Tokyo")).Should().Contain("\"timeZone\":\"Asia/Tokyo\"");
+        (await http.GetAsync("/statement?tz=Tokyo")).StatusCode.Should().Be(HttpStatusCode.BadRequest);
         (await http.GetAsync("/statement?since=2026-01")).StatusCode.Should().Be(HttpStatusCode.BadRequest);
     }
 

@@ -53,7 +53,27 @@ public sealed class ClockTests
         (await site.AdminAsync("finalize", past)).Json.Should().Be(new FinalizedDto(past, Changed: false));
     }
 
-    private static async Task<DateTimeOffset> RestartAsync(Site site, int daysAhead)
+    [Fact]
+    public async Task A_year_is_finalized_when_it_has_ended_in_the_given_zone()
+    {
+        await using Site site = await Site.StartAsync();
+        int year = DateTime.UtcNow.Year;
+        DateTime newYear = new(year + 1, 1, 1, 0, 0, 0, DateTimeKind.Utc);
+        string finalize = $"finalize {year} --tz America/Los_Angeles";
+
+        await RestartAsync(site, (newYear.AddHours(3) - DateTime.UtcNow).TotalDays);
+        await RefusedAsync(site, $"confirm-date {year + 1}-01-01 --tz America/Los_Angeles", "*12-31 19:0? America*");
+        await site.AdminAsync("confirm-date", $"{year}-12-31", "--tz", "America/Los_Angeles");
+        await site.AdminAsync("finalize", $"{year}");
+        await RefusedAsync(site, finalize, "*has not ended in America/Los_Angeles*");
+        await RefusedAsync(site, $"finalize {year} --tz Pacific", "*not a known time zone*");
+
+        await RestartAsync(site, (newYear.AddHours(9) - DateTime.UtcNow).TotalDays);
+        (await site.AdminAsync(finalize.Split())).Json.Should().Be(new FinalizedDto($"{year}-12-31", Changed: true));
+        (await site.AdminAsync(finalize.Split())).Json.Should().Be(new FinalizedDto($"{year}-12-31", Changed: false));
+    }
+
+    private static async Task<DateTimeOffset> RestartAsync(Site site, double daysAhead)
     {
         await site.StopBankAsync();
         site.BankClock = new ShiftedClock(TimeSpan.FromDays(daysAhead));

@@ -140,6 +140,14 @@ public sealed class StatementTests
     [InlineData("statement --from 01/02/2026", 2, "*YYYY-MM-DD*")]
     [InlineData("b --at 2026-02-30", 2, "*not a valid date*")]
     [InlineData("statement --from 2026-02 --to 2026-01", 2, "*before it starts*")]
+    [InlineData("statement --from 1969 --to 1969 --tz America/Los_Angeles", 0, "*1969-12-31*OPEN*")]
+    [InlineData("b --at 1969", 0, "*alice  0.00\n")]
+    [InlineData("b alice --at 1969 --tz America/Los_Angeles", 0, "*alice  6.00\n")]
+    [InlineData("b all --tz America/Los_Angeles --at 1969", 0, "*bob*10.00*")]
+    [InlineData("history alice last 5 --tz America/Los_Angeles", 0, "*OPEN*1969-12-31*")]
+    [InlineData("history --tz Mars", 2, "*not a known time zone*")]
+    [InlineData("b --tz Asia/Tokyo", 2, "*--tz requires --at*")]
+    [InlineData("statement --to 26", 2, "*not a valid date*")]
     [InlineData("statement --format pdf", 2, "*hledger*")]
     public async Task The_prompt_gives_statements_and_past_balances(string command, int exit, string output)
     {

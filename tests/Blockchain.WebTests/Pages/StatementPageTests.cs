@@ -22,5 +22,9 @@ public sealed class StatementPageTests(Chromium browser)
 
         (await tab.Page.Locator("#statement td").Last.InnerTextAsync()).Should().Be(balance);
         File.ReadLines(await file.PathAsync()).Last().Should().StartWith($",,closing balance,,,{balance},not final");
+
+        await tab.Page.GetByLabel("Time zone").FillAsync("America/Los_Angeles");
+        await tab.Page.GetByLabel("Time zone").PressAsync("Enter");
+        await tab.Page.GetByText("Date (America/Los_Angeles)").WaitForAsync();
     }
 }

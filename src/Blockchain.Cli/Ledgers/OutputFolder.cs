@@ -1,0 +1,39 @@
+using Blockchain.Host;
+
+namespace Blockchain.Cli.Ledgers;
+
+/// <summary>A new folder of files that appears complete or not at all.</summary>
+internal static class OutputFolder
+{
+    /// <exception cref="CliException">Something exists at the path.</exception>
+    public static void ThrowIfTaken(string path)
+    {
+        if (Path.Exists(Path.TrimEndingDirectorySeparator(path)))
+        {
+            throw new CliException(ExitCode.Failed, $"{path} already exists. Name a new folder.");
+        }
+    }
+
+    /// <summary>Fills a temporary folder beside the path, then renames it.</summary>
+    public static async Task WriteAsync(
+        string path, IEnumerable<(string Name, byte[] Content)> files, CancellationToken cancellation)
+    {
+        string target = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+        DirectoryInfo temporary = Directory.CreateDirectory($"{target}.incomplete-{Path.GetRandomFileName()}");
+        try
+        {
+            foreach ((string name, byte[] content) in files)
+            {
+                await File.WriteAllBytesAsync(Path.Combine(temporary.FullName, name), content, cancellation);
+            }
+
+            ThrowIfTaken(path);
+            Directory.Move(temporary.FullName, target);
+        }
+        catch
+        {
+            temporary.Delete(recursive: true);
+            throw;
+        }
+    }
+}

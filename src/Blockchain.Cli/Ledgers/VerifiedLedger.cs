@@ -1,0 +1,70 @@
+using Blockchain.Core.Audit;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Host;
+using Blockchain.Host.Audit;
+using Blockchain.Host.Files;
+using Blockchain.Host.Statements;
+
+namespace Blockchain.Cli.Ledgers;
+
+/// <summary>A source that has passed the audit, and from which statements and reports can be read.</summary>
+/// <param name="Count">How many of its blocks count.</param>
+internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, long Count)
+{
+    /// <exception cref="IntegrityException">The ledger does not verify.</exception>
+    /// <exception cref="CliException">The source is not a bank ledger.</exception>
+    public static async Task<VerifiedLedger> AuditAsync(LedgerSource source, CancellationToken cancellation)
+    {
+        if (source.Kind is not ("bank" or "client" or "file"))
+        {
+            throw new CliException(ExitCode.Usage, $"{source.Title} is a {source.Kind}, not a bank ledger.");
+        }
+
+        ParallelAudit audit = new();
+        AuditReport report = await source.AuditAsync(audit, cancellation);
+        if (report.Fault is { } fault)
+        {
+            throw fault.Kind == AuditFaultKind.NewerFormat
+                ? new CliException(ExitCode.Failed, fault.Explanation)
+                : new IntegrityException(fault.Index, fault.Explanation);
+        }
+
+        return new VerifiedLedger(source, audit.Ledger.Ledger, report.Count);
+    }
+
+    /// <summary>Gives readers of the same period their blocks, in one pass over the source.</summary>
+    /// <exception cref="IntegrityException">The source has changed since the audit.</exception>
+    public async Task ReadAsync(PeriodReader[] readers, CancellationToken cancellation)
+    {
+        await using IAsyncEnumerator<RawBlock> blocks =
+            Source.ReadAsync(LedgerExport.Refuse, cancellation).GetAsyncEnumerator(cancellation);
+        foreach ((long from, int count) in readers[0].Ranges)
+        {
+            for (long index = from; index < from + count; index++)
+            {
+                Block block = await SeekAsync(blocks, index);
+                foreach (PeriodReader reader in readers)
+                {
+                    reader.Add(block, index);
+                }
+            }
+        }
+
+        Array.ForEach(readers, reader => reader.Complete(State));
+    }
+
+    private async Task<Block> SeekAsync(IAsyncEnumerator<RawBlock> blocks, long index)
+    {
+        Hash previous = index == 0 ? Hash.Empty : State.HashAt(index - 1);
+        while (await blocks.MoveNextAsync() && blocks.Current is var raw && raw.Index <= index)
+        {
+            if (raw.Index == index && Hash.Link(previous, raw.Canonical.Span) == State.HashAt(index))
+            {
+                return LedgerExport.Decode(raw);
+            }
+        }
+
+        throw new IntegrityException(index, "the source changed after it was verified");
+    }
+}

@@ -1,0 +1,33 @@
+using System.Text;
+using Blockchain.Cli.Ledgers;
+using Blockchain.Host.Statements;
+
+namespace Blockchain.Cli.Verbs;
+
+/// <summary>What <c>statement</c> or <c>report</c> reads, and how it writes the result.</summary>
+/// <param name="Output">A file; null for standard output.</param>
+internal sealed record StatementJob(
+    LedgerSource Source, Period Period, StatementFormat Format, bool WithBom, string? Output)
+{
+    private string Bom => WithBom ? "\ufeff" : string.Empty;
+
+    public async Task<VerifiedLedger> AuditAsync(CancellationToken cancellation) =>
+        await VerifiedLedger.AuditAsync(await Source.ResolveAsync(cancellation), cancellation);
+
+    /// <summary>Fills the readers, and says on standard error what this copy of the ledger may lack.</summary>
+    public async Task ReadAsync(VerifiedLedger ledger, PeriodReader[] readers, CancellationToken cancellation)
+    {
+        await ledger.ReadAsync(readers, cancellation);
+        foreach (string note in new[] { ledger.Source.Note, Period.To is null ? readers[0].Extent : readers[0].Caveat }
+            .OfType<string>())
+        {
+            await Console.Error.WriteLineAsync(note);
+        }
+    }
+
+    public byte[] Encode(string document) => Encoding.UTF8.GetBytes(Bom + document);
+
+    public Task WriteAsync(string document) => Output is null
+        ? Console.Out.WriteAsync(Bom + document)
+        : OutputFile.WriteAsync(Output, Source.Title, file => file.WriteAsync(Encode(document)).AsTask());
+}
