@@ -51,11 +51,17 @@ public sealed record PaymentRequest(string To, string Amount, string? Memo = nul
 public sealed record Payment(
     string Id, string Status, string? Reason, int From, int To, string Amount, string Memo, string? Key, long? Block)
 {
-    /// <summary>DEPOSIT (from account 0), WITHDRAWAL (to account 0) or REFUND; null for a plain transfer.</summary>
+    /// <summary>For people: what else a setting has changed, or still needs.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? Note { get; init; }
+
+    /// <summary>DEPOSIT (from account 0), WITHDRAWAL or CORRECTION (to account 0), REFUND, COLLECTION, or the name of a
+    /// setting; null for a plain transfer.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public string? Kind { get; init; }
 
-    /// <summary>The id of the transfer that a refund returns.</summary>
+    /// <summary>The id of the transfer that a refund returns, or of the deposit that a correction reverses.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public string? RefundOf { get; init; }
 

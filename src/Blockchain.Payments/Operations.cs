@@ -6,7 +6,7 @@ namespace Blockchain.Payments;
 /// <param name="DryRun">Predicts the outcome without changing anything.</param>
 public sealed record WithdrawalRequest(string Amount, string? Memo = null, bool DryRun = false);
 
-/// <summary>A refund of a transfer that the account has received.</summary>
+/// <summary>A refund of a transfer that the account has received, or the correction of a deposit to it.</summary>
 /// <param name="Original">The transfer's id or block index.</param>
 /// <param name="Amount">Null for all that has not been refunded yet.</param>
 /// <param name="Memo">At most 70 characters.</param>

@@ -21,7 +21,10 @@ public static class PaymentApi
     public static IPaymentApi Connect(string address, string folder) => ConnectAccount(address, folder);
 
     /// <summary>Like <see cref="Connect"/>, with the balance, history, event stream and cancellation too.</summary>
-    public static IAccountApi ConnectAccount(string address, string folder)
+    public static IAccountApi ConnectAccount(string address, string folder) => ConnectMandates(address, folder);
+
+    /// <summary>Like <see cref="ConnectAccount"/>, with dues, guardians and display names too.</summary>
+    public static IMandateApi ConnectMandates(string address, string folder)
     {
         string token = File.ReadAllText(Path.Combine(folder, "token")).Trim();
 
@@ -42,7 +45,7 @@ public static class PaymentApi
         }
 
         WholeAnswerHandler limited = new(MostBytes) { InnerHandler = handler };
-        return RestService.ForGenerated<IAccountApi>(
+        return RestService.ForGenerated<IMandateApi>(
             new HttpClient(new KeyLookupHandler { InnerHandler = limited })
             {
                 BaseAddress = new Uri(address),

@@ -12,4 +12,12 @@ namespace Blockchain.Payments;
 [JsonSerializable(typeof(BatchRequest))]
 [JsonSerializable(typeof(PaymentBatch))]
 [JsonSerializable(typeof(AccountBalance))]
+[JsonSerializable(typeof(AccountMandate))]
+[JsonSerializable(typeof(AllowanceRequest))]
+[JsonSerializable(typeof(CollectionRequest))]
+[JsonSerializable(typeof(CollectionListRequest))]
+[JsonSerializable(typeof(GuardiansRequest))]
+[JsonSerializable(typeof(DisplayNameRequest))]
+[JsonSerializable(typeof(KeyApprovalRequest))]
+[JsonSerializable(typeof(CorrectionApprovalRequest))]
 internal sealed partial class PaymentJson : JsonSerializerContext;

@@ -11,16 +11,18 @@ internal static class ClientBackup
     private const string Identity = BackupContents.ClientIdentityFile;
 
     /// <summary>Backs up a running or stopped client.</summary>
-    public static Task<BackupResult> CreateAsync(string dataDirectory, string name, string path)
+    public static async Task<BackupResult> CreateAsync(string dataDirectory, string name, string path)
     {
         string folder = ClientFolder.PathOf(dataDirectory, name);
         BackupContents.CheckClient(folder);
-        return BackupFolder.CreateAsync(path, () =>
+        BackupResult result = await BackupFolder.CreateAsync(path, () =>
         {
             Copy(folder, path);
             BackupContents.CheckClient(path);
             return Task.FromResult(new BackupResult(path, name));
         });
+        BackupMark.Write(folder);
+        return result;
     }
 
     /// <summary>Puts back the files that a client's folder lacks.</summary>
@@ -33,6 +35,7 @@ internal static class ClientBackup
         BackupFolder.EnsureSameOrAbsent(Path.Combine(path, Key), Path.Combine(folder, Key));
         BackupFolder.EnsureSameOrAbsent(Path.Combine(path, Identity), Path.Combine(folder, Identity));
         Copy(path, folder);
+        BackupMark.Write(folder);
         return new BackupResult(folder, name);
     }
 

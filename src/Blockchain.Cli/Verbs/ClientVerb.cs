@@ -38,6 +38,7 @@ public static class ClientVerb
             [.. settings.Symbols, jsonLog.Option],
             context => RunAsync(context with { IsLogJson = context.Settings.Read(jsonLog) }, settings));
         client.Subcommands.Add(NewKeyVerb.Create());
+        client.Subcommands.Add(RecoverVerb.Create());
         return client;
     }
 

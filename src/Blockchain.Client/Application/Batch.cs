@@ -8,7 +8,7 @@ namespace Blockchain.Client.Application;
 /// <param name="Order">Null if the row could not be read.</param>
 /// <param name="Error">Why it must not be paid. Does not apply to an order that the ledger has already paid.</param>
 /// <param name="Warning">Why it might not mean what it says.</param>
-/// <param name="From">The paying account, if the row names one.</param>
+/// <param name="From">The client's own account, if the row names one.</param>
 internal sealed record BatchRow(
     int Line, TransferOrder? Order, string? Error = null, string? Warning = null, string? From = null);
 
@@ -17,6 +17,10 @@ internal sealed record BatchOrder(IReadOnlyList<BatchRow> Rows)
 {
     /// <summary>Whether the ledger must pay all unpaid rows or none.</summary>
     public bool IsAtomic { get; init; }
+
+    /// <summary>Whether the rows are collections. Those that the ledger would abort are reported and not submitted.
+    /// </summary>
+    public bool IsCollection { get; init; }
 
     public bool DryRun { get; init; }
 

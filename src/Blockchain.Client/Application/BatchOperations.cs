@@ -14,7 +14,7 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
         BatchPlan plan = await BatchPlanner.PlanAsync(order, session, keys);
         order.Checked?.Invoke(plan);
         BatchEnd? end = plan.Errors.Count > 0 ? BatchEnd.Invalid
-            : !plan.IsCovered ? BatchEnd.Uncovered
+            : !order.IsCollection && !plan.IsCovered ? BatchEnd.Uncovered
             : order.DryRun ? BatchEnd.Done
             : order.StopsOnWarning && plan.Warnings.Count > 0 ? BatchEnd.Unconfirmed
             : null;
@@ -42,11 +42,7 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
 
         order.Paying?.Invoke(plan);
         int before = await CountKeyedAsync();
-        PaymentOrder[] orders =
-        [
-            .. plan.Unpaid.Select(
-                item => new PaymentOrder(item.Transfer.To, item.Order.Amount, item.Order.Memo, item.Order.Key)),
-        ];
+        PaymentOrder[] orders = [.. plan.Unpaid.Select(item => PaymentOrder.Of(item.Transfer))];
         Task<ClientEvent[]> paying = orders.Length == 0 ? Task.FromResult<ClientEvent[]>([])
             : order.IsAtomic ? session.SubmitAtomicAsync(orders)
             : session.SubmitAllAsync(orders);
@@ -99,7 +95,7 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
         await LedgerUpgrade.WouldAbortAsync(session, new Money(plan.Unpaid.Sum(item => item.Order.Amount.Minor)))
             ? new Rejection(
                 RejectionCode.Refused, "the batch needs more than the pending transfers leave. It was not submitted.")
-            : await LedgerUpgrade.EnsureAsync(session, plan.Unpaid.Count(), cancellation);
+            : await LedgerUpgrade.EnsureAsync(session, Block.BookkeepingFormat, plan.Unpaid.Count(), cancellation);
 
     /// <param name="ends">What became of each unpaid row; null if the wait ended first.</param>
     private async Task<BatchResult> FinishAsync(BatchPlan plan, ClientEvent[]? ends)

@@ -41,17 +41,38 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
             await session.ReadAsync(process =>
             {
                 keys.Refresh(process);
-                Array.ForEach(chunk, row => planner.Add(row, process));
+                Array.ForEach(chunk, row =>
+                    planner.Add(order.IsCollection ? row with { Order = row.Order?.AsCollection() } : row, process));
                 return true;
             });
         }
 
-        Money available = await session.ReadAsync(process => planner.Available(process.Ledger, process.Id));
+        Money available = await session.ReadAsync(process =>
+        {
+            if (order.IsCollection && planner._errors.Count == 0)
+            {
+                planner.MarkUncollectable(process.Ledger);
+            }
+
+            return planner.Available(process.Ledger, process.Id);
+        });
         return new BatchPlan(planner._items, planner._errors, planner._warnings, available);
     }
 
     private static BatchRow? Earlier(Dictionary<string, BatchRow> seen, string form, BatchRow row) =>
         seen.TryAdd(form, row) ? null : seen[form];
+
+    private void MarkUncollectable(LedgerState ledger)
+    {
+        int[] unpaid = [.. Enumerable.Range(0, _items.Count).Where(i => _items[i].Status == BatchStatus.Ready)];
+        foreach ((int i, Outcome outcome) in unpaid.Zip(ledger.Preview([.. unpaid.Select(i => _items[i].Transfer)])))
+        {
+            if (outcome != Outcome.Success)
+            {
+                _items[i] = _items[i] with { Status = BatchStatus.Aborted, Reason = outcome.Reason() };
+            }
+        }
+    }
 
     // A row that has settled since it was checked is already deducted.
     private Money Available(LedgerState ledger, int account) => new(_items
@@ -73,7 +94,9 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
         BatchRow? twin = Earlier(_visible, KeyForms.Visible(order.Key), row);
         BatchRow? similar = Earlier(_similar, lookalikes.FormOf(order.Key), row);
         string? error = row.From is { } from && TransferOrder.Resolve(from, process.Ledger) != process.Id
-                ? $"'from' is {Rejection.Excerpt(from)}, but a client pays only from its own account."
+                ? order.Terms is TransferTerms.Collection
+                    ? $"'to' is {Rejection.Excerpt(from)}, but a client collects only into its own account."
+                    : $"'from' is {Rejection.Excerpt(from)}, but a client pays only from its own account."
             : twin?.Order?.Key == order.Key ? $"the key {order.Key} repeats that of line {twin.Line}."
             : isRetry ? null
             : twin is not null

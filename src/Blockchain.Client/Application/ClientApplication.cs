@@ -18,6 +18,7 @@ internal sealed class ClientApplication
         Session = session;
         Queries = new ClientQueries(session);
         Transfers = new TransferOperations(session, Queries, keys);
+        Mandates = new MandateOperations(session, Transfers, keys);
         Batches = new BatchOperations(session, keys);
         Statements = new StatementQueries(session);
         History = new TransferHistory(session, Queries);
@@ -28,6 +29,8 @@ internal sealed class ClientApplication
     public ClientQueries Queries { get; }
 
     public TransferOperations Transfers { get; }
+
+    public MandateOperations Mandates { get; }
 
     public BatchOperations Batches { get; }
 

@@ -20,7 +20,8 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
     {
         string key = order.PaymentKey;
         Transfer[] matches = [.. keys.Matching(key).Where(each => FromCsv || FormOf(each.PaymentKey) == FormOf(key))];
-        Transfer[] sameMoney = Array.FindAll(matches, each => (each.To, each.Amount) == (order.To, order.Amount));
+        Transfer[] sameMoney =
+            Array.FindAll(matches, each => (each.From, each.To, each.Amount) == (order.From, order.To, order.Amount));
         if (Array.Find(sameMoney, each => KeyForms.Visible(each.PaymentKey) == KeyForms.Visible(key)) is { } twin)
         {
             return Refuse(

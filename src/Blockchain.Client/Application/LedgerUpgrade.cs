@@ -7,10 +7,23 @@ using Blockchain.Host.Http;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>Moves the ledger to format 3 before the first withdrawal, refund or atomic batch. It comes first, so that
+/// <summary>Moves the ledger to a newer format before the first operation that needs it. That comes first, so that
 /// nothing is stored that an older member could not read or the bank might never accept.</summary>
 internal static class LedgerUpgrade
 {
+    /// <summary>Why a transfer with terms would upgrade the ledger only to abort; null if it would not.</summary>
+    public static async Task<Outcome?> FindAbortAsync(IClientSession session, Transfer order)
+    {
+        if (order.Terms!.Format == Block.BookkeepingFormat)
+        {
+            return await WouldAbortAsync(session, order.Amount) ? Outcome.InsufficientFunds : null;
+        }
+
+        await (await HasFormatAsync(session, order.Terms.Format) ? Task.CompletedTask : session.SyncAsync());
+        return await session.ReadAsync(process => process.Ledger.Format < order.Terms.Format
+            && process.Ledger.Decide(order) is var outcome and not Outcome.Success ? outcome : (Outcome?)null);
+    }
+
     /// <summary>Whether a valid order would upgrade the ledger only to abort. Before format 3 no account is closed, so
     /// that depends on the funds alone, of which the pending transfers take their share first.</summary>
     /// <param name="amount">What the order takes from the account.</param>
@@ -30,11 +43,11 @@ internal static class LedgerUpgrade
     }
 
     /// <param name="transfers">How many transfers are about to be submitted.</param>
-    /// <returns>Null once this client's chain has format 3; otherwise why it does not.</returns>
+    /// <returns>Null once this client's chain has the format; otherwise why it does not.</returns>
     public static async Task<Rejection?> EnsureAsync(
-        IClientSession session, int transfers, CancellationToken cancellation)
+        IClientSession session, byte format, int transfers, CancellationToken cancellation)
     {
-        if (await session.ReadAsync(IsUpgraded))
+        if (await HasFormatAsync(session, format))
         {
             return null;
         }
@@ -46,11 +59,11 @@ internal static class LedgerUpgrade
 
         try
         {
-            await session.UpgradeLedgerAsync(cancellation);
+            await session.UpgradeLedgerAsync(format, cancellation);
             using CancellationTokenSource timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
             timeout.CancelAfter(BankWait.Patience);
             await session.SyncAsync();
-            while (!await session.ReadAsync(IsUpgraded))
+            while (!await HasFormatAsync(session, format))
             {
                 await Task.Delay(BankWait.LookAgain, timeout.Token);
             }
@@ -59,18 +72,25 @@ internal static class LedgerUpgrade
         }
         catch (ApiException refused) when (refused.Status < 500)
         {
-            return new Rejection(RejectionCode.UpgradeRequired, refused.Status == 404
-                ? "this operation needs a bank of version 0.4.0 or later. It was not submitted."
-                : refused.Message);
+            // A 0.4.0 bank takes the signature over another format for a wrong one.
+            string? release = format == Block.MandateFormat && refused.Status is 403 or 404 ? "0.5.0"
+                : refused.Status == 404 ? "0.4.0"
+                : null;
+            return new Rejection(RejectionCode.UpgradeRequired, release is null
+                ? refused.Message
+                : $"this operation needs a bank of version {release} or later. It was not submitted.");
         }
         catch (Exception error) when (BankCalls.IsExpected(error) && !cancellation.IsCancellationRequested)
         {
             return new Rejection(
                 RejectionCode.Unreachable,
-                $"the bank at {session.BankAddress} did not confirm the move to ledger format 3. This operation was "
-                    + "not submitted, so it is safe to retry.");
+                $"the bank at {session.BankAddress} did not confirm the move to ledger format {format}. This "
+                    + "operation was not submitted, so it is safe to retry.");
         }
     }
+
+    private static Task<bool> HasFormatAsync(IClientSession session, byte format) =>
+        session.ReadAsync(process => process.Ledger.Format >= format);
 
     private static bool IsUpgraded(ClientProcess process) => process.Ledger.Format >= Block.BookkeepingFormat;
 }

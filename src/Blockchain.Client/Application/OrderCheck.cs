@@ -32,7 +32,7 @@ internal sealed record OrderCheck(Transfer Transfer)
             };
         }
 
-        return check with { PayeeWarning = MisleadingName(order, process.Ledger) };
+        return check with { PayeeWarning = MisleadingName(order, process.Ledger) ?? Suspension(check, process) };
     }
 
     private static OrderCheck Check(
@@ -40,8 +40,7 @@ internal sealed record OrderCheck(Transfer Transfer)
     {
         LedgerState ledger = process.Ledger;
         int? to = TransferOrder.Resolve(order.To, ledger);
-        OrderCheck check = new(
-            new Transfer(default, process.Id, to ?? 0, order.Amount, order.Memo, 0, order.Key) { Terms = order.Terms });
+        OrderCheck check = new(order.ToTransfer(process.Id, to ?? 0));
         if (to is null)
         {
             return check with { Rejection = Rejection.NoSuchAccount(order.To, process.Id != 0) };
@@ -49,7 +48,7 @@ internal sealed record OrderCheck(Transfer Transfer)
 
         SubmitFault? fault = ledger.Find(process.Id) is null ? SubmitFault.NoAccount
             : to == process.Id ? SubmitFault.SelfTransfer
-            : ledger.Find(to.Value) is null && order.Terms is not TransferTerms.Withdrawal ? SubmitFault.UnknownAccount
+            : ledger.Find(to.Value) is null && check.Transfer.HasPayee ? SubmitFault.UnknownAccount
             : null;
         if (fault is { } reason)
         {
@@ -77,6 +76,11 @@ internal sealed record OrderCheck(Transfer Transfer)
         TransferOrder.NumberOf(order.To) is { } number && ledger.Find(number) is { } payee
             && ledger.FindNamed(ClientFolder.NumberedName(number)) is { } other && other.Id != number
             ? $"account {number} is {payee.Name}; {other.Name} is account {other.Id}."
+            : null;
+
+    private static string? Suspension(OrderCheck check, ClientProcess process) =>
+        check.Transfer.To is var to && to != process.Id && process.Suspended.Contains(to)
+            ? $"{Wording.With(process.Ledger).Client(to)} is suspended, and cannot use this money until it is resumed."
             : null;
 
     private static Rejection Conflict(Transfer order, KeyUse use, LedgerState ledger)

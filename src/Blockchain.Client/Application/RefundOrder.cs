@@ -5,7 +5,7 @@ using Blockchain.Core.Protocol;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>A request to return a transfer that the account has received.</summary>
+/// <summary>A request to return a transfer that the account has received, or to reverse a deposit to it.</summary>
 /// <param name="Original">Its block index or transfer id.</param>
 /// <param name="Amount">Null for all that has not been refunded yet.</param>
 internal sealed record RefundOrder(string Original, Money? Amount, string Memo, string Key)
@@ -19,14 +19,21 @@ internal sealed record RefundOrder(string Original, Money? Amount, string Memo, 
         IClientSession session, IdempotencyResolver keys)
     {
         await session.SyncAsync();
-        TransferId? id = TransferId.TryParse(Original, out TransferId txid) ? txid
-            : IndexOf(Original) is { } index && await session.ReadBlocksAsync(index, 1) is [var stored]
-                && stored.Index == index ? stored.Block.Movement?.Transfer.Id
-            : null;
+        TransferId? id = (await FindAsync(session, Original))?.Id;
         return await session.ReadAsync(process => id is { } known && process.Ledger.TryFind(known, out long at, out _)
             ? Resolve(known, at, process, keys)
             : (null, new Rejection(
                 RejectionCode.NotFound, $"{Original} is not a settled transfer. 'history' lists them.")));
+    }
+
+    /// <summary>The settled transfer or deposit with this block index or id; null if there is none.</summary>
+    public static async Task<Transfer?> FindAsync(IClientSession session, string original)
+    {
+        long? index = TransferId.TryParse(original, out TransferId id)
+            ? await session.ReadAsync(process => process.Ledger.TryFind(id, out long at, out _) ? at : (long?)null)
+            : IndexOf(original);
+        return index is { } block && await session.ReadBlocksAsync(block, 1) is [{ Settled: true } stored]
+            && stored.Index == block ? stored.Block.Movement?.Transfer : null;
     }
 
     private static long? IndexOf(string text) =>
@@ -37,10 +44,10 @@ internal sealed record RefundOrder(string Original, Money? Amount, string Memo, 
     private (TransferOrder?, Rejection?) Resolve(
         TransferId id, long index, ClientProcess process, IdempotencyResolver keys)
     {
-        if (process.Ledger.FindRefundable(id) is not { } original || original.Payee != process.Id)
+        if (process.Ledger.FindReversible(id) is not { } original || original.Payee != process.Id)
         {
             return Refuse(
-                $"block {index} cannot be refunded: it must be a successful transfer from another account to this one, "
+                $"block {index} cannot be refunded: it must be a deposit or a successful transfer to this account, "
                     + "and not a refund.");
         }
 
@@ -55,7 +62,12 @@ internal sealed record RefundOrder(string Original, Money? Amount, string Memo, 
                 : $"at most {original.Remaining} of block {index} can still be refunded.");
         }
 
-        TransferOrder order = new($"{original.Payer}", amount, Memo, Key) { Terms = new TransferTerms.Refund(id) };
+        TransferOrder order = new($"{original.Payer}", amount, Memo, Key)
+        {
+            Terms = original.Payer == Core.Limits.Bank
+                ? new TransferTerms.Correction(id, process.Id)
+                : new TransferTerms.Refund(id),
+        };
         return (order, null);
     }
 }

@@ -30,7 +30,7 @@ internal enum RejectionCode
     /// <summary>The bank cannot be reached. Nothing was stored, so a retry is safe.</summary>
     Unreachable,
 
-    /// <summary>The operation needs ledger format 3, and only the operator can move the ledger to it.</summary>
+    /// <summary>The operation needs a newer ledger format, and only the operator can move the ledger to it.</summary>
     UpgradeRequired,
 }
 

@@ -7,8 +7,8 @@ using Blockchain.Host.Loop;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>The account's settled transfers in chain order: all that it sent, and those that it received. Another
-/// account's aborted attempt to pay it is left out, so that nobody mistakes it for income.</summary>
+/// <summary>The account's settled transfers in chain order: those that changed its balance, and its own aborts.
+/// Another account's aborted attempt is left out, so that nobody mistakes it for income. So are settings.</summary>
 internal sealed class TransferHistory(IClientSession session, ClientQueries queries)
 {
     /// <summary>The transfers from a block index up to the current end of the chain.</summary>
@@ -27,7 +27,8 @@ internal sealed class TransferHistory(IClientSession session, ClientQueries quer
         long from, [EnumeratorCancellation] CancellationToken cancellation)
     {
         using Broadcast<ClientEvent>.Listener news = session.Events.Follow(
-            static happened => happened is ClientEvent.Settled or ClientEvent.Received or ClientEvent.Installed);
+            static happened => happened is ClientEvent.Settled or ClientEvent.Received or ClientEvent.Affected
+                or ClientEvent.Installed);
         do
         {
             while (news.Reader.TryRead(out _))
@@ -54,8 +55,10 @@ internal sealed class TransferHistory(IClientSession session, ClientQueries quer
             int count = (int)Math.Min(Limits.FetchBlocks, status.Settled - from);
             foreach (StoredBlock stored in await session.ReadBlocksAsync(from, count))
             {
-                if (stored.Block.Movement is var (transfer, outcome)
-                    && (transfer.From == status.Id || (transfer.To == status.Id && outcome == Outcome.Success)))
+                if (stored.Block.Movement is ({ Terms: not Setting } transfer, var outcome)
+                    && (outcome == Outcome.Success
+                        ? transfer.From == status.Id || transfer.To == status.Id
+                        : transfer.Signer == status.Id))
                 {
                     yield return new TransferResult.Recorded(stored.Block, stored.Index, stored.Hash);
                 }

@@ -4,7 +4,7 @@ using Blockchain.Core.Protocol;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>Pays, previews, looks up and cancels single transfers, withdrawals and refunds.</summary>
+/// <summary>Pays, previews, looks up and cancels single transfers, with or without terms.</summary>
 internal sealed class TransferOperations(IClientSession session, ClientQueries queries, IdempotencyResolver keys)
 {
     /// <summary>Validates an order against the chain as it is, without paying it.</summary>
@@ -131,18 +131,20 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
 
     private async Task<TransferResult> SubmitAsync(Transfer order, CancellationToken cancellation)
     {
-        if (order.Terms is not null && await LedgerUpgrade.WouldAbortAsync(session, order.Amount))
+        if (order.Terms is { } terms)
         {
-            return new TransferResult.Unrecorded(order, Outcome.InsufficientFunds);
+            if (await LedgerUpgrade.FindAbortAsync(session, order) is { } outcome)
+            {
+                return new TransferResult.Unrecorded(order, outcome);
+            }
+
+            if (await LedgerUpgrade.EnsureAsync(session, terms.Format, 1, cancellation) is { } outdated)
+            {
+                return new TransferResult.Rejected(outdated);
+            }
         }
 
-        if (order.Terms is not null && await LedgerUpgrade.EnsureAsync(session, 1, cancellation) is { } outdated)
-        {
-            return new TransferResult.Rejected(outdated);
-        }
-
-        SubmitResult submitted = await session.SubmitAsync(
-            new PaymentOrder(order.To, order.Amount, order.Memo, order.PaymentKey) { Terms = order.Terms });
+        SubmitResult submitted = await session.SubmitAsync(PaymentOrder.Of(order));
         return submitted.Fault switch
         {
             null => new TransferResult.Accepted(submitted),

@@ -6,12 +6,15 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Application;
 
 /// <summary>A well-formed request to pay. The prompt, CSV files and HTTP all validate their input here.</summary>
-/// <param name="To">Name or number of the payee's account.</param>
+/// <param name="To">Name or number of the payee's account, or of the payer's in a collection.</param>
 /// <param name="Key">The idempotency key; empty for none.</param>
 internal sealed record TransferOrder(string To, Money Amount, string Memo, string Key)
 {
     /// <summary>Null for a plain transfer.</summary>
     public TransferTerms? Terms { get; init; }
+
+    /// <summary>The account that a guardian's correction debits; otherwise null.</summary>
+    public int? Payer { get; init; }
 
     /// <summary>The keyed order that release 0.3.1 made of the same command, if it differs. It is never paid, and only
     /// recognizes a retry.</summary>
@@ -19,6 +22,16 @@ internal sealed record TransferOrder(string To, Money Amount, string Memo, strin
 
     public static TransferOrder Withdrawal(Money amount, string memo, string key) =>
         new("0", amount, memo, key) { Terms = new TransferTerms.Withdrawal() };
+
+    public TransferOrder AsCollection() => this with { Terms = new TransferTerms.Collection() };
+
+    /// <summary>The transfer that an account would sign. It has no id yet.</summary>
+    /// <param name="other">The number of <see cref="To"/>.</param>
+    public Transfer ToTransfer(int own, int other)
+    {
+        (int from, int to) = Terms is TransferTerms.Collection ? (other, own) : (Payer ?? own, other);
+        return new Transfer(default, from, to, Amount, Memo, 0, Key) { Terms = Terms };
+    }
 
     /// <param name="key">Null for no key. A blank key is an error: it is usually an unset variable.</param>
     public static bool TryCreate(

@@ -14,6 +14,9 @@ internal abstract record TransferResult
 
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
+    /// <summary>What else a setting has changed, or still needs.</summary>
+    public string? Note { get; init; }
+
     /// <summary>Whether an earlier request with the same idempotency key created the transfer.</summary>
     public bool IsReplay { get; init; }
 

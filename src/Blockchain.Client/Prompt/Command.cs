@@ -35,7 +35,8 @@ public abstract record Command
     {
         Transfer { DryRun: true } or Pay { DryRun: true } or Balance or Balances => Needs.Bank,
         Withdraw { DryRun: true } or Refund { DryRun: true } => Needs.Bank,
-        Chain or OneBlock or History or Statement or BalanceAt or Verify => Needs.Chain,
+        Collect { DryRun: true } or Set { DryRun: true } => Needs.Bank,
+        Chain or OneBlock or History or Statement or BalanceAt or Verify or ShowMandate => Needs.Chain,
         Queue or Why or Clock or Peers or Delay => Needs.View,
         Cancel or Help or Log or Trace or Clear or Exit => Needs.Nothing,
         _ => Needs.Membership,
@@ -77,6 +78,9 @@ public abstract record Command
         /// <summary>Pay nothing if a row has a warning.</summary>
         public bool Strict { get; init; }
 
+        /// <summary>Whether it is <c>collect FILE</c>.</summary>
+        internal bool IsCollection { get; init; }
+
         /// <summary>The bytes of the file, once they have been read.</summary>
         internal byte[]? Content { get; set; }
 
@@ -88,6 +92,15 @@ public abstract record Command
 
     /// <summary>Return a transfer that the account has received.</summary>
     internal sealed record Refund(RefundOrder Order, bool DryRun) : Command;
+
+    /// <summary>Take money from another account, within its allowance.</summary>
+    internal sealed record Collect(TransferOrder Order, bool DryRun) : Command;
+
+    /// <summary>Change the account's mandate, or approve something as a guardian.</summary>
+    internal sealed record Set(SettingOrder Order, bool DryRun) : Command;
+
+    /// <summary>Show an account's mandate; null for the client's own.</summary>
+    internal sealed record ShowMandate(string? Account) : Command;
 
     /// <summary>Turn the trace on or off; null only shows the setting.</summary>
     internal sealed record Trace(bool? On) : Command;

@@ -27,7 +27,8 @@ internal static class CompletionSource
 
     private static IEnumerable<string> Behind(string? command, int place, string[] names) => (command, place) switch
     {
-        ("transfer", 1) => names,
+        ("transfer" or "allow" or "collect" or "mandate", 1) or ("guardians", > 1) => names,
+        ("approve", 1) => ["correction", "key"],
         ("transfer", > 2) => ["--key", "--wait"],
         ("pay", 2) => ListCommand.Flags,
         ("withdraw" or "refund", > 1) => ["--dry-run", "--key"],

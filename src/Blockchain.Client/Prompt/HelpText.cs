@@ -10,8 +10,9 @@ internal static class HelpText
 
     public static IEnumerable<string> Overview() =>
     [
-        .. CommandTable.Groups[..^1].SelectMany(group => group.Commands.SelectMany(Entry).Prepend(group.Heading)),
-        $"{CommandTable.Groups[^1].Heading}: {string.Join(", ", CommandTable.Groups[^1].Commands.Select(Names))}",
+        .. CommandTable.Groups[..^2].SelectMany(group => group.Commands.SelectMany(Entry).Prepend(group.Heading)),
+        .. CommandTable.Groups[^2..]
+            .Select(group => $"{group.Heading}: {string.Join(", ", group.Commands.Select(Names))}"),
         "'help COMMAND' shows details and options. CLIENT is a name or account number.",
         "Case does not matter. ';' separates commands, and '# ' begins a comment.",
     ];

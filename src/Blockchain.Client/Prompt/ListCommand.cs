@@ -10,7 +10,8 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
-/// <summary><c>pay</c>: its grammar, handler and output. If any row of the list is wrong, nothing is paid.</summary>
+/// <summary><c>pay</c> and <c>collect FILE</c>: grammar, handler and output. If any row is wrong, nothing is paid.
+/// </summary>
 /// <param name="listed">Told the payment keys before they are paid under; null for nobody.</param>
 internal sealed class ListCommand(ClientApplication app, Action<string>? notice, Action<HashSet<string>>? listed)
 {
@@ -57,7 +58,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         TransferList list;
         try
         {
-            list = TransferList.Parse(pay.Content ?? ListFile.Read(pay.File));
+            list = TransferList.Parse(pay.Content ?? ListFile.Read(pay.File), pay.IsCollection);
         }
         catch (InvalidDataException error)
         {
@@ -90,13 +91,14 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
                     $"{wait.Describe()}. The transfers of {pay.File} are stored, and complete when this client reaches "
                         + "the bank again. Repeat the command then to see their results; nothing is paid twice.");
             default:
-                return Render(plan.Items, [.. list.Notes, .. plan.Warnings.Lines], wording, pay.DryRun);
+                return Render(plan.Items, [.. list.Notes, .. plan.Warnings.Lines], wording, pay);
         }
     }
 
     private BatchOrder OrderOf(Command.Pay pay, TransferList list) => new(list.Rows)
     {
         IsAtomic = pay.Atomic,
+        IsCollection = pay.IsCollection,
         DryRun = pay.DryRun,
         Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: pay.AllowSimilar),
         Warnings = list.Warnings,
@@ -131,13 +133,22 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
             return TransferCommand.Read(words);
         }
 
-        Arguments arguments = new("pay", words, [], Flags);
+        return ReadList("pay", words);
+    }
+
+    /// <param name="command">"pay" or "collect".</param>
+    public static ReadResult ReadList(string command, CommandWords words)
+    {
+        bool isCollection = command == "collect";
+        Arguments arguments = new(command, words, [], isCollection ? [.. Flags.Except(["--atomic"])] : Flags);
         return arguments.Fault is { } fault ? fault
             : arguments.Has("--strict") && arguments.Has("--yes")
-                ? new ParseFault("pay: --strict refuses a doubtful list and --yes accepts it. Give only one of them.")
+                ? new ParseFault(
+                    $"{command}: --strict refuses a doubtful list and --yes accepts it. Give only one of them.")
             : arguments.Values is [{ Text: { Length: > 0 } file }]
                 ? new Command.Pay(file, arguments.Has("--dry-run"))
                 {
+                    IsCollection = isCollection,
                     Yes = arguments.Has("--yes"),
                     Atomic = arguments.Has("--atomic"),
                     Strict = arguments.Has("--strict"),
@@ -149,8 +160,11 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
 
     private static Reply Unusable(Command.Pay pay, InvalidDataException error) =>
         error.InnerException is FileNotFoundException && ClientName.IsValid(pay.File) && !Path.HasExtension(pay.File)
-            ? Refuse($"the amount is missing: pay {pay.File} AMOUNT. There is no file named {pay.File} either.")
-            : Refuse($"{pay.File} cannot be paid: {error.Message}");
+            ? Refuse(
+                $"the amount is missing: {NameOf(pay)} {pay.File} AMOUNT. There is no file named {pay.File} either.")
+            : Refuse($"{pay.File} cannot be {(pay.IsCollection ? "collected" : "paid")}: {error.Message}");
+
+    private static string NameOf(Command.Pay pay) => pay.IsCollection ? "collect" : "pay";
 
     private static string Summary(BatchPlan plan) =>
         $"transfers to pay: {plan.Unpaid.Count()}, total {Total(plan.Unpaid)}";
@@ -160,7 +174,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     private static string Total(IEnumerable<BatchItem> items) =>
         BatchPlan.Sum(items).ToString("0.00", CultureInfo.InvariantCulture);
 
-    private static Reply Render(IReadOnlyList<BatchItem> items, string[] warnings, Wording wording, bool dryRun)
+    private static Reply Render(IReadOnlyList<BatchItem> items, string[] warnings, Wording wording, Command.Pay pay)
     {
         PaymentLine[] rows =
         [
@@ -169,27 +183,38 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
                 item.Reason, item.Index)
             {
                 Memo = item.Order.Memo,
+                From = pay.IsCollection ? item.Transfer.From : null,
             }),
         ];
         string memo = rows.Any(row => row.Memo.Length > 0) ? "memo" : string.Empty;
-        TextTable table = new(">line", "to", ">amount", "key", "status", ">block", memo);
+        TextTable table = new(">line", pay.IsCollection ? "from" : "to", ">amount", "key", "status", ">block", memo);
         foreach (PaymentLine row in rows)
         {
             table.Add(
-                row.Line.ToString(), wording.Account(row.To), row.Amount, row.Key,
+                row.Line.ToString(), wording.Account(row.From ?? row.To), row.Amount, row.Key,
                 row.Reason is null ? row.Status : $"{row.Status} {row.Reason}", $"{row.Index}", row.Memo);
         }
 
         string counts = string.Join(", ", rows.CountBy(row => row.Status).Select(each => $"{each.Value} {each.Key}"));
         bool failed = items.Any(item => item.Reason is not null);
+        IEnumerable<string> owing = items.Where(item => pay.IsCollection && item.Reason is not null)
+            .GroupBy(item => item.Transfer.From)
+            .Select(owed => $"{wording.Account(owed.Key)} still owes {Total(owed)}: "
+                + string.Join("; ", owed.Select(item => Explain(item.Reason!)).Distinct()));
         return new Reply(
             failed ? ExitCode.Failed : ExitCode.Done,
-            rows.Length == 0 ? ["no payments"] : [.. table.Lines(), $"{Total(items)} in all: {counts}"],
-            new PaymentsAnswer("pay", dryRun, rows, Total(items)) { Warnings = warnings })
+            rows.Length == 0 ? ["no payments"] : [.. table.Lines(), $"{Total(items)} in all: {counts}", .. owing],
+            new PaymentsAnswer(NameOf(pay), pay.DryRun, rows, Total(items)) { Warnings = warnings })
         {
             Outcomes = [.. items.Select(item => item.Settled).OfType<TransferId>()],
         };
     }
+
+    private static string Explain(string reason) =>
+        reason == Outcome.AllowanceExceeded.Reason() ? "the allowance is missing or too small"
+        : reason == Outcome.InsufficientFunds.Reason() ? "not enough money in the account"
+        : reason == Outcome.AccountClosed.Reason() ? "the account is closed"
+        : reason;
 
     private static string NameOf(BatchStatus status) => status switch
     {

@@ -22,12 +22,25 @@ internal static class Notices
             : $"peers {names.List(peers)}";
         string trace = session.Trace is { IsOn: true } ? "'trace off' hides" : "'trace on' shows";
         return $"{session.Name}{account} {dot} bank {bank} {dot} {others}\n"
-            + $"'help' lists the commands; {trace} each REQUEST, REPLY and RELEASE.{await DelaysAsync(session)}";
+            + $"'help' lists the commands; {trace} each REQUEST, REPLY and RELEASE.{await DelaysAsync(session)}"
+            + await SafetyAsync(session);
     }
 
     /// <summary>An extra line that reminds the user of this client's delays; empty if there are none.</summary>
     public static async Task<string> DelaysAsync(IClientSession session) =>
         session.Delays is { } line && await line.DescribeAsync() is (true, var text) ? $"\n{text}" : string.Empty;
+
+    /// <summary>Extra lines for an owner who could lose the account, by losing the key or to a recovery.</summary>
+    private static async Task<string> SafetyAsync(IClientSession session) =>
+        await session.ReadAsync(process => process.Ledger.Find(process.Id)?.Mandate) switch
+        {
+            { Approvals.IsEmpty: false } =>
+                "\nA guardian has approved a new key or a correction for this account. 'mandate' shows it.",
+            { Guardians.Threshold: 0 } when session.LacksBackup =>
+                "\nIf this machine is lost, so is the account. Name guardians ('help guardians'), or run:\n"
+                    + Host.Invocation.Here($"blockchain backup FOLDER --name {session.Name}"),
+            _ => string.Empty,
+        };
 
     public static string Condition(Condition condition, Wording names) => (condition.Member, condition.Holds) switch
     {

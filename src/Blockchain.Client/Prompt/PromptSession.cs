@@ -219,6 +219,10 @@ public sealed class PromptSession : IDisposable
                     {
                         Show(reply);
                     }
+                    else if (reply.Json is TransferAnswer { Note: { } note })
+                    {
+                        _editor.Notice($"  {note}");
+                    }
 
                     break;
             }

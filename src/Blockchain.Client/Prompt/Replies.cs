@@ -24,7 +24,11 @@ public static class Replies
         };
         return new Reply(
             block.Outcome == Outcome.Success ? ExitCode.Done : ExitCode.Failed,
-            [wording.Place(block, settled.Index) + Details(block.Transfer), Wording.Balance(settled)], answer);
+            [
+                wording.Place(block, settled.Index) + Details(block.Transfer),
+                .. settled.ConcernsBalance ? [Wording.Balance(settled)] : (string[])[],
+            ],
+            answer);
     }
 
     /// <summary>A payment that was made before under the same payment key: its outcome stands.</summary>
@@ -72,7 +76,11 @@ public static class Replies
     internal static string CommandOf(Transfer transfer) => transfer.Terms switch
     {
         TransferTerms.Withdrawal => "withdraw",
-        TransferTerms.Refund => "refund",
+        TransferTerms.Correction when transfer.Signer != transfer.From => "approve",
+        TransferTerms.Refund or TransferTerms.Correction => "refund",
+        TransferTerms.Collection => "collect",
+        Setting.Approval => "approve",
+        Setting => transfer.Operation.ToLowerInvariant().Replace('_', '-'),
         _ => "transfer",
     };
 

@@ -36,21 +36,23 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
         Render([.. (await session.BalancesAsync(cancellationToken)).Select(LineOf)]);
 
     public static Reply Render(BalanceLine account) => new(
-        ExitCode.Done, [$"{account.Id}  {account.Name}  {account.Balance}"],
+        ExitCode.Done,
+        [$"{account.Id}  {account.Name}  {account.Balance}  {Wording.Plain(account.DisplayName ?? "")}".TrimEnd()],
         new BalanceAnswer("balance", account.Id, account.Balance));
 
     public static Reply Render(BalanceLine[] accounts)
     {
         decimal total = 0;
-        TextTable table = new(">client", "name", ">balance");
+        string names = accounts.Any(each => each.DisplayName is not null) ? "display name" : string.Empty;
+        TextTable table = new(">client", "name", ">balance", names);
         foreach (BalanceLine account in accounts)
         {
-            table.Add(account.Id.ToString(), account.Name, account.Balance);
+            table.Add(account.Id.ToString(), account.Name, account.Balance, Wording.Plain(account.DisplayName ?? ""));
             total += decimal.Parse(account.Balance, CultureInfo.InvariantCulture);
         }
 
         string sum = total.ToString("0.00", CultureInfo.InvariantCulture);
-        table.Add(string.Empty, "total", sum);
+        table.Add(string.Empty, "total", sum, string.Empty);
         return new Reply(ExitCode.Done, [.. table.Lines()], new BalancesAnswer("balances", accounts, sum));
     }
 
@@ -133,7 +135,8 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
         return new Reply(ExitCode.Done, lines, new PeersAnswer("peers", peers) { Followers = followers });
     }
 
-    private static BalanceLine LineOf(AccountDto account) => new(account.Id, account.Name, account.Balance);
+    private static BalanceLine LineOf(AccountDto account) =>
+        new(account.Id, account.Name, account.Balance) { DisplayName = account.DisplayName };
 
     private static string[] QueueTable(
         int id, IReadOnlyList<QueueEntry> entries, Transfer[] waiting, Wording wording)

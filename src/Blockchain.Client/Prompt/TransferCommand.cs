@@ -22,7 +22,7 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
 
     public static readonly CommandSpec RefundSpec = CommandSpec.WithOptions(
         "refund", [], "BLOCK|TXID [AMOUNT [MEMO]] [--key KEY]", "return money that you received", ReadRefund,
-        "Without AMOUNT, it returns all that is left of the transfer.");
+        "Without AMOUNT, it returns all that is left of the transfer. Refunding a deposit corrects it.");
 
     public static ReadResult Read(CommandWords words)
     {
@@ -71,6 +71,12 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
     public Task<Reply> RunAsync(Command.Refund command, CancellationToken cancellation) =>
         RunAsync(wait => app.Transfers.RunAsync(command.Order, command.DryRun, wait, cancellation), command.DryRun);
 
+    public Task<Reply> RunAsync(Command.Collect command, CancellationToken cancellation) =>
+        RunAsync(wait => app.Transfers.RunAsync(command.Order, command.DryRun, wait, cancellation), command.DryRun);
+
+    public Task<Reply> RunAsync(Command.Set command, CancellationToken cancellation) =>
+        RunAsync(wait => app.Mandates.RunAsync(command.Order, command.DryRun, wait, cancellation), command.DryRun);
+
     private async Task<Reply> RunAsync(Func<BankWait, Task<TransferResult>> run, bool dryRun)
     {
         // Before the wait: a client that has stopped can no longer be asked for names.
@@ -109,7 +115,7 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
     public static Reply Render(TransferResult result, Wording wording) => result switch
     {
         TransferResult.Settled { Event: var settled } =>
-            Replies.Settled(settled, wording) with { Outcomes = [settled.Block.Transfer.Id] },
+            WithNote(Replies.Settled(settled, wording), result.Note) with { Outcomes = [settled.Block.Transfer.Id] },
         TransferResult.Recorded { IsReplay: true, Block: Block.Payment { Outcome: Outcome.Success } block } paid =>
             Replies.PaidBefore(block, paid.Index, paid.Hash, wording),
         TransferResult.Recorded { Block: Block.Payment block } recorded =>
@@ -128,6 +134,10 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
     /// <summary>The reply to <c>cancel</c>, for which a cancellation is a success.</summary>
     public static Reply RenderCancelled(Transfer transfer, Wording wording) =>
         Unsettled(transfer, "CANCELLED", null, wording, command: "cancel");
+
+    private static Reply WithNote(Reply reply, string? note) => note is null
+        ? reply
+        : reply with { Lines = [.. reply.Lines, note], Json = (TransferAnswer)reply.Json with { Note = note } };
 
     private static ReadResult ReadWithdrawal(CommandWords words)
     {

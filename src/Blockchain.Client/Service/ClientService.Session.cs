@@ -34,6 +34,9 @@ internal sealed partial class ClientService
     }
 
     /// <inheritdoc/>
+    public bool LacksBackup => calls.Address.Scheme == Uri.UriSchemeHttps && !Files.BackupMark.IsCurrent(folder.Path);
+
+    /// <inheritdoc/>
     public bool BankReachable => bank.IsUp;
 
     /// <inheritdoc/>

@@ -85,6 +85,9 @@ public interface IClientSession
     /// <summary>Like <see cref="SubmitAllAsync"/>, but the ledger pays all of these plain transfers or none.</summary>
     Task<ClientEvent[]> SubmitAtomicAsync(IReadOnlyList<PaymentOrder> orders) => throw new NotSupportedException();
 
+    /// <summary>Whether this is a group's bank, and the client's current key has no known backup.</summary>
+    bool LacksBackup => false;
+
     /// <summary>Asks the bank to move the ledger to format 3.</summary>
     /// <exception cref="ApiException">The operator has to confirm it (409), or the bank is too old (404).</exception>
     Task UpgradeLedgerAsync(CancellationToken cancellationToken) => throw new NotSupportedException();

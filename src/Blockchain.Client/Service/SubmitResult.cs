@@ -14,6 +14,13 @@ public sealed record PaymentOrder(int To, Money Amount, string Memo, string Paym
 
     /// <inheritdoc cref="ClientInput.Submit.From"/>
     public int? From { get; init; }
+
+    internal static PaymentOrder Of(Transfer transfer) =>
+        new(transfer.To, transfer.Amount, transfer.Memo, transfer.PaymentKey)
+        {
+            Terms = transfer.Terms,
+            From = transfer.From == transfer.Signer ? null : transfer.From,
+        };
 }
 
 /// <summary>What became of a submitted transfer.</summary>

@@ -1,5 +1,6 @@
 using Blockchain.Client.Application;
 using Blockchain.Core;
+using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
 using Blockchain.Payments;
 using Microsoft.AspNetCore.Http;
@@ -7,19 +8,27 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Blockchain.Client.Web;
 
-/// <summary><c>POST /batches</c>: the HTTP form of <c>pay --atomic</c>.</summary>
+/// <summary>The HTTP forms of <c>pay --atomic</c> and <c>collect FILE</c>.</summary>
 internal static class BatchEndpoint
 {
     public const string Route = "/batches";
 
     private const int MaxBodyBytes = 2 << 20;
 
-    public static async Task<IResult> PayAsync(HttpContext http, ClientApplication app)
+    public static Task<IResult> PayAsync(HttpContext http, ClientApplication app) => RunAsync(http, app, false);
+
+    public static Task<IResult> CollectAsync(HttpContext http, ClientApplication app) => RunAsync(http, app, true);
+
+    private static async Task<IResult> RunAsync(HttpContext http, ClientApplication app, bool isCollection)
     {
         http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = MaxBodyBytes;
-        RequestFields fields = await RequestFields.ReadAsync(http.Request, "transfers", "from");
+        (string party, string[] own) = isCollection ? ("payer", []) : ("to", (string[])["from"]);
+        RequestFields fields = await RequestFields.ReadAsync(http.Request, ["transfers", .. own]);
         BatchRow[] rows =
-            [.. fields.ReadRows("to", "amount", "key", "memo", "from").Take(Limits.AtomicTransfers + 1).Select(ToRow)];
+        [
+            .. fields.ReadRows([party, "amount", "key", "memo", .. own]).Take(Limits.AtomicTransfers + 1)
+                .Select((row, index) => ToRow(row, index, party)),
+        ];
         if ((fields.StrictError ?? FindError(fields, rows)) is { } error)
         {
             return Problems.BadRequest(error);
@@ -31,7 +40,7 @@ internal static class BatchEndpoint
         }
 
         BatchResult result = await app.Batches.RunAsync(
-            new BatchOrder(rows) { IsAtomic = true, DryRun = fields.DryRun },
+            new BatchOrder(rows) { IsAtomic = !isCollection, IsCollection = isCollection, DryRun = fields.DryRun },
             app.Wait(limit: TransferEndpoints.WaitLimit(http.Request)), http.RequestAborted);
         BatchPlan plan = result.Plan;
         Rejection? rejection = result.End switch
@@ -44,12 +53,12 @@ internal static class BatchEndpoint
         return rejection?.ToProblem() ?? await RespondAsync(plan, http, app);
     }
 
-    private static BatchRow ToRow(RequestFields row, int index) =>
-        row.StrictError is null && (row["to"], row["amount"], row["key"]) is ({ } to, { } amount, { } key)
+    private static BatchRow ToRow(RequestFields row, int index, string party) =>
+        row.StrictError is null && (row[party], row["amount"], row["key"]) is ({ } to, { } amount, { } key)
             ? TransferOrder.TryCreate(to, amount, row["memo"] ?? "", key, out var order, out var invalid)
                 ? new(index + 1, order, From: row["from"])
                 : new(index + 1, null, invalid.Message)
-            : new(index + 1, null, row.StrictError ?? "'to', 'amount' and 'key' are required.");
+            : new(index + 1, null, row.StrictError ?? $"'{party}', 'amount' and 'key' are required.");
 
     private static string? FindError(RequestFields fields, BatchRow[] rows) =>
         rows.Length is 0 or > Limits.AtomicTransfers
@@ -71,6 +80,8 @@ internal static class BatchEndpoint
             TransferResult result = item.Status switch
             {
                 BatchStatus.Ready => await app.Transfers.PreviewAsync(item.Order),
+                BatchStatus.Aborted when item.Index is null && Outcomes.TryParse("ABORT", item.Reason, out var why) =>
+                    new TransferResult.Unrecorded(item.Transfer, why),
                 BatchStatus.Refused => new TransferResult.Rejected(new(RejectionCode.Refused, item.Reason!)),
                 _ => await app.Transfers.StateOfAsync(item.Transfer) with { IsReplay = item.IsReplay },
             };
@@ -84,6 +95,7 @@ internal static class BatchEndpoint
 
         // Rows are looked up one by one, so the batch is pending as long as any of them was.
         string status = transfers.Exists(each => each.Status == "PENDING") ? "PENDING"
+            : transfers.Exists(each => each.Status == "ABORT") ? "ABORT"
             : transfers.Find(each => each.Status != "SUCCESS")?.Status ?? "SUCCESS";
         PaymentBatch batch = new(status, transfers, plan.Warnings.Lines);
         return status == "PENDING" ? TypedResults.Accepted((string?)null, batch) : TypedResults.Ok(batch);

@@ -31,6 +31,9 @@ internal sealed partial class RequestFields
 
     public IReadOnlyList<string> Warnings => _warnings;
 
+    /// <summary>The member <c>guardians</c>; null if it is absent.</summary>
+    public IReadOnlyList<string>? Guardians { get; private set; }
+
     public bool DryRun => this["dryrun"] == bool.TrueString;
 
     /// <summary>A field by its lower-case name; null if it is absent or null.</summary>
@@ -113,9 +116,17 @@ internal sealed partial class RequestFields
             Error ??= isValid ? null : $"{source} must be one array.";
             _rows = isValid ? value : null;
         }
+        else if (name == "guardians" && _names.Contains(name))
+        {
+            bool isValid = value.ValueKind == JsonValueKind.Array && Guardians is null
+                && value.EnumerateArray().All(each => each.ValueKind is JsonValueKind.String or JsonValueKind.Number);
+            Error ??= isValid ? null : $"{source} must be one array of account names or numbers.";
+            Guardians = isValid ? [.. value.EnumerateArray().Select(each => each.ToString())] : null;
+        }
         else if (!_names.Contains(name) || value.ValueKind == JsonValueKind.String
             || (name, value.ValueKind) is ("dryrun", not JsonValueKind.Null)
-                or ("to" or "from" or "original", JsonValueKind.Number))
+                or ("to" or "from" or "original" or "payer" or "collector" or "account" or "threshold",
+                    JsonValueKind.Number))
         {
             Add(name, value.ToString(), source);
         }

@@ -28,9 +28,10 @@ internal static partial class TransferEndpoints
         routes.MapOrder<WithdrawalRequest, Payment>("/withdrawals", WithdrawAsync).WithName("createWithdrawal")
             .WithSummary("Takes money out of the ledger.");
         routes.MapOrder<RefundRequest, Payment>("/refunds", RefundAsync).WithName("createRefund")
-            .WithSummary("Returns a transfer that the account has received, or part of it.");
+            .WithSummary("Returns a transfer that the account has received or corrects a deposit, wholly or partly.");
         routes.MapOrder<BatchRequest, PaymentBatch>(BatchEndpoint.Route, BatchEndpoint.PayAsync)
             .WithName("createBatch").WithSummary("Pays up to 1,000 transfers atomically: all or none.");
+        routes.MapMandates();
         group.MapGet(string.Empty, FindByKeyAsync).WithName("findTransferByKey")
             .WithSummary("The transfer with an idempotency key.").Produces<Payment>().ProducesProblem(404);
         group.MapGet("/{txid}", FindAsync).WithName("getTransfer").WithSummary("A transfer and its status.")
@@ -50,7 +51,7 @@ internal static partial class TransferEndpoints
                 $"'from' is {Rejection.Excerpt(from)}, but this client pays only from {app.Session.Name}'s account.")
         : null;
 
-    private static RouteHandlerBuilder MapOrder<TRequest, TResponse>(
+    public static RouteHandlerBuilder MapOrder<TRequest, TResponse>(
         this IEndpointRouteBuilder routes, string route, Func<HttpContext, ClientApplication, Task<IResult>> handle)
         where TRequest : notnull => routes.MapGroup(route).RequireOwner()
         .MapPost(string.Empty, async (HttpContext http, ClientApplication app) =>
@@ -104,7 +105,7 @@ internal static partial class TransferEndpoints
         return invalid?.ToProblem() ?? await RunAsync(fields, http, app, order, app.Transfers.RunAsync);
     }
 
-    private static async Task<IResult> RunAsync<TOrder>(
+    public static async Task<IResult> RunAsync<TOrder>(
         RequestFields fields, HttpContext http, ClientApplication app, TOrder order,
         Func<TOrder, bool, BankWait, CancellationToken, Task<TransferResult>> run)
     {

@@ -26,7 +26,12 @@ internal static partial class TransferResponses
             TransferResult.Unrecorded ended => Of(ended.Transfer, "ABORT") with { Reason = ended.Outcome.Reason() },
             _ => throw new ArgumentOutOfRangeException(nameof(result)),
         };
-        return payment with { Replayed = result.IsReplay, Warnings = result.Warnings is [] ? null : result.Warnings };
+        return payment with
+        {
+            Replayed = result.IsReplay,
+            Warnings = result.Warnings is [] ? null : result.Warnings,
+            Note = result.Note,
+        };
     }
 
     /// <summary>The error response to a request that pays; null if the result is to be sent as a payment.</summary>

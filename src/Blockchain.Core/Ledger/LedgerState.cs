@@ -174,6 +174,10 @@ public sealed class LedgerState
     /// <summary>The outcome of a single transfer if it comes next.</summary>
     public Outcome Decide(Transfer transfer) => (_evaluator ??= new(this)).Decide(transfer);
 
+    /// <summary>The outcomes of a request if it comes next.</summary>
+    public IReadOnlyList<Outcome> Preview(IReadOnlyList<Transfer> request) =>
+        request.Count == 0 ? [] : Evaluator.Evaluate(request, this);
+
     /// <summary>The outcome of a transfer whose idempotency key has already been paid.</summary>
     public static Outcome DecideRetry(Transfer retry, Transfer paid) =>
         IntentOf(paid) == IntentOf(retry) ? Outcome.AlreadyPaid : Outcome.PaymentKeyUsed;

@@ -26,6 +26,9 @@ public sealed record Mandate
     public ImmutableSortedDictionary<int, Allowance> Allowances { get; private init; } =
         ImmutableSortedDictionary<int, Allowance>.Empty;
 
+    /// <summary>The allowance that the latest <see cref="Setting.Allow"/> replaced; the default for none.</summary>
+    public Allowance LastReplaced { get; private init; }
+
     /// <summary>The open approvals, oldest first. A guardian has at most one for the key and one per deposit.</summary>
     public ImmutableList<(int Guardian, Setting.Approval Approval)> Approvals { get; private init; } = [];
 
@@ -66,9 +69,13 @@ public sealed record Mandate
 
     internal Mandate With(Setting setting) => setting switch
     {
-        Setting.Allow { Amount.Minor: 0 } revoked => this with { Allowances = Allowances.Remove(revoked.Collector) },
-        Setting.Allow allow =>
-            this with { Allowances = Allowances.SetItem(allow.Collector, new Allowance(allow.Amount, Money.Zero)) },
+        Setting.Allow allow => this with
+        {
+            LastReplaced = Allowances.GetValueOrDefault(allow.Collector),
+            Allowances = allow.Amount == Money.Zero
+                ? Allowances.Remove(allow.Collector)
+                : Allowances.SetItem(allow.Collector, new Allowance(allow.Amount, Money.Zero)),
+        },
         Setting.Guardians guardians => WithoutApprovals() with { Guardians = guardians },
         Setting.DisplayName name => this with { DisplayName = name.Text },
         _ => throw new InvariantException("an owner's settings are closed"),

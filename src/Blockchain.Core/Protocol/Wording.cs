@@ -77,7 +77,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         ClientEvent.ReplyHeard heard => $"{Heard(heard)}   {heard.Heard}/{heard.Needed}",
         ClientEvent.Entered entered => $"request {entered.Token} enters the critical section",
         ClientEvent.Left left => $"request {left.Token} leaves the critical section",
-        ClientEvent.Settled settled => $"{Place(settled.Block, settled.Index)}   {Balance(settled)}",
+        ClientEvent.Settled settled =>
+            Place(settled.Block, settled.Index) + (settled.ConcernsBalance ? $"   {Balance(settled)}" : string.Empty),
         ClientEvent.Received received => $"received: {Of(received.Transfers)}",
         ClientEvent.Affected affected => $"{Of(affected.Transfer)}   block {affected.Index}",
         ClientEvent.Refused refused => $"request {refused.Token} is refused by the bank: {Of(refused.Reason)}",
@@ -171,7 +172,9 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     /// <summary>Why the bank does not let a client join, and what to do.</summary>
     public static string Of(JoinRefusal reason) => reason switch
     {
-        JoinRefusal.NameTaken => "another client has this name. Choose another with --name.",
+        JoinRefusal.NameTaken =>
+            "another client has this name. Choose another with --name. If it is yours and its key is lost, see "
+                + "'client recover --help'.",
         JoinRefusal.InvalidName => $"{ClientName.Rule}.",
         JoinRefusal.InvalidKey => "the public key is not a valid P-256 point, or has been rotated out.",
         JoinRefusal.Full => $"there are {Limits.Members} members already. Try again when one has left.",

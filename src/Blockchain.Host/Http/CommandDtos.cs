@@ -25,6 +25,10 @@ public sealed record TransferAnswer(
     string? Reason, long Index, string Hash, string? BalanceBefore, string? BalanceAfter,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? Earlier = null)
 {
+    /// <summary>What else a setting has changed, or still needs; omitted for nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Note { get; init; }
+
     /// <summary>The memo that was recorded.</summary>
     public string Memo { get; init; } = string.Empty;
 
@@ -66,6 +70,10 @@ public sealed record PaymentsAnswer(string Command, bool DryRun, PaymentLine[] P
 public sealed record PaymentLine(
     int Line, int To, string Amount, string Key, string Status, string? Reason, long? Index)
 {
+    /// <summary>The payer of a collection; otherwise omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? From { get; init; }
+
     /// <summary>The row's memo.</summary>
     public string Memo { get; init; } = string.Empty;
 }
@@ -83,7 +91,17 @@ public sealed record BalancesAnswer(string Command, BalanceLine[] Accounts, stri
 
 /// <summary>One account of <see cref="BalancesAnswer"/>.</summary>
 /// <param name="Balance">Two decimals.</param>
-public sealed record BalanceLine(int Id, string Name, string Balance);
+public sealed record BalanceLine(int Id, string Name, string Balance)
+{
+    /// <summary>The owner's name for people; omitted for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? DisplayName { get; init; }
+}
+
+/// <summary>An account's guardians, allowances and open approvals.</summary>
+/// <param name="Command">"mandate".</param>
+/// <param name="Mandate">What <c>GET /mandate</c> returns.</param>
+public sealed record MandateAnswer(string Command, System.Text.Json.JsonElement Mandate);
 
 /// <summary>Blocks of the own chain.</summary>
 /// <param name="Command">"chain", "block" or "history".</param>

@@ -42,5 +42,6 @@ namespace Blockchain.Host.Http;
 [JsonSerializable(typeof(VerifyAnswer))]
 [JsonSerializable(typeof(AllAnswer))]
 [JsonSerializable(typeof(LinesAnswer))]
+[JsonSerializable(typeof(MandateAnswer))]
 [JsonSerializable(typeof(JsonElement))]
 public sealed partial class WireJson : JsonSerializerContext;

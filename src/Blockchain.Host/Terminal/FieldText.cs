@@ -42,6 +42,10 @@ public static partial class FieldText
     /// <summary>Checks a memo.</summary>
     public static string? CheckMemo(string memo) => CheckText("memo", memo, Limits.MemoCharacters);
 
+    /// <summary>Checks a display name.</summary>
+    public static string? CheckDisplayName(string name) =>
+        CheckText("display name", name, Limits.DisplayNameCharacters);
+
     /// <summary>Checks a key; null means none. A blank key is an error: it is usually an unset variable.</summary>
     public static string? CheckKey(string? key) =>
         key is null ? null

@@ -171,8 +171,9 @@ function describe(block) {
         const members = block.members.length ? `members ${block.members.join(" ")}` : "no members";
         return h("span", { class: "soft" }, block.index === 0 ? "genesis block" : `view ${block.epoch}, ${members}`);
     }
-    if (block.kind === "LIMIT" || block.kind === "CLOSE") {
-        return h("span", { class: "soft" }, `${names.get(block.account)}: ${operationOf(block)}`);
+    if (block.kind === "LIMIT" || block.kind === "CLOSE" || block.kind === "IMPORT" || block.setting) {
+        return h("span", { class: "soft" }, `${names.get(block.account ?? block.from)}: ${operationOf(block)}`,
+            block.status === "ABORT" && h("em", {}, " ABORT"));
     }
     const isAborted = block.status === "ABORT";
     return h("span", { class: `parties ${isAborted ? "aborted" : ""}` }, payment(block.from ?? 0, block.to ?? block.account, block.amount),

@@ -8,11 +8,14 @@ export const signed = value => `${value < 0 ? "−" : "+"}${money(Math.abs(value
 
 /**
  * What a block is to an account, in a word or two; empty for a plain transfer.
- * @param {{ kind: string, amount: string, withdrawal?: boolean, refundOf?: string, batch?: string }} block
+ * @param {{ kind: string, amount: string, withdrawal?: boolean, refundOf?: string, batch?: string,
+ *     collection?: boolean, correctionOf?: string, setting?: { type: string } }} block
  * @returns {string}
  */
 export const operationOf = block =>
-    ({ OPEN: "deposit", DEPOSIT: "deposit", LIMIT: `credit limit ${block.amount}`, CLOSE: "closed" })[block.kind]
+    ({ OPEN: "deposit", DEPOSIT: "deposit", LIMIT: `credit limit ${block.amount}`, CLOSE: "closed", IMPORT: "imported" })[block.kind]
+        ?? block.setting?.type.toLowerCase().replace("_", " ")
+        ?? (block.collection ? "collection" : block.correctionOf ? "correction" : null)
         ?? (block.withdrawal ? "withdrawal" : block.refundOf ? "refund" : block.batch ? "atomic batch" : "");
 
 /**
@@ -39,8 +42,8 @@ export function accountsOf(blocks, postings) {
             change(block.from, block, 0, block.to || undefined);
         } else if (block.kind === "DEPOSIT") {
             accounts.get(block.account).deposit += cents(block.amount);
-        } else if (block.withdrawal) {
-            accounts.get(block.from).deposit -= cents(block.amount);
+        } else if (block.withdrawal || block.correctionOf || block.kind === "IMPORT") {
+            accounts.get(block.from ?? block.account).deposit -= cents(block.amount);
         } else if (block.kind === "LIMIT" || block.kind === "CLOSE") {
             change(block.account, block, 0, undefined);
         }

@@ -50,7 +50,7 @@ public sealed class FollowerHostTests
         await using SmallNetwork network = await SmallNetwork.StartAsync();
         ClientHost bob = await FollowerAsync(network, "bob");
 
-        (await LedgerUpgrade.EnsureAsync(bob.Session, 1, default)).Should().BeNull();
+        (await LedgerUpgrade.EnsureAsync(bob.Session, 3, 1, default)).Should().BeNull();
         await network.StopBankAsync();
         await SmallNetwork.UntilAsync(bob, process => process.Phase == ClientPhase.Joining);
 

@@ -1,0 +1,109 @@
+using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Payments;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>Changes and shows allowances, guardians and display names, and gives a guardian's approvals.</summary>
+internal sealed class MandateOperations(IClientSession session, TransferOperations transfers, IdempotencyResolver keys)
+{
+    /// <summary>Previews a setting, or makes it and waits. The approval that completes a correction is followed by the
+    /// correction, whose result is then returned.</summary>
+    public async Task<TransferResult> RunAsync(
+        SettingOrder order, bool dryRun, BankWait wait, CancellationToken cancellation)
+    {
+        (TransferOrder? resolved, Rejection? rejection) =
+            order.Invalid is { } invalid ? (null, invalid) : await order.ResolveAsync(session, keys);
+        if (resolved is not { Terms: Setting setting })
+        {
+            return new TransferResult.Rejected(rejection!);
+        }
+
+        TransferResult result = await (dryRun
+            ? transfers.PreviewAsync(resolved)
+            : transfers.PayAsync(resolved, wait, cancellation));
+        if (!dryRun && result is TransferResult.Settled or TransferResult.Recorded
+            && setting is Setting.ApproveCorrection approval
+            && await session.ReadAsync(process => DueCorrection(approval, process)) is { } correction)
+        {
+            if (result is TransferResult.Settled approved)
+            {
+                session.Told(approved.Event.Block.Transfer.Id);
+            }
+
+            return await transfers.PayAsync(correction, wait, cancellation);
+        }
+
+        return result is TransferResult.Settled { Event.Block.Outcome: Outcome.Success }
+            ? result with { Note = await session.ReadAsync(process => Describe(setting, process)) }
+            : result;
+    }
+
+    /// <summary>The mandate of an account in this client's chain; null if there is no such account.</summary>
+    /// <param name="account">Its name or number; null for the client's own.</param>
+    public Task<AccountMandate?> ReadAsync(string? account) => session.ReadAsync(process =>
+        process.Ledger.Find(TransferOrder.Resolve(account ?? $"{process.Id}", process.Ledger) ?? 0) is { } found
+            ? Describe(found, process.Ledger)
+            : null);
+
+    private static TransferOrder? DueCorrection(Setting.ApproveCorrection approval, ClientProcess process) =>
+        process.Ledger.Find(approval.Account)!.Mandate.IsApproved(approval)
+            && process.Ledger.FindReversible(approval.Deposit)!.Value.Remaining is var remaining
+            ? new TransferOrder("0", new Money(remaining.Minor - approval.Remaining.Minor), string.Empty, string.Empty)
+            {
+                Terms = new TransferTerms.Correction(approval.Deposit, process.Id),
+                Payer = approval.Account,
+            }
+            : null;
+
+    private static string? Describe(Setting setting, ClientProcess process)
+    {
+        Account account = process.Ledger.Find((setting as Setting.Approval)?.Account ?? process.Id)!;
+        Mandate mandate = account.Mandate;
+        return setting switch
+        {
+            Setting.Allow when mandate.LastReplaced is var before && before != default =>
+                $"{before.Collected} of the previous allowance had been collected, and {before.Remaining} had not",
+            Setting.ApproveKey key when account.PublicKey == key.Key || mandate.IsApproved(key) =>
+                $"enough guardians have approved: {account.Name} gets the new key",
+            Setting.Approval approval =>
+                $"{mandate.Approvers(approval).Count()} of {mandate.Guardians.Threshold} approvals",
+            Setting.Guardians { Threshold: > 0 and var threshold } =>
+                $"any {threshold} of them can give this account a new key, and so take it over",
+            _ => null,
+        };
+    }
+
+    private static AccountMandate Describe(Account account, LedgerState ledger)
+    {
+        Mandate mandate = account.Mandate;
+        return new AccountMandate(
+            account.Id, account.Name, mandate.DisplayName.Length > 0 ? mandate.DisplayName : null, account.IsManaged,
+            mandate.Guardians.Threshold, [.. mandate.Guardians.Members.Select(NameOf)],
+            [.. ledger.Accounts.Where(ward => ward.Mandate.Guardians.Members.Contains(account.Id)).Select(w => w.Name)],
+            [
+                .. from payer in ledger.Accounts
+                   from grant in payer.Mandate.Allowances
+                   where payer == account || grant.Key == account.Id
+                   select new AllowanceStatus(
+                       payer.Name, NameOf(grant.Key), $"{grant.Value.Remaining}", $"{grant.Value.Collected}"),
+            ],
+            [
+                .. from ward in ledger.Accounts
+                   where ward == account || ward.Mandate.Guardians.Members.Contains(account.Id)
+                   from approval in ward.Mandate.Approvals.Select(open => open.Approval).Distinct()
+                   select Open(ward, approval),
+            ]);
+
+        string NameOf(int id) => ledger.Find(id)!.Name;
+
+        OpenApproval Open(Account ward, Setting.Approval approval) => new(
+            ward.Name, [.. ward.Mandate.Approvers(approval).Select(NameOf)], ward.Mandate.Guardians.Threshold,
+            (approval as Setting.ApproveKey)?.Key.ToString(),
+            approval is Setting.ApproveCorrection { Deposit: var id } && ledger.TryFind(id, out long at, out _)
+                ? at
+                : null,
+            (approval as Setting.ApproveCorrection)?.Remaining.ToString());
+    }
+}

@@ -1,0 +1,70 @@
+using Blockchain.Client.Files;
+using Blockchain.Client.Links;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
+
+namespace Blockchain.Client;
+
+/// <summary>How far the recovery of an account has come.</summary>
+/// <param name="PublicKey">The key on this machine.</param>
+/// <param name="IsDone">Whether the account has that key.</param>
+/// <param name="Approvers">The guardians who have approved it.</param>
+internal sealed record RecoveryStatus(
+    string Name, string PublicKey, bool IsDone, int Threshold, string[] Guardians, string[] Approvers);
+
+/// <summary>The owner's side of a recovery: a new key on this machine, for the guardians to approve. Once they have,
+/// the client joins with that key like any other.</summary>
+internal static class KeyRecovery
+{
+    /// <summary>Makes the key, or keeps the one from an earlier call.</summary>
+    /// <param name="bank">Null for the address that the client already knows, or else the usual one.</param>
+    /// <exception cref="CliException">The account cannot be recovered here.</exception>
+    public static async Task<RecoveryStatus> StartAsync(
+        string dataDirectory, string name, Uri? bank, CancellationToken cancellation)
+    {
+        string path = ClientFolder.PathOf(dataDirectory, name);
+        ClientIdentity? known = ClientFolder.FindIdentity(path);
+        ClientIdentity identity = known ?? new ClientIdentity(name, ClientIdentity.UsualBank, 0, null, null);
+        identity = bank is null ? identity : identity.At(bank);
+        using KeyPair? own = File.Exists(Path.Combine(path, "key.pem")) ? ClientFolder.ReadKeysOf(path) : null;
+        using IBankApi api = Rest.Bank(new BankAddresses(new Uri(identity.Bank)).Current, own);
+        AccountDto[] accounts = await api.GetAccountsAsync(cancellation);
+        AccountDto account = Array.Find(accounts, each => each.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+            ?? throw Refuse($"the bank has no account named {name}. Check --name and --bank.");
+        if (account.PublicKey == own?.PublicKey.ToString())
+        {
+            return Describe(account, accounts, account.PublicKey);
+        }
+
+        if (account.Closed || account.Mandate is not { Threshold: > 0 })
+        {
+            throw Refuse(account.Closed ? $"the account of {account.Name} is closed."
+                : account.Managed ? $"{account.Name} has not been claimed yet. Ask the treasurer for its invitation."
+                : $"{account.Name} has no guardians, so only a backup of its key can restore it. Nobody can replace "
+                    + "the key, not even the bank.");
+        }
+
+        if (known is { Id: > 0 })
+        {
+            throw Refuse(
+                $"{path} holds an earlier client whose key is missing or no longer valid. Move that folder aside, and "
+                    + "repeat this command with --bank.");
+        }
+
+        using ClientFolder folder = ClientFolder.Open(dataDirectory, name, bank?.ToString());
+        return Describe(account, accounts, folder.Keys.PublicKey.ToString());
+    }
+
+    private static RecoveryStatus Describe(AccountDto account, AccountDto[] accounts, string key)
+    {
+        MandateDto mandate = account.Mandate ?? new MandateDto(0, [], [], []);
+        return new RecoveryStatus(
+            account.Name, key, account.PublicKey == key, mandate.Threshold, NamesOf(mandate.Guardians),
+            NamesOf([.. mandate.Approvals.Where(open => open.Setting.PublicKey == key).Select(open => open.Guardian)]));
+
+        string[] NamesOf(int[] ids) => [.. accounts.Where(each => ids.Contains(each.Id)).Select(each => each.Name)];
+    }
+
+    private static CliException Refuse(string message) => new(ExitCode.Failed, message);
+}

@@ -1,0 +1,118 @@
+using Blockchain.Client.Application;
+using Blockchain.Core.Protocol;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
+using Blockchain.Payments;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary>The grammar of the commands for dues and guardians, and the output of <c>mandate</c>.</summary>
+internal static class MandateCommands
+{
+    public static readonly CommandSpec[] Specs =
+    [
+        Setting(
+            "allow", "NAME AMOUNT", "let NAME collect up to AMOUNT in total",
+            "It replaces what remains of an earlier allowance, and 0 revokes it.",
+            static given =>
+                given.Values is [var name, var amount] ? new SettingOrder.Allow(name.Text, amount.Text) : null),
+        CommandSpec.WithOptions(
+            "collect", [], "NAME AMOUNT [MEMO] [--key KEY] [--dry-run]", "take money that NAME has allowed you",
+            ReadCollection,
+            "NAME need not be online. 'collect FILE.csv' takes a list with the columns from, amount, key and memo, and "
+                + "the options of 'pay' except --atomic. It collects what it can, and ends with who still owes."),
+        Setting(
+            "guardians", "K NAME...|none", "let any K of these accounts recover yours",
+            "They can approve a new key if you lose yours, or a correction of a deposit. K of them together can take "
+                + "over the account, so choose people you trust.",
+            static given => given.Values switch
+            {
+                [var word] when Is(word, "none") => new SettingOrder.Guardians("0", []),
+                [var count, _, ..] =>
+                    new SettingOrder.Guardians(count.Text, [.. given.Values.Skip(1).Select(w => w.Text)]),
+                _ => null,
+            }),
+        Setting(
+            "approve", "key NAME KEY|correction BLOCK [AMOUNT]", "approve something as a guardian",
+            "Approve a key only after checking with its owner, in person or by phone. AMOUNT is how much of the "
+                + "deposit is to be reversed in total; by default, all of it.",
+            static given => given.Values switch
+            {
+                [var what, var name, var key] when Is(what, "key") => new SettingOrder.ApproveKey(name.Text, key.Text),
+                [var what, var block, ..] and { Count: <= 3 } when Is(what, "correction") =>
+                    new SettingOrder.ApproveCorrection(block.Text, given.Values.ElementAtOrDefault(2).Text),
+                _ => null,
+            }),
+        Setting(
+            "display-name", "TEXT", "set the name shown beside your account name",
+            "It may contain any Unicode text. display-name \"\" removes it.",
+            static given => given.Values is [] ? null : new SettingOrder.DisplayName(given.TextFrom(0))),
+        new("mandate", [], "[CLIENT]", "show guardians, allowances and open approvals", 1,
+            static words => words is [var name] && TransferOrder.CheckAccount(name) is { } invalid
+                ? new ParseFault(invalid.Message)
+                : new Command.ShowMandate(words is [var account] ? account : null)),
+    ];
+
+    public static async Task<Reply> RunAsync(Command.ShowMandate command, ClientApplication app)
+    {
+        if (await app.Mandates.ReadAsync(command.Account) is not { } mandate)
+        {
+            bool hasJoined = (await app.Queries.StatusAsync()).Id != 0;
+            return Replies.Of(Rejection.NoSuchAccount(command.Account ?? string.Empty, hasJoined));
+        }
+
+        string?[] lines =
+        [
+            $"{mandate.Name}{(mandate.DisplayName is { } shown ? $" ({Wording.Plain(shown)})" : "")}"
+                + (mandate.Managed ? ", managed by the treasurer" : ""),
+            mandate.Threshold == 0
+                ? "guardians: none. Without a backup, a lost key cannot be replaced"
+                : $"guardians: any {mandate.Threshold} of {string.Join(' ', mandate.Guardians)}",
+            mandate.GuardianOf.Count == 0 ? null : $"guardian of: {string.Join(' ', mandate.GuardianOf)}",
+            .. mandate.Allowances.Select(each =>
+                $"{each.Collector} may collect {each.Remaining} from {each.Payer} ({each.Collected} collected)"),
+            .. mandate.Approvals.Select(open =>
+                $"{open.Approvers.Count} of {open.Threshold} approvals ({string.Join(' ', open.Approvers)}) for "
+                    + (open.PublicKey is { } key
+                        ? $"a new key for {open.Account}: {key}"
+                        : $"correcting {open.Account}'s deposit in block {open.Deposit} down to {open.Remaining}")),
+        ];
+        return new Reply(
+            ExitCode.Done, [.. lines.OfType<string>()],
+            new MandateAnswer("mandate", System.Text.Json.JsonSerializer.SerializeToElement(
+                mandate, PaymentJson.Default.AccountMandate)));
+    }
+
+    private static bool Is(CommandWord word, string keyword) =>
+        word.Text.Equals(keyword, StringComparison.OrdinalIgnoreCase);
+
+    private static CommandSpec Setting(
+        string name, string arguments, string summary, string details, Func<Arguments, SettingOrder?> read) =>
+        CommandSpec.WithOptions(name, [], $"{arguments} [--key KEY] [--dry-run]", summary, words =>
+        {
+            Arguments given = new(name, words, ["--key"], ["--wait", "--dry-run"]);
+            return given.Fault is { } fault ? fault
+                : (read(given) is { } order ? order with { Key = given["--key"] } : null) is not { } keyed
+                    ? new ParseFault($"{name}: wrong arguments. Usage: {name} {arguments}")
+                : keyed.Invalid is { } invalid ? new ParseFault(invalid.Message)
+                : new Command.Set(keyed, given.Has("--dry-run"));
+        }, details);
+
+    private static ReadResult ReadCollection(CommandWords words)
+    {
+        if (new Arguments("collect", words, ["--key"], ["--wait", .. ListCommand.Flags]).Values.Count == 1)
+        {
+            return ListCommand.ReadList("collect", words);
+        }
+
+        Arguments given = new("collect", words, ["--key"], ["--wait", "--dry-run"]);
+        return (given.Fault ?? given.CheckAmountEnds(1)) is { } fault ? fault
+            : given.Values is not [var payer, var amount, ..]
+                ? new ParseFault("collect: name an account and an amount, or a file. Usage: collect NAME AMOUNT [MEMO]")
+            : TransferOrder.TryCreate(
+                payer.Text, amount.Text, given.TextFrom(2), given["--key"], out var order, out var no)
+                ? new Command.Collect(order.AsCollection(), given.Has("--dry-run"))
+            : new ParseFault(no.Message);
+    }
+}

@@ -1,0 +1,46 @@
+using Blockchain.Client;
+using Blockchain.Client.Prompt;
+using Blockchain.Payments;
+using Blockchain.Tests.Operations;
+
+namespace Blockchain.Tests.Mandates;
+
+/// <summary>A TLS bank whose members, with 10.00 each, run scripts.</summary>
+internal sealed class Club(Site site) : IAsyncDisposable
+{
+    private readonly Dictionary<string, ClientHost> _members = [];
+
+    public Site Site => site;
+
+    public ClientHost this[string name] => _members[name];
+
+    public static async Task<Club> StartAsync(params string[] names)
+    {
+        Club club = new(await Site.StartAsync());
+        foreach (string name in names)
+        {
+            await club.JoinAsync(name);
+        }
+
+        return club;
+    }
+
+    public async Task JoinAsync(string name) => _members[name] = await site.MemberAsync(name);
+
+    public IMandateApi Api(string name) =>
+        PaymentApi.ConnectMandates(this[name].Address.ToString(), site.PathOf($"clients/{name}"));
+
+    /// <summary>Runs commands, expects an exit code, and returns all output.</summary>
+    public async Task<string> RunAsync(string name, string commands, int exit = 0, bool json = false)
+    {
+        await this[name].Session.SyncAsync();
+        using StringReader input = new(commands);
+        using StringWriter output = new();
+        Script script = new(input, output, output, new ScriptOptions(json, KeepGoing: false));
+        (await new LocalTarget(this[name].Session, script, TimeProvider.System).RunScriptAsync(default))
+            .Should().Be(exit, output.ToString());
+        return output.ToString();
+    }
+
+    public ValueTask DisposeAsync() => site.DisposeAsync();
+}

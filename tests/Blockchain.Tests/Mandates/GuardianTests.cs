@@ -1,0 +1,119 @@
+using Blockchain.Bank.Service;
+using Blockchain.Client;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Payments;
+using Blockchain.Tests.Client;
+using Blockchain.Tests.Operations;
+
+namespace Blockchain.Tests.Mandates;
+
+public sealed class GuardianTests
+{
+    [Fact]
+    public async Task Enough_guardians_replace_a_stolen_key_and_the_account_continues()
+    {
+        await using Club club = await Club.StartAsync("ann", "ben", "cem", "dora");
+        await club.RunAsync("ann", "t ben 1 --key rent; guardians 2 cem ben");
+        PublicKey stolen = await club["ann"].Service.ReadAsync(process => process.Ledger.Find(1)!.PublicKey);
+        string laptop = club.Site.PathOf("laptop");
+        RecoveryStatus status = await RecoverAsync();
+        string approve = $"approve key ann {status.PublicKey}";
+
+        (await club.RunAsync("dora", approve, exit: 1)).Should().Contain("you are not a guardian of ann");
+        (await club.RunAsync("ben", $"{approve}; {approve}")).Should().Contain("1 of 2").And.NotContain("2 of 2");
+        (await club.RunAsync("ann", "mandate")).Should().Contain("1 of 2 approvals (ben) for a new key for ann");
+        (await RecoverAsync()).Should().BeEquivalentTo(status with { Approvers = ["ben"] });
+        using IMandateApi cem = club.Api("cem");
+        (await cem.ApproveKeyAsync(new("ann", status.PublicKey), null)).Note.Should().Contain("gets the new key");
+
+        (await Site.EndOfAsync(club["ann"])).Should().Be(new ClientEvent.JoinRefused(JoinRefusal.InvalidKey));
+        (await RecoverAsync()).IsDone.Should().BeTrue();
+        await using ClientHost ann =
+            await ClientHost.StartAsync(new() { Name = "ann", DataDirectory = laptop }, null, default);
+        using IAccountApi api =
+            PaymentApi.ConnectAccount(ann.Address.ToString(), Path.Combine(laptop, "clients", "ann"));
+        (await api.PayAsync(new("ben", "1"), "rent")).Replayed.Should().BeTrue();
+        (await api.PayAsync(new("ben", "2"), null)).Status.Should().Be("SUCCESS");
+        (await club.Site.BalancesAsync()).Should().Be("ann 7.00, ben 13.00, cem 10.00, dora 10.00");
+
+        // A link that the thief opened just before the key changed.
+        StaleLink link = new();
+        club.Site.Bank.Service.TryReceive(new BankInput.Received(1, new ToBank.Leave()), link, stolen);
+        await link.Closed.Task.WaitAsync(SmallNetwork.Patience);
+
+        Task<RecoveryStatus> RecoverAsync() => KeyRecovery.StartAsync(laptop, "ann", club.Site.Invitation, default);
+    }
+
+    [Fact]
+    public async Task An_account_without_guardians_cannot_be_recovered_and_its_owner_is_reminded()
+    {
+        await using Club club = await Club.StartAsync("ann");
+        Func<Task> recover = () =>
+            KeyRecovery.StartAsync(club.Site.PathOf("new"), "ann", club.Site.Invitation, default);
+
+        await recover.Should().ThrowAsync<CliException>().WithMessage("*only a backup*");
+        Directory.Exists(club.Site.PathOf("new")).Should().BeFalse();
+        club["ann"].Session.LacksBackup.Should().BeTrue();
+        await Cli.Operations.ClientBackup.CreateAsync(club.Site.Data, "ann", club.Site.PathOf("copy"));
+        club["ann"].Session.LacksBackup.Should().BeFalse();
+    }
+
+    [Fact]
+    public async Task An_owner_corrects_a_deposit_and_never_by_more_than_it()
+    {
+        await using Club club = await Club.StartAsync("ann", "ben");
+        long block = await DepositAsync(club);
+
+        await club.RunAsync("ben", $"refund {block}", exit: 1);
+        (await club.RunAsync("ann", $"refund {block} 900 typo --key fix; refund {block} 900 typo --key fix; verify"))
+            .Should().ContainAll(
+                "ann reverses 900.00 of a deposit: SUCCESS", "paid before", "deposits 120.00 - withdrawals 0.00");
+        (await club.RunAsync("ann", $"refund {block} 100.01", exit: 1)).Should().Contain("at most 100.00");
+        (await club.Site.BalancesAsync()).Should().Be("ann 110.00, ben 10.00");
+    }
+
+    [Fact]
+    public async Task Guardians_correct_a_deposit_for_an_absent_owner_once()
+    {
+        await using Club club = await Club.StartAsync("ann", "ben", "cem");
+        using (IMandateApi ann = club.Api("ann"))
+        {
+            await ann.SetGuardiansAsync(new(2, ["ben", "3"]), null);
+        }
+
+        await Site.QuitAsync(club["ann"]);
+        long block = await DepositAsync(club);
+        using IMandateApi cem = club.Api("cem");
+
+        (await club.RunAsync("ben", $"approve correction {block} 400")).Should().Contain("1 of 2");
+        (await cem.ApproveCorrectionAsync(new($"{block}", "500"), null)).Note.Should().Be("1 of 2 approvals");
+        Payment done = await cem.ApproveCorrectionAsync(new($"{block}", "400"), null);
+        (await club.RunAsync("ben", $"approve correction {block} 400", exit: 1)).Should().Contain("down to 600.00");
+
+        (done.Kind, done.From, done.To, done.Amount).Should().Be(("CORRECTION", 1, 0, "400.00"));
+        (await club.Site.BalancesAsync()).Should().Be("ann 610.00, ben 10.00, cem 10.00");
+        (await cem.GetMandateAsync("ann")).Approvals.Should().BeEmpty();
+    }
+
+    private static async Task<long> DepositAsync(Club club) =>
+        ((BookingDto)(await club.Site.AdminAsync("deposit", "ann", "1000")).Json).Block!.Value;
+
+    private sealed class StaleLink : IBankLink
+    {
+        public TaskCompletionSource Closed { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public void Send(FromBank message)
+        {
+        }
+
+        public void Flush()
+        {
+        }
+
+        public void Close(string reason) => Closed.TrySetResult();
+    }
+}
