@@ -15,6 +15,9 @@ internal sealed class Membership(
 
     private readonly HashSet<int> _leavers = [];
     private readonly List<NewKey> _newKeys = [];
+
+    // By account, the key that was current when its rotation was accepted.
+    private readonly Dictionary<int, PublicKey> _retiringKeys = [];
     private OperatorBlock? _order;
     private IReadOnlyList<ImportedAccount> _imports = [];
     private Urgency _urgency;
@@ -46,7 +49,7 @@ internal sealed class Membership(
     public bool IsStaying(int client) =>
         Ledger.IsMember(client) && !(_leavers.Contains(client) && _urgency == Urgency.Immediate);
 
-    public bool IsRotatingKey(int account) => _newKeys.Exists(key => key.Account == account);
+    public bool IsRotatingKey(int account) => _newKeys.Exists(key => key.Account == account && !IsOvertaken(key));
 
     public void Start()
     {
@@ -160,6 +163,7 @@ internal sealed class Membership(
             return;
         }
 
+        _newKeys.RemoveAll(IsOvertaken);
         RecoverAccounts();
         RefuseClashingJoins();
 
@@ -193,12 +197,18 @@ internal sealed class Membership(
             return;
         }
 
+        _newKeys.RemoveAll(IsOvertaken);
         _newKeys.Add(key);
+        _retiringKeys[key.Account] = account.PublicKey;
         gate.WantWrite();
         joins.Refuse(account.PublicKey, JoinRefusal.InvalidKey);
         context.Emit(new BankOutput.Disconnect(key.Account));
         WantView($"{account.Name} has a new key");
     }
+
+    // A rotation that waits for the gate may be overtaken by one in the recovered blocks.
+    private bool IsOvertaken(NewKey key) =>
+        Ledger.HasKey(key.PublicKey) || Ledger.Find(key.Account)!.PublicKey != _retiringKeys[key.Account];
 
     private bool IsAboutToBeUsed(PublicKey key) =>
         _newKeys.Exists(other => other.PublicKey == key) || _imports.Any(import => import.Account.PublicKey == key);
