@@ -3,6 +3,7 @@ using System.CommandLine.Help;
 using System.Globalization;
 using Blockchain.Benchmarks.Backups;
 using Blockchain.Benchmarks.Classes;
+using Blockchain.Benchmarks.Groups;
 using Blockchain.Benchmarks.Growth;
 using Blockchain.Benchmarks.Mining;
 using Blockchain.Benchmarks.Network;
@@ -82,6 +83,10 @@ internal static class BenchCommand
         "--backup", "Measure how much a live backup of this many blocks delays transfers.", "BLOCKS", null,
         Texts.Number(GrowthRun.FewestBlocks, GrowthRun.MostBlocks));
 
+    private static readonly Setting<int> Import = new(
+        "--import", "Measure 'admin import' and 'report' for this many members, and ten times as many.", "N", null,
+        Texts.Number(3, Limits.ImportedAccounts / ImportRun.Growth));
+
     private static readonly Setting<int> Class = new(
         "--class", "Measure a class of this many clients that start together and then pay at once.", "N", null,
         Texts.Number(FewestClients, Limits.Followers));
@@ -136,11 +141,12 @@ internal static class BenchCommand
             scripts/bench --pow
             scripts/bench --recovery
             scripts/bench --backup 1000000
+            scripts/bench --import 250
             scripts/bench --micro --filter '*HashLink*' --job short   (microbenchmarks, with BenchmarkDotNet)
             """,
             [
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
-                Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option,
+                Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
                 Class.Option, Follow, Simulate.Option, Upgraded, Logging, Native, Json,
             ],
             RunAsync);
@@ -153,8 +159,7 @@ internal static class BenchCommand
         SettingsReader settings = context.Settings;
         int[] clients = settings.Read(Clients) ?? [];
         string data = settings.Read(Data) ?? Path.GetTempPath();
-        bool isTls = settings.Read(Tls);
-        bool isStranger = settings.Read(Stranger);
+        (bool isTls, bool isStranger) = (settings.Read(Tls), settings.Read(Stranger));
         int connections = settings.Read(Connections);
         BenchOptions options = new(
             data, settings.Read(Seconds), settings.Read(Rounds), settings.Read(Peers) is not null, context.LogLevel,
@@ -171,13 +176,13 @@ internal static class BenchCommand
         bool asJson = settings.Read(Json);
         bool isPow = settings.Read(Pow);
         bool isRecovery = settings.Read(Recovery);
-        int backup = settings.Read(Backup);
+        (int backup, int imported) = (settings.Read(Backup), settings.Read(Import));
         (int members, int slowdown, bool follow) = ReadClass(settings);
         (bool IsGiven, string Name)[] kinds =
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
             (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
-            (options.Logging, "--logging"),
+            (options.Logging, "--logging"), (imported > 0, "--import"),
             members > 0 ? (true, "--class") : (settings.IsGiven(Against), "--against"),
         ];
         if (kinds.Where(kind => kind.IsGiven).ToArray() is [var first, var second, ..])
@@ -209,6 +214,7 @@ internal static class BenchCommand
                 : members > 0 ? await ClassCommand.RunAsync(options, members, other, asJson, context.Stopping)
                 : isStranger ? await BotherAsync(options, connections, asJson, context.Stopping)
                 : backup > 0 ? await BackUpAsync(options, backup, asJson, context.Stopping)
+                : imported > 0 ? await ImportRun.RunAsync(options, imported, asJson, context.Stopping)
                 : isRecovery ? await RecoverAsync(options, asJson, context.Stopping)
                 : other is null ? await RunAsync(options, clients, asJson, context.Stopping)
                 : await CompareAsync(options, clients, other, asJson, context.Stopping);
