@@ -1,3 +1,4 @@
+using Blockchain.Bank.Admin;
 using Blockchain.Bank.Prompt;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
@@ -87,11 +88,15 @@ public sealed class BankHost : LoopHost
                 .Renew(WebListening.Advertise(Address, host), Service.BankKey);
         }
 
+        _app.Services.GetRequiredService<PersonalInvitations>().Publish(Invitation ?? Address);
         await UntilAsync(_app.Services.GetRequiredService<BankLoop>().Begun, cancel);
         _app.Services.GetRequiredService<AdminCredential>().Publish(Address, Service.BankKey);
     }
 
     /// <summary>What an operator can ask at the bank's terminal.</summary>
     public BankPrompt CreatePrompt(TextWriter output) =>
-        new(Service, _app.Services.GetRequiredService<ILedgerStore>(), output);
+        new(Service, _app.Services.GetRequiredService<ILedgerStore>(), output)
+        {
+            Importer = _app.Services.GetRequiredService<Importer>(),
+        };
 }

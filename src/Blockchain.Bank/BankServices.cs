@@ -1,3 +1,4 @@
+using Blockchain.Bank.Admin;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Bank.Web;
@@ -29,6 +30,7 @@ public static class BankServices
         services.AddSingleton(static provider => BankKeys.LoadOrCreate(
             provider.GetRequiredService<LedgerFolder>(), provider.GetRequiredService<ILedgerStore>().Count == 0));
         services.AddSingleton<Invitation>();
+        services.AddSingleton<PersonalInvitations>();
         services.AddSingleton<AdminCredential>();
         services.AddSingleton(Start);
         return services;
@@ -41,6 +43,7 @@ public static class BankServices
         services.AddSingleton<BankLoop>();
         services.AddHostedService(static provider => provider.GetRequiredService<BankLoop>());
         services.AddSingleton<LinkEndpoint>();
+        services.AddSingleton<Importer>();
         services.AddSingleton<AccountLimit>();
         services.AddSingleton<BankMetrics>();
         services.ConfigureHttpJsonOptions(

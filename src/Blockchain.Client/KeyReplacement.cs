@@ -64,8 +64,18 @@ public static class KeyReplacement
         }
     }
 
+    /// <summary>Signs an account over to another key, and waits until the ledger has that on disk.</summary>
+    internal static async Task SendAsync(
+        Uri bank, Hash ledger, int account, KeyPair current, PublicKey next, CancellationToken cancellationToken)
+    {
+        Signature signature = current.Sign(Block.KeyChange.Digest(ledger, account, next));
+        using IBankApi api = Rest.Bank(bank);
+        await api.ChangeKeyAsync(new NewKeyBody(account, next.ToString(), signature.ToString()), cancellationToken)
+            .ConfigureAwait(false);
+    }
+
     // Nothing was sent, or the bank has said no.
-    private static bool IsWithoutEffect(Exception fault) => fault
+    internal static bool IsWithoutEffect(Exception fault) => fault
         is ApiException { Status: >= 400 and < 500 }
         or WrongKeyException
         or HttpRequestException
@@ -78,11 +88,8 @@ public static class KeyReplacement
     {
         (int account, Hash ledger) = (folder.Identity.Id, folder.Identity.Ledger!.Value);
         using KeyPair next = folder.PrepareNextKeys();
-        Signature signature = folder.Keys.Sign(Block.KeyChange.Digest(ledger, account, next.PublicKey));
-        using IBankApi api = Rest.Bank(new BankAddresses(new Uri(folder.Identity.Bank)).Current);
-        await api.ChangeKeyAsync(
-            new NewKeyBody(account, next.PublicKey.ToString(), signature.ToString()), cancellationToken)
-            .ConfigureAwait(false);
+        Uri bank = new BankAddresses(new Uri(folder.Identity.Bank)).Current;
+        await SendAsync(bank, ledger, account, folder.Keys, next.PublicKey, cancellationToken).ConfigureAwait(false);
         folder.AdoptNextKeys();
     }
 }

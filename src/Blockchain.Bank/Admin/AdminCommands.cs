@@ -65,6 +65,7 @@ internal static class AdminCommands
             string?[] notes =
             [
                 account.Follower ? "follower" : null,
+                account is { Managed: true, Closed: false } ? "managed" : null,
                 account.Suspended ? "suspended" : null,
                 account.Closed ? "closed" : account.CreditLimit != "0.00" ? $"limit {account.CreditLimit}" : null,
                 account.UnrecoveredBlocks > 0 ? $"holds {account.UnrecoveredBlocks} unrecovered blocks" : null,

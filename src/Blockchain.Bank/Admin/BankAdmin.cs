@@ -1,15 +1,14 @@
-using System.Globalization;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
-using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Carries out the operator's commands, for the bank's prompt and for <c>blockchain admin</c>.</summary>
-internal sealed class BankAdmin(BankService service) : IBankOperator
+/// <param name="importer">Null if the caller has no access to the bank's key and folder.</param>
+internal sealed class BankAdmin(BankService service, Importer? importer = null) : IBankOperator
 {
     private readonly Bookkeeper _books = new(service, Find);
     private readonly Timekeeper _time = new(service);
@@ -90,6 +89,15 @@ internal sealed class BankAdmin(BankService service) : IBankOperator
         _books.DepositAsync(deposit, cancellationToken);
 
     /// <inheritdoc/>
+    public Task<DepositListDto> CheckDepositsAsync(DepositListBody list, CancellationToken cancellationToken) =>
+        DepositPlanner.PlanAsync(service, list, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<ImportDto> ImportAsync(ImportBody import, CancellationToken cancellationToken) =>
+        importer?.ImportAsync(import, cancellationToken)
+            ?? throw OrderRunner.Conflict("refused", "this prompt cannot import. Use 'blockchain admin import'.");
+
+    /// <inheritdoc/>
     public Task<BookingDto> SetLimitAsync(LimitBody limit, CancellationToken cancellationToken) =>
         _books.SetLimitAsync(limit, cancellationToken);
 
@@ -113,21 +121,6 @@ internal sealed class BankAdmin(BankService service) : IBankOperator
     public Task<ConfirmedTimeDto> ConfirmDateAsync(string date, string? tz, CancellationToken cancellationToken) =>
         _time.ConfirmAsync(date, tz, cancellationToken);
 
-    private static Account Find(BankProcess bank, string account)
-    {
-        Account? named = bank.Ledger.FindNamed(account);
-        Account? numbered = int.TryParse(account, NumberStyles.None, CultureInfo.InvariantCulture, out int id)
-            ? bank.Ledger.Find(id)
-            : null;
-        if (named is not null && numbered is not null && named != numbered)
-        {
-            throw new ApiException(
-                StatusCodes.Status400BadRequest, ProblemTypes.BadRequest, "The account is ambiguous",
-                $"{account} is the name of account {named.Id} and the number of {numbered.Name}. Use one of those.");
-        }
-
-        return named ?? numbered ?? throw new ApiException(
-            StatusCodes.Status404NotFound, ProblemTypes.NotFound, "There is no such account",
-            $"there is no client {Wording.Plain(account)}. 'status' lists the accounts.");
-    }
+    private static Account Find(BankProcess bank, string account) =>
+        AccountLookup.Find(bank.Ledger, account, out ApiException? error) ?? throw error!;
 }

@@ -54,6 +54,7 @@ internal static class BankStatus
             account.CreditLimit.ToString(), account.IsClosed)
         {
             Follower = bank.IsFollowing(account.Id),
+            Managed = account.IsManaged,
         };
     }
 }

@@ -1,5 +1,6 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 
@@ -9,26 +10,52 @@ namespace Blockchain.Bank.Admin;
 internal static class BookingCommands
 {
     private const string Yes = "--yes";
+    private const string DryRun = "--dry-run";
     private const string AllowSimilar = "--allow-similar";
 
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
-        new("deposit", "NAME AMOUNT [MEMO] [--key KEY] [--yes] [--allow-similar]", "bob 50 dues --key slip-17",
-            "Credits an account, at most once per KEY.", Deposit),
+        new("import", "FILE.csv [--dry-run] [--yes]", "members.csv --dry-run",
+            "Opens an account for each member in a list, and writes their invitations.", Import),
+        new("deposit", "NAME AMOUNT [MEMO] [--key KEY] | FILE.csv [--date DATE] [--dry-run] [--yes] [--allow-similar]",
+            "bob 50 dues --key slip-17", "Credits an account, or those in a list, at most once per KEY.", Deposit),
         new("limit", "NAME AMOUNT [--yes]", "bob 100", "Lets a balance fall to minus AMOUNT.", Limit),
         new("close", "NAME [--yes]", "bob", "Permanently closes an account whose balance is zero.", Close),
         new("upgrade", "[--format 3|4] [--yes]", "",
             "Moves the ledger to format 3 or 4; --yes accepts locking out old clients.", Upgrade),
     ];
 
+    /// <summary>Whether a request may have reached the bank although there is no answer.</summary>
+    public static bool IsUnanswered(Exception error) => error is ApiException { Status: >= 500 }
+        or (not WrongKeyException and HttpRequestException { HttpRequestError: not HttpRequestError.ConnectionError });
+
+    private static AdminAction? Import(CommandWords words)
+    {
+        Arguments arguments = Read("import", words, [], DryRun);
+        return arguments.Values is [{ Text: { Length: > 0 } file }]
+            ? ListCommands.Import(file, arguments.Has(DryRun), arguments.Has(Yes))
+            : null;
+    }
+
     private static AdminAction? Deposit(CommandWords words)
     {
-        Arguments arguments = Read("deposit", words, ["--key"], AllowSimilar);
-        if (arguments.Values is not [var name, var text, ..])
+        Arguments arguments = Read("deposit", words, ["--key", "--date"], AllowSimilar, DryRun);
+        ThrowIfInvalid(CellDate.Parse(arguments["--date"] ?? string.Empty, out DateOnly? day));
+        string? date = day is null ? arguments["--date"] : $"{day:O}";
+        return arguments.Values switch
         {
-            return null;
-        }
+            // Without its amount, the name of an account is not taken for a missing file.
+            [{ Text: { Length: > 0 } file }] when !arguments.Has("--key")
+                && (File.Exists(file) || Path.HasExtension(file) || !ClientName.IsValid(file)) =>
+                ListCommands.Deposit(
+                    file, date, arguments.Has(AllowSimilar), arguments.Has(DryRun), arguments.Has(Yes)),
+            [var name, var text, ..] => Deposit(arguments, name, text, date),
+            _ => null,
+        };
+    }
 
+    private static AdminAction Deposit(Arguments arguments, CommandWord name, CommandWord text, string? date)
+    {
         (string memo, string? key) = (arguments.TextFrom(2), arguments["--key"]);
         ThrowIfInvalid(FieldText.ParseAmount(text.Text, out Money amount) ?? arguments.CheckAmountEnds(1)?.Message
             ?? FieldText.CheckMemo(memo) ?? FieldText.CheckKey(key));
@@ -37,15 +64,21 @@ internal static class BookingCommands
             DepositBody deposit = new(name.Text, text.Text, memo, key, arguments.Has(Yes))
             {
                 AllowSimilar = arguments.Has(AllowSimilar),
+                Date = date,
+                DryRun = arguments.Has(DryRun),
             };
             BookingDto result = await SendAsync(bank, deposit, cancel);
-            string details = (memo.Length > 0 ? $"   memo \"{memo}\"" : "")
-                + (key is null ? "" : result.Changed ? $"   key {key}" : $"   deposited before as {key}");
+            bool isPlanned = result is { DryRun: true, Block: null };
+            string details = (memo.Length > 0 ? $"   memo \"{memo}\"" : "") + (date is null ? "" : $"   date {date}")
+                + (key is null ? "" : result.Changed || isPlanned ? $"   key {key}" : $"   deposited before as {key}");
             return new(
                 result,
                 [
-                    $"{result.Name} receives a deposit of {amount}   {Place(result)}{details}",
-                    $"balance {result.Balance}",
+                    isPlanned
+                        ? $"{result.Name} would receive a deposit of {amount}{details}"
+                        : $"{result.Name} receives a deposit of {amount}   {Place(result)}{details}",
+                    $"balance {(isPlanned ? "would be " : "")}{result.Balance}",
+                    .. result.DryRun ? ["dry run: nothing was deposited"] : (string[])[],
                     .. result.ClockWarning is { } doubt ? [$"warning: {doubt}"] : (string[])[],
                 ]);
         };
@@ -57,8 +90,7 @@ internal static class BookingCommands
         {
             return await bank.DepositAsync(deposit, cancel);
         }
-        catch (Exception error) when (error is ApiException { Status: >= 500 } or (not WrongKeyException
-            and HttpRequestException { HttpRequestError: not HttpRequestError.ConnectionError }))
+        catch (Exception error) when (IsUnanswered(error) && !deposit.DryRun)
         {
             string advice = deposit.Key is null
                 ? "Check the account's history before you repeat it."

@@ -1,9 +1,8 @@
 using System.Buffers.Binary;
 using Blockchain.Bank.Service;
-using Blockchain.Core;
-using Blockchain.Core.Audit;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 using Microsoft.AspNetCore.Http;
@@ -18,31 +17,47 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
 {
     private readonly OrderRunner _orders = new(service);
 
+    public static TransferId NewId() =>
+        new(BinaryPrimitives.ReadUInt128BigEndian(Guid.CreateVersion7().ToByteArray(bigEndian: true)));
+
+    /// <summary>Reads a value date; null means none. A blank date is an error: it is usually an unset variable.
+    /// </summary>
+    public static DateOnly? ReadDate(string? text)
+    {
+        ThrowIfInvalid(CellDate.Parse(text ?? string.Empty, out DateOnly? date)
+            ?? (text is not null && date is null ? "the date is empty. Write it as YYYY-MM-DD." : null));
+        return date;
+    }
+
     public Task<BookingDto> DepositAsync(DepositBody body, CancellationToken cancel)
     {
         string memo = body.Memo ?? string.Empty;
         ThrowIfInvalid(FieldText.ParseAmount(body.Amount, out Money amount)
             ?? FieldText.CheckMemo(memo) ?? FieldText.CheckKey(body.Key));
-        TransferId id = new(BinaryPrimitives.ReadUInt128BigEndian(Guid.CreateVersion7().ToByteArray(bigEndian: true)));
+        (TransferId id, DateOnly? date, string key) = (NewId(), ReadDate(body.Date), body.Key ?? string.Empty);
         return _orders.RunAsync(Deposit, cancel);
 
         BookingDto? Deposit(BankProcess bank)
         {
             Account account = find(bank, body.Account);
-            OperatorOrder.Deposit order = new(account.Id, amount, id, memo, body.Key ?? string.Empty);
-            KeyUse use = KeyUse.Of(new Transfer(id, Limits.Bank, account.Id, amount, memo, 0, order.Key), bank.Ledger);
-            if (use is not { First: { } first, Block: var index })
+            OperatorOrder.Deposit order = new(account.Id, amount, id, memo, key) { ValueDate = date };
+            DepositCheck check = DepositCheck.Of(
+                bank.Ledger, order, bank.Ledger.KeyedDeposits,
+                earlier => !body.AllowSimilar && KeyForms.Retyped(earlier) == KeyForms.Retyped(key));
+            ThrowIfRefused(check.Refusal);
+            if (check.Repeats is var (first, index))
             {
-                ThrowIfLookalike(bank.Ledger, order, body.AllowSimilar);
-                return Book(bank, order, body.Confirm) is { } booked ? booked with { Txid = id.ToString() } : null;
+                return Unchanged(account) with { Block = index, Txid = first.ToString(), DryRun = body.DryRun };
             }
 
-            return use.IsRetry
-                ? Unchanged(account) with { Block = index, Txid = first.Id.ToString() }
-                : throw OrderRunner.Conflict(
-                    "payment-key-used",
-                    $"the idempotency key {order.Key} belongs to another deposit (block {index}: "
-                        + $"{Wording.With(bank.Ledger).Of(first)}, memo \"{first.Memo}\"). Choose another key.");
+            if (body.DryRun)
+            {
+                FormatGuard.RequireConfirmation(bank, order.Format, body.Confirm);
+                Money after = new(account.Balance.Minor + amount.Minor);
+                return Unchanged(account) with { Balance = after.ToString(), DryRun = true };
+            }
+
+            return Book(bank, order, body.Confirm) is { } booked ? booked with { Txid = id.ToString() } : null;
         }
     }
 
@@ -81,21 +96,11 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         account.Id, account.Name, Changed: false, Block: null, Txid: null, account.Balance.ToString(),
         account.CreditLimit.ToString(), account.IsClosed);
 
-    // The bank cannot take a deposit back, so a key that was probably retyped needs confirmation, not just a warning.
-    private static void ThrowIfLookalike(LedgerState ledger, OperatorOrder.Deposit order, bool isConfirmed)
+    private static void ThrowIfRefused((string Type, string Message)? refusal)
     {
-        Func<string, string> formOf = isConfirmed ? KeyForms.Visible : KeyForms.Retyped;
-        string form = formOf(order.Key);
-        if (order.Key.Length > 0 && ledger.KeyedDeposits.FirstOrDefault(each =>
-            (each.To, each.Amount) == (order.Account, order.Amount) && formOf(each.PaymentKey) == form) is { } first)
+        if (refusal is var (type, message))
         {
-            string remedy = KeyForms.Visible(first.PaymentKey) == KeyForms.Visible(order.Key)
-                ? "a clearly different one"
-                : "add --allow-similar";
-            throw OrderRunner.Conflict(
-                "key-lookalike",
-                $"'{order.Key}' seems to be deposited already as '{first.PaymentKey}'. Use that key, or {remedy} to "
-                    + "deposit again.");
+            throw OrderRunner.Conflict(type, message);
         }
     }
 
@@ -123,13 +128,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
     private BookingDto? Book(BankProcess bank, OperatorOrder order, bool isConfirmed)
     {
         Account account = bank.Ledger.Find(order.Account)!;
-        if (bank.Ledger.Check(order) is var fault and not LedgerFault.None)
-        {
-            throw OrderRunner.Conflict("refused", account.IsClosed
-                ? $"the account of {account.Name} is closed."
-                : $"{fault.Describe()}; {account.Name} has {account.Balance}.");
-        }
-
+        ThrowIfRefused(DepositCheck.FindFault(bank.Ledger, order));
         FormatGuard.RequireConfirmation(bank, order.Format, isConfirmed);
         long index = bank.Ledger.Count;
         if (!_orders.TryAppend(bank, new BankInput.Book(order)))

@@ -2,9 +2,11 @@ using Blockchain.Bank.Admin;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Bytes;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
 
 namespace Blockchain.Bank.Web;
@@ -13,8 +15,12 @@ namespace Blockchain.Bank.Web;
 /// format upgrade, which requires its signature.</summary>
 internal static class AdminEndpoints
 {
+    // Base64 adds a third, and JSON may escape some of its characters.
+    private static readonly RequestSizeLimitAttribute ListSize = new(2L * ListFile.MaxBytes);
+
     /// <summary>Adds the routes.</summary>
-    public static void MapAdmin(this IEndpointRouteBuilder app, BankService service, AdminCredential credential)
+    public static void MapAdmin(
+        this IEndpointRouteBuilder app, BankService service, AdminCredential credential, Importer importer)
     {
         RouteGroupBuilder routes = app.MapGroup(string.Empty).ProducesProblem(403).ProducesProblem(503);
         routes.AddEndpointFilter(RunAsync);
@@ -27,7 +33,7 @@ internal static class AdminEndpoints
                 credential.Admits(PartyGuard.RightOf(http)) ? next(http) : Deny(service, http).ExecuteAsync(http);
         });
 
-        BankAdmin admin = new(service);
+        BankAdmin admin = new(service, importer);
         routes.MapGet(AdminRoutes.Status, admin.GetStatusAsync).WithName("getStatus")
             .WithSummary("Members, their versions, the lock holder and the awaited accounts.");
         routes.MapPost(AdminRoutes.Evict, admin.EvictAsync).WithName("evictMember")
@@ -45,6 +51,11 @@ internal static class AdminEndpoints
         routes.MapPost(AdminRoutes.Deposit, (DepositBody body, HttpRequest request, CancellationToken cancel) =>
             admin.DepositAsync(WithKeyInBody(body, request), cancel)).WithName("createDeposit")
             .WithSummary("Credits an account.");
+        routes.MapPost(AdminRoutes.CheckDeposits, admin.CheckDepositsAsync).WithName("checkDeposits")
+            .WithSummary("Checks a CSV list of deposits, and books nothing.").WithMetadata(ListSize);
+        routes.MapPost(AdminRoutes.Import, (ImportBody body, HttpRequest request, CancellationToken cancel) =>
+            admin.ImportAsync(WithoutQuery(body, request), cancel)).WithName("importMembers")
+            .WithSummary("Opens the accounts in a CSV list of members.").WithMetadata(ListSize);
         routes.MapPost(AdminRoutes.Limit, admin.SetLimitAsync).WithName("setCreditLimit")
             .WithSummary("Sets an account's credit limit.");
         routes.MapPost(AdminRoutes.Close, admin.CloseAsync).WithName("closeAccount")
@@ -68,6 +79,13 @@ internal static class AdminEndpoints
         : throw new ApiException(
             StatusCodes.Status400BadRequest, ProblemTypes.BadRequest, "Invalid input",
             "a deposit takes all of its fields in the body, including the idempotency key as 'key'.");
+
+    // An ignored ?dryRun=true would import the list.
+    private static ImportBody WithoutQuery(ImportBody body, HttpRequest request) => request.Query.Count == 0
+        ? body
+        : throw new ApiException(
+            StatusCodes.Status400BadRequest, ProblemTypes.BadRequest, "Invalid input",
+            "an import takes all of its fields in the body.");
 
     private static async Task<IResult> UpgradeForClientAsync(
         UpgradeBody body, BankService service, CancellationToken cancel)
@@ -104,6 +122,7 @@ internal static class AdminEndpoints
     {
         DepositBody { Account: null } or LimitBody { Account: null } or CloseBody { Account: null } => "account",
         DepositBody { Amount: null } or LimitBody { Amount: null } => "amount",
+        ImportBody { File: null } or DepositListBody { File: null } => "file",
         _ => null,
     };
 

@@ -1,7 +1,9 @@
 using Blockchain.Bank.Service;
+using Blockchain.Bank.Store;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -24,7 +26,8 @@ internal static class KeyEndpoints
             .ProducesProblem(503);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ChangeKeyAsync(
-        NewKeyBody body, BankService service, TimeProvider time, CancellationToken cancel)
+        NewKeyBody body, BankService service, PersonalInvitations invitations, TimeProvider time,
+        CancellationToken cancel)
     {
         NewKey key;
         try
@@ -44,7 +47,7 @@ internal static class KeyEndpoints
         // Asked again because the answer was lost.
         if (before == key.PublicKey)
         {
-            return TypedResults.NoContent();
+            return await ConfirmAsync(service, invitations, key.Account, cancel);
         }
 
         if (await service.ReadAsync(bank => bank.Ledger.HasKey(key.PublicKey), cancel))
@@ -64,12 +67,15 @@ internal static class KeyEndpoints
         try
         {
             bool isTaken = service.TryReceive(new BankInput.ChangeKey(key));
-            while (isTaken && service.FindKey(key.Account) != key.PublicKey)
+            while (isTaken && service.FindKey(key.Account) == before)
             {
                 await Task.Delay(LookAgain, time, both.Token);
             }
 
-            return isTaken ? TypedResults.NoContent() : Busy();
+            return !isTaken ? Busy()
+                : service.FindKey(key.Account) == key.PublicKey
+                    ? await ConfirmAsync(service, invitations, key.Account, cancel)
+                : BankProblems.BadSignature("the account's key was replaced meanwhile.");
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -77,5 +83,20 @@ internal static class KeyEndpoints
         }
 
         static ProblemHttpResult Busy() => Problems.Unavailable("the bank is stopping or overloaded. Try again later.");
+    }
+
+    private static async Task<NoContent> ConfirmAsync(
+        BankService service, PersonalInvitations invitations, int account, CancellationToken cancel)
+    {
+        try
+        {
+            invitations.Remove(await service.ReadAsync(bank => bank.Ledger.Find(account)!.Name, cancel));
+        }
+        catch (StoreFaultException)
+        {
+            // The key in that file is void, and the next import deletes it.
+        }
+
+        return TypedResults.NoContent();
     }
 }

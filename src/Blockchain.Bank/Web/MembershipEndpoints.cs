@@ -56,7 +56,8 @@ internal static class MembershipEndpoints
         request = request with { Endpoint = LinkEndpoint.Reachable(request.Endpoint, context.UsesTls()) };
         if (!service.Knows(request.PublicKey))
         {
-            if (FaultOfNewcomer(invitation, limit, context) is { } unwanted)
+            if (!await HoldsLostClaimAsync(service, request, cancel)
+                && FaultOfNewcomer(invitation, limit, context) is { } unwanted)
             {
                 return unwanted;
             }
@@ -106,6 +107,16 @@ internal static class MembershipEndpoints
             ? null
             : BankProblems.BadSignature("the join is not signed with the key that it names.");
     }
+
+    // A member who claimed an account after the backup has no general invitation, and a restored bank does not know
+    // their key. Their checkpoint shows that they were a party, and the name is taken, so the join opens no account.
+    private static async Task<bool> HoldsLostClaimAsync(
+        BankService service, JoinRequest request, CancellationToken cancel) =>
+        request.Checkpoint?.IsSignedBy(service.BankKey, service.LedgerId, new EcdsaP256()) == true
+        && await service.ReadAsync(
+            bank => bank.Ledger.FindNamed(request.Name) is { } account
+                && (account.IsManaged || account.PublicKey == request.PublicKey),
+            cancel);
 
     // Whoever reaches a bank without TLS is on its machine, and needs no invitation.
     private static ProblemHttpResult? FaultOfNewcomer(Invitation invitation, AccountLimit limit, HttpContext context)

@@ -9,7 +9,13 @@ namespace Blockchain.Cli.Operations;
 /// <param name="Path">What was written.</param>
 /// <param name="Client">The name of the client; null for a bank.</param>
 /// <param name="Head">The hash of the last block; null for a client.</param>
-internal sealed record BackupResult(string Path, string? Client, long? Blocks = null, string? Head = null);
+internal sealed record BackupResult(string Path, string? Client, long? Blocks = null, string? Head = null)
+{
+    /// <summary>After a bank's restore, the imported accounts that are unclaimed in the backup; omitted for none.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string[]? Unclaimed { get; init; }
+}
 
 /// <summary>An owner-only folder with the files of a backup and their manifest.</summary>
 internal static class BackupFolder

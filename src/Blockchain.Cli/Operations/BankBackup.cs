@@ -57,11 +57,14 @@ internal static class BankBackup
         using ILedgerStore target = await RestoreTarget.OpenAsync(bank, store, source, cancel);
 
         // The wait is stored before the blocks and the key after them, so an interrupted restore cannot fork.
-        Copy(source, target, StoredPolicy.Parse(source.ReadPolicy()).WithRestore(isAwaiting: true), cancel);
+        LedgerState ledger = Copy(
+            source, target, StoredPolicy.Parse(source.ReadPolicy()).WithRestore(isAwaiting: true), cancel);
         target.Close();
         CopySecrets(backup, bank);
         RestoreTarget.Finish(bank);
-        return ResultOf(store?.ToString() ?? bank.Path, report);
+        string[] unclaimed =
+            [.. ledger.Accounts.Where(each => each.IsManaged && !each.IsClosed).Select(each => each.Name)];
+        return ResultOf(store?.ToString() ?? bank.Path, report) with { Unclaimed = unclaimed is [] ? null : unclaimed };
     }
 
     /// <summary>Copies only the ledger of a backup into an empty store. The backup stays unchanged, which it would
@@ -124,7 +127,8 @@ internal static class BankBackup
         }
     }
 
-    private static void Copy(ILedgerReader source, ILedgerStore target, BankPolicy policy, CancellationToken cancel)
+    private static LedgerState Copy(
+        ILedgerReader source, ILedgerStore target, BankPolicy policy, CancellationToken cancel)
     {
         StoredPolicy.Save(target, policy);
         LedgerState ledger = new();
@@ -144,6 +148,7 @@ internal static class BankBackup
         }
 
         target.Append(new LedgerBatch(target.Count, [], [], source.ReadCheckpoint()));
+        return ledger;
     }
 
     private static Block Decode(StoredRow row) => LedgerExport.Decode(new RawBlock(row.Index, row.Bytes, row.Hash));

@@ -32,7 +32,15 @@ internal static class BackupVerbs
         static result => $"restored {Contents(result)} to {result.Path}" + (result.Client is null
             ? Environment.NewLine + Invocation.Here(
                 "Start the bank and every client. 'blockchain admin status' shows whom the bank is waiting for.")
-            : string.Empty));
+            : string.Empty) + Unclaimed(result.Unclaimed));
+
+    private static string Unclaimed(string[]? names) => names is null ? string.Empty : string.Join(
+        Environment.NewLine,
+        string.Empty,
+        $"warning: in this backup, the treasurer still manages {string.Join(", ", names)}.",
+        "The bank does not wait for those that were never used. If one was claimed or first used since the backup,",
+        "start its client before the bank. Otherwise its claim may be lost, and its invitation is valid again.",
+        "Afterward, check that 'admin status' shows no claimed account as managed.");
 
     private static string Contents(BackupResult result) =>
         result.Client is { } name ? $"the key and identity of {name}" : $"the bank's key and {result.Blocks} blocks";

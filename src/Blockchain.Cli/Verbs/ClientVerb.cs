@@ -30,23 +30,30 @@ public static class ClientVerb
     public static Command Create()
     {
         ClientSettings settings = new();
+        ClaimOptions claim = new();
         Setting<bool> jsonLog = CommonSettings.JsonLog();
         Command client = Verb.Create(
             "client",
             "Runs a client: an interactive prompt at a terminal, otherwise the commands from -c or standard input.",
             Examples,
-            [.. settings.Symbols, jsonLog.Option],
-            context => RunAsync(context with { IsLogJson = context.Settings.Read(jsonLog) }, settings));
+            [.. settings.Symbols, .. claim.Symbols, jsonLog.Option],
+            context => RunAsync(context with { IsLogJson = context.Settings.Read(jsonLog) }, settings, claim));
         client.Subcommands.Add(NewKeyVerb.Create());
         client.Subcommands.Add(RecoverVerb.Create());
         return client;
     }
 
-    private static async Task<int> RunAsync(VerbContext context, ClientSettings settings)
+    private static async Task<int> RunAsync(VerbContext context, ClientSettings settings, ClaimOptions claim)
     {
         ClientOptions options = settings.Read(context.Settings);
         ClientManner manner = settings.ReadManner(context.Settings);
+        ClaimOptions.Request? request = claim.Read(context.Settings, options);
         context.Settings.ThrowIfFaulty();
+        if (request is not null)
+        {
+            (options, manner) = await ClaimOptions.RunAsync(request, options, manner, context.Stopping);
+        }
+
         if (manner.IsAttended && options is { Name: null, Bank: { } bank } && Pin.Of(bank) is not null)
         {
             AccountChoice choice = new(options.DataDirectory, bank, context.Stopping);

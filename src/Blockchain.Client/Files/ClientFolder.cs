@@ -124,6 +124,25 @@ public sealed class ClientFolder : IDisposable
     /// <summary>The key of a client that may be running.</summary>
     internal static KeyPair ReadKeysOf(string folder) => ReadKeys(System.IO.Path.Combine(folder, KeyName));
 
+    /// <summary>The same; null if the folder has no key.</summary>
+    internal static KeyPair? FindKeysOf(string folder) =>
+        System.IO.File.Exists(System.IO.Path.Combine(folder, KeyName)) ? ReadKeysOf(folder) : null;
+
+    /// <summary><see cref="HasNextKeys"/> for a folder that is not open.</summary>
+    internal static bool HasNextKeysIn(string folder) =>
+        System.IO.File.Exists(System.IO.Path.Combine(folder, NextKeyName));
+
+    /// <summary>Gives a folder its key, unless it has one.</summary>
+    internal static void StoreKeysIn(string folder, KeyPair keys)
+    {
+        using FolderLock held = FolderLock.Take(folder);
+        string path = System.IO.Path.Combine(folder, KeyName);
+        if (!System.IO.File.Exists(path))
+        {
+            DurableFile.Replace(path, Encoding.ASCII.GetBytes(keys.ExportPem()), isPrivate: true);
+        }
+    }
+
     /// <summary>The error for a bank that does not keep the ledger of the client in a folder.</summary>
     internal static StoreFaultException OtherLedger(string folder, string bank) => new(
         $"the data folder {folder} belongs to another ledger, not to the bank at {bank}. Use the address of its own "

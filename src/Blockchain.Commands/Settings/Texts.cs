@@ -45,6 +45,11 @@ public static class Texts
     /// <summary>"http://127.0.0.1:8000"; the scheme may be left out.</summary>
     public static Uri Url(string text)
     {
+        if (text.Contains(PersonalInvitation.Marker, StringComparison.Ordinal))
+        {
+            throw new FormatException("this is a personal invitation. Give it to 'client --claim'");
+        }
+
         string full = text.Contains("://", StringComparison.Ordinal) ? text : $"http://{text}";
         if (!Uri.TryCreate(full, UriKind.Absolute, out Uri? url) || url.Scheme is not ("http" or "https")
             || url.PathAndQuery != "/")
@@ -58,17 +63,11 @@ public static class Texts
     }
 
     /// <summary>A file with an invitation in it.</summary>
-    public static Uri Invitation(string path)
-    {
-        try
-        {
-            return Url(InvitationFile.Read(Path(path)));
-        }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
-        {
-            throw new FormatException(fault.Message.TrimEnd('.'), fault);
-        }
-    }
+    public static Uri Invitation(string path) => Url(ReadInvitation(path));
+
+    /// <summary>A personal invitation, or a file with one in it.</summary>
+    public static PersonalInvitation Personal(string text) => PersonalInvitation.Parse(
+        text.Contains("://", StringComparison.Ordinal) ? text : ReadInvitation(text));
 
     /// <summary>"500ms", "2s", "1.5s", "3m" or a plain number of seconds; not negative, at most a day.</summary>
     public static TimeSpan Duration(string text) => Blockchain.Host.Terminal.DurationText.Parse(text);
@@ -108,6 +107,18 @@ public static class Texts
     public static string Path(string text) => Text(text).Contains('\0', StringComparison.Ordinal)
         ? throw new FormatException("a path cannot contain a NUL character")
         : text;
+
+    private static string ReadInvitation(string path)
+    {
+        try
+        {
+            return InvitationFile.Read(Path(path));
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            throw new FormatException(fault.Message.TrimEnd('.'), fault);
+        }
+    }
 
     private static bool TryPort(string text, out int port) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out port) && port <= HighestPort;

@@ -34,6 +34,9 @@ public sealed class Account(int id, string name, Money deposit, PublicKey public
     /// <summary>Whether it was imported and still has the temporary key, which the treasurer holds.</summary>
     public bool IsManaged { get; internal set; }
 
+    /// <summary>Whether a view has listed it, which shows that a client has run as this account.</summary>
+    public bool HasBeenMember { get; internal set; }
+
     /// <summary>The view change in which it can still get an <see cref="ImportBlock"/>; null once it cannot.</summary>
     internal Token? ImportableAt { get; set; }
 

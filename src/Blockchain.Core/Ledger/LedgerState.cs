@@ -19,6 +19,7 @@ public sealed class LedgerState
     private readonly TransferIndex _transfers = new();
     private readonly Dictionary<(int Account, string PaymentKey), Transfer> _paid = [];
     private readonly List<Transfer> _keyedDeposits = [];
+    private readonly Dictionary<TransferId, DateOnly> _valueDates = [];
     private readonly PagedList<Hash> _hashes = [];
 
     // By block index; the default value for blocks that cannot be refunded or corrected.
@@ -135,6 +136,9 @@ public sealed class LedgerState
 
     /// <summary>The payment that an account has made under a payment key, or null.</summary>
     public Transfer? FindPaid(int account, string paymentKey) => _paid.GetValueOrDefault((account, paymentKey));
+
+    /// <summary>The value date of a deposit; null if it has none.</summary>
+    public DateOnly? FindValueDate(TransferId id) => _valueDates.TryGetValue(id, out DateOnly date) ? date : null;
 
     /// <summary>What can still be refunded of a transfer; null unless it moved money between two accounts and is not
     /// itself a refund.</summary>
@@ -405,6 +409,11 @@ public sealed class LedgerState
             Deposits = new Money(Deposits.Minor + deposit.Amount.Minor);
             _transfers.Set(deposit.Id, _hashes.Count, outcome);
             _refundable[_hashes.Count] = new Refundable(Limits.Bank, account.Id, deposit.Amount);
+            if (block.Order is OperatorOrder.Deposit { ValueDate: { } date })
+            {
+                _valueDates.Add(deposit.Id, date);
+            }
+
             if (deposit.PaymentKey.Length > 0)
             {
                 _paid.Add((Limits.Bank, deposit.PaymentKey), deposit);
@@ -484,6 +493,7 @@ public sealed class LedgerState
                 BankKey = view.BankKey;
                 ViewIndex = Count;
                 ViewToken = view.Key.Token;
+                Array.ForEach(_members, member => _accounts[member - 1].HasBeenMember = true);
                 break;
             case Block.Open open:
                 _accounts.Add(new Account(open.Account, open.Name, Money.Zero, open.PublicKey)

@@ -44,7 +44,7 @@ internal sealed class WriteGate(
 
     /// <summary>The accounts that keep the gate closed even after the deadline.</summary>
     public IReadOnlyList<int> Awaited => !CanRecover ? []
-        : Policy.AwaitsAllAccounts ? [.. Outstanding.Where(InsistsOn)]
+        : Policy.AwaitsAllAccounts ? [.. Outstanding.Where(id => InsistsOn(id) && !HasNoClient(Ledger.Find(id)!))]
         : [.. _expected.Where(IsAboutToReport).Order()];
 
     /// <summary>The accounts that may hold missing blocks: open ones that have not reported, and those that reported
@@ -171,6 +171,13 @@ internal sealed class WriteGate(
 
     // An account whose new key is among the missing blocks can only ask to join until those are recovered.
     private bool IsAccountedFor(Account account) =>
-        _reported.Contains(account.Id) || account.IsClosed || !InsistsOn(account.Id)
-        || joins.Any(join => join.Request.Name == account.Name && !Ledger.HasKey(join.Request.PublicKey));
+        _reported.Contains(account.Id) || account.IsClosed || !InsistsOn(account.Id) || HasNoClient(account)
+        || IsJoiningWithNewKey(account);
+
+    // Nobody holds blocks for an imported account until its member claims it or the treasurer uses it.
+    private bool HasNoClient(Account account) => account is { IsManaged: true, HasBeenMember: false }
+        && !_reported.Contains(account.Id) && !IsJoiningWithNewKey(account);
+
+    private bool IsJoiningWithNewKey(Account account) =>
+        joins.Any(join => join.Request.Name == account.Name && !Ledger.HasKey(join.Request.PublicKey));
 }

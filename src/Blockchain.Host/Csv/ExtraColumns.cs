@@ -16,7 +16,9 @@ internal static class ExtraColumns
 
     /// <summary>An error for each line that conflicts with an earlier one, or with its own amount.</summary>
     /// <param name="records">The rows that are transfers.</param>
-    public static ILookup<int, string> FindConflicts(ListHeader header, IReadOnlyList<CsvRecord> records)
+    /// <param name="advice">What to do about rows in opposite directions.</param>
+    public static ILookup<int, string> FindConflicts(
+        ListHeader header, IReadOnlyList<CsvRecord> records, string advice = "Keep only the rows to pay.")
     {
         HashSet<int> extra = [.. header.Extra];
         IEnumerable<IGrouping<int, Cell>> columns =
@@ -30,10 +32,10 @@ internal static class ExtraColumns
                 bool hasSigns = column.Any(cell => cell.Text == "+");
                 Cell[] cells = [.. column.Where(cell => hasSigns || cell.Text != "-")];
                 return CurrencyConflicts(header, records, cells, isDeclared: column.Key == header.Currency)
-                    .Concat(Opposites(Directions(header, cells)))
+                    .Concat(Opposites(Directions(header, cells), advice))
                     .Concat(Scaled(cells));
             })
-            .Concat(Opposites(FilledSides(header, records)))
+            .Concat(Opposites(FilledSides(header, records), advice))
             .ToLookup(conflict => conflict.Line, conflict => conflict.Error);
     }
 
@@ -114,11 +116,11 @@ internal static class ExtraColumns
             : null;
     }
 
-    private static IEnumerable<(int Line, string Error)> Opposites(Side[] sides) =>
+    private static IEnumerable<(int Line, string Error)> Opposites(Side[] sides, string advice) =>
         sides.Where(side => side.IsDebit != sides[0].IsDebit).Select(side => (
             side.Line,
             $"this row says '{FieldText.Excerpt(side.Text)}' and line {sides[0].Line} says "
-                + $"'{FieldText.Excerpt(sides[0].Text)}': they go in opposite directions. Keep only the rows to pay."));
+                + $"'{FieldText.Excerpt(sides[0].Text)}': they go in opposite directions. {advice}"));
 
     private readonly record struct Cell(CsvRecord Record, string Text);
 

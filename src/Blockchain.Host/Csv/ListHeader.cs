@@ -13,7 +13,7 @@ internal sealed class ListHeader
     {
         _names = layout.Canonical([.. record.Cells.Select(cell => KeyForms.Visible(cell).ToLowerInvariant())]);
         (Record, Delimiter, _layout) = (record, delimiter, layout);
-        (Party, Amount, Key, Memo) = (At(layout.Required[0]), At("amount"), At("key"), At("memo"));
+        (Party, Amount, Key, Memo) = (At(layout.Required[0]), At(layout.Amount), At("key"), At("memo"));
         (Own, Date) = (At(layout.Own), At("date"));
         Width = Array.FindLastIndex(_names, name => name.Length > 0) + 1;
     }
@@ -123,6 +123,10 @@ internal sealed class ListHeader
     /// <summary>The missing column that an ignored heading resembles; null for none.</summary>
     public string? Misspelled(int column) =>
         Suggestion.Nearest(_names[column], _layout.Known.Where(name => name != _layout.Own && At(name) < 0));
+
+    /// <summary>The missing column that an ignored heading contains, as in "Balance (EUR)"; null for none.</summary>
+    public string? Qualified(int column) =>
+        Array.Find(_layout.Known, name => At(name) < 0 && _names[column].Contains(name, StringComparison.Ordinal));
 
     /// <summary>The position of a column of the layout; -1 if the file or the layout lacks it.</summary>
     public int At(string? name) => _layout.Known.Contains(name) ? Array.IndexOf(_names, name) : -1;

@@ -44,6 +44,8 @@ public sealed class ListLayout
     /// <summary>The columns, as an error message lists them.</summary>
     internal string Rule { get; }
 
+    internal string Amount { get; init; } = "amount";
+
     /// <summary>The column that may name the account that runs the list; null for none.</summary>
     internal string? Own { get; private init; }
 

@@ -78,6 +78,12 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
                 : null;
     }
 
+    /// <summary>Whether a cell and the next could be one amount with an unquoted comma.</summary>
+    public static bool MayBeSplit(ListHeader header, CsvRecord record, int column) =>
+        header.Delimiter == ',' && record[column + 1] is [>= '0' and <= '9', ..]
+            && $"{record[column]},{record[column + 1]}" is var joined
+            && record.Raw.Contains(joined, StringComparison.Ordinal) && SplitAmount().IsMatch(joined);
+
     private static string? Join(string? first, string? second) =>
         first is null || second is null ? first ?? second : $"{first} Also, {second}";
 
@@ -138,18 +144,12 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
         (string amount, string next) = (record[header.Amount], record[header.Amount + 1]);
         bool validIfJoined = (header.Key < header.Amount || record[header.Key + 1].Length > 0)
             && (header.Party < header.Amount || record[header.Party + 1].Length > 0);
-        if (header.Delimiter != ',' || !validIfJoined || next is not [>= '0' and <= '9', ..])
+        if (!validIfJoined || !MayBeSplit(header, record, header.Amount))
         {
             return default;
         }
 
-        string joined = $"{amount},{next}";
-        if (!record.Raw.Contains(joined, StringComparison.Ordinal) || !SplitAmount().IsMatch(joined))
-        {
-            return default;
-        }
-
-        string message = $"the amount {amount} and the next cell {next} read like the single amount {joined}. "
+        string message = $"the amount {amount} and the next cell {next} read like the single amount {amount},{next}. "
             + "Write the amount with a decimal point and no comma.";
         bool isLikely = next.Contains('.') || next is "00" or "000" || record.Cells.Length > header.Record.Cells.Length;
         return isLikely ? (message, null) : (null, message);

@@ -16,6 +16,8 @@ internal static partial class TotalRows
     /// <summary>Whether a total could also be a transfer whose payee and key were forgotten.</summary>
     public static bool IsUnlabeled(ListHeader header, CsvRecord record) => LabelOf(header, record) is "";
 
+    public static bool IsLabel(string text) => Label().IsMatch(text);
+
     /// <summary>An error for each total that is wrong, and for a transfer that the totals leave out.</summary>
     /// <param name="transfers">In the order of their lines.</param>
     public static IEnumerable<ListRow> Check(ListHeader header, List<CsvRecord> totals, List<ListRow> transfers)
@@ -65,7 +67,7 @@ internal static partial class TotalRows
     private static decimal AmountOf(ListRow row) => row.Entry!.Amount.Minor / 100m;
 
     // The rows themselves settle whether a total of 1,200 has decimals or thousands.
-    private static decimal[] Readings(CellAmount total) =>
+    public static decimal[] Readings(CellAmount total) =>
         total.Value is not { } value ? []
         : total.IsAmbiguous && value < long.MaxValue ? [value, value * 1000]
         : [value];

@@ -14,6 +14,14 @@ public sealed record DepositBody(
     /// omitted when false, because a bank before 0.5.0 refuses it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool AllowSimilar { get; init; }
+
+    /// <summary>The value date, as YYYY-MM-DD; omitted for none. It needs ledger format 4.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Date { get; init; }
+
+    /// <summary>Whether only to check the deposit. A bank before 0.5.0 refuses it, and so books nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool DryRun { get; init; }
 }
 
 /// <summary>A credit limit; the members are those of <see cref="DepositBody"/>.</summary>
@@ -33,6 +41,10 @@ public sealed record BookingDto(
 {
     /// <summary>Set if a clock was in doubt when the block was booked.</summary>
     public string? ClockWarning { get; init; }
+
+    /// <summary>True if nothing was booked, and the balance is what it would be; otherwise omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool DryRun { get; init; }
 }
 
 /// <summary>The ledger's format after an upgrade.</summary>

@@ -74,6 +74,12 @@ public static class AdminRoutes
     /// <summary>POST, with a <see cref="DepositBody"/>.</summary>
     public const string Deposit = "/admin/deposit";
 
+    /// <summary>POST, with a <see cref="DepositListBody"/>.</summary>
+    public const string CheckDeposits = "/admin/check-deposits";
+
+    /// <summary>POST, with an <see cref="ImportBody"/>.</summary>
+    public const string Import = "/admin/import";
+
     /// <summary>POST, with a <see cref="LimitBody"/>.</summary>
     public const string Limit = "/admin/limit";
 
@@ -118,6 +124,9 @@ public sealed record AccountStatusDto(
 {
     /// <summary>Whether its client is connected as a follower outside the view.</summary>
     public bool Follower { get; init; }
+
+    /// <summary>Whether it was imported and is not claimed yet, so that the treasurer holds its key.</summary>
+    public bool Managed { get; init; }
 }
 
 /// <summary>The result of a command on one account.</summary>
@@ -153,6 +162,10 @@ public sealed record SnapshotDto(CheckpointDto Checkpoint, string Policy);
 [JsonSerializable(typeof(AdmissionDto))]
 [JsonSerializable(typeof(ReleaseDto))]
 [JsonSerializable(typeof(DepositBody))]
+[JsonSerializable(typeof(DepositListBody))]
+[JsonSerializable(typeof(DepositListDto))]
+[JsonSerializable(typeof(ImportBody))]
+[JsonSerializable(typeof(ImportDto))]
 [JsonSerializable(typeof(LimitBody))]
 [JsonSerializable(typeof(CloseBody))]
 [JsonSerializable(typeof(BookingDto))]

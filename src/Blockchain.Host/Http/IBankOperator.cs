@@ -20,6 +20,14 @@ public interface IBankOperator : IBankAdmin
     [Post(AdminRoutes.Upgrade)]
     Task<UpgradeDto> UpgradeToAsync(int format, bool confirm, CancellationToken cancellationToken);
 
+    /// <summary>Opens the accounts in a list of members, all or none, and writes their invitations.</summary>
+    [Post(AdminRoutes.Import)]
+    Task<ImportDto> ImportAsync([Body] ImportBody import, CancellationToken cancellationToken);
+
+    /// <summary>Checks a list of deposits, and books nothing.</summary>
+    [Post(AdminRoutes.CheckDeposits)]
+    Task<DepositListDto> CheckDepositsAsync([Body] DepositListBody list, CancellationToken cancellationToken);
+
     /// <summary>Confirms the bank's clock, provided that it shows this day.</summary>
     /// <param name="tz">The time zone of the date; null for any.</param>
     [Post(AdminRoutes.ConfirmDate)]

@@ -8,8 +8,12 @@ namespace Blockchain.Host.Keys;
 /// <summary>A P-256 key pair: what makes a client, or the bank, the one it says it is. Any thread may sign.</summary>
 public sealed class KeyPair : IDisposable
 {
+    internal const int SecretBytes = 32;
     private const int KeyBits = 256;
     private const string CurveOid = "1.2.840.10045.3.1.7";
+    private static readonly byte[] CurveOrder =
+        Convert.FromHexString("ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551");
+
     private readonly Lock _lock = new();
     private readonly ECDsa _ecdsa;
     private X509Certificate2? _certificate;
@@ -97,6 +101,33 @@ public sealed class KeyPair : IDisposable
     {
         _certificate?.Dispose();
         _ecdsa.Dispose();
+    }
+
+    /// <summary>Whether big-endian bytes are a private key: from 1 to the curve's order less 1.</summary>
+    internal static bool IsSecret(ReadOnlySpan<byte> secret) =>
+        secret.ContainsAnyExcept((byte)0) && secret.SequenceCompareTo(CurveOrder) < 0;
+
+    internal static KeyPair FromSecret(byte[] secret) =>
+        new(ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = secret }));
+
+    /// <summary>Another private key, which says nothing about this one (HKDF-SHA-256, RFC 5869).</summary>
+    internal byte[] DeriveSecret(byte[] context)
+    {
+        byte[] own;
+        lock (_lock)
+        {
+            own = _ecdsa.ExportParameters(includePrivateParameters: true).D!;
+        }
+
+        for (byte attempt = 0; ; attempt++)
+        {
+            byte[] secret = HKDF.DeriveKey(HashAlgorithmName.SHA256, own, SecretBytes, info: [.. context, attempt]);
+            if (IsSecret(secret))
+            {
+                CryptographicOperations.ZeroMemory(own);
+                return secret;
+            }
+        }
     }
 
     // Windows has TLS only with keys from a key store; a PFX file puts them there until the certificate is disposed of

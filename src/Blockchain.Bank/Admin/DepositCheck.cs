@@ -1,0 +1,71 @@
+using Blockchain.Core;
+using Blockchain.Core.Audit;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>What the ledger says about a deposit, on its own or in a list.</summary>
+internal sealed record DepositCheck
+{
+    /// <summary>The deposit that this one repeats, and its block; null if it is new.</summary>
+    public (TransferId Id, long Block)? Repeats { get; private init; }
+
+    /// <summary>Why it must not be booked, and the problem type; null if it may be.</summary>
+    public (string Type, string Message)? Refusal { get; private init; }
+
+    /// <param name="earlier">The keyed deposits whose keys it might resemble.</param>
+    /// <param name="isSimilar">Whether an earlier key and this one resemble each other too much.</param>
+    public static DepositCheck Of(
+        LedgerState ledger, OperatorOrder.Deposit order, IEnumerable<Transfer> earlier, Func<string, bool> isSimilar)
+    {
+        Transfer transfer = new(order.Id, Limits.Bank, order.Account, order.Amount, order.Memo, 0, order.Key);
+        KeyUse use = KeyUse.Of(transfer, ledger);
+        if (use is not { First: { } first, Block: { } index })
+        {
+            return new() { Refusal = FindLookalike(order, earlier, isSimilar) ?? FindFault(ledger, order) };
+        }
+
+        DateOnly? date = ledger.FindValueDate(first.Id);
+        return use.IsRetry && date == order.ValueDate ? new() { Repeats = (first.Id, index) } : new()
+        {
+            Refusal = (
+                "payment-key-used",
+                $"the idempotency key {order.Key} belongs to another deposit (block {index}: "
+                    + $"{Wording.With(ledger).Of(first)}, memo \"{first.Memo}\""
+                    + (date is not null ? $", date {date:O}" : order.ValueDate is null ? "" : ", no date")
+                    + "). Choose another key."),
+        };
+    }
+
+    /// <summary>Why the ledger does not allow an order of any kind; null if it does.</summary>
+    public static (string Type, string Message)? FindFault(LedgerState ledger, OperatorOrder order) =>
+        (ledger.Check(order), ledger.Find(order.Account)!) switch
+        {
+            (LedgerFault.None, _) => null,
+            (_, { IsClosed: true } account) => ("refused", $"the account of {account.Name} is closed."),
+            var (fault, account) => ("refused", $"{fault.Describe()}; {account.Name} has {account.Balance}."),
+        };
+
+    // The bank cannot take a deposit back, so a key that was probably retyped needs confirmation, not just a warning.
+    private static (string, string)? FindLookalike(
+        OperatorOrder.Deposit order, IEnumerable<Transfer> earlier, Func<string, bool> isSimilar)
+    {
+        string visible = KeyForms.Visible(order.Key);
+        if (order.Key.Length == 0 || earlier.FirstOrDefault(each =>
+            (each.To, each.Amount) == (order.Account, order.Amount)
+                && (KeyForms.Visible(each.PaymentKey) == visible || isSimilar(each.PaymentKey))) is not { } first)
+        {
+            return null;
+        }
+
+        string remedy = KeyForms.Visible(first.PaymentKey) == visible
+            ? "a clearly different one"
+            : "add --allow-similar";
+        return (
+            "key-lookalike",
+            $"'{order.Key}' seems to be deposited already as '{first.PaymentKey}'. Use that key, or {remedy} to "
+                + "deposit again.");
+    }
+}

@@ -1,0 +1,99 @@
+using Blockchain.Core.Ledger;
+using Blockchain.Host.Csv;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>An account as an import sees it, away from the event loop.</summary>
+/// <param name="Opening">Its balance and terms at its import; null if it was opened otherwise, or is not listed.
+/// </param>
+internal sealed record KnownAccount(
+    int Id, string Name, bool IsClosed, bool IsManaged, (Money Deposit, OpeningTerms Terms)? Opening = null);
+
+/// <summary>A member with its account number and terms.</summary>
+/// <param name="Existing">Its account, if it was imported before.</param>
+internal sealed record PlannedMember(MemberRow Row, Money Deposit, OpeningTerms Terms, KnownAccount? Existing);
+
+/// <summary>Checks a list of members against the accounts, and numbers the new ones.</summary>
+internal sealed class ImportPlan
+{
+    private readonly Dictionary<string, KnownAccount> _existing;
+    private readonly Dictionary<string, int> _ids;
+    private readonly MemberList _list;
+
+    public ImportPlan(MemberList list, IReadOnlyList<KnownAccount> accounts)
+    {
+        _list = list;
+        _existing = accounts.ToDictionary(account => account.Name, StringComparer.OrdinalIgnoreCase);
+        _ids = accounts.ToDictionary(account => account.Name, account => account.Id, _existing.Comparer);
+        foreach (MemberRow row in list.Rows)
+        {
+            _ids.TryAdd(row.Name, _ids.Count + 1);
+        }
+
+        Members = [.. list.Rows.Select(Plan)];
+        Errors = [.. list.Errors];
+        foreach (PlannedMember member in Members)
+        {
+            if ((CheckNames(member) ?? CheckExisting(member)) is { } error)
+            {
+                Errors.Add((member.Row.Line, error));
+            }
+        }
+    }
+
+    /// <summary>Meaningful only if there are no errors.</summary>
+    public IReadOnlyList<PlannedMember> Members { get; }
+
+    public List<(int Line, string Text)> Errors { get; }
+
+    private static string? CheckExisting(PlannedMember member)
+    {
+        if (member.Existing is not { } account)
+        {
+            return null;
+        }
+
+        if (account.Opening is not var (deposit, before))
+        {
+            return $"{account.Name} already has an account, which was not imported. Remove the row, or use another "
+                + "name.";
+        }
+
+        OpeningTerms now = member.Terms;
+        string? difference =
+            (deposit, before.Debt) != (member.Deposit, now.Debt)
+                ? $"the balance {new Money(deposit.Minor - before.Debt.Minor)}"
+            : before.CreditLimit != now.CreditLimit ? $"the limit {before.CreditLimit}"
+            : before.DisplayName != now.DisplayName ? $"the display name '{before.DisplayName}'"
+            : before.Guardians != now.Guardians ? "other guardians"
+            : before.Allowance != now.Allowance ? "another allowance"
+            : null;
+        return difference is null
+            ? null
+            : $"{account.Name} was imported with {difference}, and an import cannot change an account. Restore or "
+                + "remove the row.";
+    }
+
+    private PlannedMember Plan(MemberRow row) => new(
+        row,
+        new Money(Math.Max(0, row.Balance.Minor)),
+        new OpeningTerms(
+            _ids[row.Name], new Money(Math.Max(0, -row.Balance.Minor)), row.CreditLimit, row.DisplayName,
+            new Setting.Guardians(row.Threshold, [.. row.Guardians.Select(IdOf).Order()]),
+            row.Allowance is var (collector, amount) ? new(IdOf(collector), amount) : null),
+        _existing.GetValueOrDefault(row.Name));
+
+    private int IdOf(string name) => _ids.GetValueOrDefault(name);
+
+    private string? CheckNames(PlannedMember member) =>
+        member.Row.Guardians.Select(name => CheckName(member, "guardian", name))
+            .Append(member.Row.Allowance is var (collector, _) ? CheckName(member, "collector", collector) : null)
+            .OfType<string>().FirstOrDefault();
+
+    private string? CheckName(PlannedMember member, string role, string name) =>
+        name.Equals(member.Row.Name, StringComparison.OrdinalIgnoreCase) ? $"{name} cannot be its own {role}."
+        : !_existing.TryGetValue(name, out KnownAccount? account)
+            ? _list.Contains(name) ? null : $"the {role} {name} has no account, and is not in the list."
+        : account.IsClosed && member.Existing is null ? $"the account of the {role} {account.Name} is closed."
+        : null;
+}

@@ -1,0 +1,150 @@
+using System.Globalization;
+using Blockchain.Bank.Service;
+using Blockchain.Bank.Store;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Csv;
+using Blockchain.Host.Files;
+using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>Opens the accounts of a member list in one view change, and writes their invitations. Reading, planning
+/// and signing happen away from the event loop.</summary>
+internal sealed class Importer(BankService service, ILedgerStore store, PersonalInvitations invitations)
+{
+    private static readonly ListErrors Errors = new("nothing was imported");
+    private readonly OrderRunner _orders = new(service);
+
+    public async Task<ImportDto> ImportAsync(ImportBody body, CancellationToken cancel)
+    {
+        MemberList list = Errors.Parse(() => MemberList.Parse(body.File));
+        while (true)
+        {
+            Snapshot before = await _orders.RunAsync(TakeSnapshot, cancel);
+            ImportPlan plan = new(list, await WithOpeningsAsync(before.Accounts, list, cancel));
+            Errors.ThrowIfAny(plan.Errors);
+            PlannedMember[] added = [.. plan.Members.Where(member => member.Existing is null)];
+            string[] warnings = added.Length == 0 ? [] : [.. ListErrors.Lines(list.Warnings), .. before.Objections];
+            if (!body.DryRun)
+            {
+                Errors.ThrowIfUnconfirmed(warnings, body.Confirm);
+                Func<string, PersonalInvitation> invite = await invitations.ForLedgerAsync(service.LedgerId, cancel);
+                if (added.Length > 0 && !await TryAppendAsync(Sign(added, invite, cancel), body.Confirm, cancel))
+                {
+                    continue;
+                }
+
+                WriteInvitations(plan, invite);
+            }
+
+            return new ImportDto(
+                body.DryRun, [.. plan.Members.Select(member => Describe(member, body.DryRun))],
+                list.Rows.Sum(row => row.Balance.Minor / 100m).ToString("0.00", CultureInfo.InvariantCulture),
+                [.. list.Notes], warnings, body.DryRun ? null : invitations.Folder);
+        }
+    }
+
+    private static Snapshot TakeSnapshot(BankProcess bank) => new(
+        [.. bank.Ledger.Accounts.Select(each => new KnownAccount(each.Id, each.Name, each.IsClosed, each.IsManaged))],
+        FormatGuard.FindObjection(bank, Block.MandateFormat) is { } objection ? [objection] : []);
+
+    private static bool IsClaimable(PlannedMember member) =>
+        member.Existing is null or { IsManaged: true, IsClosed: false };
+
+    private static ImportRowDto Describe(PlannedMember member, bool isDryRun) => new(
+        member.Row.Line, member.Terms.Account, member.Existing?.Name ?? member.Row.Name, member.Row.DisplayName,
+        member.Row.Balance.ToString(), member.Row.CreditLimit.ToString(), member.Row.Threshold,
+        [.. member.Row.Guardians], member.Row.Allowance?.Collector, member.Row.Allowance?.Amount.ToString(),
+        member.Existing is not null ? RowStates.ImportedBefore : isDryRun ? RowStates.Ready : RowStates.Imported,
+        IsClaimable(member));
+
+    // A repeated row is compared with the blocks of its import, because the account may have changed since.
+    private async Task<KnownAccount[]> WithOpeningsAsync(
+        KnownAccount[] accounts, MemberList list, CancellationToken cancel)
+    {
+        foreach (KnownAccount account in Array.FindAll(accounts, account => list.Contains(account.Name)))
+        {
+            long[] indexes = await service.FindHistoryAsync(account.Id, 0, 2, cancel) ?? [];
+            Block[] blocks = [.. indexes.Select(index => Block.Decode(store.Read(index, 1)[0].Bytes.Span))];
+            if (blocks is [Block.Open open, ImportBlock import])
+            {
+                accounts[account.Id - 1] = account with { Opening = (open.Deposit, import.Terms) };
+            }
+        }
+
+        return accounts;
+    }
+
+    private ImportedAccount[] Sign(
+        PlannedMember[] members, Func<string, PersonalInvitation> invite, CancellationToken cancel) =>
+    [
+        .. members.AsParallel().AsOrdered().WithCancellation(cancel).Select(member =>
+        {
+            using KeyPair keys = invite(member.Row.Name).CreateKeys();
+            return new ImportedAccount(
+                new NewAccount(member.Row.Name, keys.PublicKey, member.Deposit), member.Terms,
+                keys.Sign(member.Terms.Digest(service.LedgerId)));
+        }),
+    ];
+
+    /// <returns>False if an account was opened meanwhile, so that the signed numbers are out of date.</returns>
+    private async Task<bool> TryAppendAsync(ImportedAccount[] accounts, bool isConfirmed, CancellationToken cancel)
+    {
+        ImportedAccount[] appended = await _orders.RunAsync(Append, cancel);
+        return appended.Length > 0;
+
+        ImportedAccount[]? Append(BankProcess bank)
+        {
+            if (bank.Ledger.Accounts.Count + 1 != accounts[0].Terms.Account)
+            {
+                return [];
+            }
+
+            if (!bank.Ledger.CanImport(accounts))
+            {
+                throw OrderRunner.Conflict(
+                    "refused", "the balances and limits add up to more than a ledger can hold. Nothing was imported.");
+            }
+
+            FormatGuard.RequireConfirmation(bank, Block.MandateFormat, isConfirmed);
+            if (!_orders.TryAppend(bank, new BankInput.Import(accounts)))
+            {
+                return null;
+            }
+
+            service.Log.AdminCommand("import", $"{accounts.Length} accounts");
+            return accounts;
+        }
+    }
+
+    private void WriteInvitations(ImportPlan plan, Func<string, PersonalInvitation> invite)
+    {
+        try
+        {
+            foreach (PlannedMember member in plan.Members)
+            {
+                string name = member.Existing?.Name ?? member.Row.Name;
+                if (IsClaimable(member))
+                {
+                    invitations.Write(invite(name));
+                }
+                else
+                {
+                    invitations.Remove(name);
+                }
+            }
+        }
+        catch (StoreFaultException fault)
+        {
+            throw OrderRunner.Conflict(
+                "refused",
+                $"the accounts are imported, but not all invitations are written: {fault.Message} Then repeat the "
+                    + "import.");
+        }
+    }
+
+    /// <param name="Objections">Why the move to format 4 needs confirmation.</param>
+    private sealed record Snapshot(KnownAccount[] Accounts, string[] Objections);
+}

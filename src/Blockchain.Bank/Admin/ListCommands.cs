@@ -1,0 +1,150 @@
+using Blockchain.Host;
+using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>The admin commands that take a CSV file: reading it where the operator is, and their output.</summary>
+internal static class ListCommands
+{
+    public static AdminAction Import(string file, bool isDryRun, bool isConfirmed) => async (bank, cancel) =>
+    {
+        ImportBody body = new(await ReadAsync(file, cancel), isDryRun, isConfirmed);
+        ImportDto result;
+        try
+        {
+            result = await bank.ImportAsync(body, cancel);
+        }
+        catch (Exception error) when (BookingCommands.IsUnanswered(error))
+        {
+            throw new CliException(
+                ExitCode.Unreachable,
+                "the bank did not answer, and has imported either all of the list or none. Repeat the command.", error);
+        }
+
+        TextTable table = new(
+            ">line", "name", "display name", ">balance", ">limit", "guardians", "allowance", "status");
+        foreach (ImportRowDto row in result.Rows)
+        {
+            table.Add(
+                $"{row.Line}", row.Name, row.DisplayName, row.Balance, row.CreditLimit,
+                row.Threshold == 0 ? "" : $"{row.Threshold} of {string.Join(", ", row.Guardians)}",
+                row.Collector is null ? "" : $"{row.Collector} {row.Allowance}", row.Status);
+        }
+
+        int open = result.Rows.Count(row => row.Managed);
+        return new(result,
+        [
+            .. table.Lines(),
+            Summary(result.Total, result.Rows.Select(row => row.Status)),
+            .. Remarks(result.Notes, result.Warnings),
+            isDryRun ? "dry run: nothing was imported"
+                : open == 0 ? "no account is left to claim"
+                : $"{open} invitation{(open == 1 ? " is" : "s are")} in {result.Invitations}. Send each member their "
+                    + "own, privately: whoever has it can claim the account.",
+        ]);
+    };
+
+    /// <summary>Has the bank check the whole list, then deposits its rows one by one.</summary>
+    /// <param name="date">The value date of rows that have none.</param>
+    public static AdminAction Deposit(
+        string file, string? date, bool allowSimilar, bool isDryRun, bool isConfirmed) => async (bank, cancel) =>
+    {
+        DepositListDto list = await bank.CheckDepositsAsync(
+            new DepositListBody(await ReadAsync(file, cancel), date, allowSimilar), cancel);
+        if (!isDryRun)
+        {
+            list = await DepositAsync(bank, list, isConfirmed, cancel);
+        }
+
+        TextTable table = new(
+            ">line", "to", ">amount", "key", "status", ">block",
+            list.Rows.Any(row => row.Date is not null) ? "date" : "",
+            list.Rows.Any(row => row.Memo.Length > 0) ? "memo" : "");
+        foreach (DepositRowDto row in list.Rows)
+        {
+            table.Add(
+                $"{row.Line}", row.Name, row.Amount, row.Key, row.Status, $"{row.Block}", row.Date ?? "", row.Memo);
+        }
+
+        return new(list,
+        [
+            .. list.Rows.Length == 0
+                ? (string[])["no deposits"]
+                : [.. table.Lines(), Summary(list.Total, list.Rows.Select(row => row.Status))],
+            .. Remarks(list.Notes, list.Warnings),
+            .. isDryRun ? ["dry run: nothing was deposited"] : (string[])[],
+        ]);
+    };
+
+    private static async Task<DepositListDto> DepositAsync(
+        IBankOperator bank, DepositListDto plan, bool isConfirmed, CancellationToken cancel)
+    {
+        if (plan.Rows.Any(row => row.Status == RowStates.Ready))
+        {
+            DepositPlanner.Errors.ThrowIfUnconfirmed(plan.Warnings, isConfirmed);
+        }
+
+        List<DepositRowDto> rows = [];
+        string? clockWarning = null;
+        foreach (DepositRowDto row in plan.Rows)
+        {
+            BookingDto? booked = row.Status == RowStates.Ready ? await SendAsync(bank, row, isConfirmed, cancel) : null;
+            clockWarning ??= booked?.ClockWarning;
+            rows.Add(booked is null
+                ? row
+                : row with
+                {
+                    Status = booked.Changed ? RowStates.Success : RowStates.DepositedBefore,
+                    Block = booked.Block,
+                });
+        }
+
+        return plan with
+        {
+            DryRun = false,
+            Rows = [.. rows],
+            Warnings = clockWarning is null ? plan.Warnings : [.. plan.Warnings, clockWarning],
+        };
+    }
+
+    private static async Task<BookingDto> SendAsync(
+        IBankOperator bank, DepositRowDto row, bool isConfirmed, CancellationToken cancel)
+    {
+        try
+        {
+            // The check of the list has dealt with similar keys.
+            return await bank.DepositAsync(
+                new(row.Name, row.Amount, row.Memo, row.Key, isConfirmed) { AllowSimilar = true, Date = row.Date },
+                cancel);
+        }
+        catch (Exception error) when (error is ApiException or HttpRequestException)
+        {
+            throw new CliException(
+                error is ApiException { Status: < 500 } ? ExitCode.Failed : ExitCode.Unreachable,
+                $"the list stopped at line {row.Line}: {error.Message.TrimEnd('.')}. The rows above it are deposited. "
+                    + "Repeat the command; the keys prevent a second deposit.",
+                error);
+        }
+    }
+
+    private static async Task<byte[]> ReadAsync(string file, CancellationToken cancel)
+    {
+        try
+        {
+            return await Task.Run(() => ListFile.Read(file), cancel).WaitAsync(cancel);
+        }
+        catch (InvalidDataException error)
+        {
+            throw new CliException(ExitCode.Failed, $"{file} cannot be read: {error.Message}", error);
+        }
+    }
+
+    private static string Summary(string total, IEnumerable<string> states) =>
+        $"{total} in all: "
+            + string.Join(", ", states.CountBy(state => state).Select(each => $"{each.Value} {each.Key}"));
+
+    private static IEnumerable<string> Remarks(string[] notes, string[] warnings) =>
+        notes.Select(note => $"note: {note}").Concat(warnings.Select(warning => $"warning: {warning}"));
+}

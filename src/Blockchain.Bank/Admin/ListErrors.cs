@@ -1,0 +1,55 @@
+using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>Refuses an operator's list as a whole, with a line for each cause.</summary>
+/// <param name="nothing">Says that the list had no effect.</param>
+internal sealed class ListErrors(string nothing)
+{
+    /// <summary>The first messages in the order of their lines, then how many were left out.</summary>
+    public static string[] Lines(IEnumerable<(int Line, string Text)> messages)
+    {
+        Findings findings = new();
+        foreach ((int line, string text) in messages.OrderBy(message => message.Line))
+        {
+            findings.Add(line, text);
+        }
+
+        return [.. findings.Lines];
+    }
+
+    public T Parse<T>(Func<T> parse)
+    {
+        try
+        {
+            return parse();
+        }
+        catch (InvalidDataException error)
+        {
+            throw OrderRunner.Conflict("refused", $"the list cannot be used: {error.Message}");
+        }
+    }
+
+    public void ThrowIfAny(IReadOnlyCollection<(int Line, string Text)> errors)
+    {
+        if (errors.Count > 0)
+        {
+            string count = $"{errors.Count} error{(errors.Count == 1 ? "" : "s")}";
+            throw Refuse("refused", $"the list has {count}, so {nothing}:", Lines(errors));
+        }
+    }
+
+    /// <summary>The bank cannot take back what it books, so a doubt needs confirmation, not just a message.</summary>
+    public void ThrowIfUnconfirmed(string[] warnings, bool isConfirmed)
+    {
+        if (warnings.Length > 0 && !isConfirmed)
+        {
+            throw Refuse(
+                "confirmation-required", $"{nothing}. Check these warnings, and add --yes to accept them:", warnings);
+        }
+    }
+
+    private static ApiException Refuse(string type, string summary, string[] lines) =>
+        OrderRunner.Conflict(type, string.Join("\n  ", [summary, .. lines]));
+}

@@ -1,0 +1,139 @@
+using System.CommandLine;
+using Blockchain.Cli.Demo;
+using Blockchain.Client;
+using Blockchain.Client.Service;
+using Blockchain.Commands.Settings;
+using Blockchain.Core.Ledger;
+using Blockchain.Host;
+using Blockchain.Host.Keys;
+
+namespace Blockchain.Cli.Verbs;
+
+/// <summary><c>client --claim</c> and <c>client --manage</c>: what happens before a client starts with a personal
+/// invitation.</summary>
+internal sealed class ClaimOptions
+{
+    private readonly Setting<PersonalInvitation> _claim = new(
+        "--claim", "Take over an imported account with its personal invitation, or a file that contains it.",
+        "INVITATION", null, Texts.Personal);
+
+    private readonly Setting<PersonalInvitation> _manage = new(
+        "--manage", "For the treasurer: run as the imported account of this invitation, without claiming it.", "FILE",
+        null, Texts.Personal);
+
+    private readonly Option<bool> _yes = new("--yes") { Description = "With --claim: accept the terms shown." };
+
+    public IReadOnlyList<Symbol> Symbols => [_claim.Option, _manage.Option, _yes];
+
+    /// <summary>Reads the options; null if neither is given.</summary>
+    public Request? Read(SettingsReader reader, ClientOptions options)
+    {
+        (PersonalInvitation? claim, PersonalInvitation? manage) = (reader.Read(_claim), reader.Read(_manage));
+        if (claim is not null && manage is not null)
+        {
+            reader.Fault("--claim and --manage cannot be used together.");
+        }
+
+        if ((claim ?? manage) is not { } invitation)
+        {
+            return null;
+        }
+
+        if (options.Name?.Equals(invitation.Name, StringComparison.OrdinalIgnoreCase) == false)
+        {
+            reader.Fault($"--name is {options.Name}, but the invitation is for {invitation.Name}. Omit --name.");
+        }
+
+        return new Request(invitation, IsClaim: claim is not null, reader.Read(_yes));
+    }
+
+    /// <summary>Claims the account, or prepares to manage it.</summary>
+    /// <returns>The client to run. Without a person or commands it only shows the balance, which also gives it a copy
+    /// of the chain with the claim in it.</returns>
+    public static async Task<(ClientOptions, ClientManner)> RunAsync(
+        Request request, ClientOptions options, ClientManner manner, CancellationToken cancel)
+    {
+        using AccountClaim claim = new(request.Invitation, options.DataDirectory, options.Bank);
+        options = options with { Name = request.Invitation.Name };
+        if (!request.IsClaim)
+        {
+            await claim.ManageAsync(cancel);
+            return (options, manner);
+        }
+
+        if (await claim.InspectAsync(cancel) is { } terms)
+        {
+            // Standard output belongs to the results of a script's commands.
+            TextWriter output = manner.IsAttended ? Console.Out : Console.Error;
+            Show(output, terms);
+            await RequireConsentAsync(request, output, cancel);
+            ClaimTerms claimed = await claim.AcceptAsync(cancel);
+            if (!Describe(claimed).SequenceEqual(Describe(terms)))
+            {
+                output.WriteLine("warning: the account changed while you were claiming it. It now has:");
+                Show(output, claimed);
+            }
+
+            output.WriteLine(Invocation.Here(
+                $"{options.Name} is now yours. Next time, run: blockchain client --name {options.Name}"));
+        }
+
+        bool hasNoInput = manner is { IsAttended: false, Stay: false, Commands: null };
+        return (options, hasNoInput ? manner with { Commands = "balance" } : manner);
+    }
+
+    private static void Show(TextWriter output, ClaimTerms terms)
+    {
+        foreach (string line in Describe(terms))
+        {
+            output.WriteLine(line);
+        }
+
+        if (terms.IsRecoverableByTreasurer)
+        {
+            output.WriteParagraph(
+                "warning: until these guardians claim their accounts, the treasurer can act as them, and so replace "
+                    + "your key. The command 'guardians' changes them.");
+        }
+    }
+
+    private static string[] Describe(ClaimTerms terms) =>
+    [
+        $"account    {NameOf(terms.Owner)}",
+        $"balance    {terms.Balance}{(terms.Balance.Minor < 0 ? ", which you owe" : "")}",
+        $"limit      {(terms.CreditLimit == Money.Zero ? "none" : terms.CreditLimit)}",
+        terms.Threshold == 0
+            ? "guardians  none"
+            : $"guardians  any {terms.Threshold} of {string.Join(", ", terms.Guardians.Select(NameOf))} can replace "
+                + "your key or correct a deposit",
+        .. terms.Allowances.Select(each => $"allowance  {NameOf(each.Collector)} may collect up to {each.Remaining}")
+            .DefaultIfEmpty("allowance  none"),
+    ];
+
+    private static string NameOf(ClaimTerms.Party party) =>
+        party.DisplayName.Length == 0 ? party.Name : $"{party.Name} ({party.DisplayName})";
+
+    private static async Task RequireConsentAsync(Request request, TextWriter output, CancellationToken cancel)
+    {
+        if (request.Yes)
+        {
+            return;
+        }
+
+        if (Console.IsInputRedirected)
+        {
+            throw new CliException(ExitCode.Failed, "nothing was claimed. To accept these terms, add --yes.");
+        }
+
+        output.Write("Claim this account on these terms? [y/N] ");
+        string? answer = await Task.Run(Console.ReadLine).WaitAsync(cancel);
+        if (answer?.Trim().ToLowerInvariant() is not ("y" or "yes"))
+        {
+            throw new CliException(ExitCode.Failed, "nothing was claimed. The invitation stays valid.");
+        }
+    }
+
+    /// <param name="IsClaim">False for <c>--manage</c>.</param>
+    /// <param name="Yes">Whether the terms are accepted in advance.</param>
+    internal sealed record Request(PersonalInvitation Invitation, bool IsClaim, bool Yes);
+}

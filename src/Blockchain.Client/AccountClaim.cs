@@ -1,0 +1,250 @@
+using Blockchain.Client.Files;
+using Blockchain.Client.Links;
+using Blockchain.Core.Ledger;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
+
+namespace Blockchain.Client;
+
+/// <summary>Takes over an imported account by replacing its temporary key with one that only this machine has. A claim
+/// never stores the temporary key, and every step can be repeated after an interruption.</summary>
+/// <remarks>A refusal is a <see cref="CliException"/> whose message is meant for the member.</remarks>
+internal sealed class AccountClaim : IDisposable
+{
+    private readonly PersonalInvitation _invitation;
+    private readonly string _dataDirectory;
+    private readonly Uri _bank;
+    private readonly KeyPair _temporary;
+    private readonly VerifiedLedger _ledger;
+
+    /// <param name="bank">Where the bank is now; null for the address in the invitation.</param>
+    public AccountClaim(PersonalInvitation invitation, string dataDirectory, Uri? bank = null)
+    {
+        (_invitation, _dataDirectory) = (invitation, dataDirectory);
+        _bank = bank?.To(invitation.BankPin, []) ?? invitation.Bank;
+        _temporary = invitation.CreateKeys();
+        _ledger = new VerifiedLedger(Address, invitation.BankPin);
+    }
+
+    private string Name => _invitation.Name;
+
+    private string Folder => ClientFolder.PathOf(_dataDirectory, Name);
+
+    private Uri Address => new BankAddresses(_bank).Current;
+
+    private Account Account => _ledger.State.FindNamed(Name)!;
+
+    /// <summary>Reads the terms from the verified chain. It finishes a claim that was interrupted after the bank had
+    /// accepted it.</summary>
+    /// <returns>Null if the account already belongs to this machine.</returns>
+    public async Task<ClaimTerms?> InspectAsync(CancellationToken cancel)
+    {
+        bool hasJoined = HasJoined();
+        if (ClientFolder.HasNextKeysIn(Folder))
+        {
+            await KeyReplacement.RunAsync(_dataDirectory, Name, _bank, cancel).ConfigureAwait(false);
+            return null;
+        }
+
+        using KeyPair? stored = ClientFolder.FindKeysOf(Folder);
+        KeyPair? own = stored?.PublicKey == _temporary.PublicKey ? null : stored;
+        if (own is not null && hasJoined && await IsUnclaimedAsync(cancel).ConfigureAwait(false) != true)
+        {
+            return null;
+        }
+
+        await ReadLedgerAsync(own, cancel).ConfigureAwait(false);
+        if (Account.PublicKey == own?.PublicKey)
+        {
+            using ClientFolder folder = Open();
+            Record(folder);
+            return null;
+        }
+
+        RequireUnclaimed();
+        return own is not null && hasJoined && HoldsLostClaim() ? null : ClaimTerms.Of(Account, _ledger.State);
+    }
+
+    /// <summary>Replaces the key. Call it once the member has agreed to the result of <see cref="InspectAsync"/>.
+    /// </summary>
+    /// <returns>The terms afterward. The treasurer could change them until the key was replaced.</returns>
+    public async Task<ClaimTerms> AcceptAsync(CancellationToken cancel)
+    {
+        try
+        {
+            using KeyPair? stored = ClientFolder.FindKeysOf(Folder);
+            await (stored?.PublicKey == _temporary.PublicKey ? RotateStoredKeyAsync(cancel) : SendOwnKeyAsync(cancel))
+                .ConfigureAwait(false);
+            using KeyPair own = ClientFolder.ReadKeysOf(Folder);
+            await _ledger.UpdateAsync(own, cancel).ConfigureAwait(false);
+            return Account.PublicKey == own.PublicKey ? ClaimTerms.Of(Account, _ledger.State) : throw Claimed();
+        }
+        catch (ApiException refused) when (refused.Status == 403)
+        {
+            throw Claimed();
+        }
+        catch (Exception fault) when (fault is ApiException { Status: >= 500 }
+            or (HttpRequestException and not WrongKeyException))
+        {
+            throw new CliException(
+                ExitCode.Unreachable,
+                $"the bank did not confirm the claim: {fault.Message.TrimEnd('.')}. Run the same command again on this "
+                    + "machine.",
+                fault);
+        }
+    }
+
+    /// <summary>Stores the temporary key, so that a client can run as the account while it stays unclaimed.</summary>
+    public async Task ManageAsync(CancellationToken cancel)
+    {
+        bool hasJoined = HasJoined();
+        using KeyPair? stored = ClientFolder.FindKeysOf(Folder);
+        if (stored is not null && stored.PublicKey != _temporary.PublicKey)
+        {
+            throw Refuse($"{Folder} has its own key for {Name}. Use --name {Name} instead, or another --data.");
+        }
+
+        if (stored is not null && hasJoined)
+        {
+            if (await IsUnclaimedAsync(cancel).ConfigureAwait(false) == false)
+            {
+                throw Refuse($"{Name} has been claimed, and only its owner can use it. You can delete {Folder}.");
+            }
+
+            return;
+        }
+
+        await ReadLedgerAsync(own: null, cancel).ConfigureAwait(false);
+        RequireUnclaimed();
+        ClientFolder.StoreKeysIn(Folder, _temporary);
+        using ClientFolder folder = Open();
+        Record(folder);
+    }
+
+    public void Dispose() => _temporary.Dispose();
+
+    private static CliException Refuse(string message) => new(ExitCode.Failed, message);
+
+    private CliException Claimed() => Refuse(
+        $"this invitation is no longer valid: {Name} has already been claimed. Use the machine that claimed it, or "
+            + "restore its backup here. If it was not you, tell the treasurer.");
+
+    private CliException OtherLedger() =>
+        Refuse($"{Folder} belongs to an account in another ledger. Choose another folder with --data.");
+
+    private bool HasJoined() => ClientFolder.FindIdentity(Folder) is { Id: > 0, BankKey: { } key }
+        && (Pin.Of(key) == _invitation.BankPin ? true : throw OtherLedger());
+
+    private ClientFolder Open() => ClientFolder.Open(_dataDirectory, Name, _bank.ToString());
+
+    private void Record(ClientFolder folder) => folder.Update(
+        folder.Identity with { Id = Account.Id, Ledger = _ledger.State.LedgerId, BankKey = _ledger.State.BankKey });
+
+    /// <returns>Null if the bank does not say.</returns>
+    private async Task<bool?> IsUnclaimedAsync(CancellationToken cancel)
+    {
+        try
+        {
+            using IBankApi api = Rest.Bank(Address, _temporary);
+            string key = _temporary.PublicKey.ToString();
+            return (await api.GetAccountsAsync(cancel).ConfigureAwait(false)).Any(each => each.PublicKey == key);
+        }
+        catch (Exception fault) when (fault is ApiException or HttpRequestException)
+        {
+            return fault is ApiException { Status: 403 } ? false : null;
+        }
+    }
+
+    private async Task ReadLedgerAsync(KeyPair? own, CancellationToken cancel)
+    {
+        // Over TLS, only an account's current key may read.
+        if (!await TryReadAsync(_temporary, cancel).ConfigureAwait(false)
+            && (own is null || !await TryReadAsync(own, cancel).ConfigureAwait(false)))
+        {
+            throw Claimed();
+        }
+
+        if (!_ledger.State.HasName(Name) || !_ledger.State.HasKey(_temporary.PublicKey))
+        {
+            throw Refuse($"the bank has no account {Name} for this invitation. Ask the treasurer for a new one.");
+        }
+
+        if (ClientFolder.FindIdentity(Folder)?.Ledger is { } known && known != _ledger.State.LedgerId)
+        {
+            throw OtherLedger();
+        }
+    }
+
+    private async Task<bool> TryReadAsync(KeyPair reader, CancellationToken cancel)
+    {
+        try
+        {
+            // A restored bank serves its blocks at once, but balances only when they are current.
+            using IBankApi api = Rest.Bank(Address, reader);
+            await api.GetAccountsAsync(cancel).ConfigureAwait(false);
+            await _ledger.UpdateAsync(reader, cancel).ConfigureAwait(false);
+            return true;
+        }
+        catch (ApiException refused) when (refused.Status == 403)
+        {
+            return false;
+        }
+    }
+
+    private void RequireUnclaimed()
+    {
+        if (Account.PublicKey != _temporary.PublicKey)
+        {
+            throw Claimed();
+        }
+
+        if (Account.IsClosed)
+        {
+            throw Refuse($"the account of {Name} is closed.");
+        }
+    }
+
+    /// <summary>After a restore from before the claim: whether the client can still give the bank the lost blocks.
+    /// </summary>
+    private bool HoldsLostClaim()
+    {
+        using ClientFolder folder = Open();
+        long last = Math.Min(folder.Ledger.Count, _ledger.State.Count) - 1;
+        return last < 0 || folder.Ledger.HashAt(last) == _ledger.State.HashAt(last)
+            ? folder.Ledger.Count > _ledger.State.Count
+            : throw new CliException(
+                ExitCode.Integrity,
+                $"the bank has lost your claim, probably in a restore, and the treasurer manages {Name} again. This "
+                    + "machine holds blocks that the bank lacks. Send the treasurer chain.log and checkpoint from "
+                    + $"{Folder} (docs/operations.md, \"ALARM\"). Then move both files aside, and claim again.");
+    }
+
+    private async Task RotateStoredKeyAsync(CancellationToken cancel)
+    {
+        using (ClientFolder folder = Open())
+        {
+            Record(folder);
+        }
+
+        await KeyReplacement.RunAsync(_dataDirectory, Name, _bank, cancel).ConfigureAwait(false);
+    }
+
+    // Opening the folder stores a new key. The account's number follows only when the bank has accepted that key.
+    private async Task SendOwnKeyAsync(CancellationToken cancel)
+    {
+        using ClientFolder folder = Open();
+        try
+        {
+            await KeyReplacement.SendAsync(
+                Address, _ledger.State.LedgerId, Account.Id, _temporary, folder.Keys.PublicKey, cancel)
+                .ConfigureAwait(false);
+            Record(folder);
+        }
+        catch (Exception fault) when (folder.IsNew && KeyReplacement.IsWithoutEffect(fault))
+        {
+            folder.Discard();
+            throw;
+        }
+    }
+}

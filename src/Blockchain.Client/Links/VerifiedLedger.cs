@@ -1,0 +1,55 @@
+using Blockchain.Core;
+using Blockchain.Core.Audit;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Host;
+using Blockchain.Host.Audit;
+using Blockchain.Host.Files;
+using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
+
+namespace Blockchain.Client.Links;
+
+/// <summary>A bank's ledger in memory, with every hash, signature and balance checked as <c>verify</c> does.</summary>
+/// <param name="bankPin">The pin of the key that the ledger must have.</param>
+internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
+{
+    private readonly ParallelAudit _audit = new();
+
+    public LedgerState State => _audit.Ledger.Ledger;
+
+    /// <summary>Downloads the blocks that it lacks.</summary>
+    /// <param name="reader">An account's key, which a bank with TLS requires.</param>
+    /// <exception cref="IntegrityException">The ledger is invalid.</exception>
+    /// <exception cref="CliException">It belongs to another bank.</exception>
+    public async Task UpdateAsync(KeyPair reader, CancellationToken cancel)
+    {
+        using IBankApi api = Rest.Bank(bank, reader);
+        IReadOnlyList<Block> page;
+        do
+        {
+            long from = State.Count;
+            page = await api.GetBlocksAsync(from, Limits.FetchBlocks, cancel).ConfigureAwait(false);
+            _audit.Run(page.Select((block, i) => new RawBlock(from + i, block.Canonical, null)), cancel);
+            ThrowIf(_audit.Ledger.Fault);
+        }
+        while (page.Count == Limits.FetchBlocks);
+
+        if (State.Count == 0 || Pin.Of(State.BankKey) != bankPin)
+        {
+            throw new CliException(
+                ExitCode.Failed, $"the bank at {bank.Authority} is not the one that wrote this invitation.");
+        }
+
+        LedgerCheckpointDto end = await api.GetCheckpointAtAsync(State.Count - 1, cancel).ConfigureAwait(false);
+        ThrowIf(_audit.Ledger.Finish(WireConvert.ToCheckpoint(end).Checkpoint).Fault);
+    }
+
+    private static void ThrowIf(AuditFault? fault)
+    {
+        if (fault is not null)
+        {
+            throw new IntegrityException(fault.Index, fault.Explanation);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+using Blockchain.Core;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Host.Csv;
+
+/// <summary>A CSV file of members to import, as spreadsheets save it and people type it.</summary>
+public sealed class MemberList
+{
+    private static readonly ListLayout Layout = new(
+        ["name"], ["display name", "balance", "limit", "guardians", "allowance"],
+        "The columns are name and, optionally, display name, balance, limit, guardians and allowance.")
+    {
+        Amount = "balance",
+        Canonical = static names =>
+        [
+            .. names.Select(name => name.Replace('_', ' ').Replace('-', ' ') switch
+            {
+                "display name" or "displayname" => "display name",
+                "opening balance" or "openingbalance" => "balance",
+                "credit limit" or "creditlimit" => "limit",
+                "guardian" => "guardians",
+                _ => name,
+            }),
+        ],
+    };
+
+    private readonly List<MemberRow> _rows = [];
+    private readonly List<(int Line, string Text)> _errors = [];
+    private readonly List<(int Line, string? Text)> _warnings = [];
+    private readonly List<string?> _notes = [];
+    private readonly HashSet<string> _names = new(StringComparer.OrdinalIgnoreCase);
+
+    private MemberList()
+    {
+    }
+
+    /// <summary>The rows without an error.</summary>
+    public IReadOnlyList<MemberRow> Rows => _rows;
+
+    /// <summary>Why the list must not be imported.</summary>
+    public IReadOnlyList<(int Line, string Text)> Errors => _errors;
+
+    /// <summary>Why it might not mean what it says.</summary>
+    public IEnumerable<(int Line, string Text)> Warnings =>
+        _warnings.Where(each => each.Text is not null).Select(each => (each.Line, each.Text!));
+
+    /// <summary>Which parts of the file are ignored.</summary>
+    public IEnumerable<string> Notes => _notes.OfType<string>();
+
+    /// <summary>Reads a file.</summary>
+    /// <exception cref="InvalidDataException">The file as a whole is unusable; the message says why.</exception>
+    public static MemberList Parse(ReadOnlySpan<byte> content)
+    {
+        (string text, bool isAssumed) = ListText.Decode(content);
+        ListHeader header = ListHeader.Find(text, Layout);
+        MemberReader reader = new(header);
+        MemberTotals totals = new(header, reader);
+        List<CsvRecord> members = [], sums = [], titles = [];
+        foreach (CsvRecord record in CsvRecords.Read(text, header.Delimiter)
+            .Where(record => record.Line != header.Record.Line))
+        {
+            (record.Line < header.Record.Line ? titles : totals.IsOne(record) ? sums : members).Add(record);
+            if (Math.Max(members.Count, sums.Count) > Limits.ImportedAccounts)
+            {
+                throw new InvalidDataException($"it has more than {Limits.ImportedAccounts:N0} rows. Split it.");
+            }
+        }
+
+        MemberList list = new();
+        list.ReadTitles(reader, titles);
+        list.CheckIgnored(header, members);
+        list.ReadMembers(header, reader, members, isAssumed);
+        list.ReadTotals(totals, sums, areAllRead: list._rows.Count == members.Count);
+        return members.Count + list._errors.Count > 0
+            ? list
+            : throw new InvalidDataException("it has no members below the headings.");
+    }
+
+    /// <summary>Whether a row has this name, even one with an error.</summary>
+    public bool Contains(string name) => _names.Contains(name);
+
+    private void ReadTitles(MemberReader reader, List<CsvRecord> titles)
+    {
+        _errors.AddRange(titles.Where(reader.IsMember)
+            .Select(record => (record.Line, "this looks like a member, but it is above the headings.")));
+        int[] lines = [.. titles.Where(title => ListHeader.DeclaredDelimiter(title.Raw) is null).Select(t => t.Line)];
+        _notes.Add(lines.Length == 0 ? null : $"ignored lines above the headings: {string.Join(", ", lines)}");
+    }
+
+    // Opening terms cannot be imported again, so a column that may hold some must not be ignored in passing.
+    private void CheckIgnored(ListHeader header, List<CsvRecord> members)
+    {
+        _notes.Add(header.DescribeIgnored());
+        foreach (int column in header.Extra)
+        {
+            string? meant = header.Misspelled(column) ?? header.Qualified(column)
+                ?? (header.Amount < 0 && members.Exists(record => IsAmount(record[column])) ? "balance" : null);
+            _warnings.Add((header.Record.Line, meant is null
+                ? null
+                : $"the column '{FieldText.Excerpt(header.Record[column])}' is ignored. To import it, name it "
+                    + $"'{meant}'."));
+        }
+
+        static bool IsAmount(string cell) =>
+            cell.Any(char.IsAsciiDigit) && MemberCells.Signed(cell).Amount.Value is not null;
+    }
+
+    private void ReadMembers(ListHeader header, MemberReader reader, List<CsvRecord> members, bool isAssumed)
+    {
+        ILookup<int, string> conflicts = ExtraColumns.FindConflicts(
+            header, header.Amount < 0 ? [] : members, "Write debts as negative balances, and remove that column.");
+        foreach (CsvRecord record in members)
+        {
+            _names.Add(reader.NameOf(record));
+            if ((reader.Read(record, out MemberRow member) ?? conflicts[record.Line].FirstOrDefault()) is { } error)
+            {
+                _errors.Add((record.Line, error));
+                continue;
+            }
+
+            _rows.Add(member);
+            _warnings.Add((record.Line, MemberTotals.CheckName(member)));
+            _warnings.Add((record.Line, isAssumed ? MemberReader.CheckAssumed(member) : null));
+        }
+
+        if (members.Count > 1)
+        {
+            _warnings.Add((members[^1].Line, CutRow.Check(header, members)));
+        }
+    }
+
+    private void ReadTotals(MemberTotals totals, List<CsvRecord> sums, bool areAllRead)
+    {
+        _errors.AddRange(areAllRead ? totals.Check(sums, _rows) : []);
+        _warnings.AddRange(sums.Select(total => (total.Line, totals.CheckLabel(total))));
+        _notes.Add(sums.Count == 0
+            ? null
+            : $"lines read as totals: {FieldText.Excerpt(string.Join(", ", sums.Select(total => total.Line)))}");
+    }
+}

@@ -1,0 +1,83 @@
+using System.Text;
+using Blockchain.Core.Ledger;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Host.Csv;
+
+/// <summary>Turns the data rows of one file into members, and detects rows that saving or typing has damaged.</summary>
+internal sealed class MemberReader(ListHeader header)
+{
+    private readonly Dictionary<string, int> _lines = new(StringComparer.OrdinalIgnoreCase);
+    private readonly int[] _amounts = [header.Amount, header.At("limit")];
+    private (string Sign, int Line)? _currency;
+
+    public string NameOf(CsvRecord record) => Trimmed(record[header.Party]);
+
+    public string DisplayNameOf(CsvRecord record) => Trimmed(record[header.At("display name")]);
+
+    /// <summary>Returns an error message, or null.</summary>
+    public string? Read(CsvRecord record, out MemberRow member)
+    {
+        (string name, string displayName) = (NameOf(record), DisplayNameOf(record));
+        string?[] errors =
+        [
+            CheckShape(record),
+            MemberCells.CheckName(name),
+            _lines.TryAdd(name, record.Line) ? null : $"the name {name} repeats that of line {_lines[name]}.",
+            displayName.Length == 0 ? null : FieldText.CheckDisplayName(displayName),
+            MemberCells.ReadBalance(record[header.Amount], out Money balance),
+            MemberCells.ReadLimit(record[header.At("limit")], out Money limit),
+            .. _amounts.Select(column => CheckCurrency(record, column)),
+            MemberCells.ReadGuardians(Trimmed(record[header.At("guardians")]), out int threshold, out string[] names),
+            MemberCells.ReadAllowance(Trimmed(record[header.At("allowance")]), out var allowance),
+        ];
+        member = new MemberRow(record.Line, name, displayName, balance, limit, threshold, names, allowance);
+        return errors.OfType<string>().FirstOrDefault();
+    }
+
+    /// <summary>Whether a line above the headings would be a member with an amount if it were below them.</summary>
+    public bool IsMember(CsvRecord record) => ClientName.IsFree(NameOf(record))
+        && _amounts.Any(column => record[column].Any(char.IsAsciiDigit)
+            && MemberCells.Signed(record[column]).Amount.Value is not null);
+
+    /// <summary>A warning about text that was decoded by a guess; null if it is the same in every encoding.</summary>
+    public static string? CheckAssumed(MemberRow member) => Ascii.IsValid(member.DisplayName)
+        ? null
+        : $"the file is not UTF-8. Read as {ListText.Assumed}, the display name is '{member.DisplayName}'.";
+
+    private static string Trimmed(string cell) => cell.Trim().Trim('\u200b', '\ufeff');
+
+    private string? CheckShape(CsvRecord record) => header.CheckCells(record)
+        ?? (record.Cells.SequenceEqual(header.Record.Cells, StringComparer.OrdinalIgnoreCase)
+                ? "the headings are repeated. Remove this row."
+            : SwallowsRows(record) ? "a quoted cell runs over the members below it. Remove the stray quotes."
+            : _amounts.Select(column => CheckSplitAmount(record, column)).OfType<string>().FirstOrDefault());
+
+    // Two ditto marks form one valid quoted cell around the rows between them.
+    private bool SwallowsRows(CsvRecord record) => record.Raw.TrimEnd().Split('\n')
+        .Count(line => line.AsSpan().Count(header.Delimiter) >= header.Width - 1) > 1;
+
+    // An unquoted comma in an amount shifts the later cells right, and they may all still be valid.
+    private string? CheckSplitAmount(CsvRecord record, int column)
+    {
+        (string amount, string next) = (record[column], record[column + 1]);
+        bool isShifted = record.Cells.Length > header.Record.Cells.Length || next is ['0', >= '0' and <= '9', ..];
+        return column >= 0 && isShifted && RowReader.MayBeSplit(header, record, column)
+            ? $"the amount {amount} and the next cell {next} read like the single amount {amount},{next}. Write the "
+                + "amount with a decimal point and no comma."
+            : null;
+    }
+
+    private string? CheckCurrency(CsvRecord record, int column)
+    {
+        if (Currencies.Of(MemberCells.Signed(record[column]).Amount.Currency) is not { } currency)
+        {
+            return null;
+        }
+
+        (string sign, int line) = _currency ??= (currency, record.Line);
+        return Currencies.Agree(sign, currency)
+            ? null
+            : $"the amount is in {currency}, but line {line} is in {sign}. A ledger has one currency.";
+    }
+}

@@ -1,0 +1,60 @@
+using System.Text.Json.Serialization;
+
+namespace Blockchain.Host.Http;
+
+/// <summary>A list of members to import. Unknown members are refused, so that a misspelled <c>dryRun</c> imports
+/// nothing.</summary>
+/// <param name="File">The bytes of a CSV file; base64 in JSON.</param>
+/// <param name="Confirm">Whether to go ahead despite warnings.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record ImportBody(byte[] File, bool DryRun = false, bool Confirm = false);
+
+/// <summary>The plan or the result of an import.</summary>
+/// <param name="Total">The sum of the opening balances of all rows.</param>
+/// <param name="Notes">Which parts of the file were ignored.</param>
+/// <param name="Warnings">What needs confirmation.</param>
+/// <param name="Invitations">The folder that holds the invitations, on the bank's machine; null in a dry run.</param>
+public sealed record ImportDto(
+    bool DryRun, ImportRowDto[] Rows, string Total, string[] Notes, string[] Warnings, string? Invitations);
+
+/// <summary>One member of an import, with the terms in the file.</summary>
+/// <param name="Status">READY in a dry run, IMPORTED, or IMPORTED_BEFORE.</param>
+/// <param name="Collector">Who may collect the allowance; null for none.</param>
+/// <param name="Managed">False once the account is claimed or closed, so that it has no invitation.</param>
+public sealed record ImportRowDto(
+    int Line, int Id, string Name, string DisplayName, string Balance, string CreditLimit, int Threshold,
+    string[] Guardians, string? Collector, string? Allowance, string Status, bool Managed);
+
+/// <summary>A list of deposits to check.</summary>
+/// <param name="File">The bytes of a CSV file; base64 in JSON.</param>
+/// <param name="Date">The value date of rows that have none.</param>
+/// <param name="AllowSimilar">Whether keys that resemble others are meant as new keys.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record DepositListBody(byte[] File, string? Date = null, bool AllowSimilar = false);
+
+/// <summary>A list of deposits that has no errors; the members are those of <see cref="ImportDto"/>.</summary>
+public sealed record DepositListDto(bool DryRun, DepositRowDto[] Rows, string Total, string[] Notes, string[] Warnings);
+
+/// <summary>One deposit of a list.</summary>
+/// <param name="Status">READY in a dry run, SUCCESS, or DEPOSITED_BEFORE.</param>
+public sealed record DepositRowDto(
+    int Line, int Id, string Name, string Amount, string Key, string Memo, string? Date, string Status, long? Block);
+
+/// <summary>The states of the rows of an operator's list.</summary>
+public static class RowStates
+{
+    /// <summary>It is valid, and not booked yet.</summary>
+    public const string Ready = "READY";
+
+    /// <summary>This command deposited it.</summary>
+    public const string Success = "SUCCESS";
+
+    /// <summary>An earlier command deposited it.</summary>
+    public const string DepositedBefore = "DEPOSITED_BEFORE";
+
+    /// <summary>This command imported it.</summary>
+    public const string Imported = "IMPORTED";
+
+    /// <summary>An earlier command imported it, on the same terms.</summary>
+    public const string ImportedBefore = "IMPORTED_BEFORE";
+}

@@ -1,0 +1,111 @@
+using System.Text;
+using System.Text.Json;
+using Blockchain.Client.Csv;
+using Blockchain.Host;
+using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
+using Blockchain.Tests.Import;
+using Blockchain.Tests.Operations;
+
+namespace Blockchain.Tests.Bookkeeping;
+
+public sealed class DepositListTests
+{
+    private const string Headings = "name,amount,key,memo,date\n";
+    private const string List = Headings + "ann,\"1,200.00\",0017,dues,31.12.2025\nbob,5,b,,\nTotal,1205,,,\n";
+
+    [Fact]
+    public async Task A_dry_run_changes_nothing_and_a_date_is_part_of_a_keyed_deposit()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        await site.MemberAsync("ann");
+        long blocks = site.Bank.Blocks;
+
+        (await DepositAsync("--date 2025-12-31 --dry-run")).Should().Match<BookingDto>(
+            plan => plan.DryRun && !plan.Changed && plan.Block == null && plan.Balance == "15.00");
+        (site.Bank.Blocks, (await site.StatusAsync()).Format).Should().Be((blocks, 2));
+        long block = (await DepositAsync("--date 2025-12-31")).Block!.Value;
+
+        (await DepositAsync("--date 31.12.2025 --dry-run")).Block.Should().Be(block);
+        (await DepositAsync("--date 2025-12-31")).Changed.Should().BeFalse();
+        foreach (string other in new[] { "--date 2026-01-01", "--yes", "--dry-run" })
+        {
+            await FluentActions.Awaiting(() => DepositAsync(other)).Should().ThrowAsync<ApiException>()
+                .WithMessage("*belongs to another deposit*date 2025-12-31*");
+        }
+
+        (await site.BalancesAsync(), (await site.StatusAsync()).Format).Should().Be(("ann 15.00", 4));
+
+        async Task<BookingDto> DepositAsync(string options) =>
+            (BookingDto)(await site.AdminAsync(["deposit", "ann", "5", "--key", "k", .. options.Split(' ')])).Json;
+    }
+
+    // An older bank refuses members that it does not know.
+    [Fact]
+    public void The_new_members_of_a_deposit_are_sent_only_when_they_are_used()
+    {
+        DepositBody plain = new("ann", "5");
+
+        Json(plain).Should().NotContainAny("dryRun", "date");
+        Json(plain with { DryRun = true, Date = "2025-12-31" }).Should().ContainAll("\"dryRun\":true", "2025-12-31");
+
+        static string Json(DepositBody body) => JsonSerializer.Serialize(body, AdminJson.Default.DepositBody);
+    }
+
+    [Fact]
+    public async Task A_list_is_deposited_once_and_a_bad_row_stops_all_of_it()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        await site.ImportAsync("name\nann\nbob\ngone\n");
+        await site.AdminAsync("close", "gone");
+        await site.AdminAsync("deposit", "bob", "5", "--key", "b", "--date", "2026-01-02");
+
+        (await RunAsync(List, "--date", "2026-01-02", "--dry-run")).Should().Equal("READY", "DEPOSITED_BEFORE");
+        (await RunAsync(List, "--date", "2026-01-02")).Should().Equal("SUCCESS", "DEPOSITED_BEFORE");
+        (await RunAsync(List, "--date", "2026-01-02")).Should().Equal("DEPOSITED_BEFORE", "DEPOSITED_BEFORE");
+        foreach ((string row, string cause) in new[]
+        {
+            ("ann,5,,,", "line 3: *no key"), ("ann,5,new,,", "line 3: *repeats that of line 2"),
+            ("nobody,5,x,,", "line 3: *no client nobody"), ("gone,5,x,,", "line 3: *closed"),
+            ("ann,-5,x,,", "line 3: *refused"), ("ann,5,x,,1/2/2026", "line 3: *ambiguous"),
+            ("ann,5,1.2E+11,,", "line 3: *rewritten"), ("Total,2,,,", "line 3: *add up to 1.00"),
+            ("bob,5,b,,", "line 3: *belongs to another deposit"), ("ann,1200,17,,", "line 3: *already as '0017'"),
+            ("ann,5,B,,", "--yes*line 3: *resembles 'b'"),
+        })
+        {
+            await FluentActions.Awaiting(() => RunAsync($"{Headings}bob,1,new,,\n{row}\n"))
+                .Should().ThrowAsync<ApiException>().WithMessage($"*nothing was deposited*{cause}*");
+        }
+
+        (await site.BalancesAsync()).Should().Be("ann 1200.00, bob 5.00, gone 0.00");
+        (await RunAsync(Headings + "ann,1200,17,,\n", "--allow-similar")).Should().Equal("SUCCESS");
+        (await RunAsync(Headings + "ann,5,B,,\n", "--yes")).Should().Equal("SUCCESS");
+        await site.Awaiting(s => s.AdminAsync("deposit", "ann")).Should().ThrowAsync<CliException>()
+            .WithMessage("wrong arguments*");
+
+        async Task<IEnumerable<string>> RunAsync(string csv, params string[] options) =>
+            (await site.RunListAsync<DepositListDto>("deposit", csv, options)).Rows.Select(row => row.Status);
+    }
+
+    [Theory]
+    [InlineData("2026-03-14", true)]
+    [InlineData("2026/3/14 00:00:00", true)]
+    [InlineData("14.03.2026", true)]
+    [InlineData("14/3/2026", true)]
+    [InlineData("3/14/2026", true)]
+    [InlineData("14-Mar-2026", true)]
+    [InlineData("March 14, 2026", true)]
+    [InlineData("3/4/2026", false)]
+    [InlineData("14.03.26", false)]
+    [InlineData("2026-02-30", false)]
+    [InlineData("2026-03", false)]
+    [InlineData("46095", false)]
+    public void A_date_is_read_only_if_it_has_one_meaning(string cell, bool isValid) =>
+        (CellDate.Parse(cell, out DateOnly? date) is null, date).Should()
+            .Be((isValid, isValid ? new DateOnly(2026, 3, 14) : null));
+
+    [Fact]
+    public void A_list_of_collections_has_its_party_under_from() =>
+        TransferList.Parse(Encoding.UTF8.GetBytes("to,from,amount,key\nclub,ann,5,k\n"), isCollection: true).Rows
+            .Select(row => (row.Order!.To, row.From)).Should().Equal(("ann", "club"));
+}
