@@ -82,7 +82,7 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
     }
 
     private static BalanceLine LineOf(Statement statement) =>
-        new(statement.Account, statement.Name, statement.ClosingBalance);
+        new(statement.Account, statement.Name, statement.ClosingBalance) { DisplayName = statement.DisplayName };
 
     private static Reply NotFound(AccountWord? account) =>
         Replies.Of(Rejection.NoSuchAccount($"{account}", hasJoined: account is not null));
