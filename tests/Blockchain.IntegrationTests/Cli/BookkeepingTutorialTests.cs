@@ -12,12 +12,11 @@ public sealed partial class BookkeepingTutorialTests
     {
         using TempFolder data = new();
         string address = $"127.0.0.1:{Ports.Free()}";
-        await using ProcessRunner bank = ProcessRunner.Start(data, "bank", "--deposit", "0", "--listen", address);
-        Dictionary<string, string> environment = new()
-        {
-            ["BLOCKCHAIN__CLIENT__BANK"] = address,
-            ["LC_ALL"] = "C.UTF-8",
-        };
+        string books = data.Sub("books");
+        await using ProcessRunner bank =
+            ProcessRunner.Start(data, "bank", "--tls", "--deposit", "0", "--listen", address, "--data", books);
+        await bank.WaitForOutputAsync(address);
+        Dictionary<string, string> environment = new() { ["BLOCKCHAIN_DATA"] = "books", ["LC_ALL"] = "C.UTF-8" };
         await using ProcessRunner shell = ProcessRunner.StartFile("sh", data, environment, "-e");
         await shell.SendLineAsync($$"""blockchain() { {{TestedProgram.ShellCommand}} "$@" </dev/null; }""");
         string page = await File.ReadAllTextAsync(Repository.PathOf("docs", "bookkeeping.md"));
@@ -45,23 +44,25 @@ public sealed partial class BookkeepingTutorialTests
 
         // Books that use a decimal comma must not take the journal's point for a thousands separator.
         await File.WriteAllTextAsync(data.Sub("euro.journal"), "D 1.000,00 EUR\ninclude books.journal\n");
-        await shell.SendLineAsync("hledger -f euro.journal balance assets:ledger:ann");
-        (await shell.WaitForOutputAsync("EUR")).Trim().Should().StartWith("55,00 EUR");
+        await shell.SendLineAsync("hledger -f euro.journal balance assets:ledger:ben");
+        (await shell.WaitForOutputAsync("EUR")).Trim().Should().StartWith("100,00 EUR");
 
         shell.CloseInput();
         RunResult result = await shell.WaitForExitAsync();
         result.ExitCode.Should().Be(0, result.ToString());
-        result.Output.Should().Contain("assets:ledger:cem");
+        result.Output.Should().Contain("assets:ledger:maria");
 
         string export = Path.Combine(data.Path, "ledger.jsonl");
-        string chain = Path.Combine(data.Path, "clients", "ann", "chain.log");
-        (await InProcess.RunAsync(data, "statement", "ann", export, "--output", export)).ExitCode.Should().Be(2);
-        (await InProcess.RunAsync(data, "export", "ann", "--output", chain)).ExitCode.Should().Be(2);
-        (await InProcess.RunAsync(data, "admin", "deposit", "ann", "100", "cash", "--key", "Receipt-1 "))
+        string chain = Path.Combine(books, "clients", "ben", "chain.log");
+        (await RunAsync("statement", "ben", export, "--output", export)).ExitCode.Should().Be(2);
+        (await RunAsync("export", "ben", "--output", chain)).ExitCode.Should().Be(2);
+        (await RunAsync("admin", "deposit", "ben", "1000", "cash", "--key", "Receipt-1 "))
             .Errors.Should().Contain("deposited already");
-        await File.WriteAllTextAsync(export, (await File.ReadAllTextAsync(export)).Replace("tomatoes", "potatoes"));
-        RunResult forged = await InProcess.RunAsync(data, "statement", "ann", export);
+        await File.WriteAllTextAsync(export, (await File.ReadAllTextAsync(export)).Replace("twine", "swine"));
+        RunResult forged = await RunAsync("statement", "ben", export);
         (forged.ExitCode, forged.Output).Should().Be((4, string.Empty));
+
+        Task<RunResult> RunAsync(params string[] words) => InProcess.RunAsync(null, [.. words, "--data", books]);
     }
 
     private static string Words(string line) =>
