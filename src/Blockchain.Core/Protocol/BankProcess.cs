@@ -40,7 +40,7 @@ public sealed class BankProcess
         _roster = new Roster(_context);
         _log = new CommitLog(_context, _roster);
         _joins = new JoinQueue(_context);
-        _reconciliation = new Reconciliation(_context, signatures, _roster.Detector, _log, _joins);
+        _reconciliation = new Reconciliation(_context, signatures, _roster, _log, _joins);
         _gate = _reconciliation.Gate;
         _clock = new BookingClock(state.Ledger, _roster.IsConnected);
         _clockWarnings = new ClockWarnings(_clock, state.Ledger);

@@ -31,7 +31,7 @@ internal sealed class JoinRules(
             : account is null && !ClientName.IsFree(request.Name) ? JoinRefusal.InvalidName
             : (account is null ? ledger.HasKey(request.PublicKey) : isKeyRetiring) ? JoinRefusal.InvalidKey
             : gate.Phase == BankPhase.Alarmed ? JoinRefusal.Forked
-            : account is null && IsNameRequested(request) ? JoinRefusal.NameTaken
+            : account is null && IsNameRequested(request) ? (isDeferred ? JoinRefusal.Repeated : JoinRefusal.NameTaken)
             : (isDeferred ? null : Forbid(request)) ?? CheckFreshness(request, account) ?? CheckRoom(request, account);
     }
 
@@ -49,7 +49,8 @@ internal sealed class JoinRules(
         && (MayLackBlocks || !gate.Policy.Suspended.Contains(account.Name))
         && roster.VersionOf(client) is { } version && CanReplay(version);
 
-    private bool IsNameRequested(JoinRequest request) => joins.Waiting.Any(other =>
+    // After a restore, an account's old and new machines may both be waiting. Neither of them opens an account.
+    private bool IsNameRequested(JoinRequest request) => !ledger.HasName(request.Name) && joins.Waiting.Any(other =>
         other.Request.PublicKey != request.PublicKey
         && string.Equals(other.Request.Name, request.Name, StringComparison.OrdinalIgnoreCase));
 

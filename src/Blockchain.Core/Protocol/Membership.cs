@@ -303,6 +303,9 @@ internal sealed class Membership(
             writer.ChangeView(members, [.. _newKeys], opened, context.State.BankKey, unixMs, _order, _imports);
         (_cause, _urgency, _order, _imports, _lastViewMs) = (null, default, null, [], context.NowMs);
         _leavers.Clear();
+
+        // Otherwise whoever had the old key could lock the owner out with a high incarnation.
+        _newKeys.ForEach(key => roster[key.Account].ForgetIncarnations());
         _newKeys.Clear();
         log.Persist(from, blocks, hashes);
         views.OnViewMade(cause, admitted);

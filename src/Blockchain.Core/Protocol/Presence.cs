@@ -31,4 +31,7 @@ internal sealed class Presence
     public bool AwaitsTurn { get; set; }
 
     public InstallProgress Progress { get; } = new();
+
+    /// <summary>Lets a client with any incarnation join next.</summary>
+    public void ForgetIncarnations() => (Incarnation, JoinedIncarnation, Asked) = (0, 0, default);
 }

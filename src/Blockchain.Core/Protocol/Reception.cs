@@ -103,7 +103,7 @@ internal sealed class Reception(
             // earlier run with a wrong clock. A link, unlike a join, cannot be replayed: if it is the account's only
             // one, it proves which incarnation is running.
             joins.Refuse(account?.PublicKey ?? default, JoinRefusal.Repeated);
-            (presence.Incarnation, presence.JoinedIncarnation, presence.Asked) = (0, 0, default);
+            presence.ForgetIncarnations();
         }
 
         presence.IsSoleNewLink = false;

@@ -11,20 +11,21 @@ internal sealed class Reconciliation
 {
     private readonly BankContext _context;
     private readonly ISignatureScheme _signatures;
+    private readonly Roster _roster;
     private readonly CommitLog _log;
     private readonly JoinQueue _joins;
     private long _recoveredCount;
 
     public Reconciliation(
-        BankContext context, ISignatureScheme signatures, FailureDetector detector, CommitLog log, JoinQueue joins)
+        BankContext context, ISignatureScheme signatures, Roster roster, CommitLog log, JoinQueue joins)
     {
-        (_context, _signatures, _log, _joins) = (context, signatures, log, joins);
+        (_context, _signatures, _roster, _log, _joins) = (context, signatures, roster, log, joins);
         Recovery = new LedgerRecovery(context.Ledger, signatures, context.Emit, OnRecovered)
         {
             InsistsOn = client => Gate!.InsistsOn(client),
             AcceptsViews = context.State.Policy.AwaitsAllAccounts,
         };
-        Gate = new WriteGate(context.State, detector, Recovery, joins.Waiting);
+        Gate = new WriteGate(context.State, roster.Detector, Recovery, joins.Waiting);
     }
 
     public LedgerRecovery Recovery { get; }
@@ -101,6 +102,7 @@ internal sealed class Reconciliation
         {
             // Anyone who connected with the replaced key does not speak for the account.
             Gate.Forget(change.Account);
+            _roster[change.Account].ForgetIncarnations();
             _context.Emit(new BankOutput.Disconnect(change.Account));
         }
     }

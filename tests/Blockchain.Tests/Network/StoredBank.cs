@@ -20,6 +20,8 @@ internal sealed class StoredBank
 
     public List<JoinAccepted> Answers { get; } = [];
 
+    public List<JoinRefusal> Refusals { get; } = [];
+
     /// <summary>The bank's wall clock.</summary>
     public long WallMs { get; set; } = StoredMs;
 
@@ -65,6 +67,7 @@ internal sealed class StoredBank
     {
         BankOutput[] outputs = [.. Process.Step(input)];
         Answers.AddRange(outputs.OfType<BankOutput.AnswerJoin>().Select(join => join.Answer));
+        Refusals.AddRange(outputs.OfType<BankOutput.RefuseJoin>().Select(join => join.Reason));
         Events.AddRange(outputs.OfType<BankOutput.Tell>().Select(tell => tell.Event));
         if (outputs.Any(output => output is BankOutput.Persist))
         {
