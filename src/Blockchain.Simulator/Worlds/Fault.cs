@@ -74,7 +74,7 @@ public enum Fault
     Rotate = 1 << 20,
 
     /// <summary>The ledger moves to format 3, with deposits, withdrawals, credit limits, atomic batches, refunds and
-    /// closed accounts.</summary>
+    /// closed accounts, and in most runs to format 4, with mandates, corrections, import and recovery.</summary>
     Books = 1 << 21,
 
     /// <summary>Some or all clients are followers, and the bank may show one of them a fork.</summary>

@@ -31,7 +31,8 @@ internal static class FinalCheck
         if (Obstacle(world) is { } obstacle)
         {
             SimulatedClient? outsider = world.Clients.FirstOrDefault(
-                client => client is { Liar: null, Id: > 0 } && client.Process?.Phase != RestingPhase(client));
+                client => client is { Liar: null, Id: > 0, IsSuperseded: false }
+                    && client.Process?.Phase != RestingPhase(client));
             throw new ViolationException("progress", $"{obstacle}, long after the last fault")
             {
                 Code = outsider is null ? "progress" : "not-member",
@@ -40,6 +41,7 @@ internal static class FinalCheck
         }
 
         CheckTransfers(world);
+        world.Checks.Durable.CheckAccounts(world.Bank.Process!.Ledger.Accounts);
         CheckSignatures(world.Bank.Disk);
         HistoryCheck.Check(world.Users.Transfers.Values.Where(one => one.Client.Liar is null), world.Users.Reads);
     }
@@ -51,6 +53,11 @@ internal static class FinalCheck
         if (bank is null || bank.DurableCount != bank.Ledger.Count || bank.Ledger.Count == 0)
         {
             return "the bank has blocks that are not durable";
+        }
+
+        if (world.Checks.Durable.AwaitingRecovery is { } account)
+        {
+            return FormattableString.Invariant($"account {account} lacks the key that its guardians approved");
         }
 
         foreach (SimulatedClient client in world.Clients)
@@ -66,6 +73,11 @@ internal static class FinalCheck
 
     private static string? Obstacle(SimulatedClient host, BankProcess bank)
     {
+        if (host.IsSuperseded)
+        {
+            return host.Process is null ? null : "still runs with a key that was replaced";
+        }
+
         if (host.Process is not { } client || client.Phase != RestingPhase(host))
         {
             return $"is not {(host.Follows ? "following" : "a member")} but {host.Process?.Phase}";
@@ -106,7 +118,7 @@ internal static class FinalCheck
         {
             bool there = places.TryGetValue(id, out long index);
             bool forgotten = operation.Batch.Append(id).Any(operation.Client.Disk.HasForgotten);
-            if (operation.Client.Liar is null && operation.Accepted && !there && !forgotten)
+            if (operation is { Client: { Liar: null, IsSuperseded: false }, Accepted: true } && !there && !forgotten)
             {
                 throw new ViolationException("nothing lost",
                     $"{id} of {operation.Client.Name} was accepted and has no block");
@@ -125,9 +137,11 @@ internal static class FinalCheck
     {
         Transfer transfer = payment.Transfer;
         bool known = world.Users.Transfers.TryGetValue(transfer.Id, out TransferOperation? operation);
-        bool asked = known && !operation!.Rejected && operation.Client.Id == transfer.From
+        int signer = payment.Key.Token.Client;
+        bool asked = known && !operation!.Rejected && operation.Client.Id == signer
+            && (operation.From ?? signer) == transfer.From
             && operation.To == transfer.To && operation.Amount == transfer.Amount && operation.Terms == transfer.Terms;
-        if (!asked && world.FindClient(transfer.From)?.Liar is null)
+        if (!asked && world.FindClient(signer)?.Liar is null)
         {
             throw new ViolationException("authority", $"nobody asked for block {index}, {Wording.Numbers.Of(payment)}");
         }
@@ -145,11 +159,17 @@ internal static class FinalCheck
             }
             else if (disk[i] is Block.KeyChange change)
             {
+                // The replay has checked the approvals of a key without a signature.
                 Hash digest = Block.KeyChange.Digest(ledger, change.Account, change.PublicKey);
-                keys[change.Account] =
-                    SimulatedSignatures.Instance.Verify(keys[change.Account], digest, change.Signature)
+                keys[change.Account] = change.Signature == default
+                    || SimulatedSignatures.Instance.Verify(keys[change.Account], digest, change.Signature)
                         ? change.PublicKey
                         : throw new ViolationException("authority", $"the old key did not sign block {i}");
+            }
+            else if (disk[i] is ImportBlock { Terms: var terms } import
+                && !SimulatedSignatures.Instance.Verify(keys[terms.Account], terms.Digest(ledger), import.Signature))
+            {
+                throw new ViolationException("authority", $"the imported account did not sign block {i}");
             }
             else if (disk[i] is Block.Payment { Key.Seq: 0 } first)
             {

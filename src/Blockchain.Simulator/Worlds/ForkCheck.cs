@@ -16,16 +16,19 @@ internal sealed class ForkCheck(World world)
 
     /// <summary>A client whose chain contradicts the bank's without an alarm; null if there is none.</summary>
     public SimulatedClient? Undetected => _isBankAlarmed ? null : world.Clients.FirstOrDefault(
-        client => client.Liar is null && !_alarmed.Contains(client) && Diverges(client.Disk));
+        client => client is { Liar: null, IsSuperseded: false } && !_alarmed.Contains(client) && Diverges(client.Disk));
 
     public void AfterBankStep(IReadOnlyList<BankOutput> outputs) =>
         _isBankAlarmed |= outputs.Any(output => output is BankOutput.Tell { Event: BankEvent.Alarm });
 
     public void AfterClientStep(SimulatedClient client, IReadOnlyList<ClientOutput> outputs)
     {
-        // A client whose key rotation was lost stops with an error, and may hold no evidence for an alarm.
+        // A client whose key rotation was lost or whose key was replaced stops with an error, and may hold no evidence.
         if (outputs.Any(output => output is ClientOutput.Tell
-            { Event: ClientEvent.Alarm or ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken } }))
+            {
+                Event: ClientEvent.Alarm
+                    or ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken or JoinRefusal.InvalidKey },
+            }))
         {
             _alarmed.Add(client);
         }

@@ -184,6 +184,81 @@ public enum Happening
 
     /// <summary>Forks that the bank showed only to a follower, which ended in an alarm.</summary>
     FollowerFork,
+
+    /// <summary>Successful allowances.</summary>
+    Allowance,
+
+    /// <summary>Aborted allowances.</summary>
+    RefusedAllowance,
+
+    /// <summary>Successful changes of guardians.</summary>
+    Guardians,
+
+    /// <summary>Aborted changes of guardians.</summary>
+    RefusedGuardians,
+
+    /// <summary>Successful display names.</summary>
+    DisplayName,
+
+    /// <summary>Aborted display names.</summary>
+    RefusedDisplayName,
+
+    /// <summary>Successful approvals of a key.</summary>
+    KeyApproval,
+
+    /// <summary>Aborted approvals of a key.</summary>
+    RefusedKeyApproval,
+
+    /// <summary>Successful approvals of a correction.</summary>
+    DebitApproval,
+
+    /// <summary>Aborted approvals of a correction.</summary>
+    RefusedDebitApproval,
+
+    /// <summary>Successful collections.</summary>
+    Collection,
+
+    /// <summary>Aborted collections.</summary>
+    RefusedCollection,
+
+    /// <summary>Successful refunds of a collection.</summary>
+    DuesRefund,
+
+    /// <summary>Aborted refunds of a collection.</summary>
+    RefusedDuesRefund,
+
+    /// <summary>Successful corrections by the owner.</summary>
+    OwnCorrection,
+
+    /// <summary>Aborted corrections by the owner.</summary>
+    RefusedOwnCorrection,
+
+    /// <summary>Successful corrections by a guardian.</summary>
+    WardCorrection,
+
+    /// <summary>Aborted corrections by a guardian.</summary>
+    RefusedWardCorrection,
+
+    /// <summary>Deposits with a value date.</summary>
+    DatedDeposit,
+
+    /// <summary>Accounts imported.</summary>
+    ImportedAccount,
+
+    /// <summary>Imports that a serving bank did not record.</summary>
+    RefusedImport,
+
+    /// <summary>Imported accounts that their owners claimed.</summary>
+    ClaimedAccount,
+
+    /// <summary>Accounts that got a key from their guardians.</summary>
+    RecoveredAccount,
+
+    /// <summary>Successful transfers that a recovered account saw settle on its new machine.</summary>
+    PaymentAfterRecovery,
+
+    /// <summary>Times the bank refused a running client because guardians had replaced its key.</summary>
+    RefusedOldKey,
 }
 
 /// <summary>Counts of what happened.</summary>

@@ -15,6 +15,9 @@ internal sealed class TransferOperation(SimulatedClient client, int to, Money am
     /// <summary>How much.</summary>
     public Money Amount { get; } = amount;
 
+    /// <summary>The payer; null for the account of the client that asked.</summary>
+    public int? From { get; init; }
+
     /// <summary>Null for a plain transfer.</summary>
     public TransferTerms? Terms { get; init; }
 

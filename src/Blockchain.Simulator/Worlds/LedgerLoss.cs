@@ -54,9 +54,9 @@ internal sealed class LedgerLoss
         IReadOnlyList<Block> blocks = disk.Read(0, disk.Count);
         int accounts = blocks.Take(kept).Count(block => block is Block.Open);
         int last = Enumerable.Range(0, disk.Count).LastOrDefault(i => disk[i] is Block.Open or Block.KeyChange);
-        SimulatedClient[] open = [.. world.Clients.Where(client => !blocks.Any(
+        SimulatedClient[] open = [.. world.Clients.Where(client => !client.IsSuperseded && !blocks.Any(
             block => block is OperatorBlock { Order: OperatorOrder.Close close } && close.Account == client.Id))];
-        bool isCovered = open.Any(one => one.Id <= accounts
+        bool isCovered = open.Any(one => one.Id <= accounts && IsAwaited(one)
             && (last < kept || (one.Disk.Checkpoint is { Index: var at } && at >= last && at < one.Disk.Blocks)));
 
         // A Byzantine client can hold the restore up until the operator gives up on it.
@@ -65,6 +65,13 @@ internal sealed class LedgerLoss
         {
             IsExplicit = true,
         };
+
+        // If the backup lacks a client's key, the bank does not wait for an imported account, and a machine that still
+        // has the old key can report in its place.
+        bool IsAwaited(SimulatedClient client) =>
+            !blocks.Skip(kept).Any(block => block is Block.KeyChange change && change.Account == client.Id)
+            || !(blocks.Any(block => block is ImportBlock import && import.Terms.Account == client.Id)
+                || world.Clients.Any(old => old.Name == client.Name && old is { IsSuperseded: true, Retired: false }));
     }
 
     /// <summary>Takes note of who reaches the bank first.</summary>
@@ -84,7 +91,8 @@ internal sealed class LedgerLoss
 
     // A Byzantine client could replace what no checkpoint covers with other requests of its own.
     private static bool HoldsAll(World world, SimulatedClient client) =>
-        client.Liar is null && client.Disk.Blocks >= world.Bank.Disk.Count && client.Disk.Checkpoint is { } checkpoint
+        client is { Liar: null, IsSuperseded: false } && client.Disk.Blocks >= world.Bank.Disk.Count
+        && client.Disk.Checkpoint is { } checkpoint
         && world.Bank.Disk.Read(checkpoint.Index + 1, int.MaxValue)
             .All(block => block is Block.Payment && world.Liar is null);
 }

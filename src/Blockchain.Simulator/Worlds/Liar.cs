@@ -102,7 +102,10 @@ internal sealed class Liar(World world, SimulatedClient host)
     public static Block.Payment Enrich(Block.Payment payment)
     {
         Transfer richer = payment.Transfer with { Amount = new Money(payment.Transfer.Amount.Minor + 1) };
-        return new Block.Payment(payment.Epoch, payment.Key, richer, payment.Outcome, payment.Owner, payment.BookedMs);
+        return new Block.Payment(payment.Epoch, payment.Key, richer, payment.Outcome, payment.Owner, payment.BookedMs)
+        {
+            Format = payment.Format,
+        };
     }
 
     /// <summary>Says something that nobody asked for.</summary>
@@ -138,11 +141,12 @@ internal sealed class Liar(World world, SimulatedClient host)
         }
 
         Token token = new(Near(client.Clock, 5), Random.PerMille(900) ? host.Id : 1);
+        Transfer made = new(
+            new TransferId(Random.Bits()), Random.PerMille(800) ? host.Id : 1, Random.Between(0, 9),
+            new Money(Random.Between(0L, 500)), string.Empty, 0);
+        bool collects = client.Ledger.Format >= Block.MandateFormat && Random.PerMille(500);
         Transfer[] transfers =
-        [
-            new(new TransferId(Random.Bits()), Random.PerMille(800) ? host.Id : 1, Random.Between(0, 9),
-                new Money(Random.Between(0L, 500)), string.Empty, 0),
-        ];
+            [collects ? made with { From = made.To, To = made.From, Terms = new TransferTerms.Collection() } : made];
         Hash digest = SignedRequest.Digest(client.Ledger.LedgerId, view.Epoch, token, transfers);
         Signature signature = SimulatedSignatures.Sign(host.Key, digest);
         host.Links.ToBank(new ToBank.Apply(new SignedRequest(view.Epoch, token, transfers, signature)));

@@ -14,7 +14,7 @@ internal sealed class Maintenance(World world)
     public void RotateKey()
     {
         SimulatedClient client = world.Random.Pick(world.Clients);
-        if (client is not { Id: > 0, Liar: null, Away: false })
+        if (client is not { Id: > 0, Liar: null, Away: false, IsSuperseded: false })
         {
             return;
         }
@@ -31,6 +31,12 @@ internal sealed class Maintenance(World world)
             {
                 world.Coverage.Count(Happening.KeyRotation);
                 client.Key = next;
+                client.SwitchOn();
+                return;
+            }
+
+            if (client.IsSuperseded)
+            {
                 client.SwitchOn();
                 return;
             }

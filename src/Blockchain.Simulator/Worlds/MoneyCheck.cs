@@ -6,17 +6,22 @@ namespace Blockchain.Simulator.Worlds;
 /// Each method that takes part of a ledger returns the rule that it breaks, or null.</summary>
 internal sealed class MoneyCheck
 {
+    public const long MaxAmount = 1_000_000_000_000_000;
     private readonly List<long> _balances = [];
     private readonly Dictionary<int, long> _limits = [];
     private readonly HashSet<int> _closed = [];
     private readonly HashSet<string> _depositKeys = [];
-    private readonly Dictionary<(int From, string Key), Transfer> _paid = [];
+    private readonly Dictionary<(int Signer, string Key), Transfer> _paid = [];
     private readonly Dictionary<(TransferId Id, int From, int To), long> _refundable = [];
     private readonly List<Block.Payment> _batch = [];
 
+    public MoneyCheck() => Mandates = new MandateCheck(Exists, _closed.Contains);
+
+    public MandateCheck Mandates { get; }
+
     public IReadOnlyList<long> Balances => _balances;
 
-    /// <summary>Deposits minus withdrawals.</summary>
+    /// <summary>Deposits minus withdrawals, corrections and imported debts.</summary>
     public long NetDeposits { get; private set; }
 
     public bool IsInsideBatch => _batch.Count > 0;
@@ -25,6 +30,14 @@ internal sealed class MoneyCheck
     {
         _balances.Add(deposit.Minor);
         NetDeposits += deposit.Minor;
+    }
+
+    public string? Import(OpeningTerms terms)
+    {
+        _balances[terms.Account - 1] -= terms.Debt.Minor;
+        NetDeposits -= terms.Debt.Minor;
+        _limits[terms.Account] = terms.CreditLimit.Minor;
+        return Mandates.Import(terms);
     }
 
     public string? Apply(OperatorOrder order)
@@ -36,6 +49,7 @@ internal sealed class MoneyCheck
             case OperatorOrder.Deposit deposit:
                 _balances[order.Account - 1] += deposit.Amount.Minor;
                 NetDeposits += deposit.Amount.Minor;
+                Mandates.Deposit(deposit);
                 return deposit.Key.Length == 0 || _depositKeys.Add(deposit.Key) ? null : "a keyed deposit counts once";
             case OperatorOrder.Limit limit:
                 _limits[order.Account] = limit.Amount.Minor;
@@ -95,30 +109,46 @@ internal sealed class MoneyCheck
     private Outcome Decide(Transfer transfer, List<Transfer> earlierRows)
     {
         (int from, int to, long amount) = (transfer.From, transfer.To, transfer.Amount.Minor);
-        string key = transfer.PaymentKey;
-        if (key.Length > 0 && _paid.TryGetValue((from, key), out Transfer? old))
+        (int signer, string key) = (MandateCheck.SignerOf(transfer), transfer.PaymentKey);
+        if (key.Length > 0 && _paid.TryGetValue((signer, key), out Transfer? old))
         {
-            bool isSame = (old.To, old.Amount.Minor, old.Memo) == (to, amount, transfer.Memo);
-            return isSame && old.RefundOf == transfer.RefundOf ? Outcome.AlreadyPaid : Outcome.PaymentKeyUsed;
+            bool isSame = (old.From, old.To, old.Amount.Minor, old.Memo) == (from, to, amount, transfer.Memo);
+            return isSame && Purpose(old) == Purpose(transfer) ? Outcome.AlreadyPaid : Outcome.PaymentKeyUsed;
         }
 
-        long left = transfer.RefundOf is { } id ? _refundable.GetValueOrDefault((id, to, from), -1) : amount;
-        long funds = _balances[from - 1] + _limits.GetValueOrDefault(from) - earlierRows.Sum(row => row.Amount.Minor);
+        if (transfer.Terms is Setting setting)
+        {
+            return amount != 0 ? Outcome.InvalidAmount
+                : to != 0 ? Outcome.UnknownAccount
+                : _closed.Contains(from) ? Outcome.AccountClosed
+                : Mandates.Decide(from, setting);
+        }
+
+        bool leavesLedger = transfer.Terms is TransferTerms.Withdrawal or TransferTerms.Correction;
+        long left = transfer.Terms is TransferTerms.Refund(var id)
+            ? _refundable.GetValueOrDefault((id, to, from), -1)
+            : amount;
+        long credit = _limits.GetValueOrDefault(from) - earlierRows.Sum(row => row.Amount.Minor);
         return key.Length > 0 && earlierRows.Exists(row => row.PaymentKey == key) ? Outcome.PaymentKeyUsed
-            : amount is <= 0 or > 1_000_000_000_000_000 ? Outcome.InvalidAmount
+            : amount is <= 0 or > MaxAmount ? Outcome.InvalidAmount
             : to == from ? Outcome.SelfTransfer
-            : (transfer.Terms is TransferTerms.Withdrawal ? to != 0 : !Exists(to)) ? Outcome.UnknownAccount
-            : _closed.Contains(from) || _closed.Contains(to) ? Outcome.AccountClosed
+            : !Exists(from) || (leavesLedger ? to != 0 : !Exists(to)) ? Outcome.UnknownAccount
+            : _closed.Contains(from) || _closed.Contains(to) || _closed.Contains(signer) ? Outcome.AccountClosed
             : left < 0 ? Outcome.NotRefundable
             : left < amount ? Outcome.RefundExceeded
-            : funds < amount ? Outcome.InsufficientFunds
+            : Mandates.Authorize(transfer) is not Outcome.Success and var refusal ? refusal
+            : _balances[from - 1] + credit < amount ? Outcome.InsufficientFunds
             : Outcome.Success;
     }
+
+    private static TransferTerms? Purpose(Transfer transfer) =>
+        transfer.Terms is TransferTerms.Atomic or TransferTerms.Withdrawal ? null : transfer.Terms;
 
     private void Move(Transfer transfer)
     {
         long amount = transfer.Amount.Minor;
-        _paid[(transfer.From, transfer.PaymentKey)] = transfer;
+        _paid[(MandateCheck.SignerOf(transfer), transfer.PaymentKey)] = transfer;
+        Mandates.Apply(transfer);
         _balances[transfer.From - 1] -= amount;
         if (transfer.To == 0)
         {

@@ -25,6 +25,9 @@ internal sealed class ReplayCheck
     /// <summary>Members of that view.</summary>
     public IReadOnlyCollection<int> Members => _members;
 
+    /// <inheritdoc cref="MandateCheck.AwaitingRecovery"/>
+    public int? AwaitingRecovery => _money.Mandates.AwaitingRecovery;
+
     /// <summary>What an account holds; null when there is none.</summary>
     public long? Balance(int account) =>
         account >= 1 && account <= _money.Balances.Count ? _money.Balances[account - 1] : null;
@@ -51,11 +54,18 @@ internal sealed class ReplayCheck
                 break;
             case Block.Open open:
                 _money.Open(open.Deposit);
+                _money.Mandates.Open(open.PublicKey);
                 Check(open.Epoch == Epoch && open.Account == _money.Balances.Count, "accounts count up", block, index);
                 break;
             case OperatorBlock signed:
                 Check(signed.Epoch == Epoch && signed.Key.Token.Client == 0, "the bank makes orders", block, index);
                 Report(_money.Apply(signed.Order), block, index);
+                break;
+            case ImportBlock import:
+                Report(_money.Import(import.Terms), block, index);
+                break;
+            case Block.KeyChange change:
+                Report(_money.Mandates.ChangeKey(change), block, index);
                 break;
             case Block.Payment payment:
                 Pay(payment, index);
@@ -76,12 +86,22 @@ internal sealed class ReplayCheck
         }
     }
 
+    /// <summary>The product's accounts have the balances and mandates that this replay gives.</summary>
+    public void CheckAccounts(IEnumerable<Account> accounts)
+    {
+        if (accounts.FirstOrDefault(each => each.Balance.Minor != Balance(each.Id) || !_money.Mandates.Matches(each))
+            is { } account)
+        {
+            throw new ViolationException("replay", $"account {account.Id} is not what its blocks give");
+        }
+    }
+
     private void Pay(Block.Payment payment, long index)
     {
         Transfer transfer = payment.Transfer;
         Check(payment.Epoch == Epoch, "epoch: a transfer stands in the view it was agreed in", payment, index);
         Check(_members.Contains(payment.Key.Token.Client), "members only", payment, index);
-        Check(transfer.From == payment.Key.Token.Client, "owner", payment, index);
+        Check(MandateCheck.SignerOf(transfer) == payment.Key.Token.Client, "owner", payment, index);
         int seq = payment.Key.Token == _last.Token ? _last.Seq + 1 : 0;
         Check(payment.Key.Seq == seq, "places in a request count up", payment, index);
         Check(_ids.Add(transfer.Id.Value), "no double: a transfer has one block", payment, index);

@@ -15,7 +15,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     private const int StoreLeaseMs = 1_500;
     private readonly Dictionary<int, Connection> _links = [];
     private readonly Dictionary<long, Action<ClientInput>> _calls = [];
-    private readonly List<BankInput> _held = [];
+    private readonly List<(BankInput Input, PublicKey? LinkKey)> _held = [];
     private readonly List<Block> _unflushed = [];
     private readonly PublicKey _key = SimulatedSignatures.KeyOf("the bank");
     private readonly HashSet<int> _deceived = [];
@@ -125,10 +125,10 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         _unflushed.Clear();
         _held.Clear();
         _calls.Clear();
-        foreach ((int client, Connection connection) in _links.OrderBy(pair => pair.Key).ToArray())
+        foreach ((_, Connection connection) in _links.OrderBy(pair => pair.Key).ToArray())
         {
             connection.Set(0, false);
-            world.FindClient(client)?.Links.LoseLater(0, connection, 50);
+            HostOf(connection).Links.LoseLater(0, connection, 50);
         }
 
         _links.Clear();
@@ -166,16 +166,16 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         world.Note(null, "goes on");
         int life = Life;
         bool tickFirst = world.Random.PerMille(500);
-        BankInput[] held = [.. _held];
+        (BankInput, PublicKey?)[] held = [.. _held];
         _held.Clear();
         if (_tickHeld && tickFirst)
         {
             Step(Now);
         }
 
-        foreach (BankInput input in held)
+        foreach ((BankInput input, PublicKey? linkKey) in held)
         {
-            StepIn(life, input);
+            StepIn(life, input, linkKey);
         }
 
         if (_tickHeld && !tickFirst)
@@ -227,12 +227,12 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         if (message is null)
         {
             Lose(client, connection);
-            world.FindClient(client)?.Links.LoseLater(0, connection, 50);
+            HostOf(connection).Links.LoseLater(0, connection, 50);
         }
         else
         {
             bool holds = message is ToBank.Apply apply && SignatureHolds(client, apply.Request);
-            Hear(client, new BankInput.Received(client, message, holds));
+            Hear(client, new BankInput.Received(client, message, holds), HostOf(connection).Key);
         }
     }
 
@@ -259,11 +259,17 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     /// <summary>An owner asks for a key rotation.</summary>
     public void ChangeKey(NewKey key) => Step(new BankInput.ChangeKey(key));
 
-    /// <summary>The operator gives an order, or with null only moves the ledger to format 3.</summary>
-    public void Book(OperatorOrder? order) => Step(new BankInput.Book(order));
+    /// <summary>The operator gives an order, or with null only moves the ledger to the format.</summary>
+    public void Book(OperatorOrder? order, byte format = Block.BookkeepingFormat) =>
+        Step(new BankInput.Book(order) { Format = format });
+
+    /// <summary>The operator imports accounts.</summary>
+    public void Import(IReadOnlyList<ImportedAccount> accounts) => Step(new BankInput.Import(accounts));
 
     /// <summary>The operator finalizes a period, which adds a view.</summary>
     public void RecordTime() => Step(new BankInput.RecordTime());
+
+    private SimulatedClient HostOf(Connection connection) => world.Client(connection.Other(0));
 
     private bool SignatureHolds(int client, SignedRequest request)
     {
@@ -284,17 +290,17 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
 
     /// <summary>Of a bank that lies both processes hear everything, but for payments, which only one of them is to
     /// order.</summary>
-    private void Hear(int client, BankInput input)
+    private void Hear(int client, BankInput input, PublicKey? linkKey = null)
     {
         bool isForOne = _deceived.Count > 0 && input is BankInput.Received { Message: ToBank.Apply };
         if (!isForOne || FaceOf(client) == this)
         {
-            Step(input);
+            Step(input, linkKey);
         }
 
         if (!isForOne || FaceOf(client) != this)
         {
-            _face?.Step(input);
+            _face?.Step(input, linkKey);
         }
     }
 
@@ -322,17 +328,19 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         });
     }
 
-    private void StepIn(int life, BankInput input)
+    private void StepIn(int life, BankInput input, PublicKey? linkKey = null)
     {
         if (life == Life)
         {
-            Step(input);
+            Step(input, linkKey);
         }
     }
 
-    private void Step(BankInput input)
+    /// <param name="linkKey">The key that a message's link was opened with. As in the real host, the message is dropped
+    /// if the account no longer has that key.</param>
+    private void Step(BankInput input, PublicKey? linkKey = null)
     {
-        if (Process is null)
+        if (Process is null || (linkKey is { } key && Process.Ledger.FindOwner(key) is null))
         {
             return;
         }
@@ -342,7 +350,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
             _tickHeld |= input is BankInput.Tick;
             if (input is not BankInput.Tick)
             {
-                _held.Add(input);
+                _held.Add((input, linkKey));
             }
 
             return;
@@ -534,9 +542,9 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     private void Send(int client, FromBank message)
     {
         SimulatedBank speaker = front ?? this;
-        if (speaker.FaceOf(client) == this && speaker._links.TryGetValue(client, out Connection? connection)
-            && world.FindClient(client) is { } host)
+        if (speaker.FaceOf(client) == this && speaker._links.TryGetValue(client, out Connection? connection))
         {
+            SimulatedClient host = HostOf(connection);
             int life = host.Life;
             Func<FromBank?> arrive = world.Wire.Send(message);
             world.Network.Carry(connection, 0, () =>
@@ -563,7 +571,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         {
             connection.Set(0, false);
             _links.Remove(client);
-            world.FindClient(client)?.Links.LoseLater(0, connection, 50);
+            HostOf(connection).Links.LoseLater(0, connection, 50);
             AfterInThisLife(0, () => Step(new BankInput.Disconnected(client)));
         }
     }

@@ -71,6 +71,12 @@ internal sealed class SimulatedClient
     /// <summary>It does not start again before others have come.</summary>
     public bool Away { get; private set; }
 
+    /// <summary>Whether guardians have given its account to another machine.</summary>
+    public bool IsSuperseded { get; set; }
+
+    /// <summary>Whether it got its account from guardians.</summary>
+    public bool IsRecovered { get; set; }
+
     /// <summary>It lies.</summary>
     public Liar? Liar { get; set; }
 

@@ -4,13 +4,15 @@ using Blockchain.Core.Protocol;
 
 namespace Blockchain.Simulator.Worlds;
 
-/// <summary>Generates the operations of format 3, valid and invalid, and retries keyed ones under new ids.</summary>
+/// <summary>Generates the operations of formats 3 and 4, valid and invalid, and retries keyed ones under new ids.
+/// </summary>
 internal sealed class Treasurer(World world)
 {
-    private const int MaxTransfers = 150;
+    private const int MaxTransfers = 400;
     private readonly List<OperatorOrder.Deposit> _deposits = [];
     private readonly List<(SimulatedClient Client, ClientInput.Submit[] Rows)> _keyed = [];
     private ulong _ids;
+    private bool _usesFormat4;
 
     private Prng Random => world.Random;
 
@@ -18,33 +20,23 @@ internal sealed class Treasurer(World world)
     public void Begin()
     {
         Repeat(Order, maxGapMs: 1_800);
-        Repeat(Submit, maxGapMs: 400);
+        Repeat(() => Submit(Draw), maxGapMs: 400);
+        if (Random.PerMille(750))
+        {
+            world.Schedule.After(Random.Between(0, 2_500), BeginFormat4);
+        }
     }
 
-    /// <summary>Counts the operation in a block for the coverage report.</summary>
-    public static void Count(Block block, Coverage coverage)
+    // Whichever operation reaches a serving bank first moves the ledger.
+    private void BeginFormat4()
     {
-        Happening? happening = block switch
-        {
-            OperatorBlock { Order: OperatorOrder.Deposit } => Happening.Deposit,
-            OperatorBlock { Order: OperatorOrder.Limit } => Happening.CreditLimit,
-            OperatorBlock { Order: OperatorOrder.Close } => Happening.ClosedAccount,
-            Block.Payment payment => (payment.Outcome, payment.Transfer.Terms) switch
-            {
-                (Outcome.Success, TransferTerms.Withdrawal) => Happening.Withdrawal,
-                (Outcome.Success, TransferTerms.Refund) => Happening.Refund,
-                (Outcome.Success, TransferTerms.Atomic) => Happening.AtomicSuccess,
-                (Outcome.BatchAborted, _) => Happening.AtomicAbort,
-                (Outcome.RefundExceeded, _) => Happening.ExcessRefund,
-                (Outcome.AlreadyPaid, not null) => Happening.RepeatedOperation,
-                _ => null,
-            },
-            _ => null,
-        };
-        if (happening is not null)
-        {
-            coverage.Count(happening.Value);
-        }
+        _usesFormat4 = true;
+        MandateOrders orders = new(world, _deposits, Amount);
+        Repeat(() => world.Bank.Book(null, Block.MandateFormat), maxGapMs: 800);
+        Repeat(Order, maxGapMs: 1_800);
+        Repeat(() => world.Succession.Import(orders, Amount), maxGapMs: 7_000);
+        Repeat(world.Succession.LoseKey, maxGapMs: 2_500);
+        Repeat(() => Submit(client => Draw(client, orders)), maxGapMs: 100);
     }
 
     private void Repeat(Action action, int maxGapMs) => world.Schedule.After(Random.Between(1, maxGapMs), () =>
@@ -65,7 +57,10 @@ internal sealed class Treasurer(World world)
             1 or 2 => new OperatorOrder.Close(account),
             3 or 4 => new OperatorOrder.Limit(account, Random.PerMille(300) ? Money.Zero : Amount()),
             5 or 6 when _deposits.Count > 0 => Random.Pick(_deposits) with { Id = NextId() },
-            _ => new OperatorOrder.Deposit(account, Amount(), NextId(), "cash", $"slip {_ids}"),
+            _ => new OperatorOrder.Deposit(account, Amount(), NextId(), "cash", $"slip {_ids}")
+            {
+                ValueDate = _usesFormat4 && Random.PerMille(500) ? new DateOnly(2023, 11, 1) : null,
+            },
         };
         if (order is OperatorOrder.Deposit deposit)
         {
@@ -75,16 +70,24 @@ internal sealed class Treasurer(World world)
         world.Bank.Book(order);
     }
 
-    private void Submit()
+    private void Submit(Func<ClientProcess, ClientInput.Submit[]> draw)
     {
         (SimulatedClient client, ClientInput.Submit[] rows) =
             _keyed.Count > 0 && Random.PerMille(250) ? Random.Pick(_keyed) : (Random.Pick(world.Clients), []);
+
+        // An account's idempotency keys outlive its machine.
+        client = Random.PerMille(800) ? world.Clients.Last(one => one.Name == client.Name) : client;
         if (client.Process is not { } process || client.Paused || client.Leaving || _ids > MaxTransfers)
         {
             return;
         }
 
-        rows = rows.Length > 0 ? [.. rows.Select(row => row with { Id = NextId() })] : Draw(process);
+        rows = rows.Length > 0 ? [.. rows.Select(row => row with { Id = NextId() })] : draw(process);
+        if (rows.Length == 0)
+        {
+            return;
+        }
+
         if (rows[0].PaymentKey.Length > 0)
         {
             _keyed.Add((client, rows));
@@ -93,6 +96,17 @@ internal sealed class Treasurer(World world)
         TransferTerms.Atomic batch = new(rows[0].Id, rows.Length);
         world.Users.Submit(client, [.. rows.Select(row => row with { Terms = row.Terms ?? batch })]);
     }
+
+    private ClientInput.Submit[] Draw(ClientProcess client, MandateOrders orders) =>
+        client.Ledger.Find(client.Id) is { } own
+        && (client.Ledger.Format >= Block.MandateFormat || Random.PerMille(100))
+            ? [.. orders.Draw(client.Ledger, own).Select(row => row with
+            {
+                Id = NextId(),
+                UnixMs = world.Schedule.Now,
+                PaymentKey = Random.PerMille(400) ? $"mandate {(Random.PerMille(100) ? 0 : _ids)}" : string.Empty,
+            })]
+            : [];
 
     /// <summary>A withdrawal, a refund, or the rows of a batch without their terms.</summary>
     private ClientInput.Submit[] Draw(ClientProcess client)

@@ -56,6 +56,9 @@ internal sealed class Users(World world)
                 Find(client, rejected.Id).Rejected = true;
                 world.Coverage.Count(Happening.RejectedTransfer);
                 break;
+            case ClientEvent.JoinRefused { Reason: JoinRefusal.InvalidKey }:
+                world.Succession.OnKeyRefused(client);
+                break;
             case ClientEvent.Settled settled when world.Checks.Fork is null:
                 Settled(client, settled);
                 break;
@@ -82,13 +85,14 @@ internal sealed class Users(World world)
     public void Pay(SimulatedClient client, int to, Money amount) =>
         Pay(client, new TransferId((UInt128)(_transfers.Count + 1)), to, amount);
 
-    /// <summary>A user submits a withdrawal, a refund or an atomic batch.</summary>
+    /// <summary>A user submits transfers with terms.</summary>
     public void Submit(SimulatedClient client, ClientInput.Submit[] rows)
     {
         foreach (ClientInput.Submit row in rows)
         {
             _transfers.Add(row.Id, new TransferOperation(client, row.To, row.Amount, world.Schedule.Now)
             {
+                From = row.From,
                 Terms = row.Terms,
                 Batch = [.. rows.Select(each => each.Id)],
             });
@@ -228,6 +232,8 @@ internal sealed class Users(World world)
 
         world.Coverage.Count(
             Happening.RepeatedPayment, settled.Block.Outcome == Outcome.AlreadyPaid ? 1 : 0);
+        world.Coverage.Count(
+            Happening.PaymentAfterRecovery, client.IsRecovered && settled.Block.Outcome == Outcome.Success ? 1 : 0);
         operation.Index = settled.Index;
         operation.Returned ??= world.Schedule.Now;
     }

@@ -44,6 +44,7 @@ internal sealed class World
         Checks = new WorldChecks(this);
         Bank = new SimulatedBank(this, new BankDisk());
         Users = new Users(this);
+        Succession = new Succession(this);
         _injector = new FaultInjector(this);
         trace?.Begin(this, seed);
     }
@@ -105,6 +106,9 @@ internal sealed class World
     /// <summary>The people.</summary>
     public Users Users { get; }
 
+    /// <summary>Imports, claims and recoveries.</summary>
+    public Succession Succession { get; }
+
     /// <summary>The clients, by place.</summary>
     public IReadOnlyList<SimulatedClient> Clients => _clients;
 
@@ -118,7 +122,7 @@ internal sealed class World
     public SimulatedClient Client(int place) => _clients[place - 1];
 
     /// <summary>The client of this number, null when none has it.</summary>
-    public SimulatedClient? FindClient(int id) => _clients.Find(client => client.Id == id);
+    public SimulatedClient? FindClient(int id) => _clients.Find(client => client.Id == id && !client.IsSuperseded);
 
     /// <summary>The client that listens at an address in its present life.</summary>
     public SimulatedClient? FindEndpoint(string endpoint) =>
@@ -165,10 +169,11 @@ internal sealed class World
     }
 
     /// <summary>One more client, that has never run.</summary>
-    public SimulatedClient AddClient()
+    /// <param name="name">Null for a new name.</param>
+    public SimulatedClient AddClient(string? name = null)
     {
         int id = _clients.Count + 1;
-        SimulatedClient client = new(this, id, FormattableString.Invariant($"client-{id}"));
+        SimulatedClient client = new(this, id, name ?? FormattableString.Invariant($"client-{id}"));
         _clients.Add(client);
         Users.Begin(client);
         return client;

@@ -75,6 +75,7 @@ internal sealed class WorldChecks(World world)
             if (i == _agreed.Count)
             {
                 _agreed.Add(_durable.Hashes[i]);
+                world.Succession.OnDurable(disk[i]);
             }
         }
 
@@ -93,7 +94,8 @@ internal sealed class WorldChecks(World world)
         bool isCall = input switch
         {
             BankInput.Book { Order: { } order } => ledger.Check(order) == LedgerFault.None,
-            BankInput.Book => ledger.Format < Block.BookkeepingFormat,
+            BankInput.Book book => ledger.Format < book.Format,
+            BankInput.Import import => ledger.CanImport(import.Accounts),
             _ => input is BankInput.Join or BankInput.ChangeKey or BankInput.Received { Message: ToBank.Hello },
         };
         if (isCall)
@@ -177,7 +179,7 @@ internal sealed class WorldChecks(World world)
             }
         }
 
-        if (client.Phase == ClientPhase.Stopped)
+        if (client.Phase == ClientPhase.Stopped && !world.Succession.IsContested(host))
         {
             Suspicious(host, "it stopped");
         }
@@ -240,7 +242,7 @@ internal sealed class WorldChecks(World world)
                 throw new ViolationException("booking time", $"block {persist.From + i} is dated years ahead");
             }
 
-            Treasurer.Count(block, world.Coverage);
+            OperationCounts.Count(block, world);
             if (block is Block.View view)
             {
                 _exclusion.NewView(view.Epoch);
@@ -324,6 +326,9 @@ internal sealed class WorldChecks(World world)
                 throw new ViolationException(
                     "catch-up",
                     $"client {host.Id} installed {installed.View} with {client.Ledger.Count} blocks settled");
+            case ClientEvent.JoinRefused { Reason: not JoinRefusal.InvalidKey and var reason }:
+                Suspicious(host, $"it stopped, because its join was refused: {reason}");
+                break;
             case ClientEvent.Alarm alarm:
                 Suspicious(host, alarm.Evidence.Explanation);
                 break;

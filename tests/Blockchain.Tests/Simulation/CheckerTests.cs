@@ -40,6 +40,34 @@ public sealed class CheckerTests
         append.Should().Throw<ViolationException>().Which.Rule.Should().Contain(rule);
     }
 
+    [Theory]
+    [InlineData("collection", "replay")]
+    [InlineData("correction", "replay")]
+    [InlineData("key", "authority")]
+    public void The_replay_finds_what_the_owner_has_not_authorized(string operation, string rule)
+    {
+        ReplayCheck replay = Ledger();
+        OperatorOrder.Deposit deposit = new(2, new Money(50), new TransferId(9), string.Empty, string.Empty);
+        PublicKey key = SimulatedSignatures.KeyOf("thief");
+        replay.Append(new OperatorBlock(2, new(new(3, 0), 0), 0, deposit, default), 4, null);
+        replay.Append(Signed(4, 2, 2, 0, 0, new Setting.Allow(1, new Money(9))), 5, null);
+        replay.Append(Signed(5, 2, 2, 0, 0, new Setting.Guardians(1, [1])), 6, null);
+        Block block = operation switch
+        {
+            "collection" => Signed(6, 1, 2, 1, 10, new TransferTerms.Collection()),
+            "correction" => Signed(6, 1, 2, 0, 10, new TransferTerms.Correction(deposit.Id, 1)),
+            _ => new Block.KeyChange(2, new(new(6, 0), 0), 0, 2, key, default) { Format = 4 },
+        };
+
+        replay.Invoking(it => it.Append(block, 7, null))
+            .Should().Throw<ViolationException>().Which.Rule.Should().StartWith(rule);
+
+        static Block Signed(uint clock, int signer, int from, int to, long amount, TransferTerms terms) =>
+            Block.Payment.OfRequest(
+                2, new Token(clock, signer), [new(new(clock), from, to, new(amount), "", 0) { Terms = terms }],
+                [Outcome.Success], default, 0, Block.MandateFormat)[0];
+    }
+
     [Fact]
     public void The_replay_finds_a_wrong_hash()
     {

@@ -1,0 +1,141 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+
+namespace Blockchain.Simulator.Worlds;
+
+/// <summary>Accounts that come to a new machine: imported ones that are claimed, and those that guardians recover. The
+/// new client starts with an empty disk once the ledger has its key.</summary>
+internal sealed class Succession(World world)
+{
+    private const int PollMs = 200;
+    private const int MaxRecoveries = 3;
+    private readonly List<(string Name, PublicKey Key)> _wanted = [];
+    private readonly Dictionary<PublicKey, string> _claims = [];
+    private readonly HashSet<string> _contested = [];
+    private int _recoveries;
+    private int _imported;
+
+    private Prng Random => world.Random;
+
+    /// <summary>The keys that an account's guardians have been asked to approve.</summary>
+    public PublicKey[] WantedKeys(string name) =>
+        [.. _wanted.Where(each => each.Name == name).Select(each => each.Key)];
+
+    /// <summary>Whether guardians have been asked to take the account from this client.</summary>
+    public bool IsContested(SimulatedClient client) => _contested.Contains(client.Name);
+
+    /// <summary>An owner makes a new key. The old machine is either stolen and keeps running, or mislaid until the
+    /// account is recovered or the machine is found again.</summary>
+    public void LoseKey()
+    {
+        Account[] guarded = [.. world.Bank.Process?.Ledger.Accounts.Where(
+            account => account.Mandate.Guardians.Threshold > 0 && account.Name != world.Liar?.Name) ?? []];
+        if (guarded.Length == 0 || _recoveries == MaxRecoveries)
+        {
+            return;
+        }
+
+        string name = Random.Pick(guarded).Name;
+        _wanted.Add((name, SimulatedSignatures.KeyOf(FormattableString.Invariant($"recovery {++_recoveries}"))));
+        _contested.Add(name);
+        world.Note(null, $"(the owner of {name} asks for a new key)");
+        if (Random.PerMille(300) && world.Clients.LastOrDefault(one => one.Name == name) is { Away: false } old)
+        {
+            old.SwitchOff("its machine is mislaid");
+            world.Schedule.After(Random.Between(1_000, 5_000), () =>
+            {
+                old.Retired = old.IsSuperseded;
+                old.SwitchOn();
+            });
+        }
+    }
+
+    /// <summary>The treasurer imports one or two members, most of whom then claim their accounts.</summary>
+    public void Import(MandateOrders orders, Func<Money> amount)
+    {
+        if (world.Bank.Process is not { Ledger: { Count: > 0 } ledger } bank || ledger.Accounts.Count > 5)
+        {
+            return;
+        }
+
+        int last = ledger.Accounts.Count + Random.Between(1, 2);
+        List<ImportedAccount> accounts = [];
+        for (int id = ledger.Accounts.Count + 1; id <= last; id++)
+        {
+            string name = FormattableString.Invariant($"member-{++_imported}");
+            PublicKey key = SimulatedSignatures.KeyOf(name);
+            bool owes = Random.PerMille(400);
+            OpeningTerms terms = new(
+                id, owes ? amount() : Money.Zero, Random.PerMille(500) ? amount() : Money.Zero, $"Señor {name}",
+                orders.DrawGuardians(id, last), Random.PerMille(600) ? new(Random.Between(1, last), amount()) : null);
+            accounts.Add(new(
+                new NewAccount(name, key, owes ? Money.Zero : amount()), terms,
+                SimulatedSignatures.Sign(key, terms.Digest(ledger.LedgerId))));
+        }
+
+        bool isHeard = bank.IsComplete && !world.Bank.Paused;
+        world.Bank.Import(accounts);
+        world.Coverage.Count(Happening.RefusedImport, isHeard && ledger.Accounts.Count < last ? 1 : 0);
+    }
+
+    /// <summary>A block has become durable for the first time.</summary>
+    public void OnDurable(Block block)
+    {
+        if (block is ImportBlock { Terms.Account: var account } && Random.PerMille(700))
+        {
+            world.Schedule.After(Random.Between(1, 3_000), () => Claim(account));
+        }
+        else if (block is Block.KeyChange { PublicKey: var key })
+        {
+            string? recovered = _wanted.Find(each => each.Key == key).Name;
+            _wanted.RemoveAll(each => each.Key == key);
+            if ((recovered ?? _claims.GetValueOrDefault(key)) is { } name)
+            {
+                world.Coverage.Count(recovered is null ? Happening.ClaimedAccount : Happening.RecoveredAccount);
+                Start(name, key, isRecovered: recovered is not null);
+            }
+        }
+    }
+
+    /// <summary>A client exits when the bank refuses its key. The bank may still lose that key change in a crash, so
+    /// the user tries again until it is durable.</summary>
+    public void OnKeyRefused(SimulatedClient client) => client.AfterInThisLife(0, () =>
+    {
+        world.Coverage.Count(Happening.RefusedOldKey);
+        client.Kill("the bank refuses its key");
+        if (!client.IsSuperseded)
+        {
+            world.Schedule.After(PollMs, client.Start);
+        }
+    });
+
+    private void Claim(int account)
+    {
+        if (world.Plan.Over)
+        {
+            return;
+        }
+
+        if (world.Bank.Process?.Ledger is { } ledger && ledger.Find(account) is { IsManaged: true, Name: var name })
+        {
+            PublicKey key = SimulatedSignatures.KeyOf($"{name} at home");
+            Hash digest = Block.KeyChange.Digest(ledger.LedgerId, account, key);
+            _claims[key] = name;
+            world.Bank.ChangeKey(new(account, key, SimulatedSignatures.Sign(SimulatedSignatures.KeyOf(name), digest)));
+        }
+
+        world.Schedule.After(PollMs, () => Claim(account));
+    }
+
+    private void Start(string name, PublicKey key, bool isRecovered)
+    {
+        foreach (SimulatedClient old in world.Clients.Where(one => one.Name == name))
+        {
+            old.IsSuperseded = true;
+        }
+
+        SimulatedClient client = world.AddClient(name);
+        (client.Key, client.IsRecovered) = (key, isRecovered);
+        world.Schedule.After(Random.Between(1, PollMs), client.Start);
+    }
+}
