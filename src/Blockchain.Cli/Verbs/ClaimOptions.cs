@@ -34,6 +34,11 @@ internal sealed class ClaimOptions
             reader.Fault("--claim and --manage cannot be used together.");
         }
 
+        if (!reader.IsGiven(_claim) && reader.Read(_yes))
+        {
+            reader.Fault("--yes is for --claim. Give a command's own --yes inside -c.");
+        }
+
         if ((claim ?? manage) is not { } invitation)
         {
             return null;

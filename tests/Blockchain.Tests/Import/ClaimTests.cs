@@ -1,3 +1,5 @@
+using System.Buffers.Text;
+using System.Security.Cryptography;
 using Blockchain.Client;
 using Blockchain.Client.Files;
 using Blockchain.Commands.Settings;
@@ -114,6 +116,18 @@ public sealed class ClaimTests
             .Should().ThrowAsync<CliException>().WithMessage("*not the one that wrote this invitation*");
         await FluentActions.Awaiting(() => Club.ClaimAsync(site.InvitationOf("maria"), other.Data))
             .Should().ThrowAsync<CliException>().WithMessage("*another ledger*--data*");
+    }
+
+    // Unclaimed accounts are lost if a later release derives other keys.
+    [Fact]
+    public void The_derivation_of_a_temporary_key_never_changes()
+    {
+        using KeyPair bank = KeyPair.FromSecret(SHA256.HashData("blockchain test vector bank"u8));
+
+        string line = PersonalInvitation.Derive(new Uri("https://127.0.0.1:1"), bank, Hash.Empty, "Ann").Reveal();
+
+        Convert.ToHexStringLower(Base64Url.DecodeFromChars(line.Split(':')[^1])[Hash.Size..])
+            .Should().Be("fd09201c2b74cd3e84b1f8c24a0804ff40e918d1ae39eddd25a1004dd1dd4ed6");
     }
 
     [Fact]
