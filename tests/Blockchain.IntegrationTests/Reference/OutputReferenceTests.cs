@@ -155,7 +155,8 @@ public sealed class OutputReferenceTests
         .Where(field => field.GetCustomAttribute<JsonIgnoreAttribute>()?.Condition != JsonIgnoreCondition.Always);
 
     private static IEnumerable<Type> Nested(Type type) => Fields(type).Select(field => Element(field.PropertyType))
-        .Where(inner => inner.Namespace != "System").SelectMany(inner => Nested(inner).Append(inner));
+        .Where(inner => inner.Namespace != "System" && inner != typeof(JsonElement))
+        .SelectMany(inner => Nested(inner).Append(inner));
 
     private static Type Element(Type type) => type.GetElementType() ?? type.GenericTypeArguments.FirstOrDefault(type);
 
@@ -167,6 +168,7 @@ public sealed class OutputReferenceTests
             "String" or "DateTime" or "DateOnly" => "string",
             "Int32" or "Int64" or "UInt16" or "Byte" => "number",
             "Boolean" => "boolean",
+            "JsonElement" => "object",
             var other => other,
         };
         bool isOptional = new NullabilityInfoContext().Create(field).ReadState == NullabilityState.Nullable
