@@ -60,7 +60,7 @@ internal sealed class Books(IEnumerable<string> accounts, decimal openingBalance
         : Paid.Exists(paid => (paid.From, paid.Key) == (order.From, order.Key)) ? Outcome.KeyInUse
         : Outcome.Paid;
 
-    private void Add(string account, decimal amount)
+    public void Add(string account, decimal amount)
     {
         if (account != Outside)
         {

@@ -53,6 +53,11 @@ internal sealed class Deployment : IAsyncDisposable
         string id = await File.ReadAllTextAsync(Data.Sub($"{name}.pid"));
         using Process client = Process.GetProcessById(int.Parse(id, CultureInfo.InvariantCulture));
         client.Kill();
+        await WaitForExitAsync(name);
+    }
+
+    public async Task WaitForExitAsync(string name)
+    {
         Terminals.Remove(name, out PseudoTerminal? terminal);
         await using (terminal)
         {
@@ -72,6 +77,16 @@ internal sealed class Deployment : IAsyncDisposable
                 },
                 $"{name} is ready", ProcessRunner.Patience);
         }
+    }
+
+    /// <summary>Waits until a client has every block that the bank has now.</summary>
+    public async Task WaitUntilCaughtUpAsync(string name)
+    {
+        long count = await CountBlocksAsync();
+        await Conditions.UntilAsync(
+            async () => JsonNode.Parse(await _http.GetStringAsync($"{UrlOf(name)}/chain?from={count - 1}&limit=1"))!
+                ["blocks"] is JsonArray and [{ } last] && (bool)last["settled"]!,
+            $"{name} has {count} blocks", ProcessRunner.Patience);
     }
 
     /// <summary>Runs a subcommand that must succeed.</summary>
@@ -111,6 +126,6 @@ internal sealed class Deployment : IAsyncDisposable
         Data.Dispose();
     }
 
-    private async Task<JsonNode> GetAsync(string route) =>
+    public async Task<JsonNode> GetAsync(string route) =>
         JsonNode.Parse(await _http.GetStringAsync(UrlOf(Bank) + route))!;
 }

@@ -17,11 +17,15 @@ public sealed class ModelTests : IAsyncLifetime
     private readonly ITestOutputHelper _output;
     private readonly OrderGenerator _orders;
     private readonly Teller _teller;
+    private readonly MandateSteps _mandates;
     private int _backups;
     private int _paidBeforeBackup;
 
-    public ModelTests(ITestOutputHelper output) =>
+    public ModelTests(ITestOutputHelper output)
+    {
         (_output, _orders, _teller) = (output, new(_random, _books), new(_deployment));
+        _mandates = new(_random, _books, _deployment, output);
+    }
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -47,6 +51,7 @@ public sealed class ModelTests : IAsyncLifetime
         {
             await step();
             (await _deployment.BalancesAsync()).Should().Equal(_books.Balances);
+            await _mandates.CompareAsync();
         }
 
         await _deployment.RunAsync(["verify", .. Deployment.Processes.Select(_deployment.UrlOf)]);
@@ -66,6 +71,11 @@ public sealed class ModelTests : IAsyncLifetime
             BackUpAsync,
             RestoreBankAsync,
             RestoreClientAsync,
+            _mandates.SetDisplayNameAsync,
+            _mandates.CollectDuesAsync,
+            _mandates.CorrectDepositAsync,
+            ImportAsync,
+            RecoverAsync,
         ];
         _random.Shuffle(steps);
         return steps;
@@ -116,6 +126,22 @@ public sealed class ModelTests : IAsyncLifetime
             async () => (await _deployment.BalancesAsync())[accepted.To] >= _books.Balances[accepted.To],
             "the accepted transfer is paid without a retry", ProcessRunner.Patience);
         await SubmitAsync(Route.Http, accepted);
+    }
+
+    private async Task ImportAsync()
+    {
+        await _mandates.ImportAsync();
+        await BackUpAsync();
+    }
+
+    private async Task RecoverAsync()
+    {
+        Order paid = _orders.Draw(Route.Script, Outcome.Replayed)[0];
+        await _mandates.RecoverAsync(paid.From);
+        await SubmitAsync(_orders.Pick([Route.Prompt, Route.Script, Route.Http]), paid);
+
+        // The client's earlier backups hold a key that no longer works.
+        await BackUpAsync();
     }
 
     private async Task BackUpAsync()

@@ -64,7 +64,7 @@ internal sealed class OrderGenerator(Random random, Books books)
 
     private Order Overdraw(Order order) => order with { Amount = books.Balances[order.From] + Cent };
 
-    private string Payer() => Pick(books.Balances.OrderByDescending(account => account.Value).Take(2)).Key;
+    private string Payer() => Pick(Deployment.Clients.OrderByDescending(name => books.Balances[name]).Take(2));
 
     private string Payee(string payer) => Pick(books.Balances.Keys.Except([payer]));
 }
