@@ -39,7 +39,10 @@ internal sealed class Succession(World world)
         _wanted.Add((name, SimulatedSignatures.KeyOf(FormattableString.Invariant($"recovery {++_recoveries}"))));
         _contested.Add(name);
         world.Note(null, $"(the owner of {name} asks for a new key)");
-        if (Random.PerMille(300) && world.Clients.LastOrDefault(one => one.Name == name) is { Away: false } old)
+
+        // Switching a machine off is a crash, and like other faults it pauses while the bank recovers lost blocks.
+        if (Random.PerMille(300) && world.Plan.Has(Fault.Books)
+            && world.Clients.LastOrDefault(one => one.Name == name) is { Away: false } old)
         {
             old.SwitchOff("its machine is mislaid");
             world.Schedule.After(Random.Between(1_000, 5_000), () =>
