@@ -53,11 +53,6 @@ internal sealed class Deployment : IAsyncDisposable
         string id = await File.ReadAllTextAsync(Data.Sub($"{name}.pid"));
         using Process client = Process.GetProcessById(int.Parse(id, CultureInfo.InvariantCulture));
         client.Kill();
-        await WaitForExitAsync(name);
-    }
-
-    public async Task WaitForExitAsync(string name)
-    {
         Terminals.Remove(name, out PseudoTerminal? terminal);
         await using (terminal)
         {

@@ -110,7 +110,9 @@ internal sealed class MandateSteps(Random random, Books books, Deployment deploy
             async () => (await deployment.GetAsync("/accounts")).AsArray().Select(each => $"{each!["publicKey"]}")
                 .Should().NotContain(publicKey));
 
-        await deployment.WaitForExitAsync(owner);
+        await deployment.Terminals[owner].Screen.UntilAsync(
+            screen => screen.Rows.Any(row => row.Contains("refused the join")), "the bank refuses the old key");
+        await deployment.KillAsync(owner);
         Directory.Delete(deployment.FolderOf(owner), recursive: true);
         Directory.Move(laptop.Sub("clients", owner), deployment.FolderOf(owner));
         await deployment.StartAsync(owner);
