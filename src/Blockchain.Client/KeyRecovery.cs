@@ -37,12 +37,13 @@ internal static class KeyRecovery
             return Describe(account, accounts, account.PublicKey);
         }
 
-        if (account.Closed || account.Mandate is not { Threshold: > 0 })
+        if (account.Closed || account.Mandate is not { Threshold: > 0 } mandate
+            || accounts.Count(each => !each.Closed && mandate.Guardians.Contains(each.Id)) < mandate.Threshold)
         {
             throw Refuse(account.Closed ? $"the account of {account.Name} is closed."
                 : account.Managed ? $"{account.Name} has not been claimed yet. Ask the treasurer for its invitation."
-                : $"{account.Name} has no guardians, so only a backup of its key can restore it. Nobody can replace "
-                    + "the key, not even the bank.");
+                : $"{account.Name} has too few guardians, so only a backup of its key can restore it. Nobody can "
+                    + "replace the key, not even the bank.");
         }
 
         if (known is { Id: > 0 })

@@ -239,6 +239,8 @@ class Ledger:
         else:
             require(verifies(self.keys[account], signed, signature), "it was not signed with the key before")
         self.keys[account], self.approvals[account] = public, {}
+        for ward, approvals in self.approvals.items():
+            self.approvals[ward] = {key: value for key, value in approvals.items() if key[0] != account}
         self.all_keys.add(public)
         self.importable.pop(account, None)
 

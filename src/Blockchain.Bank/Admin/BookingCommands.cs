@@ -124,7 +124,12 @@ internal static class BookingCommands
         return arguments.Values is not [var name] ? null : async (bank, cancel) =>
         {
             BookingDto result = await bank.CloseAsync(new(name.Text, arguments.Has(Yes)), cancel);
-            return new(result, $"the account of {result.Name} is closed   {Place(result)}");
+            return new(
+                result,
+                [
+                    $"the account of {result.Name} is closed   {Place(result)}",
+                    .. (result.Unguarded ?? []).Select(ward => $"warning: {ward} now has too few guardians to recover"),
+                ]);
         };
     }
 
@@ -135,7 +140,10 @@ internal static class BookingCommands
         return arguments.Values is not [] || format == 0 ? null : async (bank, cancel) =>
         {
             UpgradeDto result = await bank.UpgradeToAsync(format, arguments.Has(Yes), cancel);
-            return new(result, $"the ledger {(result.Changed ? "now" : "already")} has format {result.Format}");
+            return result.Format >= format
+                ? new(result, $"the ledger {(result.Changed ? "now" : "already")} has format {result.Format}")
+                : throw new CliException(
+                    ExitCode.Failed, $"the ledger has format {result.Format}. Upgrade the running bank first.");
         };
     }
 

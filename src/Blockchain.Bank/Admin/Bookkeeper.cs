@@ -74,7 +74,9 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
     public Task<BookingDto> CloseAsync(CloseBody body, CancellationToken cancel) => _orders.RunAsync(
         bank => find(bank, body.Account) is var account && account.IsClosed
             ? Unchanged(account)
-            : Book(bank, new OperatorOrder.Close(account.Id), body.Confirm),
+            : Book(bank, new OperatorOrder.Close(account.Id), body.Confirm) is { } closed
+                ? closed with { Unguarded = FindUnguarded(bank.Ledger, account.Id) }
+            : null,
         cancel);
 
     public Task<UpgradeDto> UpgradeAsync(int format, bool confirm, CancellationToken cancel)
@@ -91,6 +93,10 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             },
             cancel);
     }
+
+    private static string[]? FindUnguarded(LedgerState ledger, int closed) => ledger.Accounts
+        .Where(ward => !ward.IsClosed && ward.Mandate.Guardians.Members.Contains(closed) && !ledger.IsRecoverable(ward))
+        .Select(ward => ward.Name).ToArray() is [_, ..] names ? names : null;
 
     private static BookingDto Unchanged(Account account) => new(
         account.Id, account.Name, Changed: false, Block: null, Txid: null, account.Balance.ToString(),

@@ -28,15 +28,14 @@ internal sealed record DepositCheck
         }
 
         DateOnly? date = ledger.FindValueDate(first.Id);
-        return use.IsRetry && date == order.ValueDate ? new() { Repeats = (first.Id, index) } : new()
-        {
-            Refusal = (
-                "payment-key-used",
-                $"the idempotency key {order.Key} belongs to another deposit (block {index}: "
-                    + $"{Wording.With(ledger).Of(first)}, memo \"{first.Memo}\""
-                    + (date is not null ? $", date {date:O}" : order.ValueDate is null ? "" : ", no date")
-                    + "). Choose another key."),
-        };
+        string conflict = use.IsRetry
+            ? $"{order.Key} is already deposited in block {index}; only the date differs: "
+                + $"{(date is null ? "none" : $"{date:O}")} was recorded. Do not deposit it again."
+            : $"the idempotency key {order.Key} belongs to another deposit (block {index}: "
+                + $"{Wording.With(ledger).Of(first)}, memo \"{first.Memo}\"). Choose another key.";
+        return use.IsRetry && date == order.ValueDate
+            ? new() { Repeats = (first.Id, index) }
+            : new() { Refusal = ("payment-key-used", conflict) };
     }
 
     /// <summary>Why the ledger does not allow an order of any kind; null if it does.</summary>

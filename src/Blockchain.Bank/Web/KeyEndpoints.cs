@@ -62,6 +62,11 @@ internal static class KeyEndpoints
             return BankProblems.BadSignature("the new key is not signed with the account's key.");
         }
 
+        if (await service.ReadAsync(bank => bank.ObstructsRecovery(key), cancel))
+        {
+            return Problems.BadRequest("this rotation would obstruct a recovery that guardians are approving.");
+        }
+
         using CancellationTokenSource patience = new(Patience, time);
         using CancellationTokenSource both = CancellationTokenSource.CreateLinkedTokenSource(cancel, patience.Token);
         try
@@ -90,7 +95,13 @@ internal static class KeyEndpoints
     {
         try
         {
-            invitations.Remove(await service.ReadAsync(bank => bank.Ledger.Find(account)!.Name, cancel));
+            // Anyone can repeat an account's current key, so the request does not show that it was claimed.
+            (string name, bool isManaged) = await service.ReadAsync(
+                bank => (bank.Ledger.Find(account)!.Name, bank.Ledger.Find(account)!.IsManaged), cancel);
+            if (!isManaged)
+            {
+                invitations.Remove(name);
+            }
         }
         catch (StoreFaultException)
         {

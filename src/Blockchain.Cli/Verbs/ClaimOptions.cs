@@ -116,7 +116,7 @@ internal sealed class ClaimOptions
     ];
 
     private static string NameOf(ClaimTerms.Party party) =>
-        party.DisplayName.Length == 0 ? party.Name : $"{party.Name} ({party.DisplayName})";
+        party.DisplayName.Length == 0 ? party.Name : $"{party.Name} ({Core.Protocol.Wording.Plain(party.DisplayName)})";
 
     private static async Task RequireConsentAsync(Request request, TextWriter output, CancellationToken cancel)
     {

@@ -52,6 +52,13 @@ internal sealed class ClientQueries(IClientSession session)
 
     public Task<BookingTimes> BookingTimesAsync() => session.ReadAsync(process => process.Ledger.Bookings.Times());
 
+    /// <summary>Whether guardians have approved something for the own account, and whether they could recover it; null
+    /// before the first join.</summary>
+    public Task<(bool HasApprovals, bool IsRecoverable)?> GuardianshipAsync() => session.ReadAsync<(bool, bool)?>(
+        process => process.Ledger.Find(process.Id) is { } own
+            ? (!own.Mandate.Approvals.IsEmpty, process.Ledger.IsRecoverable(own))
+            : null);
+
     public Task<WhyReport> WhyAsync() => session.ReadAsync(process => process.Why());
 
     public Task<PeerLine[]> PeersAsync() => session.ReadAsync(process => process.View?.Members

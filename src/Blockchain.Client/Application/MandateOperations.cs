@@ -8,6 +8,9 @@ namespace Blockchain.Client.Application;
 /// <summary>Changes and shows allowances, guardians and display names, and gives a guardian's approvals.</summary>
 internal sealed class MandateOperations(IClientSession session, TransferOperations transfers, IdempotencyResolver keys)
 {
+    private const string RepeatApproval =
+        "an approval does not move the money. Repeat this command, which is safe, to complete the correction";
+
     /// <summary>Previews a setting, or makes it and waits. The approval that completes a correction is followed by the
     /// correction, whose result is then returned.</summary>
     public async Task<TransferResult> RunAsync(
@@ -23,18 +26,18 @@ internal sealed class MandateOperations(IClientSession session, TransferOperatio
         TransferResult result = await (dryRun
             ? transfers.PreviewAsync(resolved)
             : transfers.PayAsync(resolved, wait, cancellation));
-        if (!dryRun && result is TransferResult.Settled or TransferResult.Recorded
-            && setting is Setting.ApproveCorrection approval
-            && await session.ReadAsync(process => DueCorrection(approval, process)) is { } correction)
+        if (!dryRun && setting is Setting.ApproveCorrection approval)
         {
-            if (result is TransferResult.Settled approved)
+            if (await CorrectIfApprovedAsync(result, approval, wait, cancellation) is { } correction)
             {
-                session.Told(approved.Event.Block.Transfer.Id);
+                return correction;
             }
 
-            return await transfers.PayAsync(correction, wait, cancellation);
+            result = result is TransferResult.Pending ? result with { Note = RepeatApproval } : result;
         }
 
+        string[] managed = await session.ReadAsync(process => FindManaged(setting, process.Ledger));
+        result = result with { Warnings = [.. result.Warnings, .. managed] };
         return result is TransferResult.Settled { Event.Block.Outcome: Outcome.Success }
             ? result with { Note = await session.ReadAsync(process => Describe(setting, process)) }
             : result;
@@ -46,6 +49,44 @@ internal sealed class MandateOperations(IClientSession session, TransferOperatio
         process.Ledger.Find(TransferOrder.Resolve(account ?? $"{process.Id}", process.Ledger) ?? 0) is { } found
             ? Describe(found, process.Ledger)
             : null);
+
+    private async Task<TransferResult?> CorrectIfApprovedAsync(
+        TransferResult approved, Setting.ApproveCorrection approval, BankWait wait, CancellationToken cancellation)
+    {
+        if (approved is not (TransferResult.Settled or TransferResult.Recorded))
+        {
+            return null;
+        }
+
+        (TransferOrder? due, Transfer? pending) = await session.ReadAsync(process =>
+            (DueCorrection(approval, process), process.Pending.FirstOrDefault(t => t.RefundOf == approval.Deposit)));
+        if (due is null)
+        {
+            return null;
+        }
+
+        if (approved is TransferResult.Settled settled)
+        {
+            session.Told(settled.Event.Block.Transfer.Id);
+        }
+
+        if (pending is null)
+        {
+            return await transfers.PayAsync(due, wait, cancellation);
+        }
+
+        await PendingTransfers.AwaitAsync(session, [pending.Id], wait, cancellation);
+        return await transfers.StateOfAsync(pending);
+    }
+
+    private static string[] FindManaged(Setting setting, LedgerState ledger) =>
+        setting is Setting.Guardians or Setting.Allow { Amount.Minor: > 0 }
+            ?
+            [
+                .. setting.Accounts.Select(id => ledger.Find(id)!).Where(account => account.IsManaged)
+                    .Select(account => $"{account.Name} is unclaimed, so the treasurer can act as it."),
+            ]
+            : [];
 
     private static TransferOrder? DueCorrection(Setting.ApproveCorrection approval, ClientProcess process) =>
         process.Ledger.Find(approval.Account)!.Mandate.IsApproved(approval)

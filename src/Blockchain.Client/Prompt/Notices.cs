@@ -32,11 +32,11 @@ internal static class Notices
 
     /// <summary>Extra lines for an owner who could lose the account, by losing the key or to a recovery.</summary>
     private static async Task<string> SafetyAsync(IClientSession session) =>
-        await session.ReadAsync(process => process.Ledger.Find(process.Id)?.Mandate) switch
+        await new ClientQueries(session).GuardianshipAsync() switch
         {
-            { Approvals.IsEmpty: false } =>
+            { HasApprovals: true } =>
                 "\nA guardian has approved a new key or a correction for this account. 'mandate' shows it.",
-            { Guardians.Threshold: 0 } when session.LacksBackup =>
+            { IsRecoverable: false } when session.LacksBackup =>
                 "\nIf this machine is lost, so is the account. Name guardians ('help guardians'), or run:\n"
                     + Host.Invocation.Here($"blockchain backup FOLDER --name {session.Name}"),
             _ => string.Empty,

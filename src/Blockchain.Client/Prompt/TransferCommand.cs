@@ -88,7 +88,8 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
             ? Reply.Error(
                 ExitCode.Unreachable, "unreachable",
                 $"{wait.Describe()}. The transfer {pending.Transfer.Id} is stored and still pending. It completes "
-                    + "when this client reaches the bank again; do not repeat it without --key.")
+                    + "when this client reaches the bank again; "
+                    + $"{result.Note ?? "do not repeat it without --key"}.")
             : Render(result, wording);
     }
 

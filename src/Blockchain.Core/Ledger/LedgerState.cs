@@ -149,6 +149,10 @@ public sealed class LedgerState
     public Refundable? FindReversible(TransferId id) =>
         _transfers.TryFind(id, out var place) && _refundable[place.Index] is { Payee: > 0 } found ? found : null;
 
+    /// <summary>Whether an account has guardians, and enough of them are open to approve anything.</summary>
+    public bool IsRecoverable(Account account) => account.Mandate.Guardians is { Threshold: > 0 } guardians
+        && guardians.Members.Count(id => !Find(id)!.IsClosed) >= guardians.Threshold;
+
     /// <summary>Whether these accounts can be opened next, in this order.</summary>
     public bool CanImport(IReadOnlyList<ImportedAccount> imports) =>
         imports.Count is > 0 and <= Limits.ImportedAccounts
@@ -478,6 +482,9 @@ public sealed class LedgerState
         Account account = Find(change.Account)!;
         (account.PublicKey, account.IsManaged, account.ImportableAt) = (change.PublicKey, false, null);
         account.Mandate = account.Mandate.WithoutApprovals();
+
+        // The old key may have been a thief's or the treasurer's, so its approvals end with it.
+        _accounts.ForEach(ward => ward.Mandate = ward.Mandate.WithoutApprovalsBy(account.Id));
         _owners.Add(change.PublicKey, change.Account);
     }
 

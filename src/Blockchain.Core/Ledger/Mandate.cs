@@ -83,6 +83,9 @@ public sealed record Mandate
 
     internal Mandate WithoutApprovals() => this with { Approvals = [] };
 
+    internal Mandate WithoutApprovalsBy(int guardian) =>
+        Approvals.IsEmpty ? this : this with { Approvals = Approvals.RemoveAll(open => open.Guardian == guardian) };
+
     private Mandate Collect(int collector, long minor)
     {
         (Money remaining, Money collected) = Allowances[collector];

@@ -108,6 +108,9 @@ public sealed class BankProcess
     /// <summary>Number of accounts among the durable blocks.</summary>
     public int DurableAccounts => _log.Balances.Count;
 
+    /// <summary>Whether a key rotation is refused because guardians are approving a key.</summary>
+    public bool ObstructsRecovery(NewKey key) => _membership.ObstructsRecovery(key);
+
     /// <summary>Whether a client's link is up.</summary>
     public bool IsConnected(int client) => _roster.IsConnected(client);
 

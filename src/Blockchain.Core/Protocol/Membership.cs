@@ -126,12 +126,19 @@ internal sealed class Membership(
 
     public void RotateKey(NewKey key, ISignatureScheme signatures)
     {
-        if (Ledger.Find(key.Account) is { } account && key.Signature != default && signatures.Verify(
-            account.PublicKey, Block.KeyChange.Digest(Ledger.LedgerId, key.Account, key.PublicKey), key.Signature))
+        if (Ledger.Find(key.Account) is { } account && key.Signature != default && !ObstructsRecovery(key)
+            && signatures.Verify(
+                account.PublicKey, Block.KeyChange.Digest(Ledger.LedgerId, key.Account, key.PublicKey), key.Signature))
         {
             ReplaceKey(account, key);
         }
     }
+
+    /// <summary>Whether a rotation would void the approvals for a suspended account, whose key may be stolen, or use up
+    /// the key that another account is waiting for.</summary>
+    public bool ObstructsRecovery(NewKey key) => Ledger.Accounts.Any(account => account.Mandate.Approvals.Exists(open =>
+        open.Approval is Setting.ApproveKey approved
+        && (account.Id == key.Account ? gate.Policy.Suspended.Contains(account.Name) : approved.Key == key.PublicKey)));
 
     /// <summary>Asks for a view if guardians have now approved a key. The view decides which keys still are.</summary>
     public void OnKeyApproved()
@@ -220,7 +227,12 @@ internal sealed class Membership(
         {
             foreach (PublicKey key in account.Mandate.ApprovedKeys)
             {
-                ReplaceKey(account, new NewKey(account.Id, key, Signature: default));
+                // A guardian's new key earlier in this view change voids that guardian's approval.
+                IEnumerable<int> approvers = account.Mandate.Approvers(new Setting.ApproveKey(account.Id, key));
+                if (approvers.Count(guardian => !IsRotatingKey(guardian)) >= account.Mandate.Guardians.Threshold)
+                {
+                    ReplaceKey(account, new NewKey(account.Id, key, Signature: default));
+                }
             }
         }
     }

@@ -44,7 +44,7 @@ internal sealed class WriteGate(
 
     /// <summary>The accounts that keep the gate closed even after the deadline.</summary>
     public IReadOnlyList<int> Awaited => !CanRecover ? []
-        : Policy.AwaitsAllAccounts ? [.. Outstanding.Where(id => InsistsOn(id) && !HasNoClient(Ledger.Find(id)!))]
+        : Policy.AwaitsAllAccounts ? [.. Outstanding.Where(InsistsOn).Except(Excused)]
         : [.. _expected.Where(IsAboutToReport).Order()];
 
     /// <summary>The accounts that may hold missing blocks: open ones that have not reported, and those that reported
@@ -54,6 +54,11 @@ internal sealed class WriteGate(
         .Select(account => account.Id);
 
     private LedgerState Ledger => start.Ledger;
+
+    // If no account had a client, members may have claimed theirs since. The restore then waits for the first of them.
+    private IEnumerable<int> Excused => Ledger.Accounts.All(account => account.IsClosed || HasNoClient(account))
+        ? []
+        : Ledger.Accounts.Where(HasNoClient).Select(account => account.Id);
 
     // A hello is demand too: a client that does not know it was evicted joins only when it sees the next view.
     // A follower needs no view, so its hello counts only if there is a restore to finish.
@@ -74,7 +79,8 @@ internal sealed class WriteGate(
             bool hadTime = _nowMs >= _reconnectedMs;
             if (Policy.AwaitsAllAccounts)
             {
-                return hadTime && HasDemand && Ledger.Accounts.All(IsAccountedFor);
+                return hadTime && HasDemand
+                    && !Ledger.Accounts.ExceptBy(Excused, each => each.Id).Any(each => !IsAccountedFor(each));
             }
 
             // One member is enough after a crash. With a copy, each may hold blocks that the others lack.
@@ -171,8 +177,7 @@ internal sealed class WriteGate(
 
     // An account whose new key is among the missing blocks can only ask to join until those are recovered.
     private bool IsAccountedFor(Account account) =>
-        _reported.Contains(account.Id) || account.IsClosed || !InsistsOn(account.Id) || HasNoClient(account)
-        || IsJoiningWithNewKey(account);
+        _reported.Contains(account.Id) || account.IsClosed || !InsistsOn(account.Id) || IsJoiningWithNewKey(account);
 
     // Nobody holds blocks for an imported account until its member claims it or the treasurer uses it.
     private bool HasNoClient(Account account) => account is { IsManaged: true, HasBeenMember: false }

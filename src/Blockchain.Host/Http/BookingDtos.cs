@@ -39,6 +39,10 @@ public sealed record CloseBody(string Account, bool Confirm = false);
 public sealed record BookingDto(
     int Id, string Name, bool Changed, long? Block, string? Txid, string Balance, string CreditLimit, bool Closed)
 {
+    /// <summary>After a closing: the accounts that it guarded, which now have too few open guardians.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string[]? Unguarded { get; init; }
+
     /// <summary>Set if a clock was in doubt when the block was booked.</summary>
     public string? ClockWarning { get; init; }
 

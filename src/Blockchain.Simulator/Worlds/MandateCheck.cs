@@ -14,7 +14,7 @@ internal sealed class MandateCheck(Func<int, bool> exists, Func<int, bool> isClo
     private readonly Dictionary<(int Owner, int Collector), long> _allowances = [];
     private readonly Dictionary<(int Account, TransferId Id), long> _deposits = [];
 
-    // Approvals are only ever added. Those that count are the guardians' latest since the last event that voids them.
+    // The approvals that count are the guardians' latest since the last event that voids them.
     private readonly Dictionary<int, List<Transfer>> _history = [];
 
     /// <summary>An account whose guardians have approved a key that is still free; null if there is none.</summary>
@@ -59,6 +59,11 @@ internal sealed class MandateCheck(Func<int, bool> exists, Func<int, bool> isClo
         bool isAuthorized = change.Signature != default
             || IsApproved(new Setting.ApproveKey(change.Account, change.PublicKey));
         _history.Remove(change.Account);
+        foreach (List<Transfer> history in _history.Values)
+        {
+            history.RemoveAll(each => each.Terms is Setting.Approval && each.From == change.Account);
+        }
+
         _managed.Remove(change.Account);
         return !isAuthorized ? "authority: a key needs a signature or enough approvals"
             : _keys.Add(change.PublicKey) ? null : "a key is used once";

@@ -31,7 +31,7 @@ public sealed class DepositListTests
         foreach (string other in new[] { "--date 2026-01-01", "--yes", "--dry-run" })
         {
             await FluentActions.Awaiting(() => DepositAsync(other)).Should().ThrowAsync<ApiException>()
-                .WithMessage("*belongs to another deposit*date 2025-12-31*");
+                .WithMessage("*only the date differs: 2025-12-31*");
         }
 
         (await site.BalancesAsync(), (await site.StatusAsync()).Format).Should().Be(("ann 15.00", 4));

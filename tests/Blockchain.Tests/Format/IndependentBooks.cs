@@ -177,7 +177,8 @@ internal sealed class IndependentBooks
     {
         int voided = _paid.FindLastIndex(each => each.From == account && (each.Tag == 135 || each.Terms == KeyChanged
             || (each.Tag == 133 && subject == $"8A{account:X8}{each.Hex(0, 16)}")));
-        List<Row> open = _paid[(voided + 1)..].FindAll(row => row.Terms.StartsWith(subject, StringComparison.Ordinal));
+        List<Row> open = _paid[(voided + 1)..]
+            .FindAll(row => row.Terms == KeyChanged || row.Terms.StartsWith(subject, StringComparison.Ordinal));
         return GuardiansOf(account) is { Named.Length: > 0 } guardians && guardians.Number(0, 1)
             <= guardians.Named.Count(guardian => open.FindLast(row => row.From == guardian)?.Terms == subject + value);
     }

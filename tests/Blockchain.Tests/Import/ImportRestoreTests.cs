@@ -59,6 +59,8 @@ public sealed class ImportRestoreTests
     {
         await using Site site = await Site.StartAsync();
         PersonalInvitation invitation = await LoseAClaimAsync(site);
+        (await site.StatusAsync()).Awaited.Should().Contain("maria", "no account of the backup has a client");
+        await site.AdminAsync("release");
         await site.AdminAsync("deposit", "bob", "1");
 
         await FluentActions.Awaiting(() => Club.ClaimAsync(invitation, site.Data))

@@ -1,10 +1,13 @@
 using Blockchain.Bank.Service;
 using Blockchain.Client;
+using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
 using Blockchain.Payments;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Operations;
@@ -97,6 +100,68 @@ public sealed class GuardianTests
         (done.Kind, done.From, done.To, done.Amount).Should().Be(("CORRECTION", 1, 0, "400.00"));
         (await club.Site.BalancesAsync()).Should().Be("ann 610.00, ben 10.00, cem 10.00");
         (await cem.GetMandateAsync("ann")).Approvals.Should().BeEmpty();
+    }
+
+    [Fact]
+    public async Task An_approval_ends_with_the_key_that_gave_it()
+    {
+        await using Club club = await Club.StartAsync("ann", "ben", "cem");
+        using KeyPair wanted = KeyPair.Create();
+        await club.RunAsync("ann", "guardians 2 ben cem");
+        await club.RunAsync("ben", $"approve key ann {wanted.PublicKey}");
+        await Site.QuitAsync(club["ben"]);
+        await KeyReplacement.RunAsync(club.Site.Data, "ben", null, default);
+
+        (await club.RunAsync("cem", $"approve key ann {wanted.PublicKey}")).Should().Contain("1 of 2");
+    }
+
+    [Fact]
+    public async Task A_guardian_recovered_in_the_same_view_change_no_longer_counts()
+    {
+        await using Club club = await Club.StartAsync("ann", "ben", "cem");
+        using KeyPair forAnn = KeyPair.Create(), forBen = KeyPair.Create();
+        await club.RunAsync("ben", "guardians 2 ann cem");
+        await club.RunAsync("ann", $"guardians 1 cem; approve key ben {forBen.PublicKey}");
+        await club["cem"].Session.SubmitAllAsync([Approval(1, forAnn), Approval(2, forBen)]);
+        await Site.EndOfAsync(club["ann"]);
+
+        (await club.RunAsync("ben", "t cem 1; mandate")).Should().Contain("1 of 2 approvals (cem)");
+
+        static PaymentOrder Approval(int account, KeyPair keys) =>
+            new(0, Money.Zero, "", "") { Terms = new Setting.ApproveKey(account, keys.PublicKey) };
+    }
+
+    [Fact]
+    public async Task No_rotation_obstructs_the_recovery_of_a_suspended_account()
+    {
+        await using Club club = await Club.StartAsync("ann", "ben", "cem");
+        using KeyPair wanted = KeyPair.Create();
+        await club.RunAsync("ann", "guardians 2 ben cem");
+        await Site.QuitAsync(club["ann"]);
+        await club.Site.AdminAsync("suspend", "ann");
+        await club.RunAsync("ben", $"approve key ann {wanted.PublicKey}");
+        await Site.QuitAsync(club["cem"]);
+        File.WriteAllText(club.Site.PathOf("clients/cem/key.next.pem"), wanted.ExportPem());
+
+        foreach (string name in new[] { "ann", "cem" })
+        {
+            await FluentActions.Awaiting(() => KeyReplacement.RunAsync(club.Site.Data, name, null, default))
+                .Should().ThrowAsync<ApiException>().WithMessage("*obstruct a recovery*");
+        }
+    }
+
+    [Fact]
+    public async Task Closing_a_guardian_says_who_can_no_longer_recover()
+    {
+        await using Club club = await Club.StartAsync("ann", "ben", "cem");
+        await club.RunAsync("ann", "guardians 2 ben cem");
+        await club.RunAsync("ben", "guardians 1 ann cem");
+        await club.RunAsync("cem", "withdraw 10");
+
+        (await club.Site.AdminAsync("close", "cem")).Lines.Skip(1)
+            .Should().Equal("warning: ann now has too few guardians to recover");
+        await club.Site.Awaiting(site => KeyRecovery.StartAsync(site.PathOf("new"), "ann", site.Invitation, default))
+            .Should().ThrowAsync<CliException>().WithMessage("*too few guardians*");
     }
 
     private static async Task<long> DepositAsync(Club club) =>

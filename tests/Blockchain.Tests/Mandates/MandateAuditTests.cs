@@ -40,6 +40,7 @@ public sealed class MandateAuditTests : IDisposable
         ["key that was not the approved one"] = it => it.Approve(2).Recover(3, it._books.NewKey()),
         ["key that was approved for another account"] = it => it.Approve(2).Recover(2, it._key),
         ["key after a change of key"] = it => it.Approve(2).Rotate().Recover(3, it._key),
+        ["key after a guardian's change of key"] = it => it.Approve(2).Rotate(account: 2).Recover(3, it._key),
         ["key after a change of guardians"] = it => it.Approve(2).NameGuardians().Recover(3, it._key),
         ["correction with too few approvals"] = it => it.Correct(9_00),
         ["correction with one guardian counted twice"] = it => it.Approve(1).Correct(9_00),
@@ -143,9 +144,9 @@ public sealed class MandateAuditTests : IDisposable
         _books.Set(guardian, new Setting.ApproveKey(3, _key)),
         _books.Set(guardian, new Setting.ApproveCorrection(3, _deposit, new Money(1_00))));
 
-    private MandateAuditTests Rotate()
+    private MandateAuditTests Rotate(int account = 3)
     {
-        _books.ChangeView([_books.Rotation(3, _books.NewKey())]);
+        _books.ChangeView([_books.Rotation(account, _books.NewKey())]);
         return this;
     }
 
