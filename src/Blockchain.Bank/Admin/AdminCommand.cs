@@ -22,6 +22,9 @@ internal sealed record AdminCommand(
     /// <summary>The name and the arguments.</summary>
     public string Usage => $"{Name} {Arguments}".TrimEnd();
 
+    /// <summary>How long to wait for the bank, if its work grows with the input; otherwise null.</summary>
+    public TimeSpan? Timeout { get; init; }
+
     /// <summary>Parses arguments from a shell. It has removed their quotes, but one with a space had them.</summary>
     public AdminAction Parse(string[] words) => Parse(
         new CommandWords(words, null) { Raw = [.. words.Select(word => word.Contains(' ') ? $"\"{word}\"" : word)] });

@@ -16,7 +16,10 @@ internal static class BookingCommands
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
         new("import", "FILE.csv [--dry-run] [--yes]", "members.csv --dry-run",
-            "Opens an account for each member in a list, and writes their invitations.", Import),
+            "Opens an account for each member in a list, and writes their invitations.", Import)
+        {
+            Timeout = TimeSpan.FromMinutes(5),
+        },
         new("deposit", "NAME AMOUNT [MEMO] [--key KEY] | FILE.csv [--date DATE] [--dry-run] [--yes] [--allow-similar]",
             "bob 50 dues --key slip-17", "Credits an account, or those in a list, at most once per KEY.", Deposit),
         new("limit", "NAME AMOUNT [--yes]", "bob 100", "Lets a balance fall to minus AMOUNT.", Limit),

@@ -27,28 +27,34 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
             Errors.ThrowIfAny(plan.Errors);
             PlannedMember[] added = [.. plan.Members.Where(member => member.Existing is null)];
             string[] warnings = added.Length == 0 ? [] : [.. ListErrors.Lines(list.Warnings), .. before.Objections];
+            string? folder = null;
             if (!body.DryRun)
             {
                 Errors.ThrowIfUnconfirmed(warnings, body.Confirm);
                 Func<string, PersonalInvitation> invite = await invitations.ForLedgerAsync(service.LedgerId, cancel);
-                if (added.Length > 0 && !await TryAppendAsync(Sign(added, invite, cancel), body.Confirm, cancel))
+                ImportedAccount[] signed = await OnOwnThreadAsync(() => Sign(added, invite, cancel));
+                if (signed.Length > 0 && !await TryAppendAsync(signed, body.Confirm, cancel))
                 {
                     continue;
                 }
 
-                WriteInvitations(plan, invite);
+                folder = await OnOwnThreadAsync(() => WriteInvitations(plan, invite));
             }
 
             return new ImportDto(
                 body.DryRun, [.. plan.Members.Select(member => Describe(member, body.DryRun))],
                 list.Rows.Sum(row => row.Balance.Minor / 100m).ToString("0.00", CultureInfo.InvariantCulture),
-                [.. list.Notes], warnings, body.DryRun ? null : invitations.Folder);
+                [.. list.Notes], warnings, folder);
         }
     }
 
     private static Snapshot TakeSnapshot(BankProcess bank) => new(
         [.. bank.Ledger.Accounts.Select(each => new KnownAccount(each.Id, each.Name, each.IsClosed, each.IsManaged))],
         FormatGuard.FindObjection(bank, Block.MandateFormat) is { } objection ? [objection] : []);
+
+    // Seconds of work on the thread pool would delay the event loop, which runs there too.
+    private static Task<T> OnOwnThreadAsync<T>(Func<T> work) =>
+        Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
     private static bool IsClaimable(PlannedMember member) =>
         member.Existing is null or { IsManaged: true, IsClosed: false };
@@ -80,8 +86,9 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
     private ImportedAccount[] Sign(
         PlannedMember[] members, Func<string, PersonalInvitation> invite, CancellationToken cancel) =>
     [
-        .. members.AsParallel().AsOrdered().WithCancellation(cancel).Select(member =>
+        .. members.Select(member =>
         {
+            cancel.ThrowIfCancellationRequested();
             using KeyPair keys = invite(member.Row.Name).CreateKeys();
             return new ImportedAccount(
                 new NewAccount(member.Row.Name, keys.PublicKey, member.Deposit), member.Terms,
@@ -119,7 +126,8 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
         }
     }
 
-    private void WriteInvitations(ImportPlan plan, Func<string, PersonalInvitation> invite)
+    /// <returns>Their folder.</returns>
+    private string WriteInvitations(ImportPlan plan, Func<string, PersonalInvitation> invite)
     {
         try
         {
@@ -135,6 +143,8 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
                     invitations.Remove(name);
                 }
             }
+
+            return invitations.Folder;
         }
         catch (StoreFaultException fault)
         {

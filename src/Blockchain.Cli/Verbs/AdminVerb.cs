@@ -46,7 +46,7 @@ internal static class AdminVerb
                 context.Settings.ThrowIfFaulty();
                 AdminAction action = command.Parse(context.Parsed.GetValue(words) ?? []);
                 AdminReply reply = await RunningBank.CallAsync(
-                    folder, (bank, _) => action(bank, context.Stopping), "Start it, or check --data.");
+                    folder, (bank, _) => action(bank, context.Stopping), "Start it, or check --data.", command.Timeout);
                 Console.Out.WriteLine(asJson
                     ? JsonSerializer.Serialize(reply.Json, reply.Json.GetType(), AdminJson.Default)
                     : string.Join(Environment.NewLine, reply.Lines));

@@ -29,6 +29,14 @@ public static class Rest
         Uri address, JsonSerializerContext types, KeyPair? self = null,
         Func<CancellationToken, Task<Uri>>? next = null) => Over<T>(Connect(address, self, next), types);
 
+    /// <summary>The same with another limit on the time of each call.</summary>
+    public static T ConnectWithTimeout<T>(Uri address, JsonSerializerContext types, TimeSpan? timeout)
+    {
+        HttpClient http = Connect(address, self: null, next: null);
+        http.Timeout = timeout ?? OverallTimeout;
+        return Over<T>(http, types);
+    }
+
     internal static T Over<T>(HttpClient http, JsonSerializerContext types) =>
         RestService.ForGenerated<T>(http, new RefitSettings(new WireContent(types))
         {

@@ -17,6 +17,7 @@ public sealed class KeyPair : IDisposable
     private readonly Lock _lock = new();
     private readonly ECDsa _ecdsa;
     private X509Certificate2? _certificate;
+    private byte[]? _secret;
 
     private KeyPair(ECDsa ecdsa)
     {
@@ -99,6 +100,8 @@ public sealed class KeyPair : IDisposable
     /// <inheritdoc/>
     public void Dispose()
     {
+        CryptographicOperations.ZeroMemory(_secret);
+        _secret = null;
         _certificate?.Dispose();
         _ecdsa.Dispose();
     }
@@ -116,7 +119,7 @@ public sealed class KeyPair : IDisposable
         byte[] own;
         lock (_lock)
         {
-            own = _ecdsa.ExportParameters(includePrivateParameters: true).D!;
+            own = _secret ??= _ecdsa.ExportParameters(includePrivateParameters: true).D!;
         }
 
         for (byte attempt = 0; ; attempt++)
@@ -124,7 +127,6 @@ public sealed class KeyPair : IDisposable
             byte[] secret = HKDF.DeriveKey(HashAlgorithmName.SHA256, own, SecretBytes, info: [.. context, attempt]);
             if (IsSecret(secret))
             {
-                CryptographicOperations.ZeroMemory(own);
                 return secret;
             }
         }
