@@ -69,7 +69,7 @@ public sealed class DepositListTests
             ("nobody,5,x,,", "line 3: *no client nobody"), ("gone,5,x,,", "line 3: *closed"),
             ("ann,-5,x,,", "line 3: *refused"), ("ann,5,x,,1/2/2026", "line 3: *ambiguous"),
             ("ann,5,1.2E+11,,", "line 3: *rewritten"), ("Total,2,,,", "line 3: *add up to 1.00"),
-            ("bob,5,b,,", "line 3: *belongs to another deposit"), ("ann,1200,17,,", "line 3: *already as '0017'"),
+            ("bob,5,b,,", "line 3: *only the date differs"), ("ann,1200,17,,", "line 3: *already as '0017'"),
             ("ann,5,B,,", "--yes*line 3: *resembles 'b'"),
         })
         {
