@@ -42,7 +42,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             Account account = find(bank, body.Account);
             OperatorOrder.Deposit order = new(account.Id, amount, id, memo, key) { ValueDate = date };
             DepositCheck check = DepositCheck.Of(
-                bank.Ledger, order, bank.Ledger.KeyedDeposits,
+                bank, order, bank.Ledger.KeyedDeposits,
                 earlier => !body.AllowSimilar && KeyForms.Retyped(earlier) == KeyForms.Retyped(key));
             ThrowIfRefused(check.Refusal);
             if (check.Repeats is var (first, index))

@@ -18,19 +18,27 @@ internal sealed record DepositCheck
     /// <param name="earlier">The keyed deposits whose keys it might resemble.</param>
     /// <param name="isSimilar">Whether an earlier key and this one resemble each other too much.</param>
     public static DepositCheck Of(
-        LedgerState ledger, OperatorOrder.Deposit order, IEnumerable<Transfer> earlier, Func<string, bool> isSimilar)
+        BankProcess bank, OperatorOrder.Deposit order, IEnumerable<Transfer> earlier, Func<string, bool> isSimilar)
     {
+        LedgerState ledger = bank.Ledger;
         Transfer transfer = new(order.Id, Limits.Bank, order.Account, order.Amount, order.Memo, 0, order.Key);
         KeyUse use = KeyUse.Of(transfer, ledger);
         if (use is not { First: { } first, Block: { } index })
         {
-            return new() { Refusal = FindLookalike(order, earlier, isSimilar) ?? FindFault(ledger, order) };
+            return new()
+            {
+                Refusal = FindLookalike(order, earlier, isSimilar) ?? FindFault(ledger, order)
+                    ?? FindFutureDate(order, bank.BookingMs),
+            };
         }
 
         DateOnly? date = ledger.FindValueDate(first.Id);
         string conflict = use.IsRetry
             ? $"{order.Key} is already deposited in block {index}; only the date differs: "
                 + $"{(date is null ? "none" : $"{date:O}")} was recorded. Do not deposit it again."
+            : KeyUse.Of(transfer with { Memo = first.Memo }, ledger).IsRetry
+                ? $"{order.Key} is already deposited in block {index}, with the memo \"{first.Memo}\". Use a new key "
+                    + "only for a second deposit."
             : $"the idempotency key {order.Key} belongs to another deposit (block {index}: "
                 + $"{Wording.With(ledger).Of(first)}, memo \"{first.Memo}\"). Choose another key.";
         return use.IsRetry && date == order.ValueDate
@@ -46,6 +54,12 @@ internal sealed record DepositCheck
             (_, { IsClosed: true } account) => ("refused", $"the account of {account.Name} is closed."),
             var (fault, account) => ("refused", $"{fault.Describe()}; {account.Name} has {account.Balance}."),
         };
+
+    // The operator's time zone can be a day ahead of UTC.
+    private static (string, string)? FindFutureDate(OperatorOrder.Deposit order, long nowMs) =>
+        order.ValueDate?.DayNumber > DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber + (nowMs / 86_400_000) + 1
+            ? ("refused", $"the date {order.ValueDate:O} is in the future. Give the day on which the money arrived.")
+            : null;
 
     // The bank cannot take a deposit back, so a key that was probably retyped needs confirmation, not just a warning.
     private static (string, string)? FindLookalike(

@@ -67,7 +67,7 @@ internal sealed class DepositPlanner
     {
         foreach (ListRow row in rows)
         {
-            if ((row.Entry is { } entry ? Add(bank.Ledger, row, entry) : row.Error) is { } error)
+            if ((row.Entry is { } entry ? Add(bank, row, entry) : row.Error) is { } error)
             {
                 _errors.Add((row.Line, error));
             }
@@ -77,12 +77,12 @@ internal sealed class DepositPlanner
     }
 
     /// <summary>Returns an error message, or null.</summary>
-    private string? Add(LedgerState ledger, ListRow row, ListEntry entry)
+    private string? Add(BankProcess bank, ListRow row, ListEntry entry)
     {
         (string key, string form) = (entry.Key, KeyForms.Similar(entry.Key));
         ListRow? twin = Earlier(_visible, KeyForms.Visible(key), row);
         ListRow? similar = Earlier(_similar, form, row);
-        if (AccountLookup.Find(ledger, entry.Party, out ApiException? missing) is not { } account)
+        if (AccountLookup.Find(bank.Ledger, entry.Party, out ApiException? missing) is not { } account)
         {
             return row.Error ?? missing!.Message;
         }
@@ -91,7 +91,7 @@ internal sealed class DepositPlanner
         {
             ValueDate = entry.Date ?? _date,
         };
-        DepositCheck check = DepositCheck.Of(ledger, order, _earlier[form], _ => !_allowSimilar);
+        DepositCheck check = DepositCheck.Of(bank, order, _earlier[form], _ => !_allowSimilar);
         _total += entry.Amount.Minor / 100m;
         _rows.Add(new DepositRowDto(
             row.Line, account.Id, account.Name, entry.Amount.ToString(), key, entry.Memo,

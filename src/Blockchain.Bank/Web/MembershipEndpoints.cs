@@ -59,7 +59,10 @@ internal static class MembershipEndpoints
             if (!await HoldsLostClaimAsync(service, request, cancel)
                 && FaultOfNewcomer(invitation, limit, context) is { } unwanted)
             {
-                return unwanted;
+                // A replaced key needs no invitation to be told so. It has signed this join.
+                return await service.ReadAsync(bank => bank.Ledger.HasKey(request.PublicKey), cancel)
+                    ? BankProblems.Refused(JoinRefusal.InvalidKey)
+                    : unwanted;
             }
 
             request = request with { Endpoint = OwnAddress(request.Endpoint, context.Connection.RemoteIpAddress) };

@@ -106,7 +106,7 @@ internal sealed class ClaimOptions
     [
         $"account    {NameOf(terms.Owner)}",
         $"balance    {terms.Balance}{(terms.Balance.Minor < 0 ? ", which you owe" : "")}",
-        $"limit      {(terms.CreditLimit == Money.Zero ? "none" : terms.CreditLimit)}",
+        $"limit      {terms.CreditLimit}",
         terms.Threshold == 0
             ? "guardians  none"
             : $"guardians  any {terms.Threshold} of {string.Join(", ", terms.Guardians.Select(NameOf))} can replace "

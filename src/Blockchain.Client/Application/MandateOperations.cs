@@ -109,7 +109,10 @@ internal sealed class MandateOperations(IClientSession session, TransferOperatio
             Setting.ApproveKey key when account.PublicKey == key.Key || mandate.IsApproved(key) =>
                 $"enough guardians have approved: {account.Name} gets the new key",
             Setting.Approval approval =>
-                $"{mandate.Approvers(approval).Count()} of {mandate.Guardians.Threshold} approvals",
+                $"{mandate.Approvers(approval).Count()} of {mandate.Guardians.Threshold} approvals"
+                    + (mandate.Approvals.Exists(open => open.Approval != approval)
+                        ? $"; others are open that differ from yours. See 'mandate {account.Name}'"
+                        : string.Empty),
             Setting.Guardians { Threshold: > 0 and var threshold } =>
                 $"any {threshold} of them can give this account a new key, and so take it over",
             _ => null,

@@ -54,6 +54,11 @@ internal static class Notices
     public static string Completed(Block.Payment block, long index, Wording names) =>
         $"pending transfer completed: {names.Place(block, index)}{Replies.Details(block.Transfer)}";
 
+    public static string Affected(ClientEvent.Affected affected, Wording names) =>
+        names.Of(affected) + Replies.Details(affected.Transfer) + (affected.Transfer.Terms is Setting.ApproveKey
+            ? "\nwarning: if you did not ask for a new key, name other guardians now"
+            : string.Empty);
+
     public static string Resorted(ClientEvent.Reordered late, Wording names)
     {
         IEnumerable<string> hashes = late.Rehashed.Take(ShownHashes)

@@ -177,7 +177,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
             case ClientEvent.Following following when following.Epoch <= _shownEpoch:
                 return null;
             case ClientEvent.Affected affected:
-                return affected.Index < _seenBlocks ? null : Wording.Of(happened) + Replies.Details(affected.Transfer);
+                return affected.Index < _seenBlocks ? null : Notices.Affected(affected, Wording);
             case ClientEvent.Evicted evicted:
                 return $"the bank removed this client from view {evicted.Epoch}; rejoining";
             case ClientEvent.Reordered late:

@@ -10,9 +10,11 @@ internal static partial class InvitationFile
 
     /// <summary>The one address in the file.</summary>
     /// <exception cref="FormatException">It has none or several.</exception>
-    public static string Read(string path)
+    public static string Read(string path) => Extract(UserText.ReadAll(path, MaxLength).Trim());
+
+    /// <summary>The same for a line that was pasted whole.</summary>
+    public static string Extract(string text)
     {
-        string text = UserText.ReadAll(path, MaxLength).Trim();
         return Url().Matches(text).Select(match => match.Value).Distinct().ToArray() switch
         {
             [string only] => only,

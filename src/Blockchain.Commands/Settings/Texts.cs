@@ -67,7 +67,7 @@ public static class Texts
 
     /// <summary>A personal invitation, or a file with one in it.</summary>
     public static PersonalInvitation Personal(string text) => PersonalInvitation.Parse(
-        text.Contains("://", StringComparison.Ordinal) ? text : ReadInvitation(text));
+        text.Contains("://", StringComparison.Ordinal) ? InvitationFile.Extract(text) : ReadInvitation(text));
 
     /// <summary>"500ms", "2s", "1.5s", "3m" or a plain number of seconds; not negative, at most a day.</summary>
     public static TimeSpan Duration(string text) => Blockchain.Host.Terminal.DurationText.Parse(text);

@@ -173,10 +173,12 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     public static string Of(JoinRefusal reason) => reason switch
     {
         JoinRefusal.NameTaken =>
-            "another client has this name. Choose another with --name. If it is yours and its key is lost, see "
-                + "'client recover --help'.",
+            "another client has this name. Choose another with --name. If the account is yours, 'client recover' asks "
+                + "its guardians for a new key, and shows their progress.",
         JoinRefusal.InvalidName => $"{ClientName.Rule}.",
-        JoinRefusal.InvalidKey => "the public key is not a valid P-256 point, or has been rotated out.",
+        JoinRefusal.InvalidKey =>
+            "this key is invalid or has been rotated out, by its owner, a claim or the account's guardians. If you did "
+                + "not expect that, tell the bank's operator at once.",
         JoinRefusal.Full => $"there are {Limits.Members} members already. Try again when one has left.",
         JoinRefusal.TooManyFollowers =>
             $"the bank already has {Limits.Followers} followers, which is the limit. Try again when one has stopped.",

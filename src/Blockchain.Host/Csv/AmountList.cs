@@ -60,7 +60,8 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         (List<CsvRecord> transfers, List<CsvRecord> sums) = ([.. byIsTotal[false]], [.. byIsTotal[true]]);
         return new([.. misplaced, .. ReadRows(header, reader, transfers, sums)], [.. notes.OfType<string>()])
         {
-            Warnings = transfers.Count == 0 ? [] : [.. FindGaps(header, transfers, sums)],
+            Warnings = transfers.Count == 0 ? [] :
+                [.. FindGaps(header, transfers, sums), .. layout == ListLayout.Deposits ? FindMisnamed(header) : []],
         };
     }
 
@@ -74,6 +75,14 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             conflicts[row.Line].FirstOrDefault() is { } conflict ? new(row.Line, null, row.Error ?? conflict) : row);
         return rows.Concat(TotalRows.Check(header, totals, rows)).OrderBy(row => row.Line);
     }
+
+    // Scripts rely on 'pay' only noting such a column.
+    private static IEnumerable<(int Line, string Text)> FindMisnamed(ListHeader header) =>
+        from column in header.Extra
+        let meant = header.Misspelled(column) ?? header.Qualified(column)
+        where meant is not null
+        select (header.Record.Line,
+            $"the column '{FieldText.Excerpt(header.Record[column])}' is ignored. To use it, name it '{meant}'.");
 
     private static IEnumerable<(int Line, string Text)> FindGaps(
         ListHeader header, List<CsvRecord> transfers, List<CsvRecord> totals)

@@ -109,6 +109,7 @@ public sealed class MemberList
     {
         ILookup<int, string> conflicts = ExtraColumns.FindConflicts(
             header, header.Amount < 0 ? [] : members, "Write debts as negative balances, and remove that column.");
+        decimal above = 0;
         foreach (CsvRecord record in members)
         {
             _names.Add(reader.NameOf(record));
@@ -118,10 +119,22 @@ public sealed class MemberList
                 continue;
             }
 
+            string? doubt = MemberTotals.CheckName(member);
+            if (doubt is not null && _rows.Count > 1 && above != 0 && member.Balance.Minor == above)
+            {
+                _errors.Add((record.Line, $"the balance of {member.Name} is the sum of the rows above. If this row is "
+                    + "a total, remove it. If it is a member, give it a display name."));
+                continue;
+            }
+
             _rows.Add(member);
-            _warnings.Add((record.Line, MemberTotals.CheckName(member)));
-            _warnings.Add((record.Line, isAssumed ? MemberReader.CheckAssumed(member) : null));
+            above += member.Balance.Minor;
+            _warnings.Add((record.Line, doubt));
         }
+
+        // One example is enough to check the guess, and more would bury the other warnings.
+        _warnings.AddRange(_rows.Where(_ => isAssumed).Select(row => (row.Line, Text: MemberReader.CheckAssumed(row)))
+            .Where(warning => warning.Text is not null).Take(1));
 
         if (members.Count > 1)
         {

@@ -70,13 +70,16 @@ public sealed class DepositListTests
             ("ann,-5,x,,", "line 3: *refused"), ("ann,5,x,,1/2/2026", "line 3: *ambiguous"),
             ("ann,5,1.2E+11,,", "line 3: *rewritten"), ("Total,2,,,", "line 3: *add up to 1.00"),
             ("bob,5,b,,", "line 3: *only the date differs"), ("ann,1200,17,,", "line 3: *already as '0017'"),
-            ("ann,5,B,,", "--yes*line 3: *resembles 'b'"),
+            ("ann,5,B,,", "--yes*line 3: *resembles 'b'"), ("ann,5,x,,20.12.2962", "line 3: *in the future"),
+            ("bob,5,b,rent,2026-01-02", "line 3: *already deposited*with the memo"),
         })
         {
             await FluentActions.Awaiting(() => RunAsync($"{Headings}bob,1,new,,\n{row}\n"))
                 .Should().ThrowAsync<ApiException>().WithMessage($"*nothing was deposited*{cause}*");
         }
 
+        await FluentActions.Awaiting(() => RunAsync("name;amount;key;Datum\nann;5,00;d;03.01.2026\n"))
+            .Should().ThrowAsync<ApiException>().WithMessage("*--yes*'Datum' is ignored*");
         (await site.BalancesAsync()).Should().Be("ann 1200.00, bob 5.00, gone 0.00");
         (await RunAsync(Headings + "ann,1200,17,,\n", "--allow-similar")).Should().Equal("SUCCESS");
         (await RunAsync(Headings + "ann,5,B,,\n", "--yes")).Should().Equal("SUCCESS");

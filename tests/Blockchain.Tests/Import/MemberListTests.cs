@@ -47,6 +47,7 @@ public sealed class MemberListTests
     [InlineData("ann,5\nname,balance\nbob,5\n", 1, "*above the headings*")]
     [InlineData("name,balance\nann,5\nname,balance\n", 3, "*headings are repeated*")]
     [InlineData("name,balance\nann,5\nbob,-7\nTotal,12\n", 4, "*add up to -2.00*")]
+    [InlineData("name,balance\nann,5\nbob,7\nSumme,12\n", 4, "*sum of the rows above*")]
     [InlineData("name,guardians\nann,bob carl\n", 2, "*how many*")]
     [InlineData("name,guardians\nann,3 bob carl\n", 2, "*from 1 to 2*")]
     [InlineData("name,guardians\nann,2 bob BOB\n", 2, "*named twice*")]

@@ -1,4 +1,5 @@
 using Blockchain.Bank.Service;
+using Blockchain.Bank.Store;
 using Blockchain.Client;
 using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
@@ -35,6 +36,8 @@ public sealed class GuardianTests
 
         (await Site.EndOfAsync(club["ann"])).Should().Be(new ClientEvent.JoinRefused(JoinRefusal.InvalidKey));
         (await RecoverAsync()).IsDone.Should().BeTrue();
+        new Invitation(club.Site.Folder).Replace(club.Site.Invitation!);
+        (await club.Site.RefusalOfAsync("ann")).Should().Be(JoinRefusal.InvalidKey, "even without an invitation");
         await using ClientHost ann =
             await ClientHost.StartAsync(new() { Name = "ann", DataDirectory = laptop }, null, default);
         using IAccountApi api =
@@ -93,7 +96,7 @@ public sealed class GuardianTests
         using IMandateApi cem = club.Api("cem");
 
         (await club.RunAsync("ben", $"approve correction {block} 400")).Should().Contain("1 of 2");
-        (await cem.ApproveCorrectionAsync(new($"{block}", "500"), null)).Note.Should().Be("1 of 2 approvals");
+        (await cem.ApproveCorrectionAsync(new($"{block}", "500"), null)).Note.Should().Match("1 of 2*differ*");
         Payment done = await cem.ApproveCorrectionAsync(new($"{block}", "400"), null);
         (await club.RunAsync("ben", $"approve correction {block} 400", exit: 1)).Should().Contain("down to 600.00");
 
