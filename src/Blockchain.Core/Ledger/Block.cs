@@ -375,6 +375,12 @@ public abstract class Block
             Outcome outcome = Outcomes.Read(ref reader);
             Transfer transfer = Transfer.Read(ref reader);
             OwnerSignature? owner = key.Seq == 0 ? OwnerSignature.Read(ref reader) : null;
+            if (transfer.Terms is TransferTerms.Correction && transfer.Signer != key.Token.Client)
+            {
+                // JSON states the signer only as the client, so it could not represent this block.
+                throw new FormatFaultException("the signer of a correction is not the client of its block");
+            }
+
             return format >= FormatOf(transfer, outcome)
                 ? new Payment(epoch, key, transfer, outcome, owner, bookedMs)
                 : throw new FormatFaultException($"format {format} does not have these terms or this outcome");

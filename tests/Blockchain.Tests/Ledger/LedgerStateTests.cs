@@ -225,6 +225,8 @@ public sealed class LedgerStateTests
         source += File.ReadAllText(
             Repository.PathOf("tests", "Blockchain.Tests", "Bookkeeping", "BookkeepingRuleTests.cs"))
             .Replace("LedgerFault.", " ");
+        source += File.ReadAllText(Repository.PathOf("tests", "Blockchain.Tests", "Mandates", "MandateAuditTests.cs"))
+            .Replace("LedgerFault.", " ");
 
         // The replay knows no keys' secrets: signatures are an auditor's affair. Format1Tests covers formats.
         LedgerFault[] expected = Enum.GetValues<LedgerFault>()

@@ -86,11 +86,11 @@ public sealed class TransferTests
     {
         Action reading = () =>
         {
-            CanonicalReader reader = new([11]);
+            CanonicalReader reader = new([15]);
             Outcomes.Read(ref reader);
         };
 
-        reading.Should().Throw<FormatFaultException>().WithMessage("11 is not a valid transfer outcome*");
+        reading.Should().Throw<FormatFaultException>().WithMessage("15 is not a valid transfer outcome*");
     }
 
     [Fact]

@@ -69,6 +69,13 @@ public sealed class MandateAuditTests : IDisposable
         _verifiers.ShouldRejectAsync(Forgeries[name](this));
 
     [Fact]
+    public void A_replay_names_the_broken_rule()
+    {
+        State.TryAppend(Recover(3, _key)[0]).Should().Be(LedgerFault.NotApproved);
+        State.TryAppend(Import(isSignedByBank: false, laterBy: 1)[0]).Should().Be(LedgerFault.WrongImport);
+    }
+
+    [Fact]
     public async Task The_same_operations_verify_when_they_are_authorized_and_each_has_a_receipt()
     {
         Approve(2).Pay(_books.Set(2, new Setting.DisplayName("<b>\"Zoë\" 🌻")));
