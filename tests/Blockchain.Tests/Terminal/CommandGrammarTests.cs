@@ -77,6 +77,13 @@ public sealed class CommandGrammarTests
         { "refund 7 --dry-run", new Command.Refund(new RefundOrder("7", null, "", ""), true) },
         { "refund 7 1.50 too much", new Command.Refund(new RefundOrder("7", new(1_50), "too much", ""), false) },
         { "pay a.csv --atomic", new Command.Pay("a.csv", false) { Atomic = true } },
+        { "exit", new Command.Exit() },
+        { "quit", new Command.Exit() },
+        { "q", new Command.Exit() },
+    };
+
+    public static readonly TheoryData<string, Command> Mandates = new()
+    {
         { "allow club 300 --key k", new Command.Set(new SettingOrder.Allow("club", "300") { Key = "k" }, false) },
         { "collect a.csv", new Command.Pay("a.csv", false) { IsCollection = true } },
         { "collect 2 5 x", new Command.Collect(new TransferOrder("2", new(5_00), "x", "").AsCollection(), false) },
@@ -84,13 +91,11 @@ public sealed class CommandGrammarTests
         { "approve correction 7", new Command.Set(new SettingOrder.ApproveCorrection("7", null), false) },
         { "display-name Zoë O'Neil", new Command.Set(new SettingOrder.DisplayName("Zoë O'Neil"), false) },
         { "mandate bob", new Command.ShowMandate("bob") },
-        { "exit", new Command.Exit() },
-        { "quit", new Command.Exit() },
-        { "q", new Command.Exit() },
     };
 
     [Theory]
     [MemberData(nameof(Understood))]
+    [MemberData(nameof(Mandates))]
     public void Every_command_and_alias_is_understood(string line, Command command)
     {
         ReadResult read = CommandParser.Parse(line).Should().ContainSingle().Subject;
@@ -100,8 +105,9 @@ public sealed class CommandGrammarTests
 
     [Fact]
     public void Every_name_and_alias_is_in_the_table_above() =>
-        CommandTable.Names.Should().AllSatisfy(name => Understood.Select(row => (string)row[0]).Should().Contain(
-            line => line.Equals(name, StringComparison.OrdinalIgnoreCase)
+        CommandTable.Names.Should().AllSatisfy(name =>
+            Understood.Concat<object[]>(Mandates).Select(row => (string)row[0]).Should().Contain(line =>
+                line.Equals(name, StringComparison.OrdinalIgnoreCase)
                 || line.StartsWith(name + " ", StringComparison.OrdinalIgnoreCase)));
 
     [Theory]
