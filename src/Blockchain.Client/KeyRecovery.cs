@@ -38,7 +38,7 @@ internal static class KeyRecovery
         }
 
         if (account.Closed || account.Mandate is not { Threshold: > 0 } mandate
-            || accounts.Count(each => !each.Closed && mandate.Guardians.Contains(each.Id)) < mandate.Threshold)
+            || mandate.Guardians.Count(CanApprove) < mandate.Threshold)
         {
             throw Refuse(account.Closed ? $"the account of {account.Name} is closed."
                 : account.Managed ? $"{account.Name} has not been claimed yet. Ask the treasurer for its invitation."
@@ -55,6 +55,10 @@ internal static class KeyRecovery
 
         using ClientFolder folder = ClientFolder.Open(dataDirectory, name, bank?.ToString());
         return Describe(account, accounts, folder.Keys.PublicKey.ToString());
+
+        bool CanApprove(int guardian) => accounts.Any(each => each.Id == guardian && !each.Closed)
+            || account.Mandate!.Approvals.Any(open =>
+                open.Guardian == guardian && own is not null && open.Setting.PublicKey == own.PublicKey.ToString());
     }
 
     private static RecoveryStatus Describe(AccountDto account, AccountDto[] accounts, string key)

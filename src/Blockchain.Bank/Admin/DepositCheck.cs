@@ -28,7 +28,7 @@ internal sealed record DepositCheck
             return new()
             {
                 Refusal = FindLookalike(order, earlier, isSimilar) ?? FindFault(ledger, order)
-                    ?? FindFutureDate(order, bank.BookingMs),
+                    ?? FindFutureDate(order, bank.WallMs),
             };
         }
 

@@ -60,7 +60,9 @@ internal static class MembershipEndpoints
                 && FaultOfNewcomer(invitation, limit, context) is { } unwanted)
             {
                 // A replaced key needs no invitation to be told so. It has signed this join.
-                return await service.ReadAsync(bank => bank.Ledger.HasKey(request.PublicKey), cancel)
+                return await service.ReadAsync(
+                    bank => bank.Ledger.HasKey(request.PublicKey) && bank.Ledger.FindOwner(request.PublicKey) is null,
+                    cancel)
                     ? BankProblems.Refused(JoinRefusal.InvalidKey)
                     : unwanted;
             }

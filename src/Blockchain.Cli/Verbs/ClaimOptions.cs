@@ -3,7 +3,6 @@ using Blockchain.Cli.Demo;
 using Blockchain.Client;
 using Blockchain.Client.Service;
 using Blockchain.Commands.Settings;
-using Blockchain.Core.Ledger;
 using Blockchain.Host;
 using Blockchain.Host.Keys;
 

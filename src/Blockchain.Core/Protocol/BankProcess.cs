@@ -76,6 +76,9 @@ public sealed class BankProcess
     /// <summary>The time that the bank would book now. It is behind the wall clock while that is in doubt.</summary>
     public long BookingMs => _clock.UnixMs;
 
+    /// <summary>The bank's clock, even while it is in doubt.</summary>
+    public long WallMs => _clock.WallMs;
+
     /// <summary>Whether the operator's orders are refused until somebody confirms the bank's clock.</summary>
     public bool IsClockUnconfirmed => _clock.IsUnconfirmed;
 

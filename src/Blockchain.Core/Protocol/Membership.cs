@@ -170,7 +170,7 @@ internal sealed class Membership(
             return;
         }
 
-        _newKeys.RemoveAll(IsOvertaken);
+        _newKeys.RemoveAll(key => IsOvertaken(key) || ObstructsRecovery(key));
         RecoverAccounts();
         RefuseClashingJoins();
 

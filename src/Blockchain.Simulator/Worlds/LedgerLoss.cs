@@ -66,12 +66,16 @@ internal sealed class LedgerLoss
             IsExplicit = true,
         };
 
-        // If the backup lacks a client's key, the bank does not wait for an imported account, and a machine that still
-        // has the old key can report in its place.
+        // If the backup lacks a client's key, the bank does not wait for an unused imported account, and a machine that
+        // still has the old key can report in its place.
         bool IsAwaited(SimulatedClient client) =>
             !blocks.Skip(kept).Any(block => block is Block.KeyChange change && change.Account == client.Id)
-            || !(blocks.Any(block => block is ImportBlock import && import.Terms.Account == client.Id)
+            || !(IsUnused(client.Id)
                 || world.Clients.Any(old => old.Name == client.Name && old is { IsSuperseded: true, Retired: false }));
+
+        bool IsUnused(int id) => blocks.Any(block => block is ImportBlock import && import.Terms.Account == id)
+            && !blocks.Take(kept).Any(block => (block as Block.KeyChange)?.Account == id
+                || (block is Block.View view && view.Members.Contains(id)));
     }
 
     /// <summary>Takes note of who reaches the bank first.</summary>

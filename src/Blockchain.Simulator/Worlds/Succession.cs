@@ -11,7 +11,6 @@ internal sealed class Succession(World world)
     private const int MaxRecoveries = 3;
     private readonly List<(string Name, PublicKey Key)> _wanted = [];
     private readonly Dictionary<PublicKey, string> _claims = [];
-    private readonly HashSet<string> _contested = [];
     private int _recoveries;
     private int _imported;
 
@@ -22,7 +21,7 @@ internal sealed class Succession(World world)
         [.. _wanted.Where(each => each.Name == name).Select(each => each.Key)];
 
     /// <summary>Whether guardians have been asked to take the account from this client.</summary>
-    public bool IsContested(SimulatedClient client) => _contested.Contains(client.Name);
+    public bool IsContested(SimulatedClient client) => client.IsSuperseded || WantedKeys(client.Name).Length > 0;
 
     /// <summary>An owner makes a new key. The old machine is either stolen and keeps running, or mislaid until the
     /// account is recovered or the machine is found again.</summary>
@@ -37,7 +36,6 @@ internal sealed class Succession(World world)
 
         string name = Random.Pick(guarded).Name;
         _wanted.Add((name, SimulatedSignatures.KeyOf(FormattableString.Invariant($"recovery {++_recoveries}"))));
-        _contested.Add(name);
         world.Note(null, $"(the owner of {name} asks for a new key)");
 
         // Switching a machine off is a crash, and like other faults it pauses while the bank recovers lost blocks.

@@ -186,7 +186,8 @@ internal sealed class MandateSteps(Random random, Books books, Deployment deploy
             : JsonNode.Parse(
                 (await InProcess.RunAsync(deployment.Data, "client", "--name", client, "-c", command, "--json"))
                 .Lines[^1])!;
-        $"{answer["status"]}".Should().MatchRegex(succeeds ? "^SUCCESS$" : "^(ABORT|409|422|)$", "{0}", answer);
+        $"{answer["type"] ?? answer["status"]}".Should()
+            .MatchRegex(succeeds ? "^SUCCESS$" : "^ABORT$|:refused$", "{0}", answer);
         return succeeds ? $"{answer["id"] ?? answer["txid"]}" : null;
     }
 }
