@@ -38,7 +38,9 @@ public sealed class RunningClientTests : IAsyncLifetime
             ("history", "Bob's #12"), ("verify", "verified"), ("log", "client.log"), ("help", "cancel"),
             ("statement", "closing balance"), ("clear; b", "8.00"), ("b; exit", "8.00"),
             ("withdraw 1 --dry-run", "READY"), ("refund 0", "exit 1"), ("trace on", "trace is on"),
-            ("delay bob 1s", "from bob by 1s"),
+            ("delay bob 1s", "from bob by 1s"), ("allow bob 5", "SUCCESS"), ("collect bob 1", "ALLOWANCE_EXCEEDED"),
+            ("guardians 1 bob", "any 1 of bob"), ("approve correction 0", "not a deposit"),
+            ("display-name Alice", "SUCCESS"), ("mandate", "alice (Alice)"), ("display-name ''", "removes"),
         ];
         CommandTable.All.Should().OnlyContain(spec => cases.Any(each => each.Command.Contains(spec.Name)));
 
@@ -47,6 +49,8 @@ public sealed class RunningClientTests : IAsyncLifetime
             (await RunAsync("alice", command)).ToString().Should().Contain(expected, command);
         }
 
+        (await ProcessRunner.RunAsync(_data, [.. Client("alice"), "--json", "-c", "mandate"]))
+            .Output.Should().Contain("\"guardians\":[\"bob\"]");
         RunResult piped = await ProcessRunner.RunAsync(
             _data, "to,amount,key\nbob,2,p\n", [.. Client("alice"), "--json", "-c", "pay /dev/stdin; b 9"]);
         piped.ExitCode.Should().Be(1, piped.ToString());
