@@ -61,7 +61,7 @@ internal static class AdminEndpoints
         routes.MapPost(AdminRoutes.Close, admin.CloseAsync).WithName("closeAccount")
             .WithSummary("Closes an account whose balance is zero.");
         routes.MapPost(AdminRoutes.Upgrade, (bool confirm, CancellationToken cancel, int format = 3) =>
-            admin.UpgradeToAsync(format, confirm, cancel)).WithName("upgradeLedger")
+            admin.UpgradeToAsync(format, confirm, cancel)).WithName("upgradeLedger").WithTags(nameof(BankAdmin))
             .WithSummary("Moves the ledger to format 3 or 4.");
         routes.MapPost(AdminRoutes.Finalize, admin.FinalizeAsync).WithName("finalizePeriod")
             .WithSummary("Makes statements final up to a past day.");
