@@ -84,9 +84,6 @@ public sealed class LedgerState
     /// <summary>Sum of all deposits and opening balances, less the corrections.</summary>
     public Money Deposits { get; private set; }
 
-    /// <summary>Sum of all successful corrections.</summary>
-    public Money Corrections { get; private set; }
-
     /// <summary>Sum of all successful withdrawals.</summary>
     public Money Withdrawals { get; private set; }
 
@@ -463,7 +460,6 @@ public sealed class LedgerState
         }
         else if (transfer.Terms is TransferTerms.Correction)
         {
-            Corrections = new Money(Corrections.Minor + transfer.Amount.Minor);
             Deposits = new Money(Deposits.Minor - transfer.Amount.Minor);
         }
     }

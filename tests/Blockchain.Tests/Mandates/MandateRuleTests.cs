@@ -81,7 +81,7 @@ public sealed class MandateRuleTests : IDisposable
             (_books.Plain(3, 1, 6_00), Success),
             (_books.Correction(deposit, 3, 3, 6_00), InsufficientFunds));
 
-        $"{State.Deposits} {State.Corrections} {State.Withdrawals} {State.Total}".Should().Be("36.00 4.00 0.00 36.00");
+        $"{State.Deposits} {State.Withdrawals} {State.Total}".Should().Be("36.00 0.00 36.00");
     }
 
     [Fact]
