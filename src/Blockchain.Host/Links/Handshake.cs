@@ -24,8 +24,8 @@ public static class Handshake
     private const string OtherLedger = "the caller is of another ledger: ";
     private const string Unknown = " is not known here";
     private const string WrongKey = "the other side does not hold the key of ";
-    private static readonly byte[] AcceptDomain = Encoding.ASCII.GetBytes("blockchain/link/accept/2");
-    private static readonly byte[] ConnectDomain = Encoding.ASCII.GetBytes("blockchain/link/connect/2");
+    internal static readonly byte[] AcceptDomain = Encoding.ASCII.GetBytes("blockchain/link/accept/2");
+    internal static readonly byte[] ConnectDomain = Encoding.ASCII.GetBytes("blockchain/link/connect/2");
 
     /// <summary>The side that was called.</summary>
     /// <param name="ledger">Hash of the ledger's first block.</param>
@@ -247,7 +247,7 @@ public static class Handshake
     }
 
     /// <summary>What both sign: everything that makes this link this one and no other.</summary>
-    private readonly record struct Exchange(Hash Ledger, int Accepting, int Connecting, Hash ConnectNonce,
+    internal readonly record struct Exchange(Hash Ledger, int Accepting, int Connecting, Hash ConnectNonce,
         Hash AcceptNonce, Hash? TlsKey)
     {
         public Hash Digest(byte[] domain)

@@ -3,6 +3,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Host.Http;
+using Blockchain.Host.Links;
 
 namespace Blockchain.Tests.Format;
 
@@ -63,17 +64,20 @@ internal sealed partial class Vectors
         writer.U32(2);
         AddProof("leave", writer, LeaveProof.Digest(LedgerId, 1, 2), _alice);
 
-        foreach ((string side, TestKey key)
-            in (ReadOnlySpan<(string, TestKey)>)[("accept", _bank), ("connect", _alice)])
+        Handshake.Exchange exchange = new(
+            LedgerId, Limits.Bank, 1, Hash.Of("nonce of the caller"u8), Hash.Of("nonce of the called"u8), TlsKey: null);
+        foreach ((string side, byte[] domain, TestKey key) in (ReadOnlySpan<(string, byte[], TestKey)>)
+            [("accept", Handshake.AcceptDomain, _bank), ("connect", Handshake.ConnectDomain, _alice)])
         {
             writer.Clear();
-            writer.Raw(System.Text.Encoding.ASCII.GetBytes($"blockchain/link/{side}/1"));
+            writer.Raw(System.Text.Encoding.ASCII.GetBytes($"blockchain/link/{side}/2"));
             writer.Hash(LedgerId);
             writer.U32(Limits.Bank);
             writer.U32(1);
-            writer.Hash(Hash.Of("nonce of the caller"u8));
-            writer.Hash(Hash.Of("nonce of the called"u8));
-            AddProof($"link {side}", writer, Hash.Of(writer.Written), key);
+            writer.Hash(exchange.ConnectNonce);
+            writer.Hash(exchange.AcceptNonce);
+            writer.Hash(Hash.Of([]));
+            AddProof($"link {side}", writer, exchange.Digest(domain), key);
         }
     }
 
