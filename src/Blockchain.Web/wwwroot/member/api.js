@@ -51,7 +51,7 @@ export async function send(path, options = {}) {
     }
     const problem = await new Response(content).json().catch(() => ({}));
     throw new Failure(
-        response.status === 503 ? "the bank cannot be reached. Check your internet connection, and try again."
+        response.status === 503 ? "the bank is busy or cannot be reached. Check your internet connection, and try again."
             : problem.detail ?? `the request failed with status ${response.status}.`,
         response.status);
 }

@@ -88,8 +88,8 @@ export async function reviewScreen(open, key) {
     /** @type {((open: Open) => void) | null} */
     let onUpdate = null;
     let isChecking = false;
-    /** Why a repeated confirmation was refused. @type {unknown} */
-    let refusal = null;
+    /** Why the client did not accept the last confirmation, if it said so. @type {Failure | null} */
+    let cause = null;
 
     /** @param {Node} content @param {((open: Open) => void) | null} [update] */
     function enter(content, update = null) {
@@ -168,8 +168,8 @@ export async function reviewScreen(open, key) {
         await submit(draft).then(
             payment => result(payment, payment.replayed ?? false),
             error => {
-                refusal = isRefusal(error) ? error : null;
-                return refusal && isFirst ? refused(error) : unknown();
+                cause = isRefusal(error) || error.status === 503 ? error : null;
+                return isRefusal(error) && isFirst ? refused(error) : unknown();
             });
     }
 
@@ -193,7 +193,7 @@ export async function reviewScreen(open, key) {
         enter(page(`Review this ${draft.title}`, summary(draft), remarks(payment),
             draft.caution && note("plain", draft.caution),
             draft.sentMs !== undefined && note("plain", "Your earlier confirmation did not go through."),
-            refusal !== null && failure(refusal),
+            cause && failure(cause),
             twin && note("bad", `You already sent this amount to this account on ${when(twin.unixMs)}. Confirm only if `
                 + "you want to pay again."),
             payment.status === "READY"
