@@ -88,6 +88,44 @@ public sealed class MemberJourneyTests(Chromium browser)
         dana.ExpectNoErrors();
     }
 
+    [BrowserFact]
+    public async Task A_screen_that_cannot_go_on_says_why()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+
+        await maria.ReviewPaymentAsync("young", "1", "too late");
+        await maria.OnAsync("Review this");
+        await club.RunAsync("admin", "close", "cy");
+        await maria.ConfirmAsync("Not paid");
+        await maria.SeeAsync("The account is closed. No money has moved.");
+        await maria.CheckAsync("not-paid");
+
+        await maria.ReviewPaymentAsync("bob", "1", "refused");
+        await maria.OnAsync("Review this");
+        string problem = """{"detail": "the key was used for another payment."}""";
+        await maria.Page.RouteAsync("**/transfers", call => call.FulfillAsync(new() { Status = 422, Body = problem }));
+        await maria.ConfirmAsync("This payment cannot be made");
+        await maria.SeeAsync("The key was used for another payment.");
+        await maria.CheckAsync("refused");
+
+        await maria.Page.GotoAsync(new Uri(maria.Url, "/#/review/web-0").ToString());
+        await maria.OnAsync("This review is no longer available");
+        await maria.CheckAsync("no-review");
+        await maria.Page.GotoAsync(new Uri(maria.Url, "/#/entry/9999").ToString());
+        await maria.SeeAsync("Your account has no such entry.");
+        await maria.CheckAsync("no-entry");
+
+        // The state of a client that has no blocks yet is too brief to catch.
+        string starting = """{"running": {"name": "maria", "account": null, "verified": 0, "isBankReachable": true}}""";
+        await maria.Page.RouteAsync("**/page/state", route => route.FulfillAsync(new() { Body = starting }));
+        await maria.OnAsync("Opening your account");
+        await maria.CheckAsync("opening");
+
+        (await club.MemosOfAsync("maria")).Should().BeEmpty();
+        maria.ExpectNoErrors();
+    }
+
     private static async Task<string> ClaimAsync(Club club, Visit maria)
     {
         await maria.TypeAsync("Invitation", club.InvitationOf("maria")[..^12]);
@@ -179,6 +217,16 @@ public sealed class MemberJourneyTests(Chromium browser)
         await maria.Page.GetByLabel("Backup file").SetInputFilesAsync(backup);
         await maria.PressAsync("Restore");
         await maria.SeeAsync("52.40");
+
+        await maria.KillClientAsync();
+        await File.WriteAllTextAsync(maria.Home.Sub("clients", "maria", "identity.json"), "{\"na");
+        await maria.StartClientAsync();
+        await maria.Page.GotoAsync(maria.Url.ToString());
+        await maria.OnAsync("Your account could not be opened");
+        await maria.PressAsync("Start over");
+        await maria.Page.GetByLabel("Backup file").SetInputFilesAsync(backup);
+        await maria.PressAsync("Restore");
+        await maria.SeeAsync("52.40");
     }
 
     private static async Task StartRecoveryAsync(Club club, Visit maria)
@@ -222,6 +270,6 @@ public sealed class MemberJourneyTests(Chromium browser)
         await maria.SeeAsync("Save a backup");
         await maria.ReviewPaymentAsync("garden", "1", "New key");
         await maria.ConfirmAsync("Paid");
-        Directory.GetFiles(maria.Home.Sub("replaced"), "chain.log", SearchOption.AllDirectories).Should().HaveCount(2);
+        Directory.GetFiles(maria.Home.Sub("replaced"), "chain.log", SearchOption.AllDirectories).Should().HaveCount(3);
     }
 }

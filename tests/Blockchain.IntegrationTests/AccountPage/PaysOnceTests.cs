@@ -30,17 +30,23 @@ public sealed class PaysOnceTests(Chromium browser)
 
         await maria.GoAsync("Overview", "María García");
         await maria.ReviewPaymentAsync("bob", "1", "two tabs");
-        IPage second = await maria.Page.Context.NewPageAsync();
-        await second.GotoAsync(maria.Page.Url);
-        await second.GetByText("Nothing happens until you confirm.").WaitForAsync();
+        (IPage second, IPage third) = (await DuplicateReviewAsync(maria), await DuplicateReviewAsync(maria));
         await maria.Page.ReloadAsync();
         await maria.ConfirmAsync("Paid");
         await second.GetByText("Confirm", new() { Exact = true }).ClickAsync();
         await second.GetByText(Again).WaitForAsync();
+        await third.GetByText("Cancel", new() { Exact = true }).ClickAsync();
+        await third.GetByText(Again).WaitForAsync();
 
+        // Both tabs send before either has a result, so only the idempotency key prevents a second payment.
         await maria.ReviewPaymentAsync("bob", "1.00", "two tabs");
         await maria.SeeAsync("You already sent this amount to this account on");
-        await maria.ConfirmAsync("Paid");
+        IPage racing = await DuplicateReviewAsync(maria);
+        IRoute held = await ConfirmAndHoldAsync(maria);
+        await racing.GetByText("Confirm", new() { Exact = true }).ClickAsync();
+        await racing.GetByText("It is recorded in the ledger.").WaitForAsync();
+        await held.ContinueAsync();
+        await maria.OnAsync("Paid");
 
         (await club.MemosOfAsync("maria")).Should().Equal("double click", "two tabs", "two tabs");
         maria.ExpectNoErrors();
@@ -57,6 +63,9 @@ public sealed class PaysOnceTests(Chromium browser)
         await maria.CheckAsync("unknown");
         await maria.Page.UnrouteAllAsync();
         await maria.SeeAsync("Your earlier confirmation did not go through.");
+        await (await ConfirmAndHoldAsync(maria)).FulfillAsync(new() { Status = 503 });
+        await maria.SeeAsync("The bank is busy or cannot be reached.");
+        await maria.CheckAsync("retry");
         await maria.ConfirmAsync("Paid");
 
         await maria.ReviewPaymentAsync("bob", "2", "lost response");
@@ -88,15 +97,20 @@ public sealed class PaysOnceTests(Chromium browser)
         await maria.SeeAsync(Again);
 
         await maria.ReviewPaymentAsync("bob", "5", "slow");
-        TaskCompletionSource<IRoute> held = new();
-        await maria.OnAsync("Review this");
-        await maria.Page.RouteAsync("**/transfers", held.SetResult, new() { Times = 1 });
-        await maria.ConfirmAsync("Sending");
+        IRoute held = await ConfirmAndHoldAsync(maria);
+        await maria.CheckAsync("sending");
         await maria.GoAsync("Overview", "María García");
         await maria.PressAsync("See what happened");
         await maria.OnAsync("Sending");
-        await (await held.Task).ContinueAsync();
+        await held.ContinueAsync();
         await maria.OnAsync("Paid");
+
+        // A client that is fetching its chain again does not know the transfer yet. That is not a cancellation.
+        await maria.Page.RouteAsync("**/transfers?key=*", route => route.FulfillAsync(new() { Status = 404 }));
+        await maria.Page.ReloadAsync();
+        await maria.OnAsync("Checking what happened");
+        await maria.Page.UnrouteAllAsync();
+        await maria.SeeAsync(Again);
 
         (await club.MemosOfAsync("maria")).Should()
             .Equal("lost request", "lost response", "restart", "unnoticed", "slow");
@@ -141,6 +155,24 @@ public sealed class PaysOnceTests(Chromium browser)
         await maria.SeeAsync("41.50");
         (await club.MemosOfAsync("maria")).Should().Equal("first");
         maria.ExpectNoErrors();
+    }
+
+    private static async Task<IPage> DuplicateReviewAsync(Visit visit)
+    {
+        IPage tab = await visit.Page.Context.NewPageAsync();
+        await tab.GotoAsync(visit.Page.Url);
+        await tab.GetByText("Nothing happens until you confirm.").WaitForAsync();
+        return tab;
+    }
+
+    /// <returns>The request, which has not reached the client.</returns>
+    private static async Task<IRoute> ConfirmAndHoldAsync(Visit visit)
+    {
+        TaskCompletionSource<IRoute> held = new();
+        await visit.OnAsync("Review this");
+        await visit.Page.RouteAsync("**/transfers", held.SetResult, new() { Times = 1 });
+        await visit.ConfirmAsync("Sending");
+        return await held.Task;
     }
 
     private static async Task ConfirmAndLoseAsync(Visit visit, bool isDelivered)
