@@ -10,6 +10,9 @@ namespace Blockchain.Lab.Submissions;
 internal sealed partial record PlatformName(
     string Student, string Id, string Prefix, string File, bool IsUpload, string Attachment)
 {
+    /// <summary>Whether Canvas hides the student's name, so that only the ID tells students apart.</summary>
+    public bool IsAnonymous => Student == "anon";
+
     /// <summary>Reads a name; null if it follows neither platform's pattern.</summary>
     public static PlatformName? Parse(string name)
     {

@@ -17,7 +17,7 @@ internal static class ProgramFinder
                 .Where(file => File.Exists(file.FullName)),
         ];
         SourceSet sources = new(folder);
-        starters = [.. starters.Where(file => !sources.IsTemplate(file))];
+        starters = [.. starters.Select(sources.Own).Where(file => !sources.IsTemplate(file))];
         if (starters.Any(sources.IsProgram))
         {
             return [.. starters.Where(sources.IsProgram)];
@@ -25,9 +25,10 @@ internal static class ProgramFinder
 
         // A node may read its input in a way that is not recognized, such as through a module outside its folder.
         SourceFile[] others = [.. sources.All.Where(sources.IsWork)];
-        return others.Length == 0 || (starters.Any(sources.MentionsProtocol) && !others.Any(sources.MentionsProtocol))
-            ? starters
-            : [];
+        return others.Length == 0 || starters.Any(IsNode) ? starters : [];
+
+        bool IsNode(SourceFile file) => sources.MentionsProtocol(file) && (!others.Any(sources.MentionsProtocol)
+            || (file.IsScript && !others.Any(other => sources.IsModuleOf(file, other))));
     }
 
     /// <summary>Finds the only program, or the only one with a starter template's name.</summary>
@@ -53,13 +54,27 @@ internal static class ProgramFinder
 
         string[] others =
         [
-            .. programs.Where(file => !(file.Name == main.Name && sources.AreCopies(file, main)))
-                .Where(file => !sources.IsModuleOf(file, main) || sources.MentionsProtocol(file))
+            .. programs
+                .Union(sources.All.Where(file => file is { HasStarterName: true, IsScript: true })
+                    .Where(file => !sources.IsTemplate(file)))
+                .Where(file => !(file.Name == main.Name && sources.AreCopies(file, main)))
+                .Where(file => !sources.IsModuleOf(file, main))
                 .Select(file => file.FullName).Where(path => path != main.FullName),
         ];
         if (others.Length > 0)
         {
             notes.Add($"{List(folder, [main.FullName])} is graded, not {List(folder, others)}.");
+        }
+
+        // The main file may be only a demonstration of the node that it imports.
+        string[] imported =
+        [
+            .. programs.Where(file => sources.IsModuleOf(file, main) && sources.MentionsProtocol(file))
+                .Select(file => file.FullName),
+        ];
+        if (imported.Length > 0 && !main.HasStarterName)
+        {
+            notes.Add($"{List(folder, [main.FullName])} is started, because it imports {List(folder, imported)}.");
         }
 
         return Launch.Of(main, sources.All);

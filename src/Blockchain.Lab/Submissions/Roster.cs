@@ -7,6 +7,7 @@ namespace Blockchain.Lab.Submissions;
 internal sealed class Roster
 {
     private const string ClassroomSuffix = "-submissions";
+    private const int MaxCanvasPrograms = 4;
     private const int MaxLabelBytes = 255;
     private const int NumberBytes = 10;
 
@@ -69,11 +70,15 @@ internal sealed class Roster
                     && HoldsProgram(child));
         }
 
+        return FileKinds.IsZip(entry.Name) || IsSource(entry, file => !file.IsTest && file.IsEntryPoint);
+    }
+
+    private static bool IsSource(Entry entry, Func<SourceFile, bool> condition)
+    {
         try
         {
-            return FileKinds.IsZip(entry.Name)
-                || SourceFile.Of((entry as DiskEntry)?.Info.FullName ?? entry.Name, entry as ArchiveEntry)
-                    is { IsTest: false, IsEntryPoint: true };
+            return SourceFile.Of((entry as DiskEntry)?.Info.FullName ?? entry.Name, entry as ArchiveEntry) is { } file
+                && condition(file);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
@@ -89,8 +94,8 @@ internal sealed class Roster
 
     /// <summary>Whether a folder on disk has a template's main file that someone has worked on.</summary>
     private static bool HasOwnNode(Entry folder) => Visible(folder).Any(entry =>
-        entry is DiskEntry { Info: FileInfo file } && Starter.All.Any(starter => starter.MainFile == file.Name)
-            && HoldsProgram(entry) && !SourceFile.Of(file.FullName)!.IsUntouched(file.Name));
+        entry is DiskEntry { Info: FileInfo } && IsSource(entry, file =>
+            (file.Name == file.Starter.MainFile || file.Name == "Node.cs") && !file.IsUntouched(file.Name)));
 
     /// <summary>The prefix of the repositories that <c>gh classroom clone</c> put in a folder, if it did.</summary>
     private static string? ClassroomPrefix(Entry folder) =>
@@ -144,14 +149,23 @@ internal sealed class Roster
                 .Select(files => files.Key),
         ];
 
-        // Programs such as cs_425_1001_alice.py and cs_425_1002_bob.py are a class, not one student, if they are the
-        // whole download or most of it.
-        int fewest = uploads.Count == 1 ? 2 : Math.Max(3, (entries.Count(entry => !IsDocument(entry)) / 2) + 1);
-        prefixes.RemoveWhere(prefix =>
-            uploads[prefix].Count() >= fewest && uploads[prefix].Count(one => HoldsProgram(one.Entry)) >= fewest);
-
+        prefixes.ExceptWith(CoursePrefixes([.. uploads.SelectMany(files => files)]));
         return named.Where(one => one.Name.Attachment == "" || prefixes.Contains(one.Name.Prefix))
             .ToDictionary(one => one.Entry, one => one.Name);
+    }
+
+    /// <summary>The prefixes of files such as cs_425_1001_alice.py and cs_425_1002_bob.py, which are a class. As a
+    /// Canvas student, "cs" would have implausibly many programs, or several and no classmate.</summary>
+    private static IEnumerable<string> CoursePrefixes((Entry Entry, PlatformName Name)[] uploads)
+    {
+        var students = uploads.ToLookup(
+            one => one.Name.IsAnonymous ? one.Name.Prefix : one.Name.Student, StringComparer.OrdinalIgnoreCase);
+        int maxPrograms = students.Count == 1 ? 1 : MaxCanvasPrograms;
+        return students
+            .Where(files => files.Count(one => IsFirstUpload(one.Name) && HoldsProgram(one.Entry)) > maxPrograms)
+            .SelectMany(files => files, (_, one) => one.Name.Prefix);
+
+        static bool IsFirstUpload(PlatformName name) => FileKinds.WithoutCopySuffix(name.File) == name.File;
     }
 
     private static HandIn FromPlatform(KeyValuePair<Entry, PlatformName>[] entries)

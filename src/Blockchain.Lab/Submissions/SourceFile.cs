@@ -48,11 +48,11 @@ internal sealed partial class SourceFile(string path, Starter starter, ArchiveEn
     /// <summary>Whether a program starts here. For a script, that means that it reads standard input.</summary>
     public bool IsEntryPoint => _isEntryPoint ??= Extension switch
     {
-        ".py" => HasCode(PythonInput()),
+        ".py" => PythonInput().IsMatch(Code),
         ".java" or ".go" => MainFunction().IsMatch(Text),
         ".csproj" => Text.Contains("Exe</OutputType>", StringComparison.OrdinalIgnoreCase),
         ".cs" => CSharpInput().IsMatch(Text),
-        _ => HasCode(JavaScriptInput()),
+        _ => JavaScriptInput().IsMatch(Code),
     };
 
     /// <summary>Whether a script is written to be both imported and started.</summary>
@@ -64,12 +64,16 @@ internal sealed partial class SourceFile(string path, Starter starter, ArchiveEn
     /// <summary>The names in a script's import statements.</summary>
     public string[] ImportedNames => field ??=
     [
-        .. (Extension == ".py" ? PythonImport() : JavaScriptImport()).Matches(Text)
+        .. (Extension == ".py" ? PythonImport() : JavaScriptImport()).Matches(Code)
             .SelectMany(match => match.Groups["names"].Captures)
             .SelectMany(names => Extension == ".py"
                 ? names.Value.Split([' ', '\t', '\r', ',', '.', '(', ')'], StringSplitOptions.RemoveEmptyEntries)
                 : [Path.GetFileName(names.Value), Path.GetFileNameWithoutExtension(names.Value)]),
     ];
+
+    /// <summary>A script's text without comments and docstrings.</summary>
+    private string Code => field ??=
+        (Extension == ".py" ? PythonComment() : JavaScriptComment()).Replace(Text, "${kept}");
 
     /// <summary>The file at a path; null if it is in none of the languages.</summary>
     public static SourceFile? Of(string path, ArchiveEntry? packed = null)
@@ -100,8 +104,6 @@ internal sealed partial class SourceFile(string path, Starter starter, ArchiveEn
     public static bool Mentions(string text, string name) =>
         Regex.IsMatch(text, $@"(?<![\w-]){Regex.Escape(name)}(?![\w-])");
 
-    private bool HasCode(Regex pattern) => pattern.Matches(Text).Any(match => match.Groups["code"].Success);
-
     private string Read()
     {
         if (packed is not null)
@@ -123,13 +125,17 @@ internal sealed partial class SourceFile(string path, Starter starter, ArchiveEn
     [GeneratedRegex(@"^(?i:tests?)(?![a-z])|[._-](?i:tests?|spec)\z|Tests?\z")]
     private static partial Regex TestName();
 
-    // Comments and docstrings match too, here and below, but without the named group, so that their text is skipped.
-    [GeneratedRegex(
-        @"#.*|(""{3}|'{3})[\s\S]*?\1"
-            + @"|(?<code>\bstdin\b(?!\s*=)|(?<!def |self\.)\binput\s*\(|\bfileinput\b|\bopen\(0\b)")]
+    // Strings and escapes match too, so that a comment sign inside one starts no comment.
+    [GeneratedRegex(@"#.*|(""{3}|'{3})[\s\S]*?\1|(?<kept>([""'])(?:\\.|[^\\\n])*?\2)")]
+    private static partial Regex PythonComment();
+
+    [GeneratedRegex(@"//.*|/\*[\s\S]*?\*/|(?<kept>\\.|([""'])(?:\\.|[^\\\n])*?\1|`(?:\\.|[^\\`])*`)")]
+    private static partial Regex JavaScriptComment();
+
+    [GeneratedRegex(@"\bstdin\b(?!\s*=)|(?<!def |self\.)\binput\s*\(|\bfileinput\b|\bopen\(0\b")]
     private static partial Regex PythonInput();
 
-    [GeneratedRegex(@"//.*|/\*[\s\S]*?\*/|(?<code>\bstdin\b|\bread(?:File)?Sync\(\s*0\b)")]
+    [GeneratedRegex(@"\bstdin\b|\bread(?:File)?Sync\(\s*0\b")]
     private static partial Regex JavaScriptInput();
 
     [GeneratedRegex(@"\bConsole\.(?:Read|In\b|OpenStandardInput)")]
@@ -142,11 +148,10 @@ internal sealed partial class SourceFile(string path, Starter starter, ArchiveEn
     private static partial Regex MainGuard();
 
     [GeneratedRegex(
-        @"#.*|(""{3}|'{3})[\s\S]*?\1"
-            + @"|(?:^|[;:])[ \t]*(?:from[ \t]+(?<names>[\w.]+)[ \t]+)?import[ \t]+(?<names>[^#;\n]+)",
+        @"(?:^|[;:])[ \t]*(?:from[ \t]+(?<names>[\w.]+)[ \t]+)?import[ \t]+(?<names>[^#;\n]+)",
         RegexOptions.Multiline)]
     private static partial Regex PythonImport();
 
-    [GeneratedRegex(@"//.*|/\*[\s\S]*?\*/|\b(?:require|import|from)[\s(]*[""'`](?<names>[^""'`\n]+)[""'`]")]
+    [GeneratedRegex(@"\b(?:require|import|from)[\s(]*[""'`](?<names>[^""'`\n]+)[""'`]")]
     private static partial Regex JavaScriptImport();
 }

@@ -16,6 +16,9 @@ internal sealed class SourceSet
     /// <summary>The files, at any depth.</summary>
     public SourceFile[] All { get; }
 
+    /// <summary>The set's instance of a file, which is the one that imports lead to. A link has none.</summary>
+    public SourceFile Own(SourceFile file) => Array.Find(All, one => one.FullName == file.FullName) ?? file;
+
     /// <summary>Whether a file can be started. A script may leave the reading to a module that it imports.</summary>
     public bool IsProgram(SourceFile file) => file.Extension != ".cs"
         && (file.IsEntryPoint || (file.IsScript && Helpers(file).Any(one => one.IsEntryPoint && !one.IsTest)));

@@ -131,15 +131,23 @@ public sealed class DownloadLayoutTests : DownloadFixture
         Rows(Download(form, "class", ("cs_425_1001_ann.py", Python), ("cs_425_1002_bob.py", Python)))
             .Should().HaveCount(2).And.OnlyContain(row => row.EndsWith(".py"));
 
-    [Fact]
-    public void One_file_with_another_prefix_does_not_merge_the_rest_of_a_course() => Rows(Folder(
-        "class", ("cs_425_1_ann.py", Python), ("cs_425_2_bob.py", Python), ("cs_425_3_cy.py", Python),
-        ("CS_425_4_di.py", Python))).Should().HaveCount(4);
+    [Theory]
+    [InlineData(3, "cs_425_1_ann.py", "cs_425_2_bob.py", "CS_425_3_cy.py")]
+    [InlineData(3, "cs_425_1_ann.py", "cs_425_2_bob.py", "cs_426_3_cy.py")]
+    [InlineData(6, "cs_4_1_a.py", "cs_4_2_b.py", "cs_4_3_c.py", "cs_4_4_d.py", "cs_4_5_e.py", "cse_4_6_f.py")]
+    [InlineData(2, "anon_a1B2c_1_node.py", "anon_a1B2c_2_plot.py", "anon_d3E4f_3_node.py")]
+    [InlineData(2, "cs_425_1001_node.py", "cs_425_1002_node.py")]
+    [InlineData(1, "ann_11_1_node.py", "ann_11_2_node-1.py", "ann_11_3_node-2.py")]
+    [InlineData(2, "ann_11_1_node.py", "ann_11_2_plot.py", "ann_11_3_old.py", "bob_12_4_node.py")]
+    public void A_course_prefix_is_told_from_a_Canvas_student_with_several_programs(int rows, params string[] files) =>
+        Rows(Folder("class", [.. files.Select(file => (file, (object)Python))])).Should().HaveCount(rows);
 
-    [Fact]
-    public void A_lone_student_with_programs_in_subfolders_stays_one_student() =>
-        Rows(Folder("late", ("ann/node.py", Python), ("ann/part1/node.py", Python), ("ann/old/node.py", Python)))
-            .Should().Equal("ann||node.py");
+    [Theory]
+    [InlineData(Python)]
+    [InlineData("import wire")]
+    public void A_lone_student_with_programs_in_subfolders_stays_one_student(string node) => Rows(Folder(
+        "late", ("ann/node.py", node), ("ann/wire.py", Python), ("ann/part1/node.py", Python),
+        ("ann/old/node.py", Python))).Should().Equal("ann||node.py");
 
     [Fact]
     public void A_program_and_its_module_are_one_Canvas_student() =>

@@ -25,6 +25,11 @@ public sealed class ProgramFinderTests : DownloadFixture
     [InlineData("Main.java", "Main.java:class Main { void main() { } }", "Node.java:class Node { }")]
     [InlineData("node.py", "node.py:from pkg import run", "pkg/__init__.py:from .io2 import run", "pkg/io2.py")]
     [InlineData("node.py", "node.py:import shared # want, enter", "plot.py")]
+    [InlineData("node.py", "node.py:import shared # want, enter", "old/node.py:stdin # want, enter")]
+    [InlineData("main.py", "node.py:class Node: pass # want, enter", "main.py:import node; stdin")]
+    [InlineData("node.js", "node.js:u = 'http://x'; r = /a\\//; process.stdin", "old/node.js")]
+    [InlineData("node.js", "node.js:g = \"logs/*.txt\"\nreadFileSync('/dev/stdin') /* */", "plot.js")]
+    [InlineData("node.py", "node.py:mark = '#'; sys.stdin", "old/node.py")]
     [InlineData("mutex.py", "io2.py", "mutex.py:import os; import io2")]
     [InlineData("mutex.js", "wire.js", "mutex.js:const w = require('./wire.js')")]
     [InlineData("several nodes found: a.py, b.py. Keep only one.", "a.py:__main__ stdin", "b.py:import a")]
@@ -77,6 +82,18 @@ public sealed class ProgramFinderTests : DownloadFixture
     public void A_surprise_is_noted(string main, string text, string other, string note) =>
         Each(Student((main, text), (other, "stdin")), one => (one.MainFile, one.Notes.Single()))
             .Should().Equal((main, note));
+
+    [Fact]
+    public void An_edited_template_that_is_passed_over_is_noted() =>
+        Each(Student(("node.py", "import shared"), ("old.py", "stdin # want, enter")), one => one.Notes.Single())
+            .Should().Equal("old.py is graded, not node.py.");
+
+    [Theory]
+    [InlineData("node.py", "")]
+    [InlineData("demo.py", "demo.py is started, because it imports lamport.py.")]
+    public void An_imported_node_is_not_reported_as_ungraded(string main, string note) =>
+        Each(Student((main, "import lamport"), ("lamport.py", "stdin # want, enter")), one => string.Concat(one.Notes))
+            .Should().Equal(note);
 
     [Fact]
     public void Notes_reach_the_CSV_file()
