@@ -179,8 +179,8 @@ internal sealed class BankWait(
         string cause = refusal ?? $"the bank at {session.BankAddress} " + (session.IsAnswered
             ? $"cannot be used{trouble}. Check the address in --bank, and any proxy"
             : needs == Needs.Membership && session.BankReachable
-            ? $"is reachable, but did not admit this client to the lock group within {Patience.TotalSeconds:0} s. "
-                + "A slow member may be blocking the lock"
+            ? $"is reachable, but did not admit this client to the lock group within {Patience.TotalSeconds:0} s"
+                + $"{trouble}. It may be overloaded, or a slow member may be blocking the lock"
             : $"has not answered for {Patience.TotalSeconds:0} s{trouble}. Start it, or name another with --bank");
         string outcome = pending == 0
             ? "Nothing was paid, so it is safe to retry."
