@@ -10,17 +10,20 @@ internal static partial class PastedInvitation
     /// <exception cref="FormatException">The text has none, or several.</exception>
     public static string Extract(string? pasted)
     {
+        string text = pasted?.Trim() ?? string.Empty;
+        return new[] { text, Unwrap(text) }.Select(Find).OfType<string>().MaxBy(Completeness)
+            ?? throw new FormatException("paste one invitation. It is a long line with https:// in it.");
+    }
+
+    private static string? Find(string text)
+    {
         try
         {
-            string text = pasted?.Contains("://", StringComparison.Ordinal) == true
-                ? pasted.Trim()
-                : throw new FormatException();
-            (string plain, string unwrapped) = (InvitationFile.Extract(text), InvitationFile.Extract(Unwrap(text)));
-            return !IsWhole(plain) && IsWhole(unwrapped) ? unwrapped : plain;
+            return text.Contains("://", StringComparison.Ordinal) ? InvitationFile.Extract(text) : null;
         }
         catch (FormatException)
         {
-            throw new FormatException("paste one invitation. It is a long line with https:// in it.");
+            return null;
         }
     }
 
@@ -28,17 +31,23 @@ internal static partial class PastedInvitation
     private static string Unwrap(string text) =>
         Wrapped().Replace(text, address => string.Concat(address.Value.Where(each => !char.IsWhiteSpace(each))));
 
-    private static bool IsWhole(string invitation)
+    /// <summary>How many of its two parts an invitation has: the bank's key, and the right to an account.</summary>
+    private static int Completeness(string invitation)
     {
         try
         {
-            return invitation.Contains(PersonalInvitation.Marker, StringComparison.Ordinal)
-                ? PersonalInvitation.Parse(invitation) is not null
-                : Pin.RightOf(Texts.Url(invitation)) is not null;
+            if (invitation.Contains(PersonalInvitation.Marker, StringComparison.Ordinal))
+            {
+                _ = PersonalInvitation.Parse(invitation);
+                return 2;
+            }
+
+            Uri address = Texts.Url(invitation);
+            return Pin.RightOf(address) is not null ? 2 : Pin.Of(address) is not null ? 1 : 0;
         }
         catch (FormatException)
         {
-            return false;
+            return 0;
         }
     }
 

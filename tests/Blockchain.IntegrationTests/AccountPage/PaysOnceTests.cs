@@ -118,6 +118,35 @@ public sealed class PaysOnceTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task Cancel_in_a_stale_tab_follows_what_another_tab_did_after_a_lost_request()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+
+        IPage stale = await LoseRequestAsync("canceled");
+        await maria.PressAsync("Cancel");
+        await maria.OnAsync("María García");
+        await stale.GetByText("Cancel", new() { Exact = true }).ClickAsync();
+        await stale.GetByText("Pay someone").WaitForAsync();
+
+        stale = await LoseRequestAsync("paid");
+        await ConfirmAndLoseAsync(maria, isDelivered: true);
+        await stale.GetByText("Cancel", new() { Exact = true }).ClickAsync();
+        await stale.GetByText(Again).WaitForAsync();
+
+        (await club.MemosOfAsync("maria")).Should().Equal("paid");
+        maria.ExpectNoErrors();
+
+        async Task<IPage> LoseRequestAsync(string memo)
+        {
+            await maria.ReviewPaymentAsync("bob", "1", memo);
+            await (await ConfirmAndHoldAsync(maria)).AbortAsync();
+            await maria.SeeAsync("Your earlier confirmation did not go through.");
+            return await DuplicateReviewAsync(maria);
+        }
+    }
+
+    [BrowserFact]
     public async Task A_pending_payment_says_whom_it_waits_for_and_can_be_canceled_while_that_is_safe()
     {
         await using Club club = await Club.StartAsync();

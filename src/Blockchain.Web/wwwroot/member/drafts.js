@@ -11,9 +11,10 @@ import { Failure, address, get, post } from "./api.js";
  * @property {string} [caution]
  * @property {string} [payee] The name of the account that it pays.
  *
- * @typedef {Order & { key: string, owner: string, createdMs: number, sentMs?: number, status?: string, id?: string }} Draft
+ * @typedef {Order & { key: string, owner: string, createdMs: number, sentMs?: number, status?: string, id?: string,
+ *     shortfall?: string }} Draft
  * `sentMs` is set before the order is sent. `status` is set once the member has seen it, and so is the `id`
- * of the correction that an approval has set off.
+ * of the correction that an approval has set off. `shortfall` says why that correction was refused.
  */
 
 const PREFIX = "draft:";

@@ -71,7 +71,8 @@ function finished(draft, payment, isEarlier) {
         + `${when(draft.sentMs ?? draft.createdMs)}. For a new ${draft.title}, enter it once more.`;
     const now = payment.kind === "CORRECTION" ? `${amount(payment.amount)} has been taken back from the account.`
         : "It is recorded in the ledger.";
-    return page(isPayment(draft) ? "Paid" : "Done", note("good", isEarlier ? earlier : now),
+    return page(isPayment(draft) ? "Paid" : "Done",
+        draft.shortfall ? note("bad", plain(draft.shortfall)) : note("good", isEarlier ? earlier : now),
         remarks(payment), summary(draft),
         actions(isPayment(draft) && link(`#/entry/${payment.block}`, "Details and receipt"), home()));
 }
@@ -150,15 +151,21 @@ export async function reviewScreen(open, key) {
     async function check() {
         const found = await lookUp(draft);
         return found?.kind === "APPROVE_CORRECTION" && found.status === "SUCCESS" && draft.status !== "SUCCESS"
-            ? submit(draft).catch(error => isRefusal(error)
-                ? { ...found, note: `Your approval is recorded, but the correction was not made: ${error.message}` }
-                : Promise.reject(error))
+            ? submit(draft).catch(error => {
+                if (!isRefusal(error)) {
+                    throw error;
+                }
+                save(draft, { shortfall: `Your approval is recorded, but the correction was not made: ${error.message}` });
+                return found;
+            })
             : found;
     }
 
+    /** Another tab may have sent or canceled the draft. */
+    const reread = () => Object.assign(draft, { sentMs: undefined }, find(open.account, key));
+
     async function confirm() {
-        // Another tab may have sent it.
-        Object.assign(draft, find(open.account, key));
+        reread();
         if (draft.status) {
             return load();
         }
@@ -175,10 +182,8 @@ export async function reviewScreen(open, key) {
 
     // The draft keeps its key, so entering the same order again cannot pay twice either.
     async function abandon() {
-        const current = find(open.account, key);
-        if (current?.status || current?.sentMs !== draft.sentMs || await isSending(draft)) {
-            // Another tab has confirmed it.
-            Object.assign(draft, current);
+        reread();
+        if (draft.status || await isSending(draft) || (draft.sentMs !== undefined && await lookUp(draft))) {
             return load();
         }
         save(draft, { sentMs: undefined });
