@@ -83,6 +83,7 @@ public sealed class GroupAccountTests(Chromium browser)
         await maria.SeeAsync("The bank cannot be reached.");
         await maria.SeeAsync("cannot fetch newer ones");
         await maria.CheckAsync("unreachable");
+        (await maria.Page.InnerTextAsync("#lost")).Should().NotContain("pending", "nothing will be sent by itself");
         Directory.CreateDirectory(copy);
         Array.ForEach(Directory.GetFiles(bank), file => File.Copy(file, Path.Combine(copy, Path.GetFileName(file))));
         await club.StartBankAsync();
@@ -98,8 +99,14 @@ public sealed class GroupAccountTests(Chromium browser)
         await maria.ReviewPaymentAsync("bob", "1", "lost at the bank");
         await maria.ConfirmAsync("Paid");
 
-        await maria.KillClientAsync();
+        // A client that has just paid is still a member, and does not stop being one when it loses the bank.
         await club.StopBankAsync();
+        await maria.SeeAsync("The bank cannot be reached.");
+        await maria.Page.ReloadAsync();
+        await maria.SeeAsync("has verified");
+        (await maria.Page.InnerTextAsync("#status")).Should().NotContain("Up to date");
+
+        await maria.KillClientAsync();
         Directory.Delete(bank, recursive: true);
         Directory.Move(copy, bank);
         await club.StartBankAsync();

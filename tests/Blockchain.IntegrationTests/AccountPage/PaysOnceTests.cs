@@ -71,7 +71,7 @@ public sealed class PaysOnceTests(Chromium browser)
         await maria.ReviewPaymentAsync("bob", "2", "lost response");
         await ConfirmAndLoseAsync(maria, isDelivered: true);
         await maria.GoAsync("Overview", "María García");
-        await maria.SeeAsync("You have not seen the result of your payment.");
+        await maria.SeeAsync("Check whether your payment of 2.00 to bob went through.");
         await maria.Page.UnrouteAllAsync();
         await maria.ReviewPaymentAsync("bob", "2.0", "lost response");
         await maria.SeeAsync(Again);
@@ -163,6 +163,7 @@ public sealed class PaysOnceTests(Chromium browser)
         await maria.CheckAsync("waiting");
         await maria.GoAsync("Overview", "María García");
         await maria.SeeAsync("second");
+        await maria.SeeAsync("Pending payments are not deducted yet.");
         await maria.CheckAsync("pending");
         await maria.Page.GoBackAsync();
         await maria.PressAsync("Cancel it");

@@ -57,18 +57,21 @@ function tellBank(running) {
     const isDown = performance.now() - reachableMs > CONNECTING_MS;
     const cause = running?.trouble ? ` Details: ${sentence(running.trouble)}` : "";
     if (isDown) {
-        banner("The bank cannot be reached.", "This page may be out of date. A pending payment goes through when the bank "
-            + `is back, so do not pay it another way. Check your internet connection, then tell your treasurer.${cause}`);
+        const pending = running?.account?.pendingCount
+            ? " The ones listed as pending are sent then, so do not pay them another way." : "";
+        banner("The bank cannot be reached.", "This page may be out of date. Wait until the bank is back to make payments."
+            + `${pending} Check your internet connection, then tell your treasurer.${cause}`);
     } else if (running?.isBankReachable && cause) {
         banner("The bank is not accepting payments.", `Pending ones are kept. If this lasts, tell your treasurer.${cause}`);
     } else {
         banner();
     }
     const records = `${running?.verified.toLocaleString()} records`;
+    const isCurrent = running?.isCurrent && running.isBankReachable;
     tellStatus(!running ? ""
-        : running.isCurrent && !isDown ? `Up to date. This computer has verified all ${records} in the ledger.`
+        : isCurrent ? `Up to date. This computer has verified all ${records} in the ledger.`
         : `This computer has verified ${records}, and ${isDown ? "cannot fetch" : "is looking for"} newer ones.`,
-    isDown ? "bad" : running?.isCurrent ? "good" : "");
+    isDown ? "bad" : isCurrent ? "good" : "");
 }
 
 /** @param {State} now @returns {Promise<Screen>} */

@@ -78,8 +78,10 @@ export function listsScreen() {
         /** @type {(reviewed?: string) => Promise<List>} */
         const run = reviewed => upload(address("/page/lists", { ...query, reviewed }), content);
         const list = await run();
+        const reminder = hint("The rows that are ready are paid only when you confirm.");
 
         async function confirm() {
+            reminder.remove();
             const done = await run(list.unpaid).catch(error => {
                 throw error instanceof Failure && error.isUncertain ? new Error(`there was no answer. ${REPEAT}`) : error;
             });
@@ -88,7 +90,7 @@ export function listsScreen() {
 
         if (own === version) {
             present("Review", list, list.rows.some(row => row.status === "Ready")
-                ? form([hint("Nothing has been paid yet.")], `${collect ? "Collect" : "Pay"} ${amount(list.unpaid)}`, confirm)
+                ? form([reminder], `${collect ? "Collect" : "Pay"} ${amount(list.unpaid)}`, confirm)
                 : hint(`There is nothing to ${collect ? "collect" : "pay"} now.`));
         }
     }

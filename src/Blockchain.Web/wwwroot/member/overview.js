@@ -10,12 +10,16 @@ import { amount, named, waiting } from "./words.js";
 /** @typedef {import("./types.js").Open} Open */
 
 /** @param {import("./types.js").Account} account */
-const figures = ({ balance, creditLimit, available }) => [
+const figures = ({ balance, creditLimit, available, pendingCount }) => [
     h("div", {}, h("dt", {}, "Balance"), h("dd", { class: "figure" }, amount(balance)),
         cents(balance) < 0n && h("dd", { class: "soft" }, "You owe this to the group.")),
     h("div", {}, h("dt", {}, "Available to spend"), h("dd", { class: "figure" }, amount(available)),
-        h("dd", { class: "soft" }, cents(creditLimit) > 0n ? `Credit limit: ${amount(creditLimit)}` : "No credit")),
+        h("dd", { class: "soft" }, cents(creditLimit) > 0n ? `Credit limit: ${amount(creditLimit)}` : "No credit"),
+        pendingCount > 0 && h("dd", { class: "soft" }, "Pending payments are not deducted yet.")),
 ];
+
+/** @param {import("./drafts.js").Draft} draft */
+const describe = ({ title, payee, body }) => payee ? `${title} of ${amount(String(body.amount))} to ${payee}` : title;
 
 /** @param {Open} open */
 function notices({ account, lacksBackup }) {
@@ -23,7 +27,7 @@ function notices({ account, lacksBackup }) {
     const notice = (tone, text, href, label) => note(tone, text, " ", h("a", { href }, label));
     return [
         account.owner.isClosed && note("bad", "This account is closed. You can still read its history."),
-        unanswered(account).map(draft => notice("bad", `You have not seen the result of your ${draft.title}.`,
+        unanswered(account).map(draft => notice("bad", `Check whether your ${describe(draft)} went through.`,
             `#/review/${draft.key}`, "See what happened")),
         account.hasApprovals && notice("bad", "A guardian has approved a change to your account.", "#/guardians",
             "Check it"),
