@@ -27,8 +27,8 @@ internal static class ProgramFinder
         SourceFile[] others = [.. sources.All.Where(sources.IsWork)];
         return others.Length == 0 || starters.Any(IsNode) ? starters : [];
 
-        bool IsNode(SourceFile file) => sources.MentionsProtocol(file) && (!others.Any(sources.MentionsProtocol)
-            || (file.IsScript && !others.Any(other => sources.IsModuleOf(file, other))));
+        bool IsNode(SourceFile file) => sources.MentionsProtocol(file) && others.Where(sources.MentionsProtocol)
+            .All(other => file.IsScript && other.Depth > file.Depth && !sources.Uses(other, file));
     }
 
     /// <summary>Finds the only program, or the only one with a starter template's name.</summary>
@@ -56,7 +56,7 @@ internal static class ProgramFinder
         [
             .. programs
                 .Union(sources.All.Where(file => file is { HasStarterName: true, IsScript: true })
-                    .Where(file => !sources.IsTemplate(file)))
+                    .Where(file => !sources.IsTemplate(file) && !sources.Uses(main, file)))
                 .Where(file => !(file.Name == main.Name && sources.AreCopies(file, main)))
                 .Where(file => !sources.IsModuleOf(file, main))
                 .Select(file => file.FullName).Where(path => path != main.FullName),

@@ -160,12 +160,14 @@ internal sealed class Roster
     {
         var students = uploads.ToLookup(
             one => one.Name.IsAnonymous ? one.Name.Prefix : one.Name.Student, StringComparer.OrdinalIgnoreCase);
-        int maxPrograms = students.Count == 1 ? 1 : MaxCanvasPrograms;
-        return students
-            .Where(files => files.Count(one => IsFirstUpload(one.Name) && HoldsProgram(one.Entry)) > maxPrograms)
+        int maxPrograms = students.Count == 1 ? 1 : Math.Max(MaxCanvasPrograms, students.Count);
+        return students.Where(files => Programs(files) > maxPrograms)
             .SelectMany(files => files, (_, one) => one.Name.Prefix);
 
-        static bool IsFirstUpload(PlatformName name) => FileKinds.WithoutCopySuffix(name.File) == name.File;
+        // Canvas renames a repeated upload, so node.py and node-1.py are one program, but two of node.py are two.
+        static int Programs(IEnumerable<(Entry Entry, PlatformName Name)> files) => files
+            .Where(one => HoldsProgram(one.Entry)).Select(one => one.Name.File).GroupBy(FileKinds.WithoutCopySuffix)
+            .Sum(versions => versions.CountBy(name => name).Max(same => same.Value));
     }
 
     private static HandIn FromPlatform(KeyValuePair<Entry, PlatformName>[] entries)

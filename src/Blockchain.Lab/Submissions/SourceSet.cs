@@ -32,9 +32,12 @@ internal sealed class SourceSet
             && only.IsUntouched("Node.cs")
         : file.IsUntouched(file.Starter.MainFile);
 
+    /// <summary>Whether a program may use a file.</summary>
+    public bool Uses(SourceFile program, SourceFile file) => Helpers(program).Contains(file);
+
     /// <summary>Whether a script is only a part of another one.</summary>
     public bool IsModuleOf(SourceFile file, SourceFile other) => file.IsScript && !file.HasMainGuard
-        && Helpers(other).Contains(file) && !Helpers(file).Contains(other);
+        && Uses(other, file) && !Uses(file, other);
 
     /// <summary>Whether a file or its helpers use the words that every node needs.</summary>
     public bool MentionsProtocol(SourceFile file) => Mentions(file, "want") && Mentions(file, "enter");

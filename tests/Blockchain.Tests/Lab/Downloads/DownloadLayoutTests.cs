@@ -136,7 +136,10 @@ public sealed class DownloadLayoutTests : DownloadFixture
     [InlineData(3, "cs_425_1_ann.py", "cs_425_2_bob.py", "cs_426_3_cy.py")]
     [InlineData(6, "cs_4_1_a.py", "cs_4_2_b.py", "cs_4_3_c.py", "cs_4_4_d.py", "cs_4_5_e.py", "cse_4_6_f.py")]
     [InlineData(2, "anon_a1B2c_1_node.py", "anon_a1B2c_2_plot.py", "anon_d3E4f_3_node.py")]
-    [InlineData(2, "cs_425_1001_node.py", "cs_425_1002_node.py")]
+    [InlineData(2, "cs_425_1001_lab-2.py", "cs_425_1002_lab-2.py")]
+    [InlineData(
+        5, "a_1_1_a.py", "a_1_2_b.py", "a_1_3_c.py", "a_1_4_d.py", "a_1_5_e.py", "b_2_6_a.py", "c_3_7_a.py",
+        "d_4_8_a.py", "e_5_9_a.py")]
     [InlineData(1, "ann_11_1_node.py", "ann_11_2_node-1.py", "ann_11_3_node-2.py")]
     [InlineData(2, "ann_11_1_node.py", "ann_11_2_plot.py", "ann_11_3_old.py", "bob_12_4_node.py")]
     public void A_course_prefix_is_told_from_a_Canvas_student_with_several_programs(int rows, params string[] files) =>

@@ -26,7 +26,9 @@ public sealed class ProgramFinderTests : DownloadFixture
     [InlineData("node.py", "node.py:from pkg import run", "pkg/__init__.py:from .io2 import run", "pkg/io2.py")]
     [InlineData("node.py", "node.py:import shared # want, enter", "plot.py")]
     [InlineData("node.py", "node.py:import shared # want, enter", "old/node.py:stdin # want, enter")]
-    [InlineData("main.py", "node.py:class Node: pass # want, enter", "main.py:import node; stdin")]
+    [InlineData("main.py", "node.py:__main__ # want, enter", "main.py:import node; stdin")]
+    [InlineData("bin/run.py", "node.py:__main__ # want, enter", "bin/run.py:import node; stdin")]
+    [InlineData("lamport.py", "node.py:class Node: pass # want, enter", "lamport.py:stdin # want, enter")]
     [InlineData("node.js", "node.js:u = 'http://x'; r = /a\\//; process.stdin", "old/node.js")]
     [InlineData("node.js", "node.js:g = \"logs/*.txt\"\nreadFileSync('/dev/stdin') /* */", "plot.js")]
     [InlineData("node.py", "node.py:mark = '#'; sys.stdin", "old/node.py")]
@@ -83,10 +85,11 @@ public sealed class ProgramFinderTests : DownloadFixture
         Each(Student((main, text), (other, "stdin")), one => (one.MainFile, one.Notes.Single()))
             .Should().Equal((main, note));
 
-    [Fact]
-    public void An_edited_template_that_is_passed_over_is_noted() =>
-        Each(Student(("node.py", "import shared"), ("old.py", "stdin # want, enter")), one => one.Notes.Single())
-            .Should().Equal("old.py is graded, not node.py.");
+    [Theory]
+    [InlineData("stdin", "main.py is graded, not node.py.")]
+    [InlineData("import node; stdin", "")]
+    public void An_edited_template_is_noted_if_nothing_uses_it(string main, string note) =>
+        Each(Student(("node.py", "__main__"), ("main.py", main)), one => string.Concat(one.Notes)).Should().Equal(note);
 
     [Theory]
     [InlineData("node.py", "")]
