@@ -51,6 +51,6 @@ internal static partial class PastedInvitation
         }
     }
 
-    [GeneratedRegex("""(?<=["“])https?://[^"”]+(?=["”])|\Ahttps?://\S+(?:\r?\n\S+)+""")]
+    [GeneratedRegex("""(?<=["“])https?://[^"”]+(?=["”])|\Ahttps?://\S+(?:\r?\n(?!https?://)\S+)+""")]
     private static partial Regex Wrapped();
 }

@@ -24,6 +24,7 @@ public sealed class PastedInvitationTests
     [InlineData("")]
     [InlineData("maria")]
     [InlineData("https://a.test https://b.test")]
+    [InlineData("https://a.test\nhttps://b.test")]
     public void Text_without_exactly_one_is_refused(string text) =>
         FluentActions.Invoking(() => PastedInvitation.Extract(text)).Should().Throw<FormatException>();
 }

@@ -72,7 +72,8 @@ function finished(draft, payment, isEarlier) {
     const now = payment.kind === "CORRECTION" ? `${amount(payment.amount)} has been taken back from the account.`
         : "It is recorded in the ledger.";
     return page(isPayment(draft) ? "Paid" : "Done",
-        draft.shortfall ? note("bad", plain(draft.shortfall)) : note("good", isEarlier ? earlier : now),
+        draft.shortfall && payment.kind !== "CORRECTION" ? note("bad", plain(draft.shortfall))
+        : note("good", isEarlier ? earlier : now),
         remarks(payment), summary(draft),
         actions(isPayment(draft) && link(`#/entry/${payment.block}`, "Details and receipt"), home()));
 }
