@@ -58,7 +58,7 @@ function tellBank(running) {
     const cause = running?.trouble ? ` Details: ${sentence(running.trouble)}` : "";
     if (isDown) {
         const pending = running?.account?.pendingCount
-            ? " The ones listed as pending are sent then, so do not pay them another way." : "";
+            ? " Your pending payments are saved, so do not pay them another way." : "";
         banner("The bank cannot be reached.", "This page may be out of date. Wait until the bank is back to make payments."
             + `${pending} Check your internet connection, then tell your treasurer.${cause}`);
     } else if (running?.isBankReachable && cause) {
