@@ -94,6 +94,10 @@ internal sealed class BackupSource(string title, string path) : LedgerSource(tit
     public override Task<Checkpoint?> ReadCheckpointAsync(long? block, CancellationToken cancellation) =>
         IntactLedger().ReadCheckpointAsync(block, cancellation);
 
+    /// <inheritdoc/>
+    internal override Task<Checkpoint?> RequestCheckpointAsync(long block, CancellationToken cancellation) =>
+        IntactLedger().RequestCheckpointAsync(block, cancellation);
+
     private static bool Has(string folder, string file) => File.Exists(Path.Combine(folder, file));
 
     private static AuditReport Empty(AuditFault? fault) => new(0, default, 0, 0, Money.Zero, 0, null, fault);

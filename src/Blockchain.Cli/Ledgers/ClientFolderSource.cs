@@ -1,8 +1,11 @@
 using System.Runtime.CompilerServices;
 using Blockchain.Client.Files;
 using Blockchain.Core.Audit;
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Audit;
+using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
 
 namespace Blockchain.Cli.Ledgers;
 
@@ -38,4 +41,22 @@ public sealed class ClientFolderSource(string title, string folder) : LedgerSour
     /// <inheritdoc/>
     public override Task<Checkpoint?> ReadCheckpointAsync(long? block, CancellationToken cancellation) =>
         Task.FromResult(CheckpointFile.Read(ClientFolder.MarkPath(folder))?.Checkpoint);
+
+    /// <summary>Asks the client's bank: a client that ran one script has left before the next checkpoint.</summary>
+    internal override Task<Checkpoint?> RequestCheckpointAsync(long block, CancellationToken cancellation) =>
+        TryBrieflyAsync(timeout => AskBankAsync(block, timeout), cancellation);
+
+    private async Task<Checkpoint?> AskBankAsync(long block, CancellationToken cancellation)
+    {
+        if (ClientIdentity.Read(Path.Combine(folder, BackupContents.ClientIdentityFile))
+            is not { Ledger: { } ledger, BankKey: { } bankKey } identity)
+        {
+            return null;
+        }
+
+        using KeyPair? key = KnownBanks.KeyOf(folder);
+        using IBankApi bank = Rest.Bank(new Uri(identity.Bank), key);
+        Checkpoint signed = WireConvert.ToCheckpoint(await bank.GetCheckpointAtAsync(block, cancellation)).Checkpoint;
+        return signed.IsSignedBy(bankKey, ledger, new EcdsaP256()) ? signed : null;
+    }
 }

@@ -124,7 +124,8 @@ public static class KnownBanks
         return null;
     }
 
-    private static KeyPair? KeyOf(string? client)
+    /// <summary>The key in a client's folder; null if it cannot be read.</summary>
+    internal static KeyPair? KeyOf(string? client)
     {
         try
         {

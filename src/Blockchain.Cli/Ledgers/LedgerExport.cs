@@ -2,6 +2,7 @@ using System.Text.Json;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Audit;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 
@@ -58,8 +59,9 @@ public static class LedgerExport
             throw new IntegrityException(written, "the last request is truncated or unsigned");
         }
 
-        Checkpoint? latest = written == 0 ? null : await source.ReadCheckpointAsync(written - 1, cancellation);
-        Checkpoint? fitting = latest?.Index < written ? latest : earlier?.Index < written ? earlier : null;
+        Checkpoint? fitting =
+            written == 0 ? null : await FindCheckpointAsync(source, written - 1, head, earlier, cancellation);
+        source.ExportCaveat = Authentication.CaveatOfExport(written, fitting);
         Line(output, Bytes(written, head, fitting));
 
         void WriteGroup()
@@ -84,6 +86,21 @@ public static class LedgerExport
 
     /// <summary>What the last line says it is.</summary>
     internal const string EndKind = "END";
+
+    private static async Task<Checkpoint?> FindCheckpointAsync(
+        LedgerSource source, long last, Hash head, Checkpoint? earlier, CancellationToken cancellation)
+    {
+        Checkpoint? latest = await source.ReadCheckpointAsync(last, cancellation);
+        Checkpoint? own = Array.Find([latest, earlier], checkpoint => checkpoint?.Index <= last);
+        if (own?.Index == last)
+        {
+            return own;
+        }
+
+        // A client that has diverged from the bank keeps its own checkpoint, which is the evidence.
+        Checkpoint? fresh = await source.RequestCheckpointAsync(last, cancellation);
+        return fresh?.Index == last && fresh.Hash == head ? fresh : own;
+    }
 
     private static void Line(Stream output, byte[] bytes)
     {

@@ -8,6 +8,9 @@ namespace Blockchain.Cli.Ledgers;
 /// <summary>Somewhere a ledger can be read from: a folder, a file, or a running process.</summary>
 public abstract class LedgerSource(string title) : IDisposable
 {
+    // The bank signs twice a second, and updates its followers at least every two seconds.
+    private static readonly TimeSpan CheckpointTimeout = TimeSpan.FromSeconds(3);
+
     /// <summary>The source as the user named it.</summary>
     public string Title { get; } = title;
 
@@ -33,6 +36,12 @@ public abstract class LedgerSource(string title) : IDisposable
 
     /// <summary>The Unix time of the last block that was exported; null before that, and for a node.</summary>
     internal long? LastExportedMs { get; set; }
+
+    /// <summary>What readers of the last export will be told about it; null for nothing.</summary>
+    internal string? ExportCaveat { get; set; }
+
+    /// <summary>Whether it holds the blocks of a bank's ledger.</summary>
+    internal bool IsBankLedger => Kind is "bank" or "client" or "file";
 
     /// <summary>The line of an audited file on which a block starts; null for other sources.</summary>
     public virtual long? LineOf(long index) => null;
@@ -60,6 +69,28 @@ public abstract class LedgerSource(string title) : IDisposable
 
     /// <summary>Releases the credentials that were loaded for reading.</summary>
     public virtual void Dispose() => GC.SuppressFinalize(this);
+
+    /// <summary>Tries to get a checkpoint for a block that the source's own checkpoint does not cover.</summary>
+    /// <returns>Null if there is none to be had. The caller checks that it is for this block.</returns>
+    internal virtual Task<Checkpoint?> RequestCheckpointAsync(long block, CancellationToken cancellation) =>
+        Task.FromResult<Checkpoint?>(null);
+
+    /// <summary>Runs an attempt to reach another process for a few seconds. An export works without it.</summary>
+    private protected static async Task<Checkpoint?> TryBrieflyAsync(
+        Func<CancellationToken, Task<Checkpoint?>> attempt, CancellationToken cancellation)
+    {
+        using CancellationTokenSource timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        timeout.CancelAfter(CheckpointTimeout);
+        try
+        {
+            return await attempt(timeout.Token);
+        }
+        catch (Exception fault) when (fault is not InvariantException)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            return null;
+        }
+    }
 
     /// <summary>Feeds an audit with all blocks.</summary>
     protected async Task FeedAsync(ParallelAudit audit, CancellationToken cancellation)

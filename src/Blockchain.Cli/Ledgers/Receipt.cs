@@ -31,6 +31,17 @@ internal sealed record Receipt(
 
     public Outcome Outcome => Payment.Movement!.Value.Outcome;
 
+    /// <summary>Who signed it, in words. An aborted correction does not show that its signer was a guardian.</summary>
+    public string Signers => Transfer switch
+    {
+        _ when Payment is OperatorBlock => "the bank",
+        { Terms: TransferTerms.Collection } => $"the collector (client {Transfer.Signer}) and by the bank",
+        { Terms: TransferTerms.Correction } when Transfer.Signer != Transfer.From && Outcome == Outcome.Success =>
+            $"a guardian (client {Transfer.Signer}) and by the bank",
+        { Terms: TransferTerms.Correction or Setting } => $"client {Transfer.Signer} and by the bank",
+        _ => "the payer and by the bank",
+    };
+
     /// <summary>Finds a payment and everything that shows it.</summary>
     /// <exception cref="CliException">The ledger does not hold it, or the bank has not signed for it yet.</exception>
     /// <exception cref="IntegrityException">The ledger is damaged.</exception>
@@ -163,17 +174,14 @@ internal sealed record Receipt(
             : place < Request.Count && Request[place] == Transfer.Digest();
         return isPart && Transfer.Signer == token.Client && signatures.Verify(PayerKey, signed, Signature)
             ? null
-            : "the transfer was not signed with the payer's key";
+            : "the transfer was not signed with the signer's key";
     }
 
     private Receipt Complete(List<Block.Payment> request)
     {
-        if (Payment.Format > 1)
-        {
-            return this with { Request = [.. request.Select(each => each.Transfer.Digest())] };
-        }
-
-        Receipt whole = this with { Transfers = [.. request.Select(each => each.Transfer)] };
+        Receipt whole = Payment.Format > 1
+            ? this with { Request = [.. request.Select(each => each.Transfer.Digest())] }
+            : this with { Transfers = [.. request.Select(each => each.Transfer)] };
         return whole.FindFault(new EcdsaP256()) is { } fault ? throw new IntegrityException(Index, fault) : whole;
     }
 
@@ -203,7 +211,7 @@ internal sealed record Receipt(
     }
 
     private static string NotSigned(long index) =>
-        $"the bank has not signed for block {index} yet. Try again in a moment.";
+        $"the bank has not signed for block {index} in this copy. Try again in a moment, or use the bank's address.";
 
     private static FormatFaultException Broken() => new("it is not a receipt, or it was modified");
 

@@ -36,10 +36,9 @@ internal sealed class ReceiptSource(string title, ExportFile file) : LedgerSourc
                 : file.ReadEnd() ? receipt.FindFault(new EcdsaP256()) : "unexpected text after the receipt";
             BankKey = receipt.BankKey;
             Transfer transfer = receipt.Transfer;
-            string signers = receipt.Payment is OperatorBlock ? "the bank" : "the payer and by the bank";
             string memo = transfer.Memo.Length == 0 ? string.Empty : $" ({Wording.Plain(transfer.Memo)})";
             Finding = $"{Wording.Numbers.Of(transfer)}{memo}: {Wording.Of(receipt.Outcome)}, block "
-                + $"{receipt.Index} of ledger {receipt.Ledger.Short}, signed by {signers}";
+                + $"{receipt.Index} of ledger {receipt.Ledger.Short}, signed by {receipt.Signers}";
         }
         catch (FormatFaultException broken) when (broken is not NewerFormatException)
         {

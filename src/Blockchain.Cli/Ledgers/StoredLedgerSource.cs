@@ -4,6 +4,7 @@ using Blockchain.Core.Audit;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Audit;
 using Blockchain.Host.Files;
+using Blockchain.Host.Keys;
 
 namespace Blockchain.Cli.Ledgers;
 
@@ -19,10 +20,13 @@ public sealed class StoredLedgerSource(string title, Func<ILedgerReader> open, F
         () => File.Exists(folder.Seal)
             ? null
             : "the bank was not stopped cleanly, and a power loss or a damaged ledger.db-wal may have destroyed its "
-                + "latest writes. To see whether blocks are missing at the end, verify it together with a client");
+                + "latest writes. To see whether blocks are missing at the end, verify it together with a client")
+    { KeyFolder = folder };
 
     /// <inheritdoc/>
     public override string Kind => "bank";
+
+    private LedgerFolder? KeyFolder { get; init; }
 
     /// <inheritdoc/>
     /// <exception cref="IntegrityException">A row cannot be read.</exception>
@@ -56,6 +60,34 @@ public sealed class StoredLedgerSource(string title, Func<ILedgerReader> open, F
     {
         using ILedgerReader ledger = open();
         return Task.FromResult(ledger.ReadCheckpoint());
+    }
+
+    /// <summary>Signs a valid ledger with the key beside it, as the bank would at its next start.</summary>
+    internal override async Task<Checkpoint?> RequestCheckpointAsync(long block, CancellationToken cancellation)
+    {
+        using KeyPair? key = FindKey();
+        ParallelAudit audit = new();
+        LedgerState ledger = audit.Ledger.Ledger;
+        if (key is null || !(await AuditAsync(audit, cancellation)).Holds || key.PublicKey != ledger.BankKey)
+        {
+            return null;
+        }
+
+        long last = ledger.Count - 1;
+        return new Checkpoint(last, ledger.Head, key.Sign(Checkpoint.Digest(ledger.LedgerId, last, ledger.Head)));
+    }
+
+    private KeyPair? FindKey()
+    {
+        try
+        {
+            return KeyFolder is null ? null : BankKeys.LoadOrCreate(KeyFolder, isNew: false);
+        }
+        catch (StoreFaultException)
+        {
+            // An auditor gets the ledger without the key.
+            return null;
+        }
     }
 
     private AuditReport Audit(ParallelAudit audit, CancellationToken cancellation)

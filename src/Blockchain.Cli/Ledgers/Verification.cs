@@ -3,6 +3,7 @@ using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Host;
 using Blockchain.Host.Audit;
+using Blockchain.Host.Keys;
 
 namespace Blockchain.Cli.Ledgers;
 
@@ -30,6 +31,12 @@ public sealed record SourceResult(
     public long? FaultLine { get; init; }
 
     internal Recency Recency { get; init; }
+
+    /// <summary>Which blocks <see cref="Report"/> counts. <see cref="Hashes"/> also has the unconfirmed ones.</summary>
+    internal Authentication? Authentication { get; init; }
+
+    /// <summary>How many blocks were read, without the unconfirmed ones.</summary>
+    internal long Length => Hashes.Count - (Authentication?.Unconfirmed ?? 0);
 }
 
 /// <summary>Sources that hold the same block where others hold another.</summary>
@@ -49,7 +56,7 @@ public static class Verification
     public static Task<SourceResult> AuditAsync(LedgerSource source, CancellationToken cancellation) =>
         AuditAsync(source, null, cancellation);
 
-    /// <summary>The same, and the bank must be the right one.</summary>
+    /// <summary>The same, and only what the right bank has signed counts.</summary>
     /// <param name="bankKey">Hash of the key that the bank must have; null for any.</param>
     public static async Task<SourceResult> AuditAsync(
         LedgerSource source, string? bankKey, CancellationToken cancellation)
@@ -64,34 +71,16 @@ public static class Verification
                 return new SourceResult(source.Title, source.Kind, null, [], newer.Explanation, ExitCode.Failed);
             }
 
-            PublicKey? key = source.BankKey ?? (audit.Ledger.Ledger.Count > 0 ? audit.Ledger.Ledger.BankKey : null);
-            string? hash = key is { } known ? BankKeyHash.Of(known) : null;
-            if (report.Holds && bankKey is not null && bankKey != hash)
-            {
-                report = report with
-                {
-                    Fault = new AuditFault(
-                        VerificationText.NoBlock, AuditFaultKind.WrongCheckpoint,
-                        hash is null ? "it does not belong to a "
-                            + "bank" : "it belongs to another bank: the hash of its key is "
-                            + $"{hash}"),
-                };
-            }
-
-            bool isVouchedFor = bankKey is not null || source.Kind is not ("file" or "receipt");
-            string? note = isVouchedFor
-                ? source.Note
-                : (source.Note is null ? string.Empty : $"{source.Note}; ")
-                    + "the file alone cannot prove that the key in it is the bank's. The hash of this key is "
-                    + $"{hash}; ask the bank for the hash of its key, and give that with --bank-key";
+            Authentication counted = Authenticate(source, audit.Ledger, report, bankKey);
+            report = counted.Report;
             return new SourceResult(
-                source.Title, source.Kind, report, source.Hashes ?? audit.Ledger.Hashes, Note: note,
-                Finding: source.Finding, BankKey: hash)
+                source.Title, source.Kind, report, source.Hashes ?? audit.Ledger.Hashes,
+                Note: NoteOf(source, audit.Ledger, bankKey), Finding: source.Finding,
+                BankKey: KeyHashOf(source, audit.Ledger))
             {
                 FaultLine = report.Fault is { } found ? source.LineOf(found.Index) : null,
-                Recency = Recency.Of(source, audit.Ledger.Ledger is { Count: > 0, Bookings: var times }
-                    ? Math.Max(times.LatestMs, times.LatestPayerMs)
-                    : null),
+                Recency = Recency.Of(source, audit.Ledger.History.LatestMs(report.Count)),
+                Authentication = counted,
             };
         }
         catch (Exception fault) when (fault is not OperationCanceledException and not InvariantException)
@@ -118,6 +107,25 @@ public static class Verification
             .Min(comparison => (long?)comparison.Common);
         return first is { } index ? new Parting(index, BranchesAt(index, read)) : null;
     }
+
+    /// <summary>Decides how much of an audited source counts.</summary>
+    internal static Authentication Authenticate(
+        LedgerSource source, LedgerAudit audit, AuditReport report, string? bankKey) => source.IsBankLedger
+        ? Authentication.Of(audit, report, isForeign: source.Kind == "file", bankKey)
+        : new Authentication(Authentication.CheckBank(report, source.BankKey, bankKey));
+
+    /// <summary>What the audit of a source could not prove; null for nothing.</summary>
+    internal static string? NoteOf(LedgerSource source, LedgerAudit audit, string? bankKey) =>
+        bankKey is not null || source.Kind is not ("file" or "receipt")
+            ? source.Note
+            : (source.Note is null ? string.Empty : $"{source.Note}; ")
+                + "the file alone cannot prove that the key in it is the bank's. The hash of this key is "
+                + $"{KeyHashOf(source, audit)}; ask the bank for the hash of its key, and give that with --bank-key";
+
+    private static string? KeyHashOf(LedgerSource source, LedgerAudit audit) =>
+        (source.BankKey ?? (audit.Ledger.Count > 0 ? audit.Ledger.BankKey : null)) is { } key
+            ? BankKeyHash.Of(key)
+            : null;
 
     private static Branch[] BranchesAt(long index, SourceResult[] read) =>
     [

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Audit;
 
 namespace Blockchain.Cli.Ledgers;
 
@@ -84,9 +85,8 @@ public static class VerificationText
             return $"{result.Title}: good: {finding}{note}";
         }
 
-        string checkpoint = report.Checkpoint is { } signed
-            ? $"signed by the bank up to block {signed.Index}"
-            : "no signed checkpoint";
+        Authentication counted = result.Authentication ?? new(report);
+        string unconfirmed = string.Concat(ListUnconfirmed(counted).Select(each => $"{Environment.NewLine}  {each}"));
         string sums = report.Reconciliation is { } line ? $"{Environment.NewLine}  {line}" : string.Empty;
         string tail = report.Unfinished == 0
             ? string.Empty
@@ -94,7 +94,16 @@ public static class VerificationText
         return $"{result.Title}: good: {Plural(report.Count, "block")}, head {report.Head.Short}, "
             + $"{Plural(report.Transfers, "transfer")}, "
             + $"{Plural(report.Accounts, "account")} with {report.Total} in all, "
-            + $"{checkpoint}{tail}{sums}{note}";
+            + $"{counted.Summary}{tail}{sums}{unconfirmed}{note}";
+    }
+
+    /// <summary>A line for each of the last unconfirmed blocks.</summary>
+    internal static IEnumerable<string> ListUnconfirmed(Authentication counted)
+    {
+        IEnumerable<string> lines =
+            counted.LastUnconfirmed.Select(block => $"unconfirmed: block {block.Index}  {block.Text}");
+        long omitted = counted.Unconfirmed - counted.LastUnconfirmed.Count;
+        return omitted > 0 ? lines.Prepend($"unconfirmed: {Plural(omitted, "block")} not listed, then") : lines;
     }
 
     private static string Agreement(IReadOnlyList<SourceResult> results)
@@ -110,14 +119,14 @@ public static class VerificationText
         string all = read.Any(result => result.Report is { Fault: not null })
             ? $"Apart from that, {each}"
             : $"{char.ToUpperInvariant(each[0])}{each[1..]}";
-        long longest = read.Max(result => result.Hashes.Count);
-        SourceResult[] shorter = [.. read.Where(result => result.Hashes.Count < longest)];
+        long longest = read.Max(result => result.Length);
+        SourceResult[] shorter = [.. read.Where(result => result.Length < longest)];
         string equal = $"{read.Length - shorter.Length} with {Plural(longest, "block")}";
         return shorter.Length == 0
             ? $"{all} are equal: {Plural(longest, "block")}."
             : $"{all} agree: {equal}, and the beginning of it at "
                 + string.Join(
-                    ", ", shorter.Select(result => $"{result.Title} ({Plural(result.Hashes.Count, "block")})"))
+                    ", ", shorter.Select(result => $"{result.Title} ({Plural(result.Length, "block")})"))
                 + ".";
     }
 
@@ -163,6 +172,7 @@ public static class VerificationText
                 json.WriteString("withdrawals", report.Withdrawals.ToString());
                 json.WriteNumber("unfinished", report.Unfinished);
                 json.WriteNumber("unsigned", report.Unfinished);
+                Write(json, result.Authentication ?? new(report), isReceipt: result.Kind == "receipt");
                 Write(json, report.Checkpoint);
             }
 
@@ -170,6 +180,22 @@ public static class VerificationText
         }
 
         json.WriteEndObject();
+    }
+
+    private static void Write(Utf8JsonWriter json, Authentication counted, bool isReceipt)
+    {
+        json.WriteBoolean("authenticated", isReceipt ? counted.Report.Holds : counted.IsSigned);
+        json.WriteNumber("unconfirmed", counted.Unconfirmed);
+        json.WriteStartArray("unconfirmedBlocks");
+        foreach ((long index, string text) in counted.LastUnconfirmed)
+        {
+            json.WriteStartObject();
+            json.WriteNumber("index", index);
+            json.WriteString("text", text);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
     }
 
     private static void Write(Utf8JsonWriter json, Checkpoint? checkpoint)

@@ -9,28 +9,52 @@ using Blockchain.Host.Statements;
 namespace Blockchain.Cli.Ledgers;
 
 /// <summary>A source that has passed the audit, and from which statements and reports can be read.</summary>
+/// <param name="State">The replay of the blocks that count.</param>
 /// <param name="Count">How many of its blocks count.</param>
 internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, long Count)
 {
+    /// <inheritdoc cref="Authentication.Caveat"/>
+    public string? Caveat { get; private init; }
+
+    /// <summary>Lines that say what is left out, and what the audit could not prove.</summary>
+    public IReadOnlyList<string> Notes { get; private init; } = [];
+
+    /// <param name="bankKey">The expected hash of the bank's key; null for any.</param>
     /// <exception cref="IntegrityException">The ledger does not verify.</exception>
     /// <exception cref="CliException">The source is not a bank ledger.</exception>
-    public static async Task<VerifiedLedger> AuditAsync(LedgerSource source, CancellationToken cancellation)
+    public static async Task<VerifiedLedger> AuditAsync(
+        LedgerSource source, string? bankKey, CancellationToken cancellation)
     {
-        if (source.Kind is not ("bank" or "client" or "file"))
+        if (!source.IsBankLedger)
         {
             throw new CliException(ExitCode.Usage, $"{source.Title} is a {source.Kind}, not a bank ledger.");
         }
 
         ParallelAudit audit = new();
         AuditReport report = await source.AuditAsync(audit, cancellation);
-        if (report.Fault is { } fault)
+        Authentication counted = Verification.Authenticate(source, audit.Ledger, report, bankKey);
+        if (counted.Report.Fault is { } fault)
         {
             throw fault.Kind == AuditFaultKind.NewerFormat
                 ? new CliException(ExitCode.Failed, fault.Explanation)
                 : new IntegrityException(fault.Index, fault.Explanation);
         }
 
-        return new VerifiedLedger(source, audit.Ledger.Ledger, report.Count);
+        string?[] notes =
+        [
+            counted.Caveat, .. VerificationText.ListUnconfirmed(counted),
+            Verification.NoteOf(source, audit.Ledger, bankKey),
+        ];
+        VerifiedLedger ledger = new(source, audit.Ledger.Ledger, counted.Report.Count)
+        {
+            Caveat = counted.Caveat,
+            Notes = [.. notes.OfType<string>()],
+        };
+
+        // Unconfirmed blocks and an unfinished request must not add accounts, move dates, or make a period final.
+        return ledger.State.Count == ledger.Count
+            ? ledger
+            : ledger with { State = await ledger.ReplayAsync(cancellation) };
     }
 
     /// <summary>Gives readers of the same period their blocks, in one pass over the source.</summary>
@@ -52,6 +76,20 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
         }
 
         Array.ForEach(readers, reader => reader.Complete(State));
+    }
+
+    private async Task<LedgerState> ReplayAsync(CancellationToken cancellation)
+    {
+        await using IAsyncEnumerator<RawBlock> blocks =
+            Source.ReadAsync(LedgerExport.Refuse, cancellation).GetAsyncEnumerator(cancellation);
+        LedgerState state = new();
+        for (long index = 0; index < Count; index++)
+        {
+            LedgerFault fault = state.TryAppend(await SeekAsync(blocks, index), State.HashAt(index));
+            Invariant.Holds(fault == LedgerFault.None, "an audited block replays");
+        }
+
+        return state;
     }
 
     private async Task<Block> SeekAsync(IAsyncEnumerator<RawBlock> blocks, long index)

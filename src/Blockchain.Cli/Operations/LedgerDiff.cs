@@ -15,7 +15,9 @@ namespace Blockchain.Cli.Operations;
 internal sealed record LedgerDifference(long Common, bool Diverged, LedgerSide[] Sources);
 
 /// <summary>What only one of two ledgers has.</summary>
-internal sealed record LedgerSide(string Source, LedgerEntry[] Only);
+/// <param name="Unconfirmed">What it has after its checkpoint, if it is an export.</param>
+/// <param name="Note">What the bank has not signed of an export; null for nothing.</param>
+internal sealed record LedgerSide(string Source, LedgerEntry[] Only, LedgerEntry[] Unconfirmed, string? Note);
 
 /// <summary>A block, and its description with account names.</summary>
 internal sealed record LedgerEntry(string Text, BlockDto Block);
@@ -36,17 +38,18 @@ internal static class LedgerDiff
             throw new CliException(ExitCode.Usage, $"{a.Title} and {b.Title} are not copies of the same ledger.");
         }
 
-        List<LedgerEntry> ofA = await ReadAsync(a, first, comparison.Common, cancel);
-        List<LedgerEntry> ofB = await ReadAsync(b, second, comparison.Common, cancel);
+        LedgerSide ofA = await ReadAsync(a, first, comparison.Common, cancel);
+        LedgerSide ofB = await ReadAsync(b, second, comparison.Common, cancel);
         return new LedgerDifference(
             comparison.Common, comparison.Relation == LedgerRelation.Parted,
-            [new(a.Title, Except(ofA, ofB)), new(b.Title, Except(ofB, ofA))]);
+            [Except(ofA, ofB), Except(ofB, ofA)]);
     }
 
-    private static LedgerEntry[] Except(List<LedgerEntry> own, List<LedgerEntry> other)
+    private static LedgerSide Except(LedgerSide own, LedgerSide other)
     {
-        HashSet<string> shared = [.. other.Where(entry => entry.Block.Txid is not null).Select(entry => entry.Text)];
-        return [.. own.Where(entry => !shared.Contains(entry.Text))];
+        HashSet<string> shared =
+            [.. other.Only.Where(entry => entry.Block.Txid is not null).Select(entry => entry.Text)];
+        return own with { Only = [.. own.Only.Where(entry => !shared.Contains(entry.Text))] };
     }
 
     private static async Task<SourceResult> AuditAsync(LedgerSource source, CancellationToken cancel)
@@ -55,7 +58,7 @@ internal static class LedgerDiff
         return result switch
         {
             { Report: null } => throw new CliException(result.FailureCode, $"{source.Title}: {result.Failure}"),
-            { Kind: not ("bank" or "client" or "file") } =>
+            _ when !source.IsBankLedger =>
                 throw new CliException(ExitCode.Usage, $"{source.Title} is not a bank ledger."),
             { Report.Fault: { } fault } =>
                 throw new IntegrityException(fault.Index, $"{source.Title}: {fault.Explanation}"),
@@ -63,13 +66,14 @@ internal static class LedgerDiff
         };
     }
 
-    private static async Task<List<LedgerEntry>> ReadAsync(
+    private static async Task<LedgerSide> ReadAsync(
         LedgerSource source, SourceResult audited, long from, CancellationToken cancel)
     {
         LedgerState ledger = new();
         Wording names = Wording.With(ledger);
         List<LedgerEntry> entries = [];
-        int count = (int)audited.Report!.Count;
+        long counted = audited.Report!.Count;
+        int count = (int)(counted + audited.Authentication!.Unconfirmed);
         await foreach (RawBlock raw in source.ReadAsync(Fail, cancel).Take(count))
         {
             Block block = Block.Decode(raw.Canonical.Span);
@@ -82,8 +86,10 @@ internal static class LedgerDiff
             }
         }
 
-        return count == 0 || ledger.Head == audited.Report.Head
-            ? entries
+        return count == 0 || ledger.Head == audited.Hashes[count - 1]
+            ? new LedgerSide(
+                source.Title, [.. entries.Where(entry => entry.Block.Index < counted)],
+                [.. entries.Where(entry => entry.Block.Index >= counted)], audited.Authentication.Caveat)
             : throw new IntegrityException(-1, $"{source.Title} changed while it was being read.");
 
         static void Fail(AuditFault fault) => throw new IntegrityException(fault.Index, fault.Explanation);

@@ -44,10 +44,24 @@ internal static class DiffVerb
             });
     }
 
-    private static IEnumerable<string> Describe(LedgerDifference difference) => difference.Sources
-        .SelectMany(side => side.Only.Select(entry => $"  block {entry.Block.Index}  {entry.Text}")
-            .DefaultIfEmpty("  nothing").Prepend($"only in {side.Source}:"))
-        .Prepend(difference.Diverged
+    private static IEnumerable<string> Describe(LedgerDifference difference)
+    {
+        string verdict = difference.Diverged
             ? $"the ledgers diverge at block {difference.Common}"
-            : $"the ledgers agree on the {difference.Common} blocks that both have");
+            : $"the ledgers agree on the {difference.Common} blocks that both have";
+        IEnumerable<string> notes = difference.Sources.Where(side => side.Note is not null)
+            .Select(side => $"{side.Source}: {side.Note}");
+        return difference.Sources.SelectMany(Describe).Prepend(string.Join("; ", notes.Prepend(verdict)));
+    }
+
+    private static IEnumerable<string> Describe(LedgerSide side)
+    {
+        IEnumerable<string> only =
+            side.Only.Select(Line).DefaultIfEmpty("  nothing").Prepend($"only in {side.Source}:");
+        return side.Unconfirmed.Length == 0
+            ? only
+            : [.. only, $"unconfirmed in {side.Source}:", .. side.Unconfirmed.Select(Line)];
+
+        static string Line(LedgerEntry entry) => $"  block {entry.Block.Index}  {entry.Text}";
+    }
 }

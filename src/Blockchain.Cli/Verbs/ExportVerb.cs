@@ -63,6 +63,12 @@ public static class ExportVerb
             await Console.Error.WriteLineAsync(line);
         }
 
+        if (source.ExportCaveat is { } caveat)
+        {
+            await Console.Error.WriteLineAsync(
+                $"warning: {caveat}. For a file that is signed to its end, export from the running bank.");
+        }
+
         return ExitCode.Done;
     }
 }

@@ -49,9 +49,12 @@ internal sealed class ReportVerb
         }
 
         VerifiedLedger ledger = await job.AuditAsync(context.Stopping);
-        ReportBuilder report = new(ledger.State, ledger.Count, job.Period);
+        ReportBuilder report = new(ledger.State, ledger.Count, job.Period) { SourceCaveat = ledger.Caveat };
         IReadOnlyList<int> accounts = folder is null ? [] : report.Accounts;
-        StatementBuilder statements = new(ledger.State, ledger.Count, accounts, job.Period);
+        StatementBuilder statements = new(ledger.State, ledger.Count, accounts, job.Period)
+        {
+            SourceCaveat = ledger.Caveat,
+        };
         await job.ReadAsync(ledger, [report, statements], context.Stopping);
         if (folder is not null)
         {

@@ -9,17 +9,28 @@ namespace Blockchain.Cli.Verbs;
 internal sealed record StatementJob(
     LedgerSource Source, Period Period, StatementFormat Format, bool WithBom, string? Output) : IDisposable
 {
+    /// <summary>The expected hash of the bank's key; null for any.</summary>
+    public string? BankKey { get; init; }
+
     private string Bom => WithBom ? "\ufeff" : string.Empty;
 
-    public async Task<VerifiedLedger> AuditAsync(CancellationToken cancellation) =>
-        await VerifiedLedger.AuditAsync(await Source.ResolveAsync(cancellation), cancellation);
+    public async Task<VerifiedLedger> AuditAsync(CancellationToken cancellation)
+    {
+        VerifiedLedger ledger =
+            await VerifiedLedger.AuditAsync(await Source.ResolveAsync(cancellation), BankKey, cancellation);
+        foreach (string note in ledger.Notes)
+        {
+            await Console.Error.WriteLineAsync(note);
+        }
+
+        return ledger;
+    }
 
     /// <summary>Fills the readers, and says on standard error what this copy of the ledger may lack.</summary>
     public async Task ReadAsync(VerifiedLedger ledger, PeriodReader[] readers, CancellationToken cancellation)
     {
         await ledger.ReadAsync(readers, cancellation);
-        foreach (string note in new[] { ledger.Source.Note, Period.To is null ? readers[0].Extent : readers[0].Caveat }
-            .OfType<string>())
+        if ((Period.To is null ? readers[0].Extent : readers[0].Caveat) is { } note)
         {
             await Console.Error.WriteLineAsync(note);
         }

@@ -27,11 +27,15 @@ internal sealed class StatementSettings
         Description = "Start CSV with a byte order mark, so that Excel reads it as UTF-8.",
     };
 
+    private readonly Setting<string> _bankKey = BankKeySetting.Create();
     private readonly Setting<string?> _output = OutputFile.Setting();
     private readonly Setting<string> _data = CommonSettings.Data();
 
     public Symbol[] Symbols =>
-        [_source, _from.Option, _to.Option, _zone.Option, _format.Option, _bom, _output.Option, _data.Option];
+    [
+        _source, _from.Option, _to.Option, _zone.Option, _format.Option, _bom, _bankKey.Option, _output.Option,
+        _data.Option,
+    ];
 
     /// <summary>Reads the settings, and throws if these or any that were read before are invalid.</summary>
     public StatementJob Read(VerbContext context)
@@ -39,6 +43,7 @@ internal sealed class StatementSettings
         SettingsReader settings = context.Settings;
         (Period period, StatementFormat format) = ReadRequest(settings);
         (string? path, string? data) = (settings.Read(_output), settings.Read(_data));
+        string? bankKey = settings.Read(_bankKey);
         bool withBom = settings.Read(_bom);
         if (withBom && format != StatementFormat.Parse("csv"))
         {
@@ -47,7 +52,7 @@ internal sealed class StatementSettings
 
         settings.ThrowIfFaulty();
         LedgerSource source = LedgerSources.FindOne(context.Parsed.GetRequiredValue(_source), DataFolders.Find(data));
-        return new StatementJob(source, period, format, withBom, path);
+        return new StatementJob(source, period, format, withBom, path) { BankKey = bankKey };
     }
 
     private (Period Period, StatementFormat Format) ReadRequest(SettingsReader reader)

@@ -32,7 +32,10 @@ internal sealed class StatementVerb
         VerifiedLedger ledger = await job.AuditAsync(context.Stopping);
         Account account = ledger.State.Find(TransferOrder.Resolve(name, ledger.State) ?? 0) ?? throw new CliException(
             ExitCode.Failed, $"{ledger.Source.Title} has no account {Rejection.Excerpt(name)}.");
-        StatementBuilder statement = new(ledger.State, ledger.Count, account.Id, job.Period);
+        StatementBuilder statement = new(ledger.State, ledger.Count, account.Id, job.Period)
+        {
+            SourceCaveat = ledger.Caveat,
+        };
         await job.ReadAsync(ledger, [statement], context.Stopping);
         await job.WriteAsync(job.Format.Render(statement.Build()));
         return ExitCode.Done;

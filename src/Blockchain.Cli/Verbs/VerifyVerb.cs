@@ -27,9 +27,7 @@ public static class VerifyVerb
             Arity = ArgumentArity.OneOrMore,
         };
         Setting<string> data = CommonSettings.Data();
-        Setting<string> bankKey = new(
-            "--bank-key", "Expected hash of the bank's public key, obtained from its operator.", "HASH", null,
-            BankKeyHash.Parse);
+        Setting<string> bankKey = BankKeySetting.Create();
         ZoneSetting tz = new();
         Option<bool> json = CommonSettings.Json();
         return Verb.Create(

@@ -26,6 +26,9 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
     /// <summary>Hash of every block read, computed from its bytes, whether or not the block is good.</summary>
     public List<Hash> Hashes { get; } = [];
 
+    /// <summary>What was counted at earlier blocks.</summary>
+    public AuditHistory History => field ??= new(Ledger);
+
     /// <summary>The first fault so far.</summary>
     public AuditFault? Fault { get; private set; }
 
@@ -187,6 +190,7 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
             return;
         }
 
+        History.Add(block);
         if (block is Block.Payment payment)
         {
             _request.Add(payment);
@@ -202,6 +206,7 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
     private void CloseRequest()
     {
         (_wholeHead, _whole) = (Ledger.Head, Counts);
+        History.EndGroup(_whole);
         if (_request.Count == 0)
         {
             return;

@@ -6,7 +6,7 @@ namespace Blockchain.Host.Http;
 /// <param name="To">The last day; null for the end of the ledger.</param>
 /// <param name="Flows">The total money in and out, by operation.</param>
 /// <param name="Final">Whether no later block can fall into the period.</param>
-/// <param name="Note">Says that the report is not final, and how recent it is; null if it is final.</param>
+/// <param name="Note">Says that the report is not final, or what the bank has not signed; null for neither.</param>
 public sealed record Report(
     string Ledger, DateOnly? From, DateOnly? To, string TimeZone, IReadOnlyList<ReportLine> Accounts,
     string OpeningBalance, string MoneyIn, string MoneyOut, string ClosingBalance, IReadOnlyList<ReportFlow> Flows,

@@ -16,7 +16,7 @@ public sealed record Statement(
     /// <summary>Whether no later block can fall into the period.</summary>
     public bool Final { get; init; }
 
-    /// <summary>Says that the statement is not final, and how recent it is; null if it is final.</summary>
+    /// <summary>Says that the statement is not final, or what the bank has not signed; null for neither.</summary>
     public string? Note { get; init; }
 
     /// <summary>The time zone of the dates; absent for UTC.</summary>

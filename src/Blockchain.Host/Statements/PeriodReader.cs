@@ -12,6 +12,7 @@ public abstract class PeriodReader
     private readonly IReadOnlyDictionary<int, string> _displayNames;
     private readonly long _fromMs;
     private readonly long _untilMs;
+    private readonly string? _notFinal;
 
     /// <param name="count">How many blocks of the ledger count.</param>
     /// <param name="accounts">The accounts whose postings are wanted.</param>
@@ -26,7 +27,7 @@ public abstract class PeriodReader
         Accounts = [.. _openings.Keys.Order()];
         Finality finality = new(ledger.Bookings, period, TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds());
         Extent = $"up to block {count - 1}: {finality.Latest}.{finality.ClockWarning?.Insert(0, " Warning: ")}";
-        (Caveat, Note) = (finality.Caveat, finality.Note);
+        (Caveat, _notFinal) = (finality.Caveat, finality.Note);
     }
 
     /// <summary>The blocks to add, in ascending order.</summary>
@@ -41,12 +42,17 @@ public abstract class PeriodReader
     /// <summary>What to tell the user if a period with an end is not final, or if a clock is wrong.</summary>
     public string? Caveat { get; }
 
+    /// <summary>What the bank has not signed of the source, for the document's note; null for nothing.</summary>
+    internal string? SourceCaveat { get; init; }
+
     private protected Period Period { get; }
 
     private protected string LedgerId { get; }
 
-    /// <inheritdoc cref="Finality.Note"/>
-    private protected string? Note { get; }
+    private protected bool IsFinal => _notFinal is null;
+
+    /// <summary>The remark for the document itself; null for none.</summary>
+    private protected string? Note => _notFinal is null ? SourceCaveat : _notFinal + SourceCaveat?.Insert(0, "; ");
 
     /// <summary>Adds one block of the ranges.</summary>
     public void Add(Block block, long index)

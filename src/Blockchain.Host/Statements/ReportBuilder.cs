@@ -29,7 +29,7 @@ public sealed class ReportBuilder(LedgerState ledger, long count, Period period)
         return new Report(
             LedgerId, Period.From, Period.To, Period.Zone.ToString(), [.. Accounts.Select(LineOf)],
             Text(opening), Text(total.In), Text(total.Out), Text(opening + total.Net),
-            [.. Operations.Select(FlowOf)], Note is null, Note)
+            [.. Operations.Select(FlowOf)], IsFinal, Note)
         {
             ClosingDay = Period.To ?? (Period.From > latest ? Period.From.Value : latest),
         };

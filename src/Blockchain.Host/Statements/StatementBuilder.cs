@@ -46,7 +46,7 @@ public sealed class StatementBuilder(LedgerState ledger, long count, IEnumerable
             LedgerId, account, NameOf(account), Period.From, Period.To, new Money(OpeningOf(account)).ToString(),
             entries, new Money(balance).ToString())
         {
-            Final = Note is null,
+            Final = IsFinal,
             Note = Note,
             TimeZone = Period.Zone.Id,
             DisplayName = DisplayNameOf(account),

@@ -15,6 +15,9 @@ public sealed record LedgerDto(int Holder, BlockDto[] Blocks)
 {
     /// <summary>The postings of each block, by block index.</summary>
     public PostingDto[][] Postings { get; init; } = [];
+
+    /// <summary>What the bank has not signed of a client's copy; null for nothing.</summary>
+    public string? Note { get; init; }
 }
 
 /// <summary>A <see cref="Posting"/>, with a signed amount of two decimals.</summary>
@@ -39,15 +42,16 @@ internal sealed class ChainEndpoints(HeldChainReader reader)
             ? TypedResults.Ok(new LedgerDto(chain.Holder, [.. Describe(chain.Blocks)])
             {
                 Postings = [.. chain.Blocks.Select(PostingsOf)],
+                Note = chain.Caveat,
             })
-            : Problems.Unavailable("neither the bank nor a client can be reached.");
+            : Problems.Unavailable("neither the bank nor a client with a valid copy can be reached.");
 
     // The request delegate generator emits invalid code for [AsParameters] with nullable strings.
     private async Task<IResult> StatementAsync(
         string? account, string? from, string? to, string? format, string? tz, HttpContext http)
     {
         LedgerState ledger = new();
-        if (await reader.ReadAsync(http.RequestAborted) is not { Blocks: var blocks }
+        if (await reader.ReadAsync(http.RequestAborted) is not { Blocks: var blocks, Caveat: var caveat }
             || blocks.Any(block => ledger.TryAppend(block) != LedgerFault.None))
         {
             return Problems.Unavailable("no valid ledger can be read from the bank or a client.");
@@ -57,7 +61,7 @@ internal sealed class ChainEndpoints(HeldChainReader reader)
             ? Problems.NotFound("no account has this number.")
             : await new StatementRequest(account, from, to, format) { TimeZone = tz }.AnswerAsync(http, period =>
             {
-                StatementBuilder statement = new(ledger, ledger.Count, number, period);
+                StatementBuilder statement = new(ledger, ledger.Count, number, period) { SourceCaveat = caveat };
                 foreach (int i in statement.Ranges.SelectMany(range => Enumerable.Range((int)range.From, range.Count)))
                 {
                     statement.Add(blocks[i], i);

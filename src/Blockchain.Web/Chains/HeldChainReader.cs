@@ -1,14 +1,9 @@
 using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
 
 namespace Blockchain.Web.Chains;
-
-/// <summary>The ledger as one party holds it.</summary>
-/// <param name="Holder">Number of the party, 0 for the bank.</param>
-/// <param name="Blocks">Its settled blocks, from the first on.</param>
-/// <param name="Checkpoint">The last block that the bank has signed, as this party knows it; null for none.</param>
-internal sealed record HeldChain(int Holder, IReadOnlyList<Block> Blocks, Checkpoint? Checkpoint);
 
 /// <summary>Reads the ledger from whoever holds it: the bank and every client that can be reached.</summary>
 /// <param name="members">Where the clients are, by number.</param>
@@ -31,11 +26,12 @@ internal sealed class HeldChainReader(Func<ReadAccess> bank, Func<IReadOnlyDicti
         return [.. (await Task.WhenAll(readings)).OfType<HeldChain>()];
     }
 
-    /// <summary>The bank's ledger; when the bank is gone, the longest that a client has.</summary>
-    /// <returns>Null when nobody can be reached.</returns>
+    /// <summary>The bank's ledger; when the bank is gone, as much as a client can prove of it.</summary>
+    /// <returns>Null when nobody with a valid copy can be reached.</returns>
     public async Task<HeldChain?> ReadAsync(CancellationToken cancel) =>
         await TryReadAsync(0, bank(), cancel)
-            ?? (await ReadAllAsync(cancel)).MaxBy(chain => chain.Blocks.Count);
+            ?? HeldChain.MostAuthentic(
+                await ReadAllAsync(cancel), Pin.Of(bank().Address) is { } pin ? BankKeyHash.Of(pin) : null);
 
     private static async Task<HeldChain?> TryReadAsync(int holder, ReadAccess access, CancellationToken cancel)
     {

@@ -115,9 +115,12 @@ internal static class Tampering
         // With its key the bank signs whatever it wants, so its signature proves nothing then.
         Checkpoint? checkpoint = change?.Power == TamperPower.Bank ? null : chain.Checkpoint;
         AuditReport report = audit.Finish(checkpoint, mayEndInsideRequest: chain.Holder != 0);
+        string signed = change?.Power == TamperPower.Bank
+            ? string.Empty
+            : $", {Authentication.Of(audit, report, isForeign: false, bankKey: null).Summary}";
         string text = report.Fault is { } fault
             ? $"BAD at block {fault.Index}: {fault.Explanation}"
-            : $"good, {report.Count:N0} blocks, head {report.Head.Short}";
+            : $"good, {report.Count:N0} blocks, head {report.Head.Short}{signed}";
         return new JudgedChainDto(
             chain.Holder, report.Holds, text, [.. audit.Hashes.Select(hash => hash.Short)])
         {

@@ -58,7 +58,8 @@ async function refresh() {
         ledger = next;
         accounts = accountsOf(ledger.blocks, ledger.postings);
         const isFromBank = ledger.holder === 0;
-        tellStatus(isFromBank ? "from the bank" : `from ${accounts.get(ledger.holder)?.name}: the bank is gone`, isFromBank ? "good" : "bad");
+        const note = ledger.note ? `; ${ledger.note}` : "";
+        tellStatus(isFromBank ? "from the bank" : `from ${accounts.get(ledger.holder)?.name ?? "a client"}: the bank is gone${note}`, isFromBank ? "good" : "bad");
         if (isNew) {
             draw();
             drawActions();

@@ -71,7 +71,7 @@ async function refresh() {
         names = new Map([[0, "bank"], ...blocks.filter(one => one.kind === "OPEN").map(one => [one.account, one.name])]);
         const isBankGone = ledger.holder > 0;
         const copies = `${count(judged.chains.length, "replica")} of ${count(blocks.length, "block")}`;
-        tellStatus(isBankGone ? `${copies}, bank down` : copies, isBankGone ? "bad" : "good");
+        tellStatus(isBankGone ? `${copies}, bank down${ledger.note ? `; ${ledger.note}` : ""}` : copies, isBankGone ? "bad" : "good");
         return judged;
     } catch (fault) {
         tellStatus(blocks.length ? fault.message : "no ledger", "bad");
@@ -108,9 +108,9 @@ function caught(broken) {
     if (change.power === "Field") {
         return ["The hash catches it.", "The block's contents no longer match its stored hash."];
     }
-    const payer = names.get(blocks[change.index].from);
+    const signer = names.get(blocks[change.index].client);
     return broken.fault === "BadSignature"
-        ? ["The signature catches it.", `${payer} signed the amount, recipient and memo. Rehashing cannot forge that signature.`]
+        ? ["The signature catches it.", `${signer} signed the amount, recipient and memo. Rehashing cannot forge that signature.`]
         : ["The replay catches it.", "Replaying the ledger with the altered block contradicts the recorded results."];
 }
 

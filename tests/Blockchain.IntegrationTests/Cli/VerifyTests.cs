@@ -157,6 +157,40 @@ public sealed class VerifyTests(LedgerFixture fixture) : IClassFixture<LedgerFix
     }
 
     [Fact]
+    public async Task Every_reader_says_in_its_first_line_that_an_added_block_is_unconfirmed()
+    {
+        RunResult honest = await InProcess.RunAsync(_data, "verify", "bank", "--json");
+        using JsonDocument bank = JsonDocument.Parse(honest.Output);
+        string key = bank.RootElement.GetProperty("sources")[0].GetProperty("bankKey").GetString()!;
+        int added = Rewrite(_data.Sub("bank", "ledger.db"), static blocks =>
+        {
+            Block.View view = blocks.OfType<Block.View>().Last();
+            BlockKey place = new(new Token(blocks[^1].Key.Token.Clock + 1, 0), 0);
+            blocks.Add(new Block.View(view.Epoch + 1, place, view.UnixMs, view.Members, view.BankKey));
+            return blocks.Count - 1;
+        });
+        Hash seal = Hash.Of(await File.ReadAllBytesAsync(_data.Sub("bank", "ledger.db")));
+        await File.WriteAllTextAsync(_data.Sub("bank", "ledger.seal"), $"{seal}\n");
+        File.Delete(_data.Sub("bank", "bank.key"));
+        (string file, string caveat) = (_data.Sub("ledger.jsonl"), $"block {added} is unconfirmed and not counted");
+
+        RunResult export = await ProcessRunner.RunAsync(_data, "export", "bank", "--output", file);
+
+        export.Errors.Should().Contain($"warning: {caveat}");
+        string[][] commands =
+        [
+            ["verify", file], ["verify", "bank", "--bank-key", key], ["diff", file, "client-1"], ["report", file],
+            ["statement", "client-1", "bank", "--bank-key", key],
+        ];
+        foreach (string[] command in commands)
+        {
+            RunResult result = await ProcessRunner.RunAsync(_data, command);
+            result.ExitCode.Should().Be(0, result.ToString());
+            result.Lines[0].Should().Contain(caveat);
+        }
+    }
+
+    [Fact]
     public async Task The_folder_of_a_running_bank_is_exit_1()
     {
         using FolderLock running = FolderLock.Take(_data.Sub("bank"));

@@ -1,21 +1,21 @@
 using System.Buffers.Text;
 using Blockchain.Core.Bytes;
-using Blockchain.Host.Keys;
 
-namespace Blockchain.Cli.Ledgers;
+namespace Blockchain.Host.Keys;
 
 /// <summary>The hash by which people know the key of a bank: its <see cref="Pin"/>, as it stands in
 /// addresses.</summary>
 internal static class BankKeyHash
 {
-    private const int Length = 43;
-
     /// <summary>The hash of a key.</summary>
-    public static string Of(PublicKey key)
+    public static string Of(PublicKey key) => Of(Pin.Of(key));
+
+    /// <summary>The text of a pin.</summary>
+    public static string Of(Hash pin)
     {
-        Span<byte> pin = stackalloc byte[Hash.Size];
-        Pin.Of(key).CopyTo(pin);
-        return Base64Url.EncodeToString(pin);
+        Span<byte> bytes = stackalloc byte[Hash.Size];
+        pin.CopyTo(bytes);
+        return Base64Url.EncodeToString(bytes);
     }
 
     /// <summary>Reads a hash, also where it stands in an address or invitation: behind #, at its start.</summary>
@@ -23,8 +23,10 @@ internal static class BankKeyHash
     public static string Parse(string text)
     {
         string part = text[(text.LastIndexOf('#') + 1)..];
-        return part.Length >= Length && Base64Url.IsValid(part)
-            ? part[..Length]
+
+        // In an invitation, the 43rd character also holds two bits of the secret, so the text cannot simply be cut.
+        return Base64Url.IsValid(part, out int length) && length >= Hash.Size
+            ? Base64Url.EncodeToString(Base64Url.DecodeFromChars(part).AsSpan(0, Hash.Size))
             : throw new FormatException("expected a bank key hash of 43 letters, digits, - or _");
     }
 }
