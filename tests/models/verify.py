@@ -3,12 +3,14 @@
 
 usage: blockchain export SOURCE | verify.py        JSON lines, one block each, and the end
        blockchain receipt TXID SOURCE | verify.py  one transfer or deposit
+       ... | verify.py --bank-key HASH             either, and that bank must have signed it
        verify.py --vectors src/Blockchain.Core/FORMAT.md
        verify.py --hex FILE                        one block a line, in hexadecimal
 
 Prints one line. Exit code 0: everything holds; 4: something does not, and the line says which block and why.
 1: the ledger was written by a newer version. Needs nothing but Python 3.8.
 """
+import base64
 import hashlib
 import json
 import re
@@ -24,6 +26,7 @@ B = 0x5AC635D8AA3A93E7B3EBBD55769886BC651D06B0CC53B0F63BCE3C3E27D2604B
 G = (0x6B17D1F2E12C4247F8BCE6E563A440F277037D812DEB33A0F4A13945D898C296,
      0x4FE342E2FE1A7F9B8EE7EB4A7C0F9E162BCE33576B315ECECBB6406837BF51F5)
 
+KEY_INFO = bytes.fromhex("3059301306072a8648ce3d020106082a8648ce3d030107034200")
 MAX_AMOUNT = 10**15
 OUTCOMES = [None, "INSUFFICIENT_FUNDS", "UNKNOWN_ACCOUNT", "SELF_TRANSFER", "INVALID_AMOUNT", "ALREADY_PAID",
             "PAYMENT_KEY_USED", "ACCOUNT_CLOSED", "BATCH_ABORTED", "NOT_REFUNDABLE", "REFUND_EXCEEDED",
@@ -183,7 +186,7 @@ class Ledger:
         self.balances, self.keys, self.names, self.ids = {}, {}, set(), set()
         self.all_keys, self.paid = set(), {}
         self.request, self.transfers, self.signature, self.signed = [], 0, None, 0
-        self.hashes, self.format = [], 0
+        self.blocks, self.hashes, self.format = [], [], 0
         self.limits, self.closed, self.refundable, self.batch = {}, set(), {}, []
         self.time = self.issued = self.deposits = self.withdrawals = 0
         self.allowances, self.guardians, self.remains, self.importable = {}, {}, {}, {}
@@ -209,6 +212,7 @@ class Ledger:
         rules.get(kind, self.order)(reader, epoch, key)
         require(reader.at == len(block), "bytes follow it")
         self.head = hashlib.sha256(self.head + block).digest()
+        self.blocks.append(block)
         self.hashes.append(self.head)
         self.ledger = self.ledger or self.head
         self.key, self.count = key, self.count + 1
@@ -632,14 +636,33 @@ def from_old_export(blocks):
         yield {**block, **LATER_MEMBERS}
 
 
-def verify_export(blocks):
+def check_bank_key(key, expected):
+    actual = base64.urlsafe_b64encode(hashlib.sha256(KEY_INFO + (key or b"")).digest()).decode().rstrip("=")
+    require(expected in (None, actual), "it belongs to another bank")
+
+
+def authenticate(ledger, checkpoint, bank_key):
+    """The part of a valid export that counts, and a remark on the rest ("Authenticated blocks")."""
+    check_bank_key(ledger.bank_key, bank_key)
+    if checkpoint is None:
+        require(bank_key is None, "it has no checkpoint of the bank")
+        return ledger, "; unsigned"
+    ledger.check_checkpoint(checkpoint_bytes(checkpoint))
+    count = checkpoint["index"] + 1
+    if count == ledger.count:
+        return ledger, ""
+    following = ledger.blocks[count]
+    count -= int.from_bytes(following[18:20], "big") if following[1] == 3 else 0
+    signed = verify((block, None, None) for block in ledger.blocks[:count])
+    return signed, f"; unconfirmed and not counted: blocks {count} to {ledger.count - 1}"
+
+
+def verify_export(blocks, bank_key):
     end = {}
     ledger = verify(from_json(blocks, end))
     require(end, f"line {ledger.count + 1}: the file breaks off")
     require((end["blocks"], end["head"]) == (ledger.count, ledger.head.hex()), "the end is that of another file")
-    if end["checkpoint"]:
-        ledger.check_checkpoint(checkpoint_bytes(end["checkpoint"]))
-    return ledger
+    return authenticate(ledger, end["checkpoint"], bank_key)
 
 
 def verify_receipt(receipt):
@@ -731,24 +754,28 @@ def verify_vectors(path):
 
 
 def main(arguments):
+    remark = ""
     try:
         if arguments[:1] == ["--vectors"] and len(arguments) == 2:
             ledger = verify_vectors(arguments[1])
         elif arguments[:1] == ["--hex"] and len(arguments) == 2:
             with open(arguments[1], "rb") as file:
                 ledger = verify(from_hex(file.read()))
-        elif not arguments:
+        elif not arguments or (arguments[0] == "--bank-key" and len(arguments) == 2):
+            bank_key = arguments[1] if arguments else None
             lines = read_objects(sys.stdin.buffer.read())
             first = next(lines, {})
             if first.get("kind") == "RECEIPT":
                 require(not list(lines), "unexpected text after the receipt")
+                check_bank_key(bytes.fromhex(first["bankKey"]), bank_key)
                 print(verify_receipt(first))
                 return 0
             if "index" in first and not LATER_MEMBERS.keys() & first.keys():
                 ledger = verify(from_json(from_old_export(chain([first], lines)), {}))
+                ledger, remark = authenticate(ledger, None, bank_key)
                 print("this is a 0.1.0 export: the bank has not signed the file", file=sys.stderr)
             else:
-                ledger = verify_export(chain([first], lines))
+                ledger, remark = verify_export(chain([first], lines), bank_key)
         else:
             print(__doc__, file=sys.stderr)
             return 2
@@ -760,7 +787,7 @@ def main(arguments):
         return 4
     total = sum(ledger.balances.values())
     print(f"{ledger.count} blocks hold, {ledger.signed} requests signed, {len(ledger.balances)} accounts, "
-          f"total {'-' * (total < 0)}{abs(total) // 100}.{abs(total) % 100:02d}, head {ledger.head.hex()}")
+          f"total {'-' * (total < 0)}{abs(total) // 100}.{abs(total) % 100:02d}, head {ledger.head.hex()}{remark}")
     return 0
 
 

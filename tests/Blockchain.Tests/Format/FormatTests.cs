@@ -54,7 +54,7 @@ public sealed class FormatTests
         }
 
         ledger.Finish();
-        ledger.CheckCheckpoint(Convert.FromHexString(document["checkpoint"]["bytes"]));
+        ledger.CheckCheckpoint(Convert.FromHexString(document["checkpoint"]["bytes"])).Should().Be(7);
         ledger.Balances.Should().Equal(new Dictionary<int, long> { [1] = 651, [2] = 1349 });
         ledger.Signed.Should().Be(2);
         document.Values.Where(fields => fields.ContainsKey("digest")).Should().HaveCountGreaterThan(1).And.OnlyContain(

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Buffers.Text;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
@@ -18,10 +19,11 @@ internal sealed class IndependentLedger
     private readonly List<IndependentBooks.Row> _rows = [];
     private readonly HashSet<string> _ids = [];
     private readonly List<byte[]> _request = [];
+    private readonly List<string> _hashes = [];
     private (long Clock, int Client, int Seq) _last;
     private byte[] _signature = [];
     private long _transfers;
-    private long _format = 2;
+    private long _format;
     private long _time;
     private int _epoch;
     private int[] _members = [];
@@ -41,6 +43,27 @@ internal sealed class IndependentLedger
     public static string Sha256(string hex) =>
         Convert.ToHexStringLower(SHA256.HashData(Convert.FromHexString(hex)));
 
+    /// <summary>Applies "Authenticated blocks" to an export.</summary>
+    /// <param name="checkpoint">Empty for none.</param>
+    /// <param name="bankKey">The expected hash of the bank's key; null for any.</param>
+    /// <returns>The number of blocks that count, and the sum of the balances after them.</returns>
+    public static (long Count, long Total) VerifyExport(byte[][] blocks, byte[] checkpoint, string? bankKey)
+    {
+        IndependentLedger ledger = Replay(blocks);
+        byte[] keyInfo =
+            [.. Convert.FromHexString("3059301306072A8648CE3D020106082A8648CE3D030107034200"), .. ledger._bankKey];
+        Require(bankKey is null || bankKey == Base64Url.EncodeToString(SHA256.HashData(keyInfo)), "another bank");
+        Require(bankKey is null || checkpoint.Length > 0, "no checkpoint");
+        int count = checkpoint.Length > 0 ? (int)ledger.CheckCheckpoint(checkpoint) + 1 : blocks.Length;
+        if (count < blocks.Length)
+        {
+            int seq = blocks[count][1] == 3 ? BinaryPrimitives.ReadUInt16BigEndian(blocks[count].AsSpan(18)) : 0;
+            ledger = Replay(blocks[..(count - seq)]);
+        }
+
+        return (ledger.Count, ledger.Balances.Values.Sum());
+    }
+
     public void Add(byte[] block)
     {
         (_block, _at) = (block, 0);
@@ -49,8 +72,13 @@ internal sealed class IndependentLedger
         long epoch = Number(4);
         (long Clock, int Client, int Seq) key = (Number(8), (int)Number(4), (int)Number(2));
         Require(Count == 0 ? kind == 2 : key.CompareTo(_last) > 0, "order");
+        if (_format == 1 && _request.Count > 0 && (key.Clock, key.Client) != (_last.Clock, _last.Client))
+        {
+            CheckRequest();
+        }
+
         Require(_request.Count == 0 || (key.Clock, key.Client) == (_last.Clock, _last.Client), "unfinished request");
-        Require(format == _format || (format > _format && format <= 4 && key.Client == 0), "format");
+        Require(format is >= 1 and <= 4 && (format == _format || (format > _format && key.Client == 0)), "format");
         _format = format;
         if (kind != 3 || format >= 3)
         {
@@ -71,7 +99,7 @@ internal sealed class IndependentLedger
             case 3:
                 Pay(epoch, key);
                 break;
-            case 4:
+            case 4 when format >= 2:
                 ChangeKey(epoch, key.Client);
                 break;
             case 5 or 6 or 7 when format >= 3:
@@ -88,6 +116,7 @@ internal sealed class IndependentLedger
         Require(_at == block.Length, "length");
         Previous = Sha256(Previous + Convert.ToHexString(block));
         _ledgerId = Count == 0 ? Previous : _ledgerId;
+        _hashes.Add(Previous);
         _last = key;
         Count++;
         if (_request.Count > 0 && _request.Count == _transfers)
@@ -97,29 +126,48 @@ internal sealed class IndependentLedger
     }
 
     /// <summary>Checks that nothing is missing at the end.</summary>
-    public void Finish() => Require(_request.Count == 0, "unfinished request");
+    public void Finish()
+    {
+        if (_format == 1 && _request.Count > 0)
+        {
+            CheckRequest();
+        }
 
-    public void CheckCheckpoint(byte[] checkpoint)
+        Require(_request.Count == 0, "unfinished request");
+    }
+
+    /// <returns>The index of the last block that it covers.</returns>
+    public long CheckCheckpoint(byte[] checkpoint)
     {
         (_block, _at) = (checkpoint, 0);
         long index = Number(8);
         string hash = Convert.ToHexStringLower(Take(32));
-        Require(index == Count - 1 && hash == Previous, "checkpoint");
+        Require(index < Count && hash == _hashes[(int)index], "checkpoint");
         byte[] signed =
         [
             .. Encoding.ASCII.GetBytes("blockchain/checkpoint/1"), .. Convert.FromHexString(_ledgerId),
             .. Bytes(8, index), .. Convert.FromHexString(hash),
         ];
         Require(Verifies(_bankKey, signed, Take(64)) && _at == checkpoint.Length, "checkpoint signature");
+        return index;
+    }
+
+    private static IndependentLedger Replay(byte[][] blocks)
+    {
+        IndependentLedger ledger = new();
+        Array.ForEach(blocks, ledger.Add);
+        ledger.Finish();
+        return ledger;
     }
 
     private void CheckRequest()
     {
         byte[] signed =
         [
-            .. Encoding.ASCII.GetBytes("blockchain/request/2"), .. Convert.FromHexString(_ledgerId),
+            .. Encoding.ASCII.GetBytes($"blockchain/request/{Math.Min(_format, 2)}"),
+            .. Convert.FromHexString(_ledgerId),
             .. Bytes(4, _epoch), .. Bytes(8, _last.Clock), .. Bytes(4, _last.Client), .. Bytes(2, _request.Count),
-            .. _request.SelectMany(SHA256.HashData),
+            .. _request.SelectMany(transfer => _format == 1 ? transfer : SHA256.HashData(transfer)),
         ];
         Require(Verifies(_keys[_last.Client], signed, _signature), "signature");
         Require(_books.Apply(_rows), "outcome");
@@ -228,7 +276,7 @@ internal sealed class IndependentLedger
         int tag = _block.ElementAtOrDefault(_at);
         bool hasTerms = tag >= 129 && tag <= _format switch { 3 => 131, 4 => 138, _ => 0 };
         string terms = hasTerms ? $"{Number(1):X2}{Fields(tag)}" : "";
-        string name = Text(64);
+        string name = _format == 1 ? "" : Text(64);
         byte[] transfer = _block[start.._at];
         IndependentBooks.Row row = new(id, from, to, amount, memo, terms, name, outcome);
         Require(epoch == _epoch && _members.Contains(key.Client) && _ids.Add(id), "transfer");
@@ -236,7 +284,7 @@ internal sealed class IndependentLedger
         Require(key.Seq == _request.Count, "place");
         if (key.Seq == 0)
         {
-            _transfers = Number(2);
+            _transfers = _format == 1 ? 8_190 : Number(2);
             _signature = Take(64);
         }
 
