@@ -52,10 +52,17 @@ internal static class OwnAudit
         LedgerAudit own, BankCalls bank, CancellationToken cancellationToken)
     {
         (Checkpoint Checkpoint, Hash Ledger, PublicKey BankKey) word;
+        long reach;
         try
         {
             word = WireConvert.ToCheckpoint(
                 await bank.Bank.GetCheckpointAsync(cancellationToken).ConfigureAwait(false));
+            reach = word.Checkpoint.Index;
+            if (reach >= own.Ledger.Count && own.Ledger.Count > 0)
+            {
+                word = WireConvert.ToCheckpoint(await bank.Bank
+                    .GetCheckpointAtAsync(own.Ledger.Count - 1, cancellationToken).ConfigureAwait(false));
+            }
         }
         catch (Exception fault) when (BankCalls.IsExpected(fault) && !cancellationToken.IsCancellationRequested)
         {
@@ -65,7 +72,7 @@ internal static class OwnAudit
         (long index, Hash hash) = (word.Checkpoint.Index, word.Checkpoint.Hash);
         if (index >= own.Ledger.Count)
         {
-            return ($"a prefix of the bank's ledger, which reaches {index}", null);
+            return ($"{NotCompared}: the bank has signed none of these blocks", null);
         }
 
         Hash ledger = own.Ledger.LedgerId;
@@ -75,10 +82,20 @@ internal static class OwnAudit
                 new VerifyFault(0, "the bank's checkpoint belongs to another ledger or is not signed by its bank"));
         }
 
-        return own.Ledger.HashAt(index) == hash
-            ? ($"equal to the bank's checkpoint at {index}", null)
-            : ("parted from the bank's", new VerifyFault(
+        if (own.Ledger.HashAt(index) != hash)
+        {
+            return ("parted from the bank's", new VerifyFault(
                 index, $"its hash is {own.Ledger.HashAt(index).Short} here and {hash.Short} at the bank, "
                     + "which signed it"));
+        }
+
+        if (index < reach)
+        {
+            return index == own.Ledger.Count - 1
+                ? ($"a prefix of the bank's ledger, which reaches {reach}", null)
+                : ($"{NotCompared}: the bank did not sign the last of these blocks", null);
+        }
+
+        return ($"equal to the bank's checkpoint at {index}", null);
     }
 }
