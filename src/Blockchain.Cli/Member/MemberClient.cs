@@ -115,7 +115,10 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
             : null;
         return new RunningState(
             session.Name, account, status.Settled, status.IsReady, session.BankReachable, trouble,
-            isWaiting ? await app.Queries.WaitingForAsync() : null, session.LacksBackup);
+            isWaiting ? await app.Queries.WaitingForAsync() : null, session.LacksBackup)
+        {
+            Copy = await CopyStatus.ReadAsync(session),
+        };
     }
 
     // A bank that hangs must not freeze the page that is to report it.

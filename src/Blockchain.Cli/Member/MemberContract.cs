@@ -29,6 +29,9 @@ internal sealed record RunningState(
 
     /// <summary>Whether the account's page was last on another port, where the browser has left its drafts.</summary>
     public bool HasPageMoved { get; init; }
+
+    /// <summary>Whether other members have the same chain.</summary>
+    public CopyStatus? Copy { get; init; }
 }
 
 /// <summary>A client that has stopped, or could not start.</summary>

@@ -18,6 +18,7 @@ public sealed class CommandRunner
     private readonly StatementCommand _statement;
     private readonly TransferCommand _transfer;
     private readonly ListCommand _list;
+    private readonly bool _isAtPrompt;
 
     /// <summary>Runs commands on a session.</summary>
     /// <param name="notice">Receives warnings, progress, and what a command waits for; null for nobody.</param>
@@ -36,9 +37,10 @@ public sealed class CommandRunner
     {
         (_app, _notice) = (app, notice);
         _chain = new ChainCommands(app.Session, app.Queries, columns);
-        _state = new StateCommands(app.Session, app.Queries, isAtPrompt: columns is not null);
+        _isAtPrompt = columns is not null;
+        _state = new StateCommands(app.Session, app.Queries, _isAtPrompt);
         _statement = new StatementCommand(app, notice, columns);
-        _transfer = new TransferCommand(app, notice, isAtPrompt: columns is not null);
+        _transfer = new TransferCommand(app, notice, _isAtPrompt);
         _list = new ListCommand(app, notice, listed);
     }
 
@@ -151,14 +153,23 @@ public sealed class CommandRunner
     private async Task<Reply> VerifyAsync(CancellationToken cancellationToken)
     {
         VerifyResult result = await _app.Session.VerifyAsync(cancellationToken);
+        CopyStatus copy = await CopyStatus.ReadAsync(_app.Session);
         VerifyAnswer answer = new(
             "verify", result.Fault is null, result.Count, result.Head.ToString(), result.Total.ToString(),
-            result.Comparison, result.Fault?.Index, result.Fault?.Explanation);
+            result.Comparison, result.Fault?.Index, result.Fault?.Explanation)
+        {
+            Code = copy.Code,
+            ConfirmedBy = copy.Confirmed?.By,
+            ConfirmedBlock = copy.Confirmed?.Block,
+            ConfirmedAt = copy.Confirmed?.At,
+            DisputedBy = copy.Disputed?.By,
+        };
         string[] lines = result.Fault is { } fault
             ? [$"block {fault.Index} is wrong: {fault.Explanation}"]
             : [$"{result.Count} blocks verified, head {result.Head.Short}, balances sum to {result.Total}; "
                 + $"{result.Comparison}"];
         lines = result is { Fault: null, Reconciliation: { } sums } ? [.. lines, sums] : lines;
+        lines = _isAtPrompt && result is { Fault: null, Count: > 0 } ? [.. lines, .. CopyText.Lines(copy)] : lines;
         return new Reply(result.Fault is null ? ExitCode.Done : ExitCode.Integrity, lines, answer);
     }
 

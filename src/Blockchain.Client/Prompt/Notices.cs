@@ -21,9 +21,10 @@ internal static class Notices
             : peers.Length == 0 ? "no peers yet"
             : $"peers {names.List(peers)}";
         string trace = session.Trace is { IsOn: true } ? "'trace off' hides" : "'trace on' shows";
+        string copy = status.HasFollowed ? $"\n{CopyText.Confirmed(session.Witnesses?.Confirmed)}" : string.Empty;
         return $"{session.Name}{account} {dot} bank {bank} {dot} {others}\n"
             + $"'help' lists the commands; {trace} each REQUEST, REPLY and RELEASE.{await DelaysAsync(session)}"
-            + await SafetyAsync(session);
+            + copy + await SafetyAsync(session);
     }
 
     /// <summary>An extra line that reminds the user of this client's delays; empty if there are none.</summary>

@@ -30,6 +30,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     private bool _bankWasReachable;
     private string? _trouble;
     private string? _stall;
+    private string? _disputedBy;
 
     // How many blocks had settled when somebody began to wait, and since when; null for nobody.
     private long? _standsAt;
@@ -237,6 +238,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 string before = Prompt();
                 await LookAsync();
                 LookAtBank();
+                LookAtWitnesses();
                 TellReceived();
                 await LookAtWaitAsync(cancellationToken);
                 foreach ((Block.Payment block, long index, _) in await _earlier.TakeAsync())
@@ -278,6 +280,17 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         }
 
         (_bankWasReachable, _trouble) = (isReachable, trouble);
+    }
+
+    private void LookAtWitnesses()
+    {
+        Witnessed? dispute = session.Witnesses?.Disputed;
+        if (dispute is not null && dispute.By != _disputedBy)
+        {
+            Notice(CopyText.Disputed(dispute));
+        }
+
+        _disputedBy = dispute?.By;
     }
 
     /// <summary>Says whom pending transfers wait for when the bank is reachable and nothing settles.</summary>

@@ -29,11 +29,14 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
         AccountDto answer = await session.BalanceAsync(id, cancellationToken);
         string standing = answer.Closed ? "  closed" : answer.CreditLimit is { } limit ? $"  credit limit {limit}" : "";
         Reply reply = Render(LineOf(answer));
-        return reply with { Lines = [reply.Lines[0] + standing] };
+        return Qualify(reply with { Lines = [reply.Lines[0] + standing] }, [answer]);
     }
 
-    public async Task<Reply> BalancesAsync(CancellationToken cancellationToken) =>
-        Render([.. (await session.BalancesAsync(cancellationToken)).Select(LineOf)]);
+    public async Task<Reply> BalancesAsync(CancellationToken cancellationToken)
+    {
+        AccountDto[] accounts = await session.BalancesAsync(cancellationToken);
+        return Qualify(Render([.. accounts.Select(LineOf)]), accounts);
+    }
 
     public static Reply Render(BalanceLine account) => new(
         ExitCode.Done,
@@ -134,6 +137,10 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
         string[] lines = peers.Length + followers.Length == 0 ? ["no other members"] : [.. table.Lines()];
         return new Reply(ExitCode.Done, lines, new PeersAnswer("peers", peers) { Followers = followers });
     }
+
+    private Reply Qualify(Reply reply, AccountDto[] accounts) => isAtPrompt && accounts.Any(each => each.IsUnverified)
+        ? reply with { Lines = [.. reply.Lines, "reported by the bank; the delay keeps this client from verifying it"] }
+        : reply;
 
     private static BalanceLine LineOf(AccountDto account) =>
         new(account.Id, account.Name, account.Balance) { DisplayName = account.DisplayName };

@@ -54,6 +54,8 @@ internal sealed partial class ClientService
     /// <summary>Own transfers that have settled in this life.</summary>
     public long SettledTransfers => metrics.SettledTransfers;
 
+    private VerifiedBalances Balances => new(this, inbox, calls, time);
+
     /// <inheritdoc/>
     public void TellFromNowOn() => _untold.HasUser = true;
 
@@ -178,7 +180,7 @@ internal sealed partial class ClientService
     {
         await inbox.PostAsync(new ClientInput.LocalEvent(), cancellationToken).ConfigureAwait(false);
         await DemandLedgerAsync(cancellationToken).ConfigureAwait(false);
-        return await calls.Bank.GetAccountsAsync(cancellationToken).ConfigureAwait(false);
+        return await Balances.AllAsync(cancellationToken).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -187,7 +189,7 @@ internal sealed partial class ClientService
         await inbox.PostAsync(new ClientInput.LocalEvent(), cancellationToken).ConfigureAwait(false);
         await DemandLedgerAsync(cancellationToken).ConfigureAwait(false);
         long invokedAt = history?.NowNs() ?? 0;
-        AccountDto answer = await calls.Bank.GetAccountAsync(account, cancellationToken).ConfigureAwait(false);
+        AccountDto answer = await Balances.OneAsync(account, cancellationToken).ConfigureAwait(false);
         history?.Queried(account, answer.Balance, invokedAt);
         return answer;
     }

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Blockchain.Client.Files;
 using Blockchain.Client.Links;
 using Blockchain.Core;
@@ -6,6 +7,7 @@ using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Core.Tracing;
 using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
 using Blockchain.Host.Loop;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -56,6 +58,8 @@ internal sealed partial class ClientService(
 
     public DelayLine Delays => delays;
 
+    public WitnessLog Witnesses { get; } = new(folder.Path, folder.Ledger, time, logger);
+
     /// <summary>The events with which a new listener's trace starts.</summary>
     public Task<IReadOnlyList<TraceEvent>> TraceStartAsync() => ReadAsync<IReadOnlyList<TraceEvent>>(
         process => [TraceEvent.Started.Of(process, Steps.NowMs, Name)]);
@@ -98,6 +102,8 @@ internal sealed partial class ClientService(
         {
             Name = folder.Identity.Name,
             PublicKey = folder.Keys.PublicKey,
+            HasNewKey = folder.IsNew,
+            Witness = new WitnessKeys(new Hash(RandomNumberGenerator.GetBytes(Hash.Size)), folder.Keys.Sign),
             Incarnation = folder.Incarnation,
             Endpoint = endpoint,
             Ledger = folder.Ledger,
@@ -154,6 +160,7 @@ internal sealed partial class ClientService(
         bank.Flush();
         peers.Flush(_process.NextInQueue);
         metrics.Look(_process);
+        Witnesses.Observe(_process);
         if (_process.IsIdle != _isIdle)
         {
             // Waking up is most of what an idle follower costs.
@@ -215,6 +222,13 @@ internal sealed partial class ClientService(
         if (answer is null)
         {
             return input;
+        }
+
+        if (Pin.Of(calls.Address) is { } pin && pin != Pin.Of(answer.BankKey))
+        {
+            throw new Host.CliException(
+                Host.ExitCode.Integrity,
+                $"ALARM: the bank at {BankAddress} signs its ledger with another key than its invitation names.");
         }
 
         folder.Update(known with { Id = answer.Id, Ledger = answer.Ledger, BankKey = answer.BankKey });

@@ -52,6 +52,9 @@ public interface IClientSession
     /// <summary>The artificial delays; null if this session has none.</summary>
     internal DelayLine? Delays => null;
 
+    /// <summary>What other clients have said about this one's chain; null if this session has none.</summary>
+    internal WitnessLog? Witnesses => null;
+
     /// <summary>There is a user: each transfer that is accepted from now on is kept until <see cref="Told"/>, also over
     /// a crash.</summary>
     void TellFromNowOn();
@@ -127,12 +130,12 @@ public interface IClientSession
         return new Wording(id => names.GetValueOrDefault(id));
     }
 
-    /// <summary>All balances, from the bank. A local event: the clock moves by one.</summary>
+    /// <summary>All balances, as of now and verified. A local event: the clock moves by one.</summary>
     /// <exception cref="HttpRequestException">The bank cannot be reached.</exception>
     /// <exception cref="ApiException">The bank refuses.</exception>
     Task<AccountDto[]> BalancesAsync(CancellationToken cancellationToken);
 
-    /// <summary>One balance, from the bank. A local event: the clock moves by one.</summary>
+    /// <summary>One balance, as of now and verified. A local event: the clock moves by one.</summary>
     /// <exception cref="HttpRequestException">The bank cannot be reached.</exception>
     /// <exception cref="ApiException">The bank refuses, or no account has the number (status 404).</exception>
     Task<AccountDto> BalanceAsync(int account, CancellationToken cancellationToken);

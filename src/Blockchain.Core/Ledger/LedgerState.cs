@@ -113,6 +113,9 @@ public sealed class LedgerState
     /// <summary>Whether an account has this key, or had it and gave it up: no key comes twice.</summary>
     public bool HasKey(PublicKey key) => _owners.ContainsKey(key);
 
+    /// <summary>The account that has this key or once had it, or null.</summary>
+    internal Account? FindOwnerEver(PublicKey key) => Find(_owners.GetValueOrDefault(key));
+
     /// <summary>Whether an account has this name; case does not count.</summary>
     public bool HasName(string name) => _names.ContainsKey(name);
 

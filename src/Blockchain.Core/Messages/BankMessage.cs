@@ -58,6 +58,12 @@ public abstract record ToBank
         public const int SinceProtocol = 4;
     }
 
+    /// <summary>A challenge for another client of the bank's choice.</summary>
+    public sealed record Challenge(Messages.Challenge Question) : ToBank;
+
+    /// <summary>The answer to a client's challenge.</summary>
+    public sealed record Attest(int To, Attestation Attestation) : ToBank;
+
     /// <summary>The answer to the <see cref="FromBank.Query"/> with the same id.</summary>
     public abstract record Answer(long Id) : ToBank;
 
@@ -117,6 +123,12 @@ public abstract record FromBank
         /// <summary>The first <see cref="ProgramVersion.Protocol"/> that has it.</summary>
         public const int SinceProtocol = 4;
     }
+
+    /// <summary>Another client's <see cref="ToBank.Challenge"/>.</summary>
+    public sealed record Challenged(int From, Challenge Question) : FromBank;
+
+    /// <summary>Another client's <see cref="ToBank.Attest"/>.</summary>
+    public sealed record Attested(int From, Attestation Attestation) : FromBank;
 
     /// <summary>A question that the client's host answers without changing any protocol state.</summary>
     public abstract record Query(long Id) : FromBank

@@ -17,6 +17,8 @@ internal static class FromBankCodec
     private const byte BookedReceiptKind = 40;
     private const byte ContactKind = 41;
     private const byte SuspendedKind = 42;
+    private const byte ChallengedKind = 43;
+    private const byte AttestedKind = 44;
 
     public static void Write(CanonicalWriter writer, FromBank message)
     {
@@ -28,13 +30,7 @@ internal static class FromBankCodec
                 writer.Text(view.Cause);
                 break;
             case FromBank.Receipt receipt:
-                writer.U8(receipt.BookedMs is null ? ReceiptKind : BookedReceiptKind);
-                MessageFields.WriteToken(writer, receipt.Token);
-                MessageFields.WriteToken(writer, receipt.RecordedToken);
-                writer.U64(receipt.FirstIndex);
-                MessageFields.WriteOutcomes(writer, receipt.Outcomes);
-                writer.Hash(receipt.Head);
-                MessageFields.WriteBookingTime(writer, receipt.BookedMs);
+                WriteReceipt(writer, receipt);
                 break;
             case FromBank.Refused refused:
                 writer.U8(RefusedKind);
@@ -70,12 +66,17 @@ internal static class FromBankCodec
                 break;
             case FromBank.Suspended suspended:
                 writer.U8(SuspendedKind);
-                writer.U16(checked((ushort)suspended.Accounts.Count));
-                foreach (int account in suspended.Accounts)
-                {
-                    writer.U32(account);
-                }
-
+                WriteAccounts(writer, suspended.Accounts);
+                break;
+            case FromBank.Challenged challenged:
+                writer.U8(ChallengedKind);
+                writer.U32(challenged.From);
+                challenged.Question.Write(writer);
+                break;
+            case FromBank.Attested attested:
+                writer.U8(AttestedKind);
+                writer.U32(attested.From);
+                attested.Attestation.Write(writer);
                 break;
             default:
                 throw new InvariantException($"{message.GetType().Name} has no number");
@@ -104,8 +105,30 @@ internal static class FromBankCodec
             GetLockStateKind => new FromBank.GetLockState(reader.U64()),
             ContactKind => new FromBank.Contact(new MemberInfo(reader.U32(), reader.Text(Limits.EndpointCharacters))),
             SuspendedKind => new FromBank.Suspended(ReadAccounts(ref reader)),
+            ChallengedKind => new FromBank.Challenged(reader.U32(), Challenge.Read(ref reader)),
+            AttestedKind => new FromBank.Attested(reader.U32(), Attestation.Read(ref reader)),
             _ => throw new FormatFaultException($"{kind} is not a known kind of message from the bank"),
         };
+    }
+
+    private static void WriteReceipt(CanonicalWriter writer, FromBank.Receipt receipt)
+    {
+        writer.U8(receipt.BookedMs is null ? ReceiptKind : BookedReceiptKind);
+        MessageFields.WriteToken(writer, receipt.Token);
+        MessageFields.WriteToken(writer, receipt.RecordedToken);
+        writer.U64(receipt.FirstIndex);
+        MessageFields.WriteOutcomes(writer, receipt.Outcomes);
+        writer.Hash(receipt.Head);
+        MessageFields.WriteBookingTime(writer, receipt.BookedMs);
+    }
+
+    private static void WriteAccounts(CanonicalWriter writer, IReadOnlyList<int> accounts)
+    {
+        writer.U16(checked((ushort)accounts.Count));
+        foreach (int account in accounts)
+        {
+            writer.U32(account);
+        }
     }
 
     private static List<int> ReadAccounts(ref CanonicalReader reader)

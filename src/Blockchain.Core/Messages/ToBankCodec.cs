@@ -16,6 +16,8 @@ internal static class ToBankCodec
     private const byte WallClockKind = 23;
     private const byte FollowKind = 24;
     private const byte WaitingHeartbeatKind = 25;
+    private const byte ChallengeKind = 26;
+    private const byte AttestKind = 27;
 
     private delegate T ReadItem<T>(ref CanonicalReader reader);
 
@@ -70,6 +72,15 @@ internal static class ToBankCodec
                 writer.U8(FollowKind);
                 MessageFields.WriteFlag(writer, follow.IsTakingPart);
                 break;
+            case ToBank.Challenge challenge:
+                writer.U8(ChallengeKind);
+                challenge.Question.Write(writer);
+                break;
+            case ToBank.Attest attest:
+                writer.U8(AttestKind);
+                writer.U32(attest.To);
+                attest.Attestation.Write(writer);
+                break;
             default:
                 throw new InvariantException($"{message.GetType().Name} has no number");
         }
@@ -98,6 +109,8 @@ internal static class ToBankCodec
                 reader.U64(), MessageFields.ReadFlag(ref reader), reader.U32(),
                 ReadList(ref reader, Limits.Members, static (ref at) => at.U32())),
             WallClockKind => new ToBank.WallClock(reader.U64()),
+            ChallengeKind => new ToBank.Challenge(Challenge.Read(ref reader)),
+            AttestKind => new ToBank.Attest(reader.U32(), Attestation.Read(ref reader)),
             _ => throw new FormatFaultException($"{kind} is not a known kind of message to the bank"),
         };
     }

@@ -28,6 +28,7 @@ public sealed class BankProcess
     private readonly Membership _membership;
     private readonly Reception _reception;
     private readonly Sequencer _sequencer;
+    private readonly ChallengeRelay _challenges;
     private bool _started;
 
     /// <summary>Starts from what was stored. The first input is a tick.</summary>
@@ -55,6 +56,7 @@ public sealed class BankProcess
             _context, _roster, _joins, joinRules, _reconciliation, _log, _clock, coalescer, _views, _membership,
             _followers);
         _sequencer = new Sequencer(_context, _roster, _gate, _log, writer, _clock, _membership);
+        _challenges = new ChallengeRelay(_context, _roster, _gate);
     }
 
     /// <summary>What the operator has decided.</summary>
@@ -233,6 +235,12 @@ public sealed class BankProcess
                 break;
             case ToBank.Relay relay:
                 _reception.OnRelay(client, relay.Frame);
+                break;
+            case ToBank.Challenge challenge:
+                _challenges.OnChallenge(client, challenge.Question);
+                break;
+            case ToBank.Attest attest:
+                _challenges.OnAttest(client, attest);
                 break;
             case ToBank.WallClock clock:
                 _clock.Report(client, clock.UnixMs);

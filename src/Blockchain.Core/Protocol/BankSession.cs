@@ -11,6 +11,8 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
 
     public bool IsUp => monitor.IsUp;
 
+    public bool RelaysChallenges => IsUp && _bank.Protocol >= Challenge.SinceProtocol;
+
     private bool BankHasFollowers => _bank.Protocol >= ToBank.Follow.SinceProtocol;
 
     public void OnConnected(ProgramVersion bank)

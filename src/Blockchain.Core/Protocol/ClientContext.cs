@@ -11,8 +11,15 @@ internal sealed class ClientContext(ClientState state, ProtocolRules rules)
 
     public LedgerState Ledger => state.Ledger;
 
-    /// <summary>The account number; 0 before the first join.</summary>
+    /// <summary>The account number, which until the chain has it is only the bank's word; 0 before the first join.
+    /// </summary>
     public int Id { get; set; } = state.Ledger.FindOwner(state.PublicKey)?.Id ?? 0;
+
+    /// <summary>That account, once the settled blocks have given it this client's key.</summary>
+    public Account? Account
+    {
+        get => field ??= Ledger.FindOwnerEver(state.PublicKey) is { } own && own.Id == Id ? own : null;
+    }
 
     public long NowMs { get; set; }
 

@@ -13,6 +13,13 @@ public sealed record ClientState
     /// <summary>Its key.</summary>
     public required PublicKey PublicKey { get; init; }
 
+    /// <summary>Whether the key was made for this start, so that its account must be a new one with this name.
+    /// </summary>
+    public bool HasNewKey { get; init; }
+
+    /// <summary>Null for a client that neither sends challenges nor answers them.</summary>
+    public WitnessKeys? Witness { get; init; }
+
     /// <summary>Counts its starts, from 1; the host stores it before this life begins.</summary>
     public required long Incarnation { get; init; }
 

@@ -78,11 +78,8 @@ internal sealed class Enrollment(
             return;
         }
 
-        if (context.Ledger is { Count: > 0 } own && (answer.Ledger != own.LedgerId || answer.BankKey != own.BankKey))
+        if (!replica.Expect(answer))
         {
-            replica.Alarm(new Evidence(
-                0, own.LedgerId, answer.Ledger, null,
-                "this client's chain belongs to another bank; use another name or data folder"));
             return;
         }
 
@@ -187,15 +184,13 @@ internal sealed class Enrollment(
             return false;
         }
 
-        bool agrees = replica.Verify(
-            view.Index, view.Hash, replica.Checkpoint,
-            $"the bank's view {view.Epoch} is based on a different ledger from the one settled here");
-        if (agrees)
+        if (replica.Holds(view) && !replica.VerifyView(view))
         {
-            Install(view);
+            return false;
         }
 
-        return agrees;
+        Install(view);
+        return true;
     }
 
     /// <summary>Leaves outside the critical section, so that the receipt of an own request still arrives.</summary>

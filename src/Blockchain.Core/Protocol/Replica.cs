@@ -14,6 +14,7 @@ internal sealed class Replica(
     private const long StoreCheckpointEveryMs = 1_000;
 
     private readonly List<Transfer> _received = [];
+    private JoinAccepted? _unproven;
     private Checkpoint? _checkpointAhead;
     private Checkpoint? _checkpointEarly;
     private long _checkpointStored = context.State.Checkpoint?.Index ?? -1;
@@ -101,6 +102,41 @@ internal sealed class Replica(
             Verify(
                 checkpoint.Index, checkpoint.Hash, checkpoint, $"the bank has signed another ledger for client {peer}");
         }
+    }
+
+    /// <summary>Checks the answer to a join now, and again as blocks settle, until they prove it.</summary>
+    /// <returns>False if they contradict it, which raises the alarm.</returns>
+    public bool Expect(JoinAccepted answer)
+    {
+        Evidence? evidence = JoinClaim.Refute(answer, context.State);
+        _unproven = Ledger.HasKey(context.State.PublicKey) ? null : answer;
+        if (evidence is not null)
+        {
+            Alarm(evidence);
+        }
+
+        return evidence is null;
+    }
+
+    /// <summary>Raises the alarm if an announced view differs from its settled block.</summary>
+    /// <returns>False if it did, or if the chain has a later view, which the bank has yet to announce.</returns>
+    public bool VerifyView(ViewInfo view)
+    {
+        string explanation = $"the bank's view {view.Epoch} is based on a different ledger from the one settled here";
+        if (!Verify(view.Index, view.Hash, Checkpoint, explanation) || Ledger.ViewIndex > view.Index)
+        {
+            return false;
+        }
+
+        if ((view.Index, view.Epoch, view.Clock) == (Ledger.ViewIndex, Ledger.Epoch, Ledger.ViewToken.Clock)
+            && view.Members.Select(member => member.Id).SequenceEqual(Ledger.Members))
+        {
+            return true;
+        }
+
+        Alarm(new Evidence(
+            view.Index, view.Hash, view.Hash, null, $"the bank announced a view {view.Epoch} that its ledger lacks"));
+        return false;
     }
 
     /// <summary>Raises the alarm if the block at an index is settled with another hash.</summary>
@@ -223,8 +259,19 @@ internal sealed class Replica(
         if (blocks.Count > 0)
         {
             TellReceived(Chain.SettledCount - 1);
+            if (context.Account is null)
+            {
+                // What these blocks mean for the account is no news unless the account is this client's.
+                context.Outputs.RemoveAll(
+                    output => output is ClientOutput.Tell { Event: ClientEvent.Received or ClientEvent.Affected });
+            }
+
             context.Emit(new ClientOutput.Store(from, blocks, hashes));
             advanced(Ledger.LastKey.Token);
+            if (_unproven is { } answer)
+            {
+                Expect(answer);
+            }
         }
 
         return result;

@@ -94,7 +94,10 @@ internal sealed class TransferIntake
 
     public void OnSettled(Block.Payment payment, long index, Hash hash)
     {
-        if (Intents.Settle(payment.Transfer.Id, out bool isUntold))
+        // Under an account number that is not proven yet, this may be another account's transfer with the same id.
+        bool isForeign = _context.Account is null && _context.State.Intents is [var own, ..]
+            && own.Signer != payment.Transfer.Signer;
+        if (!isForeign && Intents.Settle(payment.Transfer.Id, out bool isUntold))
         {
             if (isUntold)
             {
@@ -129,7 +132,7 @@ internal sealed class TransferIntake
 
     private SubmitFault? Validate(ClientInput.Submit submit) => submit switch
     {
-        _ when _context.Id == 0 || Ledger.Find(_context.Id) is null => SubmitFault.NoAccount,
+        _ when _context.Account is null => SubmitFault.NoAccount,
         _ when _context.IsQuitting => SubmitFault.Stopped,
         { Terms: Setting, Amount.Minor: not 0 } or { Terms: not Setting, Amount.IsTransferable: false } =>
             SubmitFault.InvalidAmount,

@@ -170,7 +170,23 @@ public sealed record PeerLine(int Id, string Name, string Endpoint, bool Direct)
 /// <param name="Explanation">What is wrong with it; null for nothing.</param>
 public sealed record VerifyAnswer(
     string Command, bool Valid, long Blocks, string Head, string Total, string Comparison, long? FaultIndex,
-    string? Explanation);
+    string? Explanation)
+{
+    /// <summary>The last block's index and the start of its hash, to compare with another member's.</summary>
+    public string? Code { get; init; }
+
+    /// <summary>The account that last confirmed this chain; null for none.</summary>
+    public string? ConfirmedBy { get; init; }
+
+    /// <summary>The last block that it confirmed.</summary>
+    public long? ConfirmedBlock { get; init; }
+
+    /// <summary>When it did.</summary>
+    public DateTimeOffset? ConfirmedAt { get; init; }
+
+    /// <summary>An account that has signed another hash for one of this chain's blocks; null for none.</summary>
+    public string? DisputedBy { get; init; }
+}
 
 /// <summary>Accounts, chain and queue.</summary>
 /// <param name="Command">"all".</param>

@@ -11,6 +11,9 @@ namespace Blockchain.Host.Http;
 /// <param name="PublicKey">130 hexadecimal digits.</param>
 public sealed record AccountDto(int Id, string Name, string Balance, string PublicKey) : IJsonOnDeserialized
 {
+    /// <summary>Whether a client passes the bank's answer on although its chain does not confirm it yet.</summary>
+    internal bool IsUnverified { get; init; }
+
     /// <summary>How far below zero the balance may go; omitted for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? CreditLimit { get; init; }

@@ -20,6 +20,9 @@ internal sealed class WireRecorder : IAsyncDisposable
         _serving = ServeAsync(target);
     }
 
+    /// <summary>Rewrites what passes, read as Latin-1.</summary>
+    public Func<string, string> Edit { get; set; } = text => text;
+
     public int Port => ((IPEndPoint)_listener.LocalEndpoint).Port;
 
     public string Heard
@@ -66,7 +69,8 @@ internal sealed class WireRecorder : IAsyncDisposable
                     _heard.Write(buffer, 0, count);
                 }
 
-                await to.GetStream().WriteAsync(buffer.AsMemory(0, count), _stop.Token);
+                byte[] edited = Encoding.Latin1.GetBytes(Edit(Encoding.Latin1.GetString(buffer, 0, count)));
+                await to.GetStream().WriteAsync(edited, _stop.Token);
             }
         }
         catch (Exception fault) when (fault is IOException or OperationCanceledException or InvalidOperationException)

@@ -14,7 +14,7 @@ public sealed class MessageCodecTests
         "request", "reply", "release", "release without rows", "head", "ack", "hello", "hello with checkpoint",
         "heartbeat", "apply", "relay", "leave", "view", "receipt", "refused", "durable", "signed",
         "relayed", "blocks", "lock state", "get blocks", "get lock state", "wall clock", "follow",
-        "waiting heartbeat", "contact", "suspended",
+        "waiting heartbeat", "contact", "suspended", "challenge", "attest", "challenged", "attested",
     ];
 
     public static TheoryData<string> Kinds => new(AllKinds);
@@ -117,12 +117,19 @@ public sealed class MessageCodecTests
             .WithMessage("5 is not a known kind*");
     }
 
+    private static Challenge Challenge(Random random) =>
+        new(Checkpoint(random).Hash, random.NextInt64(), Checkpoint(random));
+
+    private static Attestation Attestation(Random random) =>
+        new(Checkpoint(random).Hash, Checkpoint(random).Hash, Signature(random));
+
     private static byte[] Recode(string kind, byte[] bytes) => kind switch
     {
         "request" or "reply" or "release" or "release without rows" or "head" or "ack" =>
             MessageCodec.Encode(MessageCodec.DecodeFrame(bytes)),
         "hello" or "hello with checkpoint" or "heartbeat" or "apply" or "relay" or "leave"
-            or "blocks" or "lock state" or "wall clock" or "follow" or "waiting heartbeat" =>
+            or "blocks" or "lock state" or "wall clock" or "follow" or "waiting heartbeat" or "challenge"
+            or "attest" =>
             MessageCodec.Encode(MessageCodec.DecodeToBank(bytes)),
         _ => MessageCodec.Encode(MessageCodec.DecodeFromBank(bytes)),
     };
@@ -145,6 +152,10 @@ public sealed class MessageCodecTests
         "follow" => MessageCodec.Encode(new ToBank.Follow(random.Next(2) == 0)),
         "waiting heartbeat" => MessageCodec.Encode(new ToBank.Heartbeat(random.Next(), 7) { AwaitsTurn = true }),
         "suspended" => MessageCodec.Encode(new FromBank.Suspended([.. Enumerable.Range(1, random.Next(9))])),
+        "challenge" => MessageCodec.Encode(new ToBank.Challenge(Challenge(random))),
+        "attest" => MessageCodec.Encode(new ToBank.Attest(random.Next(), Attestation(random))),
+        "challenged" => MessageCodec.Encode(new FromBank.Challenged(random.Next(), Challenge(random))),
+        "attested" => MessageCodec.Encode(new FromBank.Attested(random.Next(), Attestation(random))),
         "contact" => MessageCodec.Encode(new FromBank.Contact(new MemberInfo(random.Next(), Text(random)))),
         "leave" => MessageCodec.Encode(new ToBank.Leave()),
         "view" => MessageCodec.Encode(new FromBank.NewView(new ViewInfo(

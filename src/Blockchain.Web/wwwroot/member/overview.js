@@ -5,7 +5,7 @@ import { cancel } from "./api.js";
 import { unanswered } from "./drafts.js";
 import { entryParts, historyList } from "./history.js";
 import { action, actions, hint, link, note, page, section } from "./parts.js";
-import { amount, named, waiting } from "./words.js";
+import { amount, named, waiting, when } from "./words.js";
 
 /** @typedef {import("./types.js").Open} Open */
 
@@ -22,10 +22,13 @@ const figures = ({ balance, creditLimit, available, pendingCount }) => [
 const describe = ({ title, payee, body }) => payee ? `${title} of ${amount(String(body.amount))} to ${payee}` : title;
 
 /** @param {Open} open */
-function notices({ account, lacksBackup, hasPageMoved }) {
+function notices({ account, lacksBackup, hasPageMoved, copy }) {
     /** @param {"bad" | "plain"} tone @param {string} text @param {string} href @param {string} label */
     const notice = (tone, text, href, label) => note(tone, text, " ", h("a", { href }, label));
     return [
+        copy?.disputed && note("bad", `The computer of ${copy.disputed.by} reports other records than this one has. `
+            + "Either it or the bank is wrong. Before you rely on a payment, compare the ledger code below with "
+            + "another member, and tell your treasurer."),
         account.owner.isClosed && note("bad", "This account is closed. You can still read its history."),
         hasPageMoved && note("bad", "This page has a new address. No payment is lost, but if you did not see the "
             + "result of your last one, look for it below. Entering it again would pay it twice."),
@@ -42,6 +45,17 @@ function notices({ account, lacksBackup, hasPageMoved }) {
         "#/settings", "Save a backup"),
     ];
 }
+
+/** @param {Open} open */
+const confirmation = ({ copy, verified }) => copy && [
+    hint(copy.confirmed
+        ? `Last confirmed by ${copy.confirmed.by} on ${when(Date.parse(copy.confirmed.at))}: `
+            + "you both had the same records."
+            + (verified > copy.confirmed.block + 1 ? " Newer ones are not confirmed yet." : "")
+        : "No other member has confirmed these records yet. That happens when you are both online."),
+    hint(["Ledger code ", h("code", {}, copy.code),
+        ". Members who see the same number before the colon must see the same code."]),
+];
 
 /** @param {Open} open @param {HTMLElement} outcome Outlives the row of a payment, and says how its cancellation went. */
 function pending(open, outcome) {
@@ -63,15 +77,17 @@ export function overviewScreen(/** @type {Open} */ open) {
     const balance = h("dl", { class: "card figures", "aria-live": "polite" });
     const [attention, waits] = [h("div", { class: "stack" }), h("div", { class: "stack" })];
     const outcome = h("div", { role: "status" });
+    const confirmed = h("div", { class: "confirmation" });
     const history = historyList(entry => `#/entry/${entry.block}`);
     return {
         element: page(named(open.account.owner), attention, balance,
             actions(!open.account.owner.isClosed && link("#/pay", "Pay someone", true),
                 link("#/statement", "Download a statement")),
-            outcome, waits, section("History", history.element)),
+            confirmed, outcome, waits, section("History", history.element)),
         update(now) {
             show(balance, figures(now.account));
             show(attention, notices(now));
+            show(confirmed, confirmation(now));
             show(waits, pending(now, outcome));
             history.update(now);
         },

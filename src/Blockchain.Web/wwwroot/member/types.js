@@ -9,7 +9,10 @@
  * @typedef {{ ledger: string, owner: Party, balance: string, creditLimit: string, available: string, pending: Entry[],
  *     pendingCount: number, isRecoverable: boolean, hasApprovals: boolean, approvalsDue: number }} Account
  * @typedef {{ name: string, account: Account | null, verified: number, isCurrent: boolean, isBankReachable: boolean,
- *     trouble: string | null, waitingFor: string[] | null, lacksBackup: boolean, hasPageMoved: boolean }} Running
+ *     trouble: string | null, waitingFor: string[] | null, lacksBackup: boolean, hasPageMoved: boolean,
+ *     copy: Copy | null }} Running
+ * @typedef {{ by: string, block: number, at: string }} Witnessed
+ * @typedef {{ code: string, confirmed: Witnessed | null, disputed: Witnessed | null }} Copy
  * @typedef {Running & { account: Account }} Open
  * @typedef {{ name: string, publicKey: string, threshold: number, guardians: string[], approvers: string[] }} Recovery
  * @typedef {{ name: string, cause: string, detail: string, folder: string, page: string | null }} Stopped

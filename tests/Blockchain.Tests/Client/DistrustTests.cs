@@ -1,0 +1,119 @@
+using Blockchain.Client;
+using Blockchain.Client.Application;
+using Blockchain.Client.Links;
+using Blockchain.Client.Prompt;
+using Blockchain.Client.Service;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Keys;
+
+namespace Blockchain.Tests.Client;
+
+/// <summary>Real clients of a bank whose answers are falsified on their way, or whose ledger has forked.</summary>
+public sealed class DistrustTests
+{
+    [Fact]
+    public async Task A_client_that_is_assigned_another_account_raises_the_alarm_and_shows_no_balance()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        ClientHost alice = await network.ClientAsync(network.Options("alice") with { Follow = true });
+        await SmallNetwork.UntilAsync(alice, process => process.IsReady);
+        await using WireRecorder wire = new(network.Bank.Address.Port);
+        wire.Edit = text => text.Replace("\"id\":2,\"ledger\"", "\"id\":1,\"ledger\"");
+
+        ClientHost bob = await network.ClientAsync(Through(wire, network, "bob") with { Follow = true });
+        await SmallNetwork.UntilAsync(bob, process => process.Phase == ClientPhase.Stopped || process.Ledger.Count > 0);
+
+        StopReason.Find(bob.Session)!.Lines[0].Should().Contain("ALARM").And.Contain("account 1");
+        (await bob.Application.Accounts.OverviewAsync()).Should().BeNull();
+    }
+
+    [Fact]
+    public async Task Balances_come_from_the_chain_whatever_the_bank_answers()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        ClientHost alice = await network.MemberAsync("alice");
+        await using WireRecorder wire = new(network.Bank.Address.Port);
+        ClientHost bob = await network.ClientAsync(Through(wire, network, "bob") with { Follow = true });
+        await SmallNetwork.UntilAsync(bob, process => process.IsReady);
+        await SmallNetwork.UntilAsync(alice, process => process.Ledger.Accounts.Count == 2);
+        wire.Edit = text => text.Replace("\"balance\":\"1", "\"balance\":\"9");
+
+        await SmallNetwork.PayAsync(alice, 2, 5_00);
+
+        (await bob.Session.BalanceAsync(2, default)).Balance.Should().Be("15.00");
+        (await bob.Session.BalancesAsync(default)).Select(account => account.Balance).Should().Equal("5.00", "15.00");
+        wire.Heard.Should().Contain("\"balance\":\"15.00\"", "the bank was asked");
+    }
+
+    [Theory]
+    [InlineData(false, "a prefix of the bank's ledger")]
+    [InlineData(true, "parted from the bank's")]
+    public async Task Verify_compares_a_shorter_chain_at_its_own_length(bool isForked, string comparison)
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        string store = Path.Combine(network.DataDirectory, "bank");
+        await (await network.MemberAsync("bob")).DisposeAsync();
+        await network.StopBankAsync();
+        Dictionary<string, byte[]> copy = Directory.GetFiles(store).ToDictionary(path => path, File.ReadAllBytes);
+        await network.StartBankAsync();
+        ClientHost alice = await network.MemberAsync("alice");
+        long count = (await SmallNetwork.PayAsync(alice, 1, 7_00)).Index + 1;
+        await alice.DisposeAsync();
+        await network.StopBankAsync();
+        if (isForked)
+        {
+            Array.ForEach(Directory.GetFiles(store), File.Delete);
+            await Task.WhenAll(copy.Select(file => File.WriteAllBytesAsync(file.Key, file.Value)));
+        }
+
+        await network.StartBankAsync();
+        await GrowAsync();
+        string folder = Path.Combine(network.DataDirectory, "clients", "alice");
+        using KeyPair keys = KeyPair.Load(await File.ReadAllTextAsync(Path.Combine(folder, "key.pem")));
+        using BankCalls calls = new(new BankAddresses(network.Bank.Address), keys);
+
+        VerifyResult result = await OwnAudit.RunAsync(folder, count, calls, default);
+
+        result.Comparison.Should().StartWith(comparison);
+        (result.Fault is not null).Should().Be(isForked);
+
+        async Task GrowAsync()
+        {
+            ClientHost client = await network.MemberAsync("carol");
+            for (int i = 0; i < count; i++)
+            {
+                await SmallNetwork.PayAsync(client, 1, 1);
+            }
+
+            await SmallNetwork.UntilAsync(client, process => process.Checkpoint?.Index >= count);
+        }
+    }
+
+    [Fact]
+    [Slow]
+    public async Task Followers_without_addresses_confirm_each_other_and_remember_it()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync(tls: true);
+        ClientOptions options = network.Options("alice") with { Follow = true, Tls = false };
+        ClientHost alice = await network.ClientAsync(options);
+        await SmallNetwork.UntilAsync(alice, process => process.IsReady);
+        (await CopyStatus.ReadAsync(alice.Session)).Confirmed.Should().BeNull();
+        ClientHost bob = await network.ClientAsync(options with { Name = "bob" });
+
+        await SmallNetwork.UntilAsync(alice, process => process.Confirmation is not null);
+        await SmallNetwork.UntilAsync(bob, process => process.Confirmation is not null);
+
+        (await alice.Application.Queries.FollowersAsync(default)).Single().Endpoint.Should().BeEmpty();
+        CopyStatus copy = await CopyStatus.ReadAsync(alice.Session);
+        CopyText.Lines(copy).Should().SatisfyRespectively(
+            line => line.Should().MatchRegex(@"^bob last confirmed this chain on \d{4}-.*, up to block \d+$"),
+            line => line.Should().MatchRegex(@"^ledger code \d+:( [0-9a-f]{4}){6}$"));
+        (await CopyStatus.ReadAsync(bob.Session)).Code.Should().Be(copy.Code);
+        await bob.DisposeAsync();
+        await alice.DisposeAsync();
+        (await network.ClientAsync(options)).Session.Witnesses!.Confirmed.Should().Be(copy.Confirmed);
+    }
+
+    private static ClientOptions Through(WireRecorder wire, SmallNetwork network, string name) =>
+        network.Options(name) with { Bank = new Uri($"http://127.0.0.1:{wire.Port}") };
+}
