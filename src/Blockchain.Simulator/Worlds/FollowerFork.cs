@@ -11,12 +11,13 @@ internal static class FollowerFork
     /// <summary>Two rounds of comparing an unchanged checkpoint.</summary>
     public const int DetectionMs = 130_000;
 
-    /// <returns>False if no follower can dial another client. Nothing can expose such a fork.</returns>
+    /// <returns>False if there is no follower, or no other client that could expose the fork.</returns>
     public static bool TryBegin(World world)
     {
         SimulatedClient[] running = [.. world.Clients.Where(client => client.Process is not null)];
         SimulatedClient? victim = Array.Find(running, client => client.Process!.Phase == ClientPhase.Following
-            && running.Any(other => other != client && other.IsDialable));
+            && running.Any(other => other != client
+                && (other.IsDialable || (IsWitness(other) && IsWitness(client)))));
         if (victim?.Process!.Ledger.Accounts.FirstOrDefault(account => !account.IsClosed) is not { } payee)
         {
             return false;
@@ -27,7 +28,7 @@ internal static class FollowerFork
         world.Bank.GrowFace(world.Bank.Disk.Copy());
         world.Bank.LieTo(victim.Id);
 
-        // Both processes learn every address. A bank that withholds them can isolate any client.
+        // Both processes learn every address. A bank that withholds them, and the challenges, can isolate any client.
         Array.ForEach(running, client => client.Links.Break(Limits.Bank, 50));
         OperatorOrder.Deposit secret = new(payee.Id, new Money(1), new TransferId(UInt128.MaxValue), "", "");
         Extend();
@@ -58,4 +59,8 @@ internal static class FollowerFork
 
         world.Coverage.Count(Happening.FollowerFork);
     }
+
+    // Whoever runs an unclaimed account has the bank's key, and is nobody's witness.
+    private static bool IsWitness(SimulatedClient client) =>
+        client.Process!.Ledger.Find(client.Id) is { IsManaged: false };
 }

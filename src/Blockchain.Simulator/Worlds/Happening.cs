@@ -259,6 +259,15 @@ public enum Happening
 
     /// <summary>Times the bank refused a running client because guardians had replaced its key.</summary>
     RefusedOldKey,
+
+    /// <summary>Answers that a dishonest bank falsified.</summary>
+    BankLie,
+
+    /// <summary>Alarms that clients raised against a dishonest bank.</summary>
+    ExposedBank,
+
+    /// <summary>Times a client of a dishonest bank had its chain confirmed by another.</summary>
+    Confirmation,
 }
 
 /// <summary>Counts of what happened.</summary>

@@ -121,6 +121,10 @@ internal sealed class SimulatedClient
         {
             Name = Name,
             PublicKey = Key,
+            HasNewKey = Life == 1,
+            Witness = _world.Plan.Chosen.HasFlag(Fault.Follow)
+                ? new WitnessKeys(Hash.Of([(byte)Place, .. BitConverter.GetBytes(Life)]), SignNow)
+                : null,
             Incarnation = Disk.Incarnation,
             Endpoint = Endpoint,
             Ledger = ledger,
@@ -248,6 +252,14 @@ internal sealed class SimulatedClient
     /// <summary>One input, and all that comes of it.</summary>
     public void Step(ClientInput input)
     {
+        foreach (ClientInput heard in _world.Dishonesty.Falsify(this, input))
+        {
+            Take(heard);
+        }
+    }
+
+    private void Take(ClientInput input)
+    {
         if (Process is null)
         {
             return;
@@ -371,9 +383,11 @@ internal sealed class SimulatedClient
         }
     });
 
+    private Signature SignNow(Hash digest) => SimulatedSignatures.Sign(Key, digest);
+
     private void Sign(ClientOutput.Sign sign)
     {
-        Signature signature = SimulatedSignatures.Sign(Key, sign.Digest);
+        Signature signature = SignNow(sign.Digest);
         AfterInThisLife(
             _world.Random.Between(0, 5),
             () => Step(new ClientInput.RequestSigned(sign.Epoch, sign.Token, signature)));

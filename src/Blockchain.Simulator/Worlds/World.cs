@@ -46,6 +46,7 @@ internal sealed class World
         Users = new Users(this);
         Succession = new Succession(this);
         _injector = new FaultInjector(this);
+        Dishonesty = new DishonestBank(this, seed);
         trace?.Begin(this, seed);
     }
 
@@ -102,6 +103,9 @@ internal sealed class World
 
     /// <summary>The bank; of several the one that has the ledger.</summary>
     public SimulatedBank Bank { get; private set; }
+
+    /// <summary>The bank's lies, with which some runs end.</summary>
+    public DishonestBank Dishonesty { get; }
 
     /// <summary>The people.</summary>
     public Users Users { get; }
@@ -165,6 +169,11 @@ internal sealed class World
         {
             RunUntil(Schedule.Now + FollowerFork.DetectionMs, () => Checks.Fork!.IsDetected);
             FollowerFork.Check(this);
+        }
+        else if (Checks.Fork is null && Dishonesty.TryBegin() is { } deception)
+        {
+            RunUntil(Schedule.Now + DishonestBank.DurationMs, () => false);
+            deception.Finish();
         }
     }
 

@@ -29,6 +29,9 @@ internal sealed class WorldChecks(World world)
     /// </summary>
     public ForkCheck? Fork { get; private set; }
 
+    /// <summary>Set, beside <see cref="Fork"/>, once the bank has begun to lie.</summary>
+    public DeceptionCheck? Deception { get; set; }
+
     /// <summary>The bank is about to start with what its disk has.</summary>
     public void BankStarts(BankDisk disk)
     {
@@ -156,6 +159,7 @@ internal sealed class WorldChecks(World world)
         if (Fork is not null)
         {
             Fork.AfterClientStep(host, outputs);
+            Deception?.AfterClientStep(host, outputs);
             return;
         }
 

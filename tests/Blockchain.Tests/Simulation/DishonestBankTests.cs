@@ -1,0 +1,48 @@
+using Blockchain.Core;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
+using Blockchain.Simulator.Worlds;
+
+namespace Blockchain.Tests.Simulation;
+
+public sealed class DishonestBankTests
+{
+    [Fact]
+    public void Clients_stay_correct_or_raise_the_alarm_whatever_kind_of_answer_the_bank_falsifies()
+    {
+        // Queries assert nothing, and SUSPENDED is invented instead of falsified.
+        HashSet<string> kinds =
+        [
+            nameof(ClientInput.Joined), nameof(ClientInput.Fetched),
+            .. typeof(FromBank).GetNestedTypes().Where(kind => !kind.IsAssignableTo(typeof(FromBank.Query))
+                && kind != typeof(FromBank.Suspended)).Select(kind => kind.Name),
+        ];
+        WorldOptions options = new(3, Fault.Liar | Fault.Follow | Fault.Firewall, ProtocolRules.All);
+
+        for (ulong seed = 1; seed <= 1_000 && kinds.Count > 0; seed++)
+        {
+            World world = new(seed, options, null);
+            world.Invoking(each => each.Run()).Should().NotThrow($"seed {seed}");
+            kinds.ExceptWith(world.Dishonesty.Falsified);
+        }
+
+        kinds.Should().BeEmpty();
+    }
+
+    [Fact]
+    public void Followers_that_cannot_dial_each_other_expose_a_split_view()
+    {
+        // With two clients behind firewalls, neither accepts connections.
+        WorldOptions options = new(2, Fault.Follow | Fault.Firewall, ProtocolRules.All);
+        World[] worlds =
+        [
+            .. Enumerable.Range(1, 200).Select(seed => new World((ulong)seed, options, null))
+                .Where(world => world.Plan.Chosen == options.Allowed && world.Followers.EndsWithFork),
+        ];
+
+        Array.ForEach(worlds, world => world.Run());
+
+        worlds.SelectMany(world => world.Clients).Should().OnlyContain(client => !client.IsDialable);
+        worlds.Sum(world => world.Coverage[Happening.FollowerFork]).Should().BePositive();
+    }
+}
