@@ -97,6 +97,6 @@ public sealed class BankHost : LoopHost
     public BankPrompt CreatePrompt(TextWriter output) =>
         new(Service, _app.Services.GetRequiredService<ILedgerStore>(), output)
         {
-            Importer = _app.Services.GetRequiredService<Importer>(),
+            Admin = _app.Services.GetRequiredService<BankAdmin>(),
         };
 }

@@ -44,6 +44,8 @@ public static class BankServices
         services.AddHostedService(static provider => provider.GetRequiredService<BankLoop>());
         services.AddSingleton<LinkEndpoint>();
         services.AddSingleton<Importer>();
+        services.AddSingleton<Revoker>();
+        services.AddSingleton<BankAdmin>();
         services.AddSingleton<AccountLimit>();
         services.AddSingleton<BankMetrics>();
         services.ConfigureHttpJsonOptions(
@@ -75,6 +77,8 @@ public static class BankServices
             options.ChosenDeposit ?? StoredPolicy.Parse(store.ReadPolicy()).Deposit, options.Lease,
             provider.GetRequiredService<BankReplay>());
         BankKeys.EnsureFits(provider.GetRequiredService<LedgerFolder>(), keys, start.Ledger);
+        provider.GetRequiredService<Invitation>()
+            .SkipRevoked(StoredPolicy.Parse(store.ReadPolicy()).RevokedInvitations, keys);
         if (options.Restored && store.Count > 0 && StoredPolicy.Parse(store.ReadPolicy()) is
             { AwaitsAllAccounts: false } policy)
         {

@@ -63,7 +63,8 @@ internal sealed class AccountClaim : IDisposable
         }
 
         RequireUnclaimed();
-        return own is not null && hasJoined && HoldsLostClaim() ? null : ClaimTerms.Of(Account, _ledger.State);
+        bool mayHoldClaim = own is not null && hasJoined && !IsEarlierTemporary(own);
+        return mayHoldClaim && HoldsLostClaim() ? null : ClaimTerms.Of(Account, _ledger.State);
     }
 
     /// <summary>Replaces the key. Call it once the member has agreed to the result of <see cref="InspectAsync"/>.
@@ -74,6 +75,12 @@ internal sealed class AccountClaim : IDisposable
         try
         {
             using KeyPair? stored = ClientFolder.FindKeysOf(Folder);
+            if (stored is not null && IsEarlierTemporary(stored))
+            {
+                using KeyPair fresh = KeyPair.Create();
+                ClientFolder.StoreKeysIn(Folder, fresh, replace: true);
+            }
+
             await (stored?.PublicKey == _temporary.PublicKey ? RotateStoredKeyAsync(cancel) : SendOwnKeyAsync(cancel))
                 .ConfigureAwait(false);
             using KeyPair own = ClientFolder.ReadKeysOf(Folder);
@@ -100,16 +107,19 @@ internal sealed class AccountClaim : IDisposable
     {
         bool hasJoined = HasJoined();
         using KeyPair? stored = ClientFolder.FindKeysOf(Folder);
-        if (stored is not null && stored.PublicKey != _temporary.PublicKey)
+        bool isOther = stored is not null && stored.PublicKey != _temporary.PublicKey;
+        if (isOther && await IsUnclaimedAsync(cancel).ConfigureAwait(false) != true)
         {
-            throw Refuse($"{Folder} has its own key for {Name}. Use --name {Name} instead, or another --data.");
+            throw HasOwnKey();
         }
 
-        if (stored is not null && hasJoined)
+        if (stored is not null && !isOther && hasJoined)
         {
             if (await IsUnclaimedAsync(cancel).ConfigureAwait(false) == false)
             {
-                throw Refuse($"{Name} has been claimed, and only its owner can use it. You can delete {Folder}.");
+                throw Refuse(
+                    $"{Name} has been claimed, and only its owner can use it. You can delete {Folder}. If you have "
+                        + "reinvited it instead, give the new invitation.");
             }
 
             return;
@@ -117,7 +127,12 @@ internal sealed class AccountClaim : IDisposable
 
         await ReadLedgerAsync(own: null, cancel).ConfigureAwait(false);
         RequireUnclaimed();
-        ClientFolder.StoreKeysIn(Folder, _temporary);
+        if (isOther && !IsEarlierTemporary(stored!))
+        {
+            throw HasOwnKey();
+        }
+
+        ClientFolder.StoreKeysIn(Folder, _temporary, replace: isOther);
         using ClientFolder folder = Open();
         Record(folder);
     }
@@ -127,8 +142,16 @@ internal sealed class AccountClaim : IDisposable
     private static CliException Refuse(string message) => new(ExitCode.Failed, message);
 
     private CliException Claimed() => Refuse(
-        $"this invitation is no longer valid: {Name} has already been claimed. Use the machine that claimed it, or "
-            + "restore its backup here. If it was not you, tell the treasurer.");
+        $"this invitation is no longer valid: {Name} has already been claimed, or has a newer invitation. If you "
+            + "claimed it, use that machine, or restore its backup here. Otherwise, tell the treasurer.");
+
+    private CliException HasOwnKey() =>
+        Refuse($"{Folder} has its own key for {Name}. Use --name {Name} instead, or another --data.");
+
+    /// <summary>Whether a stored key is one that <c>--manage</c> left here before a reinvitation, and so is void.
+    /// </summary>
+    private bool IsEarlierTemporary(KeyPair stored) => Account is { IsManaged: true, ReinvitedAfter: not null }
+        && _ledger.State.HasKey(stored.PublicKey) && _ledger.State.FindOwner(stored.PublicKey) is null;
 
     private CliException OtherLedger() =>
         Refuse($"{Folder} belongs to an account in another ledger. Choose another folder with --data.");

@@ -5,12 +5,13 @@ namespace Blockchain.Client;
 
 /// <summary>What a member takes over by claiming an account.</summary>
 /// <param name="Threshold">How many of the guardians must approve; 0 if there are none.</param>
+/// <param name="Risk">Who could take it over once it is claimed.</param>
 internal sealed record ClaimTerms(
     Party Owner, Money Balance, Money CreditLimit, int Threshold, IReadOnlyList<Party> Guardians,
-    IReadOnlyList<(Party Collector, Money Remaining)> Allowances)
+    IReadOnlyList<(Party Collector, Money Remaining)> Allowances, TakeoverRisk Risk)
 {
-    /// <summary>Whether the treasurer holds the keys of enough guardians to take the account back.</summary>
-    public bool IsRecoverableByTreasurer => Threshold > 0 && Guardians.Count(each => each.IsManaged) >= Threshold;
+    /// <summary>Whether the treasurer can take the account back through its guardians.</summary>
+    public bool IsRecoverableByTreasurer => Risk.IsOpenToTreasurer;
 
     public static ClaimTerms Of(Account account, LedgerState ledger)
     {
@@ -18,7 +19,8 @@ internal sealed record ClaimTerms(
         return new(
             PartyOf(account.Id), account.Balance, account.CreditLimit, mandate.Guardians.Threshold,
             [.. mandate.Guardians.Members.Select(PartyOf)],
-            [.. mandate.Allowances.Select(each => (PartyOf(each.Key), each.Value.Remaining))]);
+            [.. mandate.Allowances.Select(each => (PartyOf(each.Key), each.Value.Remaining))],
+            new GuardianGraph(ledger, account.Id, mandate.Guardians).Assess()[account.Id - 1]);
 
         Party PartyOf(int id) => ledger.Find(id) is { } found
             ? Party.Of(found)

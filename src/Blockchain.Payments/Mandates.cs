@@ -36,7 +36,12 @@ public sealed record CorrectionApprovalRequest(string Original, string? Amount =
 /// <param name="Approvals">Those that are open for it, or for an account that it guards.</param>
 public sealed record AccountMandate(
     int Account, string Name, string? DisplayName, bool Managed, int Threshold, IReadOnlyList<string> Guardians,
-    IReadOnlyList<string> GuardianOf, IReadOnlyList<AllowanceStatus> Allowances, IReadOnlyList<OpenApproval> Approvals);
+    IReadOnlyList<string> GuardianOf, IReadOnlyList<AllowanceStatus> Allowances, IReadOnlyList<OpenApproval> Approvals)
+{
+    /// <summary>Who can take it over alone through a chain of guardians, in sentences. Null from a client before 0.6.0.
+    /// </summary>
+    public IReadOnlyList<string>? Warnings { get; init; }
+}
 
 /// <summary>What a collector may still take, and what it has taken since the allowance was granted.</summary>
 public sealed record AllowanceStatus(string Payer, string Collector, string Remaining, string Collected);

@@ -9,6 +9,10 @@ namespace Blockchain.Bank.Admin;
 /// <summary>Finds the account that the operator means by a name or a number.</summary>
 internal static class AccountLookup
 {
+    /// <exception cref="ApiException">There is no such account, or two.</exception>
+    public static Account Require(LedgerState ledger, string account) =>
+        Find(ledger, account, out ApiException? error) ?? throw error!;
+
     /// <param name="error">Set if there is no such account, or two.</param>
     public static Account? Find(LedgerState ledger, string account, out ApiException? error)
     {

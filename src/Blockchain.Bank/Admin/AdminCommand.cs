@@ -10,7 +10,7 @@ namespace Blockchain.Bank.Admin;
 internal sealed record AdminReply(object Json, params string[] Lines);
 
 /// <summary>An admin command whose arguments have been parsed.</summary>
-internal delegate Task<AdminReply> AdminAction(IBankOperator bank, CancellationToken cancel);
+internal delegate Task<AdminReply> AdminAction(IBankControl bank, CancellationToken cancel);
 
 /// <summary>One command of <c>blockchain admin</c> and of the bank's prompt.</summary>
 /// <param name="Arguments">Its arguments as help shows them.</param>

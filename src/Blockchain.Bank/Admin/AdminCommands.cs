@@ -14,10 +14,14 @@ internal static class AdminCommands
             static line => line.Words is [] ? StatusAsync : null),
         new("evict", "NAME", "bob", "Removes a member from the view; it may rejoin at once.",
             static line => line.Words is [var name] ? Evict(name) : null),
-        new("suspend", "NAME", "bob", "Removes a member and keeps it out until 'resume'.",
+        new("suspend", "NAME", "bob", "Keeps a member out, and stops collections from it, until 'resume'.",
             static line => line.Words is [var name] ? Suspend(name, suspended: true) : null),
         new("resume", "NAME", "bob", "Lets a suspended account join again.",
             static line => line.Words is [var name] ? Suspend(name, suspended: false) : null),
+        new("revoke", "NAME", "bob", "Ends a closed account's access, and replaces the general invitation.",
+            static line => line.Words is [var name] ? Revoke(name) : null),
+        new("reinvite", "NAME", "bob", "Voids an unclaimed account's personal invitation, and writes a new one.",
+            static line => line.Words is [var name] ? Reinvite(name) : null),
         new("admission", "open|closed", "closed", "Allows or refuses new accounts.",
             static line => line.Words is [var word] ? Admission(word.ToLowerInvariant()) : null),
         new("release", "[NAME]", "", "After a restore, stops waiting for one account, or for all.",
@@ -44,6 +48,29 @@ internal static class AdminCommands
         });
     };
 
+    private static AdminAction Revoke(string name) => async (bank, cancel) =>
+    {
+        RevocationDto result = await bank.RevokeAsync(name, cancel);
+        List<string> lines = [$"the access of {result.Name} {(result.Changed ? "is" : "was already")} revoked"];
+        if (result.InvitationReplaced)
+        {
+            lines.Add("the general invitation is replaced too. 'blockchain invite' prints the new one.");
+        }
+
+        return new(result, [.. lines, .. result.Warnings.Select(warning => $"warning: {warning}")]);
+    };
+
+    private static AdminAction Reinvite(string name) => async (bank, cancel) =>
+    {
+        ReinvitationDto result = await bank.ReinviteAsync(name, cancel);
+        return new(result,
+        [
+            $"the old invitation of {result.Name} is void   block {result.Block}",
+            $"the new one is in {result.Invitation}. Send it privately: whoever has it can claim the account.",
+            .. result.Warnings.Select(warning => $"warning: {warning}"),
+        ]);
+    };
+
     private static AdminAction? Admission(string state) => state is "open" or "closed"
         ? async (bank, cancel) => new(await bank.SetAdmissionAsync(state == "open", cancel), $"admission is {state}")
         : null;
@@ -67,7 +94,12 @@ internal static class AdminCommands
                 account.Follower ? "follower" : null,
                 account is { Managed: true, Closed: false } ? "managed" : null,
                 account.Suspended ? "suspended" : null,
+                account.Revoked ? "revoked" : null,
                 account.Closed ? "closed" : account.CreditLimit != "0.00" ? $"limit {account.CreditLimit}" : null,
+                account.RecoverableByTreasurer ? "the treasurer can take it over through guardians" : null,
+                account.RecoverableBy is [_, ..] others
+                    ? $"{string.Join(" or ", others)} alone can take it over through guardians"
+                    : null,
                 account.UnrecoveredBlocks > 0 ? $"holds {account.UnrecoveredBlocks} unrecovered blocks" : null,
                 account.WaitingFor.Length > 0 ? $"transfer waiting for {string.Join(", ", account.WaitingFor)}" : null,
             ];

@@ -8,7 +8,8 @@ namespace Blockchain.Bank.Admin;
 
 /// <summary>Carries out the operator's commands, for the bank's prompt and for <c>blockchain admin</c>.</summary>
 /// <param name="importer">Null if the caller has no access to the bank's key and folder.</param>
-internal sealed class BankAdmin(BankService service, Importer? importer = null) : IBankOperator
+/// <param name="revoker">Null in the same case.</param>
+internal sealed class BankAdmin(BankService service, Importer? importer = null, Revoker? revoker = null) : IBankControl
 {
     private readonly Bookkeeper _books = new(service, Find);
     private readonly Timekeeper _time = new(service);
@@ -35,6 +36,11 @@ internal sealed class BankAdmin(BankService service, Importer? importer = null) 
         bank =>
         {
             Account found = Find(bank, account);
+            if (!suspended && bank.Policy.IsRevoked(found))
+            {
+                throw OrderRunner.Conflict("refused", $"the access of {found.Name} is revoked, which is permanent.");
+            }
+
             service.Log.AdminCommand(suspended ? "suspend" : "resume", found.Name);
             IReadOnlyList<string> before = bank.Policy.Suspended;
             string[] after = [.. suspended ? before.Union([found.Name]) : before.Except([found.Name])];
@@ -42,6 +48,14 @@ internal sealed class BankAdmin(BankService service, Importer? importer = null) 
             return (new BankInput.SetPolicy(bank.Policy with { Suspended = after }), result);
         },
         cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<RevocationDto> RevokeAsync(string account, CancellationToken cancellationToken) =>
+        revoker?.RevokeAsync(account, cancellationToken) ?? throw Unavailable("revoke");
+
+    /// <inheritdoc/>
+    public Task<ReinvitationDto> ReinviteAsync(string account, CancellationToken cancellationToken) =>
+        revoker?.ReinviteAsync(account, cancellationToken) ?? throw Unavailable("reinvite");
 
     /// <inheritdoc/>
     public Task<AdmissionDto> SetAdmissionAsync(bool open, CancellationToken cancellationToken) => service.ChangeAsync(
@@ -94,8 +108,7 @@ internal sealed class BankAdmin(BankService service, Importer? importer = null) 
 
     /// <inheritdoc/>
     public Task<ImportDto> ImportAsync(ImportBody import, CancellationToken cancellationToken) =>
-        importer?.ImportAsync(import, cancellationToken)
-            ?? throw OrderRunner.Conflict("refused", "this prompt cannot import. Use 'blockchain admin import'.");
+        importer?.ImportAsync(import, cancellationToken) ?? throw Unavailable("import");
 
     /// <inheritdoc/>
     public Task<BookingDto> SetLimitAsync(LimitBody limit, CancellationToken cancellationToken) =>
@@ -121,6 +134,8 @@ internal sealed class BankAdmin(BankService service, Importer? importer = null) 
     public Task<ConfirmedTimeDto> ConfirmDateAsync(string date, string? tz, CancellationToken cancellationToken) =>
         _time.ConfirmAsync(date, tz, cancellationToken);
 
-    private static Account Find(BankProcess bank, string account) =>
-        AccountLookup.Find(bank.Ledger, account, out ApiException? error) ?? throw error!;
+    private static ApiException Unavailable(string command) =>
+        OrderRunner.Conflict("refused", $"this prompt cannot {command}. Use 'blockchain admin {command}'.");
+
+    private static Account Find(BankProcess bank, string account) => AccountLookup.Require(bank.Ledger, account);
 }

@@ -19,7 +19,9 @@ internal static class BankStatus
         int[] members = await service.ReadAsync(static bank => bank.Ledger.Members.ToArray(), cancel);
         ToBank.LockState?[] answers = await Task.WhenAll(members.Select(AskAsync));
         Dictionary<int, ToBank.LockState?> locks = members.Zip(answers).ToDictionary();
-        return await service.ReadAsync(bank => Describe(bank, locks), cancel);
+        GuardianGraph guardians = await service.ReadAsync(static bank => new GuardianGraph(bank.Ledger), cancel);
+        TakeoverRisk[] risks = guardians.Assess();
+        return await service.ReadAsync(bank => Describe(bank, locks, risks), cancel);
 
         async Task<ToBank.LockState?> AskAsync(int member) => service.FindKey(member) is { } key
             ? await service.Queries.AskAsync(key, id => new FromBank.GetLockState(id), Timeout, cancel)
@@ -31,7 +33,8 @@ internal static class BankStatus
     public static string[] Names(BankProcess bank, IEnumerable<int> accounts) =>
         [.. accounts.Select(Wording.With(bank.Ledger).Account)];
 
-    private static BankStatusDto Describe(BankProcess bank, Dictionary<int, ToBank.LockState?> locks)
+    private static BankStatusDto Describe(
+        BankProcess bank, Dictionary<int, ToBank.LockState?> locks, TakeoverRisk[] risks)
     {
         return new BankStatusDto(
             BankStates.Of(bank), ProgramVersion.Current.Release, bank.DurableCount, bank.Ledger.Epoch,
@@ -55,6 +58,9 @@ internal static class BankStatus
         {
             Follower = bank.IsFollowing(account.Id),
             Managed = account.IsManaged,
+            Revoked = bank.Policy.IsRevoked(account),
+            RecoverableByTreasurer = risks.ElementAtOrDefault(account.Id - 1)?.IsOpenToTreasurer == true,
+            RecoverableBy = [.. risks.ElementAtOrDefault(account.Id - 1)?.Takers ?? []],
         };
     }
 }

@@ -1,3 +1,4 @@
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Csv;
 
@@ -7,7 +8,8 @@ namespace Blockchain.Bank.Admin;
 /// <param name="Opening">Its balance and terms at its import; null if it was opened otherwise, or is not listed.
 /// </param>
 internal sealed record KnownAccount(
-    int Id, string Name, bool IsClosed, bool IsManaged, (Money Deposit, OpeningTerms Terms)? Opening = null);
+    int Id, string Name, bool IsClosed, bool IsManaged, Hash? ReinvitedAfter,
+    (Money Deposit, OpeningTerms Terms)? Opening = null);
 
 /// <summary>A member with its account number and terms.</summary>
 /// <param name="Existing">Its account, if it was imported before.</param>

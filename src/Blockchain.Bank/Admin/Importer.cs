@@ -31,7 +31,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
             if (!body.DryRun)
             {
                 Errors.ThrowIfUnconfirmed(warnings, body.Confirm);
-                Func<string, PersonalInvitation> invite = await invitations.ForLedgerAsync(service.LedgerId, cancel);
+                InvitationSource invite = await invitations.ForLedgerAsync(service.LedgerId, cancel);
                 ImportedAccount[] signed = await OnOwnThreadAsync(() => Sign(added, invite, cancel));
                 if (signed.Length > 0 && !await TryAppendAsync(signed, body.Confirm, cancel))
                 {
@@ -49,7 +49,10 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
     }
 
     private static Snapshot TakeSnapshot(BankProcess bank) => new(
-        [.. bank.Ledger.Accounts.Select(each => new KnownAccount(each.Id, each.Name, each.IsClosed, each.IsManaged))],
+        [
+            .. bank.Ledger.Accounts.Select(
+                each => new KnownAccount(each.Id, each.Name, each.IsClosed, each.IsManaged, each.ReinvitedAfter)),
+        ],
         FormatGuard.FindObjection(bank, Block.MandateFormat) is { } objection ? [objection] : []);
 
     // Seconds of work on the thread pool would delay the event loop, which runs there too.
@@ -84,12 +87,12 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
     }
 
     private ImportedAccount[] Sign(
-        PlannedMember[] members, Func<string, PersonalInvitation> invite, CancellationToken cancel) =>
+        PlannedMember[] members, InvitationSource invite, CancellationToken cancel) =>
     [
         .. members.Select(member =>
         {
             cancel.ThrowIfCancellationRequested();
-            using KeyPair keys = invite(member.Row.Name).CreateKeys();
+            using KeyPair keys = invite(member.Row.Name, reinvitedAfter: null).CreateKeys();
             return new ImportedAccount(
                 new NewAccount(member.Row.Name, keys.PublicKey, member.Deposit), member.Terms,
                 keys.Sign(member.Terms.Digest(service.LedgerId)));
@@ -127,7 +130,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
     }
 
     /// <returns>Their folder.</returns>
-    private string WriteInvitations(ImportPlan plan, Func<string, PersonalInvitation> invite)
+    private string WriteInvitations(ImportPlan plan, InvitationSource invite)
     {
         try
         {
@@ -136,7 +139,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
                 string name = member.Existing?.Name ?? member.Row.Name;
                 if (IsClaimable(member))
                 {
-                    invitations.Write(invite(name));
+                    invitations.Write(invite(name, member.Existing?.ReinvitedAfter));
                 }
                 else
                 {

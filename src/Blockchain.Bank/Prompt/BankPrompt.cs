@@ -39,7 +39,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
     /// <summary>What stands before the operator's words.</summary>
     public const string Text = "bank> ";
 
-    internal Importer? Importer { get; init; }
+    internal BankAdmin Admin { get; init; } = new(service);
 
     /// <summary>The commands that begin with the last word of what was typed.</summary>
     public static IReadOnlyList<string> Complete(string before)
@@ -136,7 +136,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
                     break;
                 case var _ when admin is not null:
                     CommandWords rest = written with { Words = words[1..], Raw = [.. written.Raw.Skip(1)] };
-                    AdminReply reply = await admin.Parse(rest)(new BankAdmin(service, Importer), cancel);
+                    AdminReply reply = await admin.Parse(rest)(Admin, cancel);
                     await output.WriteLineAsync(string.Join(output.NewLine, reply.Lines));
                     break;
                 case var _ when words[0].ToLowerInvariant() is "help" or "?":

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
 
 namespace Blockchain.Bank.Service;
 
@@ -9,6 +10,7 @@ internal sealed class KeyDirectory
 {
     private readonly ConcurrentDictionary<int, PublicKey> _keys = new();
     private readonly ConcurrentDictionary<PublicKey, int> _owners = new();
+    private volatile HashSet<int> _revoked = [];
 
     /// <summary>Starts with the accounts of a stored ledger.</summary>
     public KeyDirectory(IEnumerable<Account> accounts)
@@ -24,6 +26,14 @@ internal sealed class KeyDirectory
 
     /// <summary>Whether this is the current key of an account.</summary>
     public bool Contains(PublicKey key) => _owners.ContainsKey(key);
+
+    public bool IsRevoked(int account) => _revoked.Contains(account);
+
+    /// <summary>Whether this is the current key of an account whose access is revoked.</summary>
+    public bool IsRevoked(PublicKey key) => _owners.TryGetValue(key, out int account) && IsRevoked(account);
+
+    public void Apply(BankPolicy policy, LedgerState ledger) => _revoked =
+        [.. policy.Revoked.Select(ledger.FindNamed).OfType<Account>().Where(policy.IsRevoked).Select(each => each.Id)];
 
     /// <summary>Applies a durable block.</summary>
     public void Add(Block block)

@@ -44,7 +44,7 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
                 return;
             }
 
-            client = await ProveAsync(socket, service.FindKey, context.UsesTls(), aborted, stop);
+            client = await ProveAsync(socket, FindAdmittedKey, context.UsesTls(), aborted, stop);
             ConnectionRoom.Keep(context);
             PublicKey key = service.FindKey(client)
                 ?? throw new LinkFaultException($"client {client} has no account here");
@@ -64,6 +64,9 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
             LogDown(client, fault.Message);
         }
     }
+
+    // A client that is refused as unknown asks to join, and the answer to that says why.
+    private PublicKey? FindAdmittedKey(int account) => service.IsRevoked(account) ? null : service.FindKey(account);
 
     private async Task<int> ProveAsync(
         WebSocket socket, Func<int, PublicKey?> findKey, bool isEncrypted, CancellationToken aborted,

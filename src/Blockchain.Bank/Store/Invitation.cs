@@ -43,10 +43,28 @@ public sealed class Invitation(LedgerFolder folder)
     public Uri Replace(Uri line) =>
         Write(line.To(Pin.Of(line)!.Value, RandomNumberGenerator.GetBytes(Pin.RightBytes)));
 
+    /// <summary>Names the current invitation without revealing it; null if there is none.</summary>
+    /// <exception cref="StoreFaultException">The file cannot be read.</exception>
+    internal string? Fingerprint() => Find() is { } line ? FingerprintOf(line) : null;
+
+    /// <summary>Replaces the invitation if it is revoked. The file is not part of the ledger, so that of a standby bank
+    /// still holds a revoked one when it takes over.</summary>
+    /// <param name="revoked">Results of <see cref="Fingerprint"/>.</param>
+    /// <exception cref="StoreFaultException">The file cannot be read or written.</exception>
+    internal void SkipRevoked(IReadOnlyList<string> revoked, KeyPair bank)
+    {
+        while (Find() is { } line && revoked.Contains(FingerprintOf(line)))
+        {
+            Write(line.To(bank.PublicKey, Pin.NextRight(bank, Pin.RightOf(line)!)));
+        }
+    }
+
     /// <summary>Whether somebody new has brought it.</summary>
     /// <exception cref="StoreFaultException">The file cannot be read.</exception>
     public bool Admits(string? right) =>
         right is not null && Find() is { } line && PartyGuard.IsSame(right, Pin.RightOf(line));
+
+    private static string FingerprintOf(Uri line) => Hash.Of(Encoding.ASCII.GetBytes(Pin.RightOf(line)!)).ToString();
 
     private Uri Write(Uri line)
     {

@@ -5,6 +5,10 @@ using Blockchain.Host.Keys;
 
 namespace Blockchain.Bank.Store;
 
+/// <summary>Derives an account's invitation.</summary>
+/// <param name="reinvitedAfter">Null for its first one.</param>
+internal delegate PersonalInvitation InvitationSource(string name, Hash? reinvitedAfter);
+
 /// <summary>The invitations of imported accounts, and the owner-only files from which the treasurer hands them out.
 /// The files can always be written again, so they are neither flushed nor backed up.</summary>
 internal sealed class PersonalInvitations(LedgerFolder folder, KeyPair bank)
@@ -18,11 +22,16 @@ internal sealed class PersonalInvitations(LedgerFolder folder, KeyPair bank)
     /// <summary>Says where members reach the bank.</summary>
     public void Publish(Uri address) => _address.TrySetResult(address);
 
+    /// <summary>Waits until the bank listens, and returns where.</summary>
+    public Task<Uri> AddressAsync(CancellationToken cancel) => _address.Task.WaitAsync(cancel);
+
+    public string PathOf(string name) => Path.Combine(Folder, $"{name}.txt");
+
     /// <summary>Waits until the bank listens, and returns the invitation for each name.</summary>
-    public async Task<Func<string, PersonalInvitation>> ForLedgerAsync(Hash ledger, CancellationToken cancel)
+    public async Task<InvitationSource> ForLedgerAsync(Hash ledger, CancellationToken cancel)
     {
-        Uri address = await _address.Task.WaitAsync(cancel);
-        return name => PersonalInvitation.Derive(address, bank, ledger, name);
+        Uri address = await AddressAsync(cancel);
+        return (name, reinvitedAfter) => PersonalInvitation.Derive(address, bank, ledger, name, reinvitedAfter);
     }
 
     /// <summary>Writes the line that a member pastes.</summary>
@@ -48,7 +57,7 @@ internal sealed class PersonalInvitations(LedgerFolder folder, KeyPair bank)
 
     private void Change(string name, Action<string> change)
     {
-        string path = Path.Combine(Folder, $"{name}.txt");
+        string path = PathOf(name);
         try
         {
             lock (_files)

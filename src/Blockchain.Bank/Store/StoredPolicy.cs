@@ -12,7 +12,9 @@ internal sealed record StoredPolicy(
     int Version, long DepositMinor, bool AdmissionOpen, string[] Suspended, bool AwaitsAllAccounts,
     int[]? UpgradedAccounts = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? ReleasedAccounts = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? Format4Accounts = null)
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? Format4Accounts = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Revoked = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? RevokedInvitations = null)
 {
     private const int Format = 1;
     private const string Origin = "the policy stored with the ledger";
@@ -36,6 +38,8 @@ internal sealed record StoredPolicy(
                 UpgradedAccounts = stored.UpgradedAccounts ?? [],
                 ReleasedAccounts = stored.ReleasedAccounts ?? [],
                 Format4Accounts = stored.Format4Accounts ?? [],
+                Revoked = stored.Revoked ?? [],
+                RevokedInvitations = stored.RevokedInvitations ?? [],
             };
     }
 
@@ -44,7 +48,9 @@ internal sealed record StoredPolicy(
         new StoredPolicy(
             Format, policy.Deposit.Minor, policy.IsAdmissionOpen, [.. policy.Suspended], policy.AwaitsAllAccounts,
             [.. policy.UpgradedAccounts], policy.ReleasedAccounts.Count > 0 ? [.. policy.ReleasedAccounts] : null,
-            policy.Format4Accounts.Count > 0 ? [.. policy.Format4Accounts] : null),
+            policy.Format4Accounts.Count > 0 ? [.. policy.Format4Accounts] : null,
+            policy.Revoked.Count > 0 ? [.. policy.Revoked] : null,
+            policy.RevokedInvitations.Count > 0 ? [.. policy.RevokedInvitations] : null),
         StoreJson.Default.StoredPolicy);
 
     /// <summary>Stores a policy unless the store already has it.</summary>

@@ -2,6 +2,7 @@ using Blockchain.Bank.Admin;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Bytes;
+using Blockchain.Core.Messages;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
 using Microsoft.AspNetCore.Builder;
@@ -20,7 +21,7 @@ internal static class AdminEndpoints
 
     /// <summary>Adds the routes.</summary>
     public static void MapAdmin(
-        this IEndpointRouteBuilder app, BankService service, AdminCredential credential, Importer importer)
+        this IEndpointRouteBuilder app, BankService service, AdminCredential credential, BankAdmin admin)
     {
         RouteGroupBuilder routes = app.MapGroup(string.Empty).ProducesProblem(403).ProducesProblem(503);
         routes.AddEndpointFilter(RunAsync);
@@ -33,13 +34,16 @@ internal static class AdminEndpoints
                 credential.Admits(PartyGuard.RightOf(http)) ? next(http) : Deny(service, http).ExecuteAsync(http);
         });
 
-        BankAdmin admin = new(service, importer);
         routes.MapGet(AdminRoutes.Status, admin.GetStatusAsync).WithName("getStatus")
             .WithSummary("Members, their versions, the lock holder and the awaited accounts.");
         routes.MapPost(AdminRoutes.Evict, admin.EvictAsync).WithName("evictMember")
             .WithSummary("Removes a member from the view.");
         routes.MapPost(AdminRoutes.Suspension, admin.SetSuspendedAsync).WithName("setSuspension")
             .WithSummary("Suspends or resumes an account.");
+        routes.MapPost(AdminRoutes.Revoke, admin.RevokeAsync).WithName("revokeAccess")
+            .WithSummary("Ends a closed account's access, and replaces the general invitation.");
+        routes.MapPost(AdminRoutes.Reinvite, admin.ReinviteAsync).WithName("reinviteMember")
+            .WithSummary("Replaces the personal invitation of an unclaimed account.");
         routes.MapPost(AdminRoutes.Admission, admin.SetAdmissionAsync).WithName("setAdmission")
             .WithSummary("Allows or refuses new accounts.");
         routes.MapPost(AdminRoutes.Release, admin.ReleaseAsync).WithName("releaseWait")
@@ -95,6 +99,16 @@ internal static class AdminEndpoints
             || !new EcdsaP256().Verify(key, UpgradeBody.Digest(service.LedgerId, body.Account, format), signature))
         {
             return BankProblems.BadSignature("the request is not signed with the account's key.");
+        }
+
+        if (service.IsRevoked(body.Account))
+        {
+            return BankProblems.Revoked();
+        }
+
+        if (await service.ReadAsync(bank => bank.Policy.IsSuspended(bank.Ledger.Find(body.Account)!), cancel))
+        {
+            return BankProblems.Refused(JoinRefusal.Suspended);
         }
 
         await new BankAdmin(service).UpgradeToAsync(format, confirm: false, cancel);

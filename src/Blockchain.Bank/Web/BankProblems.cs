@@ -21,6 +21,10 @@ internal static class BankProblems
         ProblemTypes.StatusOf(reason), ProblemTypes.Of(reason), "The bank refused the join",
         Wording.Of(reason));
 
+    public static ProblemHttpResult Revoked() => Problems.Of(
+        StatusCodes.Status403Forbidden, ProblemTypes.Of(JoinRefusal.Revoked), "Access is revoked",
+        Wording.Of(JoinRefusal.Revoked));
+
     public static ProblemHttpResult TooManyAccounts(HttpResponse response)
     {
         response.Headers.RetryAfter = "60";

@@ -44,6 +44,11 @@ internal static class KeyEndpoints
             return BankProblems.NoSuchAccount(key.Account);
         }
 
+        if (service.IsRevoked(key.Account))
+        {
+            return BankProblems.Revoked();
+        }
+
         // Asked again because the answer was lost.
         if (before == key.PublicKey)
         {

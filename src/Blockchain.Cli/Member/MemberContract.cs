@@ -49,12 +49,12 @@ internal sealed record InvitationAnswer(
 
 internal sealed record TermsAnswer(
     Party Owner, string Balance, string CreditLimit, int Threshold, IReadOnlyList<Party> Guardians,
-    IReadOnlyList<PartyAmount> Allowances, bool IsRecoverableByTreasurer)
+    IReadOnlyList<PartyAmount> Allowances, bool IsRecoverableByTreasurer, IReadOnlyList<string> Warnings)
 {
     public static TermsAnswer Of(ClaimTerms terms) => new(
         terms.Owner, $"{terms.Balance}", $"{terms.CreditLimit}", terms.Threshold, terms.Guardians,
         [.. terms.Allowances.Select(each => new PartyAmount(each.Collector, $"{each.Remaining}"))],
-        terms.IsRecoverableByTreasurer);
+        terms.IsRecoverableByTreasurer, terms.Risk.Describe());
 }
 
 /// <param name="Reasons">Why it is owed; null for an allowance.</param>

@@ -73,7 +73,8 @@ internal sealed class ClaimOptions
             Show(output, terms);
             await RequireConsentAsync(request, output, cancel);
             ClaimTerms claimed = await claim.AcceptAsync(cancel);
-            if (!Describe(claimed).SequenceEqual(Describe(terms)))
+            if (!Describe(claimed).SequenceEqual(Describe(terms))
+                || claimed.Risk.Describe().Except(terms.Risk.Describe()).Any())
             {
                 output.WriteLine("warning: the account changed while you were claiming it. It now has:");
                 Show(output, claimed);
@@ -94,11 +95,9 @@ internal sealed class ClaimOptions
             output.WriteLine(line);
         }
 
-        if (terms.IsRecoverableByTreasurer)
+        foreach (string warning in terms.Risk.Describe())
         {
-            output.WriteParagraph(
-                "warning: until these guardians claim their accounts, the treasurer can act as them, and so replace "
-                    + "your key. The command 'guardians' changes them.");
+            output.WriteParagraph($"warning: {warning} The command 'guardians' changes them.");
         }
     }
 

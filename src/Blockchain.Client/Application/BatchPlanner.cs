@@ -51,6 +51,7 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
         {
             if (order.IsCollection && planner._errors.Count == 0)
             {
+                planner.MarkSuspended(process);
                 planner.MarkUncollectable(process.Ledger);
             }
 
@@ -61,6 +62,18 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
 
     private static BatchRow? Earlier(Dictionary<string, BatchRow> seen, string form, BatchRow row) =>
         seen.TryAdd(form, row) ? null : seen[form];
+
+    private void MarkSuspended(ClientProcess process)
+    {
+        for (int i = 0; i < _items.Count; i++)
+        {
+            if (_items[i].Status == BatchStatus.Ready && process.HasSuspendedPayer(_items[i].Transfer))
+            {
+                string reason = Wording.Of(SubmitFault.PayerSuspended);
+                _items[i] = _items[i] with { Status = BatchStatus.Refused, Reason = reason };
+            }
+        }
+    }
 
     private void MarkUncollectable(LedgerState ledger)
     {

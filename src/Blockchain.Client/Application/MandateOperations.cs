@@ -36,8 +36,7 @@ internal sealed class MandateOperations(IClientSession session, TransferOperatio
             result = result is TransferResult.Pending ? result with { Note = RepeatApproval } : result;
         }
 
-        string[] managed = await session.ReadAsync(process => FindManaged(setting, process.Ledger));
-        result = result with { Warnings = [.. result.Warnings, .. managed] };
+        result = result with { Warnings = [.. result.Warnings, .. await FindWarningsAsync(setting)] };
         return result is TransferResult.Settled { Event.Block.Outcome: Outcome.Success }
             ? result with { Note = await session.ReadAsync(process => Describe(setting, process)) }
             : result;
@@ -45,10 +44,15 @@ internal sealed class MandateOperations(IClientSession session, TransferOperatio
 
     /// <summary>The mandate of an account in this client's chain; null if there is no such account.</summary>
     /// <param name="account">Its name or number; null for the client's own.</param>
-    public Task<AccountMandate?> ReadAsync(string? account) => session.ReadAsync(process =>
-        process.Ledger.Find(TransferOrder.Resolve(account ?? $"{process.Id}", process.Ledger) ?? 0) is { } found
-            ? Describe(found, process.Ledger)
-            : null);
+    public async Task<AccountMandate?> ReadAsync(string? account)
+    {
+        (AccountMandate? mandate, GuardianGraph graph) = await session.ReadAsync(process => (
+            process.Ledger.Find(TransferOrder.Resolve(account ?? $"{process.Id}", process.Ledger) ?? 0) is { } found
+                ? Describe(found, process.Ledger)
+                : null,
+            new GuardianGraph(process.Ledger)));
+        return mandate is null ? null : mandate with { Warnings = graph.Assess()[mandate.Account - 1].Describe() };
+    }
 
     private async Task<TransferResult?> CorrectIfApprovedAsync(
         TransferResult approved, Setting.ApproveCorrection approval, BankWait wait, CancellationToken cancellation)
@@ -79,14 +83,29 @@ internal sealed class MandateOperations(IClientSession session, TransferOperatio
         return await transfers.StateOfAsync(pending);
     }
 
-    private static string[] FindManaged(Setting setting, LedgerState ledger) =>
-        setting is Setting.Guardians or Setting.Allow { Amount.Minor: > 0 }
-            ?
-            [
-                .. setting.Accounts.Select(id => ledger.Find(id)!).Where(account => account.IsManaged)
-                    .Select(account => $"{account.Name} is unclaimed, so the treasurer can act as it."),
-            ]
-            : [];
+    /// <summary>Who else gains authority through the accounts that a setting names.</summary>
+    private async Task<string[]> FindWarningsAsync(Setting setting)
+    {
+        if (setting is not (Setting.Guardians or Setting.Allow { Amount.Minor: > 0 }))
+        {
+            return [];
+        }
+
+        (int own, Party[] named, GuardianGraph graph) = await session.ReadAsync(process => (
+            process.Id, setting.Accounts.Select(id => Party.Of(process.Ledger.Find(id)!)).ToArray(),
+            setting is Setting.Guardians chosen
+                ? new GuardianGraph(process.Ledger, process.Id, chosen)
+                : new GuardianGraph(process.Ledger)));
+        TakeoverRisk[] risks = graph.Assess();
+        return
+        [
+            .. named.Where(party => party.IsManaged)
+                .Select(party => $"{party.Name} is unclaimed, so the treasurer can act as it."),
+            .. setting.Accounts.Select(id => risks[id - 1]).Where(risk => risk.IsOpenToTreasurer)
+                .Select(risk => $"the treasurer can take over {risk.Name} through its guardians, and then act as it."),
+            .. setting is Setting.Guardians ? risks[own - 1].Describe() : [],
+        ];
+    }
 
     private static TransferOrder? DueCorrection(Setting.ApproveCorrection approval, ClientProcess process) =>
         process.Ledger.Find(approval.Account)!.Mandate.IsApproved(approval)

@@ -11,8 +11,8 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
     public async Task<TransferResult> PreviewAsync(TransferOrder order)
     {
         OrderCheck check = await CheckAsync(order);
-        return await KnownResultAsync(check) ?? await session.ReadAsync(process =>
-            new TransferResult.Preview(check.Transfer, process.Ledger.Decide(check.Transfer))
+        return await KnownResultAsync(check) ?? await RefuseIfSuspendedAsync(check.Transfer) ?? await session.ReadAsync(
+            process => new TransferResult.Preview(check.Transfer, process.Ledger.Decide(check.Transfer))
             {
                 Warnings = Warnings(check),
             });
@@ -65,9 +65,10 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         };
     }
 
-    /// <summary>What has become of a transfer that was accepted. Only cancellation makes one disappear.</summary>
-    public async Task<TransferResult> StateOfAsync(Transfer transfer) =>
-        await FindAsync(transfer.Id) ?? new TransferResult.Cancelled(transfer);
+    /// <summary>What has become of a transfer that was accepted. One that has disappeared was cancelled, or refused
+    /// because its payer is suspended.</summary>
+    public async Task<TransferResult> StateOfAsync(Transfer transfer) => await FindAsync(transfer.Id)
+        ?? await RefuseIfSuspendedAsync(transfer) ?? new TransferResult.Cancelled(transfer);
 
     /// <summary>A settled or pending transfer; null if this client does not know it.</summary>
     public async Task<TransferResult?> FindAsync(TransferId id)
@@ -112,6 +113,11 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
 
     private static string[] Warnings(OrderCheck check) =>
         [.. new[] { check.Warning, check.PayeeWarning }.OfType<string>()];
+
+    private async Task<TransferResult?> RefuseIfSuspendedAsync(Transfer transfer) =>
+        transfer.Terms is TransferTerms.Collection && await session.ReadAsync(own => own.HasSuspendedPayer(transfer))
+            ? new TransferResult.Rejected(Rejection.Of(SubmitFault.PayerSuspended))
+            : null;
 
     private Task<OrderCheck> CheckAsync(TransferOrder order) => session.ReadAsync(process =>
     {

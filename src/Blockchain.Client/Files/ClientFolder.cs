@@ -132,12 +132,12 @@ public sealed class ClientFolder : IDisposable
     internal static bool HasNextKeysIn(string folder) =>
         System.IO.File.Exists(System.IO.Path.Combine(folder, NextKeyName));
 
-    /// <summary>Gives a folder its key, unless it has one.</summary>
-    internal static void StoreKeysIn(string folder, KeyPair keys)
+    /// <summary>Gives a folder its key. One that it has stays, unless it is to be replaced.</summary>
+    internal static void StoreKeysIn(string folder, KeyPair keys, bool replace = false)
     {
         using FolderLock held = FolderLock.Take(folder);
         string path = System.IO.Path.Combine(folder, KeyName);
-        if (!System.IO.File.Exists(path))
+        if (replace || !System.IO.File.Exists(path))
         {
             DurableFile.Replace(path, Encoding.ASCII.GetBytes(keys.ExportPem()), isPrivate: true);
         }

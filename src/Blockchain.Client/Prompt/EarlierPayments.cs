@@ -36,10 +36,26 @@ internal sealed class EarlierPayments(IClientSession session)
         return blocks;
     }
 
-    /// <summary>Completes when all have settled.</summary>
+    /// <summary>The collections that the bank has refused since this was asked last. Nothing else removes a transfer
+    /// that an earlier run may have sent.</summary>
+    public async Task<Transfer[]> TakeRefusedAsync()
+    {
+        Transfer[] collections = [.. session.Unfinished.Where(each => each.Terms is TransferTerms.Collection)];
+        if (collections.Length == 0)
+        {
+            return [];
+        }
+
+        Transfer[] ended = [.. collections.Except(await _queries.PendingAsync())];
+        Dictionary<TransferId, long> settled = await _queries.BlocksOfAsync(ended);
+        return Array.FindAll(ended, each => !settled.ContainsKey(each.Id) && TryTell(each.Id));
+    }
+
+    /// <summary>Completes when none is pending.</summary>
     public async Task SettleAsync(TimeProvider time, CancellationToken cancellationToken)
     {
-        while ((await _queries.BlocksOfAsync(session.Unfinished)).Count < session.Unfinished.Count)
+        HashSet<TransferId> ids = [.. session.Unfinished.Select(transfer => transfer.Id)];
+        while ((await _queries.PendingAsync()).Any(transfer => ids.Contains(transfer.Id)))
         {
             await Task.Delay(BankWait.LookAgain, time, cancellationToken);
         }

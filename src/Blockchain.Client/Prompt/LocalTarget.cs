@@ -1,5 +1,7 @@
 using Blockchain.Client.Application;
 using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
 
@@ -83,6 +85,12 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
             Reply reply = Replies.Earlier(block, index, hash, await session.NamesAsync());
             await script.PrintAsync(reply);
             Printed(reply);
+        }
+
+        foreach (Transfer refused in await _earlier.TakeRefusedAsync())
+        {
+            Rejection reason = Rejection.Of(SubmitFault.PayerSuspended);
+            script.Notice($"from before: {(await session.NamesAsync()).Of(refused)}: {reason.Message}");
         }
     }
 }

@@ -69,6 +69,7 @@ internal static class MandateCommands
             mandate.Threshold == 0
                 ? "guardians: none. Without a backup, a lost key cannot be replaced"
                 : $"guardians: any {mandate.Threshold} of {string.Join(' ', mandate.Guardians)}",
+            .. (mandate.Warnings ?? []).Select(warning => $"warning: {warning}"),
             mandate.GuardianOf.Count == 0 ? null : $"guardian of: {string.Join(' ', mandate.GuardianOf)}",
             .. mandate.Allowances.Select(each =>
                 $"{each.Collector} may collect {each.Remaining} from {each.Payer} ({each.Collected} collected)"),

@@ -34,6 +34,10 @@ public sealed class Account(int id, string name, Money deposit, PublicKey public
     /// <summary>Whether it was imported and still has the temporary key, which the treasurer holds.</summary>
     public bool IsManaged { get; internal set; }
 
+    /// <summary>The hash of the block before its latest reinvitation, on which its temporary key depends; null if it
+    /// has had none.</summary>
+    public Hash? ReinvitedAfter { get; internal set; }
+
     /// <summary>Whether a view has listed it, which shows that a client has run as this account.</summary>
     public bool HasBeenMember { get; internal set; }
 

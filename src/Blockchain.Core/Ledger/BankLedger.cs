@@ -37,6 +37,10 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
     /// <summary>The format of the bank's next block.</summary>
     public byte NextFormat => Math.Max(_format, state.NextFormat);
 
+    /// <summary>The operator's objection to a request that the rules accept. A refused request leaves no block, so
+    /// replay never depends on it.</summary>
+    internal Func<SignedRequest, Refusal?>? Veto { get; init; }
+
     /// <summary>Moves the ledger to format 3 with the next view.</summary>
     public void Upgrade() => Upgrade(Block.BookkeepingFormat);
 
@@ -52,7 +56,7 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
             return known;
         }
 
-        return Refuse(client, request, signatureHolds) is { } reason
+        return (Refuse(client, request, signatureHolds) ?? Veto?.Invoke(request)) is { } reason
             ? new ApplyResult.Refused(reason)
             : Append(request);
     }

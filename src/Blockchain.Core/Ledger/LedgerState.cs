@@ -36,6 +36,9 @@ public sealed class LedgerState
     // Deposits plus all increases of credit limits: a bound on every balance.
     private long _issued;
 
+    // The latest order that left a credit limit as it was. It marks a KEY in its view change as a reinvitation.
+    private (int Account, Token Token, Hash After) _reinvitation;
+
     // Transfers of the last request that are to follow.
     private int _missing;
 
@@ -405,6 +408,11 @@ public sealed class LedgerState
     private void ApplyOrder(OperatorBlock block)
     {
         Account account = Find(block.Order.Account)!;
+        if (block.Order is OperatorOrder.Limit limit && limit.Amount == account.CreditLimit)
+        {
+            _reinvitation = (account.Id, block.Key.Token, Head);
+        }
+
         _issued += IssuedBy(block.Order);
         account.CreditLimit = (block.Order as OperatorOrder.Limit)?.Amount ?? account.CreditLimit;
         account.IsClosed = block.Order is OperatorOrder.Close;
@@ -479,7 +487,10 @@ public sealed class LedgerState
     private void ApplyKeyChange(Block.KeyChange change)
     {
         Account account = Find(change.Account)!;
-        (account.PublicKey, account.IsManaged, account.ImportableAt) = (change.PublicKey, false, null);
+        account.IsManaged &= !change.IsRecovery
+            && (_reinvitation.Account, _reinvitation.Token) == (account.Id, change.Key.Token);
+        account.ReinvitedAfter = account.IsManaged ? _reinvitation.After : account.ReinvitedAfter;
+        (account.PublicKey, account.ImportableAt) = (change.PublicKey, null);
         account.Mandate = account.Mandate.WithoutApprovals();
 
         // The old key may have been a thief's or the treasurer's, so its approvals end with it.

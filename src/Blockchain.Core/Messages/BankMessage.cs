@@ -234,4 +234,7 @@ public enum JoinRefusal
 
     /// <summary>The client asks to follow, and the bank has <see cref="Limits.Followers"/> already.</summary>
     TooManyFollowers,
+
+    /// <summary>The account is closed, and the operator has revoked its access.</summary>
+    Revoked,
 }

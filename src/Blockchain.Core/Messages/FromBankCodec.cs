@@ -145,7 +145,7 @@ internal static class FromBankCodec
     private static Refusal ReadRefusal(ref CanonicalReader reader)
     {
         byte code = reader.U8();
-        return code is >= (byte)Refusal.Epoch and <= (byte)Refusal.Malformed
+        return code is >= (byte)Refusal.Epoch and <= (byte)Refusal.PayerSuspended
             ? (Refusal)code
             : throw new FormatFaultException($"{code} is not a known refusal reason");
     }

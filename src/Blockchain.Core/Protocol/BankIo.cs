@@ -75,6 +75,10 @@ public abstract record BankInput
     /// <see cref="Book"/>.</summary>
     public sealed record Import(IReadOnlyList<ImportedAccount> Accounts) : BankInput;
 
+    /// <summary>Gives an unclaimed account another temporary key, under the same conditions as <see cref="Book"/>.
+    /// </summary>
+    public sealed record Reinvite(NewKey Key) : BankInput;
+
     /// <summary>Makes an idle bank stop waiting for a first client, without an order.</summary>
     public sealed record OperatorWaiting : BankInput;
 

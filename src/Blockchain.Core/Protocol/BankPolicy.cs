@@ -15,6 +15,12 @@ public sealed record BankPolicy(Money Deposit)
     /// <summary>Names of the accounts that may not be members.</summary>
     public IReadOnlyList<string> Suspended { get; init; } = [];
 
+    /// <summary>Names of the closed accounts whose keys have no access to the bank.</summary>
+    public IReadOnlyList<string> Revoked { get; init; } = [];
+
+    /// <summary>SHA-256 of the secret of each general invitation that a revocation has ended.</summary>
+    public IReadOnlyList<string> RevokedInvitations { get; init; } = [];
+
     /// <summary>The accounts whose client could read format 3 when it last connected. Maintained only until the ledger
     /// has that format.</summary>
     public IReadOnlyList<int> UpgradedAccounts { get; init; } = [];
@@ -28,6 +34,12 @@ public sealed record BankPolicy(Money Deposit)
 
     /// <summary>The accounts that the operator has stopped waiting for in the current restore.</summary>
     public IReadOnlyList<int> ReleasedAccounts { get; init; } = [];
+
+    /// <summary>Whether an account is suspended.</summary>
+    public bool IsSuspended(Account account) => Suspended.Contains(account.Name);
+
+    /// <summary>Whether an account's access is revoked.</summary>
+    public bool IsRevoked(Account account) => account.IsClosed && Revoked.Contains(account.Name);
 
     /// <summary>This policy at the start or the end of a restore.</summary>
     public BankPolicy WithRestore(bool isAwaiting) =>

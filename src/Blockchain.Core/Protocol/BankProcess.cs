@@ -21,6 +21,7 @@ public sealed class BankProcess
     private readonly JoinQueue _joins;
     private readonly Reconciliation _reconciliation;
     private readonly WriteGate _gate;
+    private readonly SuspensionRules _suspensions;
     private readonly BookingClock _clock;
     private readonly ClockWarnings _clockWarnings;
     private readonly ViewPublisher _views;
@@ -45,7 +46,8 @@ public sealed class BankProcess
         _gate = _reconciliation.Gate;
         _clock = new BookingClock(state.Ledger, _roster.IsConnected);
         _clockWarnings = new ClockWarnings(_clock, state.Ledger);
-        BankLedger writer = new(state.Ledger, _log.Read, rules);
+        _suspensions = new SuspensionRules(state.Ledger, _gate);
+        BankLedger writer = new(state.Ledger, _log.Read, rules) { Veto = _suspensions.Check };
         JoinCoalescer coalescer = new();
         _views = new ViewPublisher(_context, _roster, _log, coalescer);
         _followers = new FollowerFeed(_context, _roster, _log, _views);
@@ -54,8 +56,8 @@ public sealed class BankProcess
             _context, _roster, _joins, joinRules, _gate, _log, writer, _clock, coalescer, _views, _followers);
         _reception = new Reception(
             _context, _roster, _joins, joinRules, _reconciliation, _log, _clock, coalescer, _views, _membership,
-            _followers);
-        _sequencer = new Sequencer(_context, _roster, _gate, _log, writer, _clock, _membership);
+            _followers, _suspensions);
+        _sequencer = new Sequencer(_context, _roster, _gate, _log, writer, _clock, _membership, _suspensions);
         _challenges = new ChallengeRelay(_context, _roster, _gate);
     }
 
@@ -115,6 +117,10 @@ public sealed class BankProcess
 
     /// <summary>Whether a key rotation is refused because guardians are approving a key.</summary>
     public bool ObstructsRecovery(NewKey key) => _membership.ObstructsRecovery(key);
+
+    /// <summary>The suspended payer because of whom a client before 0.6.0 is holding transfers back; null for none.
+    /// </summary>
+    public Account? FindAwaitedPayer(int client) => _suspensions.FindAwaitedPayer(client, VersionOf(client));
 
     /// <summary>Whether a client's link is up.</summary>
     public bool IsConnected(int client) => _roster.IsConnected(client);
@@ -218,6 +224,11 @@ public sealed class BankProcess
     private void OnReceived(BankInput.Received received)
     {
         int client = received.Client;
+        if (_reception.IsRevoked(client))
+        {
+            return;
+        }
+
         _reception.OnHeard(client);
         switch (received.Message)
         {
@@ -271,6 +282,9 @@ public sealed class BankProcess
                 break;
             case BankInput.Import import:
                 _sequencer.Import(import.Accounts);
+                break;
+            case BankInput.Reinvite reinvite:
+                _sequencer.Reinvite(reinvite.Key, _signatures);
                 break;
             case BankInput.RecordTime:
                 _sequencer.RecordTime();

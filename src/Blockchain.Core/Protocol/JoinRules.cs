@@ -25,6 +25,11 @@ internal sealed class JoinRules(
     /// <param name="isKeyRetiring">Whether its key is being rotated out.</param>
     public JoinRefusal? Check(JoinRequest request, bool isKeyRetiring)
     {
+        if (CheckRevoked(request) is { } revoked)
+        {
+            return revoked;
+        }
+
         Account? account = ledger.FindOwner(request.PublicKey);
         bool isDeferred = MayLackBlocks || (gate.CanRecover && request.Checkpoint?.Index >= ledger.Count);
         return !CanReplay(request.Version) ? JoinRefusal.UpgradeRequired
@@ -34,6 +39,12 @@ internal sealed class JoinRules(
             : account is null && IsNameRequested(request) ? (isDeferred ? JoinRefusal.Repeated : JoinRefusal.NameTaken)
             : (isDeferred ? null : Forbid(request)) ?? CheckFreshness(request, account) ?? CheckRoom(request, account);
     }
+
+    /// <summary>Unlike a suspended client, a revoked one is refused during a restore too.</summary>
+    public JoinRefusal? CheckRevoked(JoinRequest request) =>
+        ledger.FindOwner(request.PublicKey) is { } account && gate.Policy.IsRevoked(account)
+            ? JoinRefusal.Revoked
+            : null;
 
     /// <summary>Why the ledger or the operator rules a join out; null if neither does.</summary>
     public JoinRefusal? Forbid(JoinRequest request) => ledger.FindOwner(request.PublicKey) switch

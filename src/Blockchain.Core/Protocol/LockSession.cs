@@ -172,7 +172,7 @@ internal sealed class LockSession(
 
         OwnRequest own = Own!;
         context.Tell(new ClientEvent.Refused(own.Token, reason));
-        if (reason == Refusal.Stale)
+        if (reason is Refusal.Stale or Refusal.PayerSuspended)
         {
             Abandon(own);
             return;

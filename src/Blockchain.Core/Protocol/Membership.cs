@@ -127,6 +127,7 @@ internal sealed class Membership(
     public void RotateKey(NewKey key, ISignatureScheme signatures)
     {
         if (Ledger.Find(key.Account) is { } account && key.Signature != default && !ObstructsRecovery(key)
+            && !gate.Policy.IsRevoked(account)
             && signatures.Verify(
                 account.PublicKey, Block.KeyChange.Digest(Ledger.LedgerId, key.Account, key.PublicKey), key.Signature))
         {
@@ -148,6 +149,8 @@ internal sealed class Membership(
             WantView("guardians approved a key");
         }
     }
+
+    public void OnPayerResumed() => WantView("a payer was resumed");
 
     public void Import(IReadOnlyList<ImportedAccount> accounts)
     {
@@ -227,15 +230,18 @@ internal sealed class Membership(
         {
             foreach (PublicKey key in account.Mandate.ApprovedKeys)
             {
-                // A guardian's new key earlier in this view change voids that guardian's approval.
                 IEnumerable<int> approvers = account.Mandate.Approvers(new Setting.ApproveKey(account.Id, key));
-                if (approvers.Count(guardian => !IsRotatingKey(guardian)) >= account.Mandate.Guardians.Threshold)
+                if (approvers.Count(MayApprove) >= account.Mandate.Guardians.Threshold)
                 {
                     ReplaceKey(account, new NewKey(account.Id, key, Signature: default));
                 }
             }
         }
     }
+
+    // A guardian's new key earlier in this view change voids its approval. A suspended guardian's key may be stolen.
+    private bool MayApprove(int guardian) =>
+        !IsRotatingKey(guardian) && !gate.Policy.IsSuspended(Ledger.Find(guardian)!);
 
     // Such a client joins again, and then finds the account that has its key or its name.
     private void RefuseClashingJoins() => joins.Refuse(request => Ledger.FindOwner(request.PublicKey) is null
@@ -286,6 +292,11 @@ internal sealed class Membership(
         foreach (Account account in gate.Policy.Suspended.Select(Ledger.FindNamed).OfType<Account>())
         {
             Remove(account.Id, "suspended by the operator");
+        }
+
+        foreach (int member in Ledger.Members.Where(id => gate.Policy.IsRevoked(Ledger.Find(id)!)))
+        {
+            Remove(member, "revoked by the operator");
         }
     }
 

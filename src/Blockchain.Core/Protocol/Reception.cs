@@ -6,14 +6,23 @@ namespace Blockchain.Core.Protocol;
 /// <summary>The bank's side of each client's session: its link, hello, join and heartbeats.</summary>
 internal sealed class Reception(
     BankContext context, Roster roster, JoinQueue joins, JoinRules rules, Reconciliation reconciliation, CommitLog log,
-    BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, Membership membership, FollowerFeed followers)
+    BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, Membership membership, FollowerFeed followers,
+    SuspensionRules suspensions)
 {
     private LedgerState Ledger => context.Ledger;
 
     private WriteGate Gate => reconciliation.Gate;
 
+    public bool IsRevoked(int client) => Ledger.Find(client) is { } account && Gate.Policy.IsRevoked(account);
+
     public void OnConnected(int client, ProgramVersion version)
     {
+        if (IsRevoked(client))
+        {
+            Dismiss(client);
+            return;
+        }
+
         Presence presence = roster[client];
         presence.Version = version;
         if (!rules.CanReplay(version))
@@ -81,9 +90,19 @@ internal sealed class Reception(
     {
         bool isChanged = !policy.Suspended.SequenceEqual(Gate.Policy.Suspended);
         membership.OnPolicy(policy);
+        joins.Refuse(rules.CheckRevoked);
+
+        // The link's end is not awaited, so nothing more is sent on it.
+        foreach (int client in roster.Connected.Where(IsRevoked).ToArray())
+        {
+            OnDisconnected(client);
+            Dismiss(client);
+        }
+
         if (isChanged)
         {
             SendSuspended(roster.Connected);
+            OnSuspensionsChanged();
         }
 
         foreach (int client in roster.Connected.Where(client => roster.IsFollowing(client) && !rules.MayFollow(client)))
@@ -201,10 +220,20 @@ internal sealed class Reception(
         }
     }
 
+    // A resumed guardian's approval counts again, and an older client sends held transfers only in a new view.
+    private void OnSuspensionsChanged()
+    {
+        membership.OnKeyApproved();
+        if (roster.Connected.Any(client => suspensions.FindAwaitedPayer(client, roster.VersionOf(client)) is { } payer
+            && !Gate.Policy.IsSuspended(payer)))
+        {
+            membership.OnPayerResumed();
+        }
+    }
+
     private void SendSuspended(IEnumerable<int> clients)
     {
-        FromBank.Suspended message = new(
-            [.. Gate.Policy.Suspended.Select(name => Ledger.FindNamed(name)?.Id).OfType<int>().Take(ushort.MaxValue)]);
+        FromBank.Suspended message = suspensions.Describe();
         foreach (int client in clients.Where(id => roster.VersionOf(id)?.Protocol >= FromBank.Suspended.SinceProtocol))
         {
             context.Send(client, message);

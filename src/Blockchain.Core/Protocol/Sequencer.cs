@@ -7,7 +7,7 @@ namespace Blockchain.Core.Protocol;
 /// <summary>Appends members' requests (rule 7) and the operator's orders to the ledger.</summary>
 internal sealed class Sequencer(
     BankContext context, Roster roster, WriteGate gate, CommitLog log, BankLedger writer, BookingClock clock,
-    Membership membership)
+    Membership membership, SuspensionRules suspensions)
 {
     /// <summary>Whether the bank is serving and its last view is durable.</summary>
     public bool IsComplete => gate.Phase == BankPhase.Serving && log.IsViewDurable;
@@ -71,8 +71,7 @@ internal sealed class Sequencer(
         }
         else
         {
-            Func<Hash, Signature> sign = context.State.SignOrder ?? throw new InvariantException("the host signs");
-            membership.Record(writer.Sign(order, sign), Wording.With(Ledger).Of(order));
+            membership.Record(Sign(order), Wording.With(Ledger).Of(order));
         }
     }
 
@@ -82,6 +81,24 @@ internal sealed class Sequencer(
         {
             writer.Upgrade(Block.MandateFormat);
             membership.Import(accounts);
+        }
+    }
+
+    /// <summary>An order that leaves the credit limit as it is marks the key as a temporary one (FORMAT.md, rule 23).
+    /// </summary>
+    public void Reinvite(NewKey key, ISignatureScheme signatures)
+    {
+        if (Ledger.Find(key.Account) is not { IsManaged: true, IsClosed: false } account || !TryBeginOrder())
+        {
+            return;
+        }
+
+        Invariant.Holds(!membership.IsRotatingKey(account.Id), "a claim does not wait while the last view is durable");
+        membership.RotateKey(key, signatures);
+        if (membership.IsRotatingKey(account.Id))
+        {
+            writer.UnixMs = clock.UnixMs;
+            membership.Record(Sign(new OperatorOrder.Limit(account.Id, account.CreditLimit)), "it is still unclaimed");
         }
     }
 
@@ -113,9 +130,21 @@ internal sealed class Sequencer(
         return IsComplete;
     }
 
+    private OperatorBlock Sign(OperatorOrder order) =>
+        writer.Sign(order, context.State.SignOrder ?? throw new InvariantException("the host signs"));
+
     private void Refuse(int client, Token token, Refusal reason)
     {
-        context.Send(client, new FromBank.Refused(token, reason));
+        if (reason == Refusal.PayerSuspended)
+        {
+            roster[client].AwaitsTurn = false;
+            suspensions.Answer(token, roster.VersionOf(client)).ForEach(message => context.Send(client, message));
+        }
+        else
+        {
+            context.Send(client, new FromBank.Refused(token, reason));
+        }
+
         context.Tell(new BankEvent.Refused(client, token, reason));
     }
 }

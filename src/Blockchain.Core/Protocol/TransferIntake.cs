@@ -8,6 +8,9 @@ internal sealed class TransferIntake
 {
     private readonly ClientContext _context;
 
+    // Collections that the bank has refused, until their removal is on disk.
+    private readonly HashSet<TransferId> _refused = [];
+
     public TransferIntake(ClientContext context)
     {
         _context = context;
@@ -19,6 +22,9 @@ internal sealed class TransferIntake
 
     /// <summary>The transfers that are accepted and not settled.</summary>
     public IntentBook Intents { get; } = new();
+
+    /// <summary>The accounts that the bank last reported as suspended.</summary>
+    public IReadOnlyList<int> Suspended { get; set; } = [];
 
     private LedgerState Ledger => _context.Ledger;
 
@@ -71,17 +77,27 @@ internal sealed class TransferIntake
     public IReadOnlyList<TransferId> Cancel(TransferId id)
     {
         IReadOnlyList<TransferId> ids = Intents.Cancellable(id);
-        foreach (TransferId each in ids)
-        {
-            Intents.Settle(each, out _);
-        }
-
-        if (ids.Count > 0)
-        {
-            _context.Emit(new ClientOutput.EraseIntents(ids));
-        }
-
+        Erase(ids);
         return ids;
+    }
+
+    public bool HasSuspendedPayer(Transfer transfer) =>
+        transfer.Terms is TransferTerms.Collection && Suspended.Contains(transfer.From);
+
+    /// <summary>Gives up the collections for which the bank has refused a request.</summary>
+    public void DropSuspended(IReadOnlyList<Transfer> request)
+    {
+        TransferId[] ids = [.. request.Where(HasSuspendedPayer).Select(each => each.Id).Where(Intents.Contains)];
+        _refused.UnionWith(ids);
+        Erase(ids);
+    }
+
+    public void OnErased(IReadOnlyList<TransferId> ids)
+    {
+        foreach (TransferId id in ids)
+        {
+            Reject(id, _refused.Remove(id) ? SubmitFault.PayerSuspended : SubmitFault.Cancelled);
+        }
     }
 
     public void RejectAll(IEnumerable<TransferId> ids, SubmitFault fault)
@@ -106,6 +122,19 @@ internal sealed class TransferIntake
 
             _context.Emit(new ClientOutput.ForgetIntent(payment.Transfer.Id));
             _context.Tell(new ClientEvent.Settled(index, hash, payment, Ledger.Find(_context.Id)!.Balance));
+        }
+    }
+
+    private void Erase(IReadOnlyList<TransferId> ids)
+    {
+        foreach (TransferId each in ids)
+        {
+            Intents.Settle(each, out _);
+        }
+
+        if (ids.Count > 0)
+        {
+            _context.Emit(new ClientOutput.EraseIntents(ids));
         }
     }
 
@@ -143,6 +172,7 @@ internal sealed class TransferIntake
         _ when !Fits(submit.Memo, Limits.MemoCharacters) || !Fits(submit.PaymentKey, Limits.PaymentKeyCharacters)
             || submit.UnixMs < 0 => SubmitFault.InvalidMemo,
         _ when Intents.Contains(submit.Id) || Ledger.TryFind(submit.Id, out _, out _) => SubmitFault.DuplicateId,
+        _ when HasSuspendedPayer(TransferOf(submit)) => SubmitFault.PayerSuspended,
         _ when Intents.Count >= Limits.PendingTransfers => SubmitFault.TooManyPending,
         _ => null,
     };

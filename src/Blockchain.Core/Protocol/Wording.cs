@@ -164,6 +164,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
             $"an account has at most {Limits.Guardians} guardians, and its display name is plain text of at most "
                 + $"{Limits.DisplayNameCharacters} characters.",
         SubmitFault.InvalidBatch => $"an atomic batch has 1 to {Limits.AtomicTransfers} transfers.",
+        SubmitFault.PayerSuspended =>
+            "the operator has suspended the payer's account. Nothing can be collected from it until it is resumed.",
         SubmitFault.Cancelled => "the transfer was cancelled.",
         SubmitFault.Stopped => "the client is leaving or has stopped. Start it again under its name.",
         _ => throw new InvariantException($"{fault} has no words"),
@@ -195,6 +197,9 @@ public sealed partial class Wording(Func<int, string?> nameOf)
             "this ledger has blocks that the client cannot read. Upgrade the client to version "
                 + $"{ProgramVersion.Current.Release} or later; it keeps its account and pending transfers.",
         JoinRefusal.Suspended => "the operator has suspended this account. Start the client again after it is resumed.",
+        JoinRefusal.Revoked =>
+            "this account is closed, and the operator has revoked its access. The history that this client already has "
+                + "stays readable in its own folder.",
         JoinRefusal.AdmissionClosed => "the bank is not opening new accounts. Check --name, or ask its operator.",
         JoinRefusal.Uninvited =>
             "a new client needs a valid invitation. Ask the bank's operator for the output of 'blockchain invite', and "
@@ -213,6 +218,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         Refusal.PartlyKnown => "the ledger has only some of its transfers",
         Refusal.Recovering => "the bank is recovering missing blocks",
         Refusal.Malformed => "it has an incomplete atomic batch, or needs a newer ledger format",
+        Refusal.PayerSuspended => "it collects from a suspended account",
         Refusal.ClockTooFar => "its clock is impossibly far ahead",
         _ => throw new InvariantException($"{reason} has no words"),
     };

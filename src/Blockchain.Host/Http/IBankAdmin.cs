@@ -61,6 +61,12 @@ public static class AdminRoutes
     /// <summary>POST, with <c>?account=&amp;suspended=</c>.</summary>
     public const string Suspension = "/admin/suspension";
 
+    /// <summary>POST, with <c>?account=</c>.</summary>
+    public const string Revoke = "/admin/revoke";
+
+    /// <summary>POST, with <c>?account=</c>.</summary>
+    public const string Reinvite = "/admin/reinvite";
+
     /// <summary>POST, with <c>?open=</c>.</summary>
     public const string Admission = "/admin/admission";
 
@@ -127,6 +133,16 @@ public sealed record AccountStatusDto(
 
     /// <summary>Whether it was imported and is not claimed yet, so that the treasurer holds its key.</summary>
     public bool Managed { get; init; }
+
+    /// <summary>Whether it is closed, and its key has no access to the bank.</summary>
+    public bool Revoked { get; init; }
+
+    /// <summary>Whether it is claimed, but the treasurer can replace its key through its guardians.</summary>
+    public bool RecoverableByTreasurer { get; init; }
+
+    /// <summary>Accounts that can each replace its key alone, by first taking over its guardians; at most 16. Null from
+    /// a bank before 0.6.0.</summary>
+    public string[]? RecoverableBy { get; init; }
 }
 
 /// <summary>The result of a command on one account.</summary>
@@ -159,6 +175,8 @@ public sealed record SnapshotDto(CheckpointDto Checkpoint, string Policy);
     RespectRequiredConstructorParameters = true)]
 [JsonSerializable(typeof(BankStatusDto))]
 [JsonSerializable(typeof(AccountChangeDto))]
+[JsonSerializable(typeof(RevocationDto))]
+[JsonSerializable(typeof(ReinvitationDto))]
 [JsonSerializable(typeof(AdmissionDto))]
 [JsonSerializable(typeof(ReleaseDto))]
 [JsonSerializable(typeof(DepositBody))]

@@ -2,7 +2,7 @@ using Refit;
 
 namespace Blockchain.Host.Http;
 
-/// <summary>All of the operator's commands. A released interface cannot gain members without breaking its
+/// <summary>More of the operator's commands. A released interface cannot gain members without breaking its
 /// implementers, so those that <see cref="IBankAdmin"/> lacks are here.</summary>
 public interface IBankOperator : IBankAdmin
 {

@@ -22,25 +22,42 @@ public static class PartyGuard
         BankRoutes.Leave, BankRoutes.Keys, BankRoutes.Upgrade,
     ];
 
+    private static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(1);
+
     /// <summary>Checks every request before an endpoint sees it; without TLS none, since it comes from the same
-    /// machine.</summary>
+    /// machine. A response that lasts, such as an event stream, ends when its caller loses access.</summary>
     /// <param name="admits">Whether a right is good.</param>
     /// <param name="knows">Whether a key is that of an account.</param>
     public static void UsePartyGuard(
-        this WebApplication app, Func<string?, Task<bool>> admits, Func<PublicKey, Task<bool>> knows)
+        this WebApplication app, Func<string?, Task<bool>> admits, Func<PublicKey, Task<bool>> knows) =>
+        app.UsePartyGuard(admits, knows, static _ => null);
+
+    /// <summary>The same, with a specific refusal for some keys.</summary>
+    /// <param name="explain">The answer to the holder of a key that has no access; null for the general one.</param>
+    public static void UsePartyGuard(
+        this WebApplication app, Func<string?, Task<bool>> admits, Func<PublicKey, Task<bool>> knows,
+        Func<PublicKey, IResult?> explain)
     {
         StrangerLimits strangers = app.Services.GetRequiredService<StrangerLimits>();
         app.Use(async (context, next) =>
         {
-            bool isParty = !context.UsesTls() || await admits(RightOf(context))
-                || (KeyOf(context) is { } key && await knows(key));
-            if (!isParty && FaultOfStranger(context, strangers) is { } fault)
+            if (!context.UsesTls())
+            {
+                await next(context);
+                return;
+            }
+
+            (string? right, PublicKey? key) = (RightOf(context), KeyOf(context));
+            if (!await IsPartyAsync()
+                && FaultOfStranger(context, strangers, key is null ? null : explain(key.Value)) is { } fault)
             {
                 await fault.ExecuteAsync(context);
                 return;
             }
 
-            await next(context);
+            await (IsOpen(context.Request.Path.Value) ? next(context) : ServeAsync(context, next, IsPartyAsync));
+
+            async Task<bool> IsPartyAsync() => (key is { } shown && await knows(shown)) || await admits(right);
         });
     }
 
@@ -58,7 +75,35 @@ public static class PartyGuard
     public static bool IsSame(string? brought, string? secret) => brought is not null && secret is not null
         && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(brought), Encoding.UTF8.GetBytes(secret));
 
-    private static IResult? FaultOfStranger(HttpContext context, StrangerLimits strangers)
+    /// <summary>The key in the caller's certificate, which TLS has checked that it holds; null for none.</summary>
+    public static PublicKey? KeyOf(HttpContext context) =>
+        context.Connection.ClientCertificate is X509Certificate2 shown ? Pin.KeyOf(shown) : null;
+
+    private static async Task ServeAsync(HttpContext context, RequestDelegate next, Func<Task<bool>> isParty)
+    {
+        Task served = next(context);
+        while (!served.IsCompleted)
+        {
+            await served.WaitAsync(RecheckInterval).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (served.IsCompleted)
+            {
+                break;
+            }
+
+            // The check fails while the process stops, and then the response ends by itself.
+            Task<bool> check = isParty();
+            await ((Task)check).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (check.IsCompletedSuccessfully && !await check)
+            {
+                context.Abort();
+                break;
+            }
+        }
+
+        await served;
+    }
+
+    private static IResult? FaultOfStranger(HttpContext context, StrangerLimits strangers, IResult? refusal)
     {
         if (!strangers.AllowsRequest(context.Connection.RemoteIpAddress))
         {
@@ -70,14 +115,10 @@ public static class PartyGuard
 
         return IsOpen(context.Request.Path.Value)
             ? null
-            : Problems.Of(
+            : refusal ?? Problems.Of(
                 StatusCodes.Status403Forbidden, ProblemTypes.Of(Core.Messages.JoinRefusal.Uninvited),
                 "Authentication required",
                 "reading the ledger requires an account or an invitation. Ask the bank's operator for the output of "
                     + "'blockchain invite'.");
     }
-
-    // TLS has checked that the caller holds it.
-    private static PublicKey? KeyOf(HttpContext context) =>
-        context.Connection.ClientCertificate is X509Certificate2 shown ? Pin.KeyOf(shown) : null;
 }

@@ -66,6 +66,7 @@ public static class ProblemTypes
         JoinRefusal.Forked => "forked",
         JoinRefusal.OtherLedger => "other-ledger",
         JoinRefusal.Suspended => "suspended",
+        JoinRefusal.Revoked => "revoked",
         JoinRefusal.AdmissionClosed => "admission-closed",
         JoinRefusal.Uninvited => "uninvited",
         JoinRefusal.UpgradeRequired => "upgrade-required",
@@ -76,7 +77,7 @@ public static class ProblemTypes
     public static int StatusOf(JoinRefusal reason) => reason switch
     {
         JoinRefusal.InvalidName or JoinRefusal.InvalidKey => 400,
-        JoinRefusal.Uninvited => 403,
+        JoinRefusal.Uninvited or JoinRefusal.Revoked => 403,
         JoinRefusal.Full or JoinRefusal.Recovering => 503,
         _ => 409,
     };

@@ -30,9 +30,16 @@ public sealed class PersonalInvitation
 
     /// <summary>Derives the invitation from the bank's key, so that backups and standby banks need nothing else.
     /// </summary>
-    public static PersonalInvitation Derive(Uri address, KeyPair bank, Hash ledger, string name)
+    public static PersonalInvitation Derive(Uri address, KeyPair bank, Hash ledger, string name) =>
+        Derive(address, bank, ledger, name, reinvitedAfter: null);
+
+    /// <summary>The same for an account that may have been reinvited.</summary>
+    /// <param name="reinvitedAfter">See <see cref="Account.ReinvitedAfter"/>. Unlike a counter, it cannot repeat a
+    /// leaked invitation after a restore.</param>
+    public static PersonalInvitation Derive(Uri address, KeyPair bank, Hash ledger, string name, Hash? reinvitedAfter)
     {
-        byte[] context = Encoding.ASCII.GetBytes($"blockchain/import-key/1 {ledger} {name.ToLowerInvariant()}");
+        string suffix = reinvitedAfter is { } hash ? $" {hash}" : string.Empty;
+        byte[] context = Encoding.ASCII.GetBytes($"blockchain/import-key/1 {ledger} {name.ToLowerInvariant()}{suffix}");
         return new(address, Pin.Of(bank.PublicKey), name, bank.DeriveSecret(context));
     }
 

@@ -1,5 +1,6 @@
 using System.Buffers.Text;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
 using Blockchain.Core.Bytes;
 using PublicKey = Blockchain.Core.Bytes.PublicKey;
 
@@ -74,6 +75,11 @@ public static class Pin
     public static string? RightOf(Uri address) => Read(address) is { Length: > Hash.Size } bytes
         ? Base64Url.EncodeToString(bytes.AsSpan(Hash.Size))
         : null;
+
+    /// <summary>The right that replaces a revoked one. Only the holder of the bank's key can compute it, so a standby
+    /// bank arrives at the same invitation.</summary>
+    public static byte[] NextRight(KeyPair bank, string right) =>
+        bank.DeriveSecret(Encoding.ASCII.GetBytes($"blockchain/next-invitation/1 {right}"))[..RightBytes];
 
     private static byte[]? Read(Uri address)
     {

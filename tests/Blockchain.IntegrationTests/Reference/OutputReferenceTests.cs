@@ -79,6 +79,7 @@ public sealed class OutputReferenceTests
         Type[] operations =
         [
             .. typeof(IBankAdmin).GetMethods().Concat(typeof(IBankOperator).GetMethods())
+                .Concat(typeof(IBankControl).GetMethods())
                 .Select(method => method.ReturnType.GenericTypeArguments[0]).Except([typeof(SnapshotDto)]),
             .. typeof(CommandLine).Assembly.GetTypes().Where(type => type.Name is "BackupResult" or "LedgerDifference"),
         ];

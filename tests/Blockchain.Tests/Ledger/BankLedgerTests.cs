@@ -133,8 +133,9 @@ public sealed class BankLedgerTests
         string source = File.ReadAllText(
             Repository.PathOf("tests", "Blockchain.Tests", "Ledger", "BankLedgerTests.cs"));
 
-        // A bank that recovers refuses before its rules are asked. BookkeepingRuleTests covers malformed requests.
-        Enum.GetValues<Refusal>().Except([Refusal.Recovering, Refusal.Malformed])
+        // A bank that recovers refuses before its rules are asked. BookkeepingRuleTests covers malformed requests,
+        // and SuspensionTests the operator's veto.
+        Enum.GetValues<Refusal>().Except([Refusal.Recovering, Refusal.Malformed, Refusal.PayerSuspended])
             .Should().AllSatisfy(refusal => source.Should().Contain($" {refusal}\")]"));
     }
 

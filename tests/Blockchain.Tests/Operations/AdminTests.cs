@@ -79,7 +79,8 @@ public sealed class AdminTests
         http.DefaultRequestHeaders.Authorization =
             tls ? null : new("Bearer", File.ReadAllText(site.PathOf("clients/alice/token")).Trim());
 
-        foreach (MethodInfo method in typeof(IBankAdmin).GetMethods().Concat(typeof(IBankOperator).GetMethods()))
+        foreach (MethodInfo method in typeof(IBankControl).GetInterfaces().Append(typeof(IBankControl))
+            .SelectMany(type => type.GetMethods()))
         {
             Refit.HttpMethodAttribute route = method.GetCustomAttribute<Refit.HttpMethodAttribute>()!;
             using HttpRequestMessage request = new(

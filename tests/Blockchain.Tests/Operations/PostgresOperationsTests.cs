@@ -14,6 +14,13 @@ public sealed class PostgresOperationsTests(PostgresFixture server)
         Bookkeeping.BookkeepingHostTests.RestoreAndRetryAsync(server.NewLedger);
 
     [PostgresFact]
+    public Task A_revocation_survives_a_failover_and_a_restore() => RevokeTests.SurvivesAsync(server.NewLedger);
+
+    [PostgresFact]
+    public Task A_reinvitation_survives_a_failover_and_a_restore() =>
+        Import.ReinviteTests.SurvivesAsync(server.NewLedger);
+
+    [PostgresFact]
     public async Task A_live_backup_is_restored_only_to_an_empty_database()
     {
         await using Site site = await RestoreTests.LoseATransferAsync(server.NewLedger());

@@ -29,8 +29,7 @@ const openOn = hash => history.replaceState(null, "", hash);
 
 /** @param {string} invitation @param {Terms} terms @param {unknown} back */
 const claim = (invitation, terms, back) => page("Is this your account?", describe(terms),
-    terms.isRecoverableByTreasurer && note("plain", "Until these guardians claim their own accounts, the treasurer can "
-        + "act as them, and so replace your key. You can choose other guardians afterward."),
+    terms.warnings.map(warning => note("plain", `Warning: ${warning} You can choose other guardians afterward.`)),
     form([hint("Accepting makes a new key that only this computer has.")], "Accept and claim it", async () => {
         openOn("#/start");
         const now = (await post("/page/claim", { invitation })).terms;

@@ -18,6 +18,8 @@ const CAUSES = {
         "Your money is not affected. Show this page to your treasurer."],
     "unreachable": ["The bank cannot be reached", "Check your internet connection, and try again. Nothing is lost."],
     "suspended": ["Your account is suspended", "Ask your treasurer why. Try again when it has been resumed."],
+    "revoked": ["Your account is closed, and its access has ended",
+        "The records that you already have stay on this computer. Ask your treasurer if you did not expect this."],
     "invalid-key": ["The key on this computer no longer works",
         "It has been replaced, so a backup from before that does not work either. If you did not expect this, tell your "
         + "treasurer at once. To restore a newer backup or to recover the account, choose \"Start over\"."],

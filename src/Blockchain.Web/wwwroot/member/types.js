@@ -19,12 +19,12 @@
  * @typedef {{ accounts: string[] | null, invitation: string | null, recovery: Recovery | null, running: Running | null,
  *     stopped: Stopped | null }} State
  * @typedef {{ owner: Party, balance: string, creditLimit: string, threshold: number, guardians: Party[],
- *     allowances: PartyAmount[], isRecoverableByTreasurer: boolean }} Terms
+ *     allowances: PartyAmount[], isRecoverableByTreasurer: boolean, warnings: string[] }} Terms
  * @typedef {{ id: string, status: string, reason: string | null, amount: string, block: number | null, kind?: string,
  *     replayed?: boolean, warnings?: string[], note?: string }} Payment
  * @typedef {{ account: string, approvers: string[], threshold: number, publicKey: string | null,
  *     deposit: number | null, remaining: string | null }} Approval
- * @typedef {{ threshold: number, guardians: string[], guardianOf: string[], approvals: Approval[],
+ * @typedef {{ threshold: number, guardians: string[], guardianOf: string[], approvals: Approval[], warnings: string[],
  *     allowances: { payer: string, collector: string, remaining: string, collected: string }[] }} Mandate
  * @typedef {{ line: number, party: Party, amount: string, memo: string, status: string, reason: string | null }} Row
  * @typedef {{ errors: string[], warnings: string[], rows: Row[], unpaid: string, owing: PartyAmount[] }} List

@@ -1,0 +1,28 @@
+using Refit;
+
+namespace Blockchain.Host.Http;
+
+/// <summary>All of the operator's commands, including those added since <see cref="IBankOperator"/> was released.
+/// </summary>
+public interface IBankControl : IBankOperator
+{
+    /// <summary>Ends a closed account's access, and replaces the general invitation, which its client stores.</summary>
+    [Post(AdminRoutes.Revoke)]
+    Task<RevocationDto> RevokeAsync(string account, CancellationToken cancellationToken);
+
+    /// <summary>Voids the personal invitation of an unclaimed account, and writes a new one.</summary>
+    [Post(AdminRoutes.Reinvite)]
+    Task<ReinvitationDto> ReinviteAsync(string account, CancellationToken cancellationToken);
+}
+
+/// <summary>The result of a revocation.</summary>
+/// <param name="Changed">False if the account's access was already revoked.</param>
+/// <param name="InvitationReplaced">Whether this command replaced the general invitation.</param>
+/// <param name="Warnings">What access remains.</param>
+public sealed record RevocationDto(int Id, string Name, bool Changed, bool InvitationReplaced, string[] Warnings);
+
+/// <summary>The result of a reinvitation.</summary>
+/// <param name="Block">The block that replaces the temporary key.</param>
+/// <param name="Invitation">The file that holds the new invitation, on the bank's machine.</param>
+/// <param name="Warnings">What the operator should check.</param>
+public sealed record ReinvitationDto(int Id, string Name, long Block, string Invitation, string[] Warnings);
