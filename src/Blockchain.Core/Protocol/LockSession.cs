@@ -172,9 +172,16 @@ internal sealed class LockSession(
 
         OwnRequest own = Own!;
         context.Tell(new ClientEvent.Refused(own.Token, reason));
-        if (reason is Refusal.Stale or Refusal.PayerSuspended)
+        if (reason == Refusal.Stale)
         {
             Abandon(own);
+            return;
+        }
+
+        if (reason == Refusal.PayerSuspended)
+        {
+            // Its transfers wait for the view with which the bank voids it.
+            Release(own, null);
             return;
         }
 

@@ -150,6 +150,8 @@ internal sealed class Membership(
         }
     }
 
+    public void OnCollectionRefused() => WantView("a collection was refused");
+
     public void OnPayerResumed() => WantView("a payer was resumed");
 
     public void Import(IReadOnlyList<ImportedAccount> accounts)

@@ -139,6 +139,11 @@ internal sealed class Sequencer(
         {
             roster[client].AwaitsTurn = false;
             suspensions.Answer(token, roster.VersionOf(client)).ForEach(message => context.Send(client, message));
+            if (SuspensionRules.KnowsRefusal(roster.VersionOf(client)))
+            {
+                // The client believes the refusal only when the chain shows that its request is void.
+                membership.OnCollectionRefused();
+            }
         }
         else
         {

@@ -14,12 +14,14 @@ internal sealed class SuspensionRules(LedgerState ledger, WriteGate gate)
     // By collector, its latest request that was refused.
     private readonly Dictionary<int, (int Epoch, Token Token, int Payer)> _refused = [];
 
+    public static bool KnowsRefusal(ProgramVersion? version) => version?.Protocol >= RefusalProtocol;
+
     /// <summary>Why a valid request is refused; null if it is not.</summary>
     public Refusal? Check(SignedRequest request)
     {
         int client = request.Token.Client;
 
-        // The collector has given this request up, so a late copy must not be applied after the payer is resumed.
+        // The collector has released the lock, so a late copy must not be applied after the payer is resumed.
         if (FindRefused(client) is { } earlier && request.Token <= earlier.Token)
         {
             return Refusal.PayerSuspended;
@@ -48,7 +50,7 @@ internal sealed class SuspensionRules(LedgerState ledger, WriteGate gate)
     /// <summary>What tells a client that its request collects from a suspended account.</summary>
     public List<FromBank> Answer(Token token, ProgramVersion? version)
     {
-        if (version?.Protocol >= RefusalProtocol)
+        if (KnowsRefusal(version))
         {
             // The list may have been lost, and the client needs it to tell which transfers are meant.
             return [Describe(), new FromBank.Refused(token, Refusal.PayerSuspended)];

@@ -8,7 +8,8 @@ internal sealed class TransferIntake
 {
     private readonly ClientContext _context;
 
-    // Collections that the bank has refused, until their removal is on disk.
+    // Collections that the bank has refused: with the view of their request, and then until their removal is on disk.
+    private readonly Dictionary<TransferId, int> _refusedIn = [];
     private readonly HashSet<TransferId> _refused = [];
 
     public TransferIntake(ClientContext context)
@@ -84,10 +85,27 @@ internal sealed class TransferIntake
     public bool HasSuspendedPayer(Transfer transfer) =>
         transfer.Terms is TransferTerms.Collection && Suspended.Contains(transfer.From);
 
-    /// <summary>Gives up the collections for which the bank has refused a request.</summary>
-    public void DropSuspended(IReadOnlyList<Transfer> request)
+    /// <summary>Notes the collections for which the bank has refused a request.</summary>
+    public void OnPayerSuspended(int epoch, IReadOnlyList<Transfer> request)
     {
-        TransferId[] ids = [.. request.Where(HasSuspendedPayer).Select(each => each.Id).Where(Intents.Contains)];
+        foreach (Transfer collection in request.Where(HasSuspendedPayer))
+        {
+            _refusedIn[collection.Id] = epoch;
+        }
+    }
+
+    /// <summary>Gives them up once the chain has a later view. Until then the bank could still use the signed request,
+    /// whatever it has said.</summary>
+    public void DropRefused()
+    {
+        if (_refusedIn.Count == 0)
+        {
+            return;
+        }
+
+        TransferId[] ids = [.. _refusedIn.Where(each => each.Value < Ledger.Epoch).Select(each => each.Key)];
+        Array.ForEach(ids, id => _refusedIn.Remove(id));
+        ids = Array.FindAll(ids, Intents.Contains);
         _refused.UnionWith(ids);
         Erase(ids);
     }

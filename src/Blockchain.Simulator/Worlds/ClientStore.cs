@@ -9,6 +9,7 @@ namespace Blockchain.Simulator.Worlds;
 /// </summary>
 internal sealed class ClientStore(World world, SimulatedClient host)
 {
+    private readonly List<TransferId> _erased = [];
     private bool _flushing;
     private bool _intentsWaiting;
     private Checkpoint? _checkpointWaiting;
@@ -19,6 +20,7 @@ internal sealed class ClientStore(World world, SimulatedClient host)
         _flushing = false;
         _intentsWaiting = false;
         _checkpointWaiting = null;
+        _erased.Clear();
     }
 
     /// <summary>Carries out an output that is for the disk.</summary>
@@ -33,6 +35,11 @@ internal sealed class ClientStore(World world, SimulatedClient host)
             case ClientOutput.ForgetIntent forget:
                 host.Disk.Forget(forget.Id);
                 return;
+            case ClientOutput.EraseIntents erase:
+                erase.Ids.ToList().ForEach(host.Disk.Forget);
+                _erased.AddRange(erase.Ids);
+                _intentsWaiting = true;
+                break;
             case ClientOutput.Store store:
                 host.Disk.Append(store.From, world.Wire.Copy(store.Blocks));
                 return;
@@ -59,10 +66,12 @@ internal sealed class ClientStore(World world, SimulatedClient host)
         Checkpoint? checkpoint = _checkpointWaiting;
         _intentsWaiting = false;
         _checkpointWaiting = null;
-        host.AfterInThisLife(world.FlushMs(), () => Flushed(intents, records, checkpoint));
+        TransferId[] erased = [.. _erased];
+        _erased.Clear();
+        host.AfterInThisLife(world.FlushMs(), () => Flushed(intents, records, checkpoint, erased));
     }
 
-    private void Flushed(bool intents, int records, Checkpoint? checkpoint)
+    private void Flushed(bool intents, int records, Checkpoint? checkpoint, TransferId[] erased)
     {
         _flushing = false;
         if (world.FlushFails(host.Place))
@@ -80,6 +89,11 @@ internal sealed class ClientStore(World world, SimulatedClient host)
         {
             long upTo = host.Disk.FlushIntents(records, world.FlushLies());
             host.Step(new ClientInput.IntentsPersisted(upTo));
+        }
+
+        if (erased.Length > 0)
+        {
+            host.Step(new ClientInput.IntentsErased(erased));
         }
 
         if (host.Process is not null)

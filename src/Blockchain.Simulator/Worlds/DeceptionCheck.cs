@@ -77,7 +77,7 @@ internal sealed class DeceptionCheck(World world)
             {
                 Require(
                     !Faces.Any(face => face.Process!.Ledger.TryFind(id, out _, out _)), transfer.Client,
-                    $"reported {id} as refused, and the bank has paid it");
+                    $"reported {id} as refused, and the bank has recorded it");
             }
             else if (transfer is { Accepted: true, Client.Process: { } client })
             {

@@ -76,6 +76,11 @@ internal sealed class DishonestBank(World world, ulong seed)
         {
             ClientInput.Joined joined => [Falsify(joined.Answer)],
             ClientInput.Fetched fetched => Falsify(fetched, process),
+            FromBank.Receipt receipt when _random.PerMille(300) =>
+            [
+                new ClientInput.FromBank(new FromBank.Suspended([.. Ledger.Accounts.Select(account => account.Id)])),
+                new ClientInput.FromBank(new FromBank.Refused(receipt.Token, Refusal.PayerSuspended)),
+            ],
             _ => [new ClientInput.FromBank(Falsify((FromBank)answer, client))],
         };
     }
@@ -95,11 +100,21 @@ internal sealed class DishonestBank(World world, ulong seed)
         }
         else if (client.Process is not null && !world.Followers.OnlyReads(client.Place))
         {
-            world.Users.Pay(client, AnyAccount(), new Money(_random.Between(1, Math.Max(1, world.Deposit.Minor))));
+            PayOrCollect(client);
         }
 
         UseClients();
     });
+
+    private void PayOrCollect(SimulatedClient client)
+    {
+        Money amount = new(_random.Between(1, Math.Max(1, world.Deposit.Minor)));
+        ClientInput.Submit order = new(new TransferId(_random.Bits()), AnyAccount(), amount, "", world.UnixMs);
+        bool collects = Ledger.Format >= Block.MandateFormat && _random.PerMille(500);
+        ClientInput.Submit collection =
+            order with { From = order.To, To = client.Id, Terms = new TransferTerms.Collection() };
+        world.Users.Submit(client, [collects ? collection : order]);
+    }
 
     private ClientInput Falsify(JoinAccepted answer) => _random.Between(0, 7) switch
     {

@@ -47,6 +47,23 @@ public sealed class SuspensionTests
     }
 
     [Fact]
+    public void A_bank_that_claims_to_refuse_a_collection_and_pays_it_is_not_believed()
+    {
+        ClientInput.Submit collection = Collection();
+        _network.Feed(2, collection);
+        _network.RunUntil<ToBank.Apply>(2, Limits.Bank);
+        Token token = ((ToBank.Apply)_network.Find<ToBank.Apply>(2, Limits.Bank).Message).Request.Token;
+
+        _network.Feed(2, new ClientInput.FromBank(new FromBank.Suspended([1])));
+        _network.Feed(2, new ClientInput.FromBank(new FromBank.Refused(token, Refusal.PayerSuspended)));
+        _network.RunFor(2_000);
+
+        _network.Clients[1].Happened<ClientEvent.Settled>().Should()
+            .ContainSingle(settled => settled.Block.Transfer.Id == collection.Id);
+        Balances.Should().Be("9.00 11.00 10.00");
+    }
+
+    [Fact]
     public void A_late_copy_of_a_refused_request_is_not_applied_after_the_payer_is_resumed()
     {
         _network.Feed(2, Collection());
