@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using Blockchain.Client.Files;
 using Blockchain.Client.Links;
 using Blockchain.Core.Bytes;
@@ -88,8 +89,27 @@ public static class KeyReplacement
     {
         (int account, Hash ledger) = (folder.Identity.Id, folder.Identity.Ledger!.Value);
         using KeyPair next = folder.PrepareNextKeys();
-        Uri bank = new BankAddresses(new Uri(folder.Identity.Bank)).Current;
-        await SendAsync(bank, ledger, account, folder.Keys, next.PublicKey, cancellationToken).ConfigureAwait(false);
-        folder.AdoptNextKeys();
+        List<Exception> failures = [];
+
+        // After a failover, the active bank is not at the first address.
+        foreach (Uri bank in new BankAddresses(new Uri(folder.Identity.Bank)).All)
+        {
+            try
+            {
+                await SendAsync(bank, ledger, account, folder.Keys, next.PublicKey, cancellationToken)
+                    .ConfigureAwait(false);
+                folder.AdoptNextKeys();
+                return;
+            }
+            catch (Exception fault) when (fault is HttpRequestException or ApiException)
+            {
+                failures.Add(fault);
+            }
+        }
+
+        // An attempt that may have had an effect comes first, so that the new key is kept.
+        ExceptionDispatchInfo.Throw(
+            failures.Find(fault => !IsWithoutEffect(fault)) ?? failures.Find(fault => fault is ApiException)
+                ?? failures[0]);
     }
 }

@@ -18,6 +18,9 @@ namespace Blockchain.Cli.Member;
 /// the page stays.</summary>
 internal sealed class MemberClient(ClientOptions options, Logs logs, CancellationToken stopping) : IAsyncDisposable
 {
+    private const string AwaitsKeyCause = "key-unconfirmed";
+    private static readonly TimeSpan KeyRetryInterval = TimeSpan.FromSeconds(3);
+
     private readonly SemaphoreSlim _changing = new(1, 1);
     private readonly ConcurrentDictionary<string, Lazy<bool>> _moved = new(StringComparer.OrdinalIgnoreCase);
     private volatile Stage? _stage;
@@ -33,6 +36,7 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
     /// <summary>The exit code of what has stopped the client; null if nothing has.</summary>
     public int? Failure => _stage?.Exit;
 
+    /// <summary>The running client. Endpoints get it from <see cref="RequestAccount"/>.</summary>
     /// <exception cref="OperationCanceledException">No client is running.</exception>
     public ClientHost Host => _stage?.Host ?? throw new OperationCanceledException("the client has stopped");
 
@@ -47,10 +51,7 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
             if (await step() is var (name, bank))
             {
                 _stage = new Stage(new PageState(Running: new RunningState(name)));
-
-                // Opening replays the whole chain before it first yields.
-                _stage = await Task.Run(() => OpenAsync(name, bank));
-                _ = _stage.Host is { } host ? WatchAsync(host) : null;
+                await StartAsync(name, bank);
             }
         }
         finally
@@ -61,6 +62,40 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
 
     public Task SwitchAsync(string name, Uri? bank) =>
         SwitchAsync(() => Task.FromResult<(string, Uri?)?>((name, bank)));
+
+    /// <summary>Stops a client, replaces its key as <c>client new-key</c> does, and starts it again whatever the
+    /// outcome. If the bank's answer is lost, the folder keeps both keys, and the start finishes the job.</summary>
+    public async Task ReplaceKeyAsync(ClientHost host)
+    {
+        await _changing.WaitAsync(stopping);
+        try
+        {
+            if (_stage?.Host != host)
+            {
+                throw new CliException(ExitCode.Failed, "the account was closed or reopened meanwhile. Try again.");
+            }
+
+            if (!host.Session.BankReachable)
+            {
+                throw new CliException(
+                    ExitCode.Unreachable, "the bank cannot be reached, so your key was not replaced. Try again later.");
+            }
+
+            await StopAsync(new Stage(new(Running: new RunningState(host.Name) { IsReplacingKey = true })));
+            try
+            {
+                await Task.Run(() => KeyReplacement.RunAsync(options.DataDirectory, host.Name, null, stopping));
+            }
+            finally
+            {
+                await StartAsync(host.Name, null);
+            }
+        }
+        finally
+        {
+            _changing.Release();
+        }
+    }
 
     /// <summary>Asks the bank how far a recovery has come, and starts the client once it is complete.</summary>
     public async Task CheckRecoveryAsync()
@@ -89,7 +124,8 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
             }
 
             RunningState running = await DescribeAsync(host.Application, cancel);
-            return new PageState(Running: running with { HasPageMoved = HasPageMoved(host.Name) });
+            return new PageState(
+                Running: running with { HasPageMoved = HasPageMoved(host.Name), PublicKey = $"{host.PublicKey}" });
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -133,6 +169,37 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
     private bool HasPageMoved(string name) => Page is { } page && _moved
         .GetOrAdd(name, _ => new(() => new PagePorts(options.DataDirectory).Remember(name, page.Port))).Value;
 
+    private async Task StartAsync(string name, Uri? bank)
+    {
+        // Opening replays the whole chain before it first yields.
+        Stage stage = _stage = await Task.Run(() => OpenAsync(name, bank));
+        if (stage.Host is { } host)
+        {
+            _ = WatchAsync(host);
+        }
+        else if (stage.State.Stopped?.Cause == AwaitsKeyCause)
+        {
+            _ = RetryAsync(stage, name, bank);
+        }
+    }
+
+    private async Task RetryAsync(Stage waiting, string name, Uri? bank)
+    {
+        await Task.Delay(KeyRetryInterval, stopping);
+        await _changing.WaitAsync(stopping);
+        try
+        {
+            if (ReferenceEquals(_stage, waiting))
+            {
+                await StartAsync(name, bank);
+            }
+        }
+        finally
+        {
+            _changing.Release();
+        }
+    }
+
     private async Task<Stage> OpenAsync(string name, Uri? bank)
     {
         string folder = ClientFolder.PathOf(options.DataDirectory, name);
@@ -152,6 +219,12 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
                 options with { Name = name, Bank = bank, Follow = true, Page = Page },
                 (logging, path) => logs.Configure(logging, ClientHost.LogPathOf(path)), stopping);
             return new Stage(new(Running: new RunningState(name)), name, host);
+        }
+        catch (CliException fault) when (ClientFolder.HasNextKeysIn(folder)
+            && fault.InnerException is HttpRequestException or ApiException { Status: >= 500 })
+        {
+            StoppedState waiting = new(name, AwaitsKeyCause, fault.Message, folder);
+            return new Stage(new(Stopped: waiting), name, Exit: fault.ExitCode);
         }
         catch (Exception fault) when (!stopping.IsCancellationRequested)
         {
@@ -219,9 +292,9 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
         return new Stage(new PageState(Stopped: stopped), name, Exit: exit);
     }
 
-    private async Task StopAsync()
+    private async Task StopAsync(Stage? next = null)
     {
-        if (Interlocked.Exchange(ref _stage, null)?.Host is { } host)
+        if (Interlocked.Exchange(ref _stage, next)?.Host is { } host)
         {
             await host.LeaveAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await CloseAsync(host);

@@ -32,10 +32,17 @@ internal sealed record RunningState(
 
     /// <summary>Whether other members have the same chain.</summary>
     public CopyStatus? Copy { get; init; }
+
+    /// <summary>The key on this machine; null while the client starts.</summary>
+    public string? PublicKey { get; init; }
+
+    /// <summary>Whether the client has stopped to replace its key, and is about to start again.</summary>
+    public bool IsReplacingKey { get; init; }
 }
 
 /// <summary>A client that has stopped, or could not start.</summary>
-/// <param name="Cause">alarm, damaged, unreachable, failed, elsewhere, or the problem type of a refused join.</param>
+/// <param name="Cause">alarm, damaged, unreachable, failed, elsewhere, key-unconfirmed, or the problem type of a
+/// refused join.</param>
 /// <param name="Page">For "elsewhere", the URL of the page that has the account open.</param>
 internal sealed record StoppedState(string Name, string Cause, string Detail, string Folder, string? Page = null);
 

@@ -9,6 +9,7 @@ using Blockchain.Web;
 using Blockchain.Web.Access;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -36,7 +37,8 @@ internal sealed class MemberServer(WebApplication app, Uri address) : IAsyncDisp
         builder.Services.ConfigureHttpJsonOptions(
             static json => json.SerializerOptions.TypeInfoResolverChain.Add(MemberJson.Default));
         builder.Services.AddSingleton(client).AddSingleton(new AccountSetup(client));
-        builder.Services.AddTransient(_ => client.Host.Application);
+        builder.Services.AddScoped<RequestAccount>();
+        builder.Services.AddTransient(static scope => scope.GetRequiredService<RequestAccount>().Host.Application);
         WebApplication app = builder.Build();
         ErrorPages.Use(app, app.Logger, Explain, static _ => null);
         RequestGuard.Use(app);
@@ -44,9 +46,11 @@ internal sealed class MemberServer(WebApplication app, Uri address) : IAsyncDisp
         app.Use((http, next) => GuardAsync(http, next, key));
         app.MapGet("/", () => WebFiles.Document("member/index.html"));
         app.MapPost("/page/quit", () => quit());
-        app.MapOwnerApi();
         app.MapSetup();
-        app.MapPage();
+        RouteGroupBuilder account = RequestAccount.MapGroup(app);
+        account.MapOwnerApi();
+        account.MapPage();
+        account.MapAccountKey();
         try
         {
             return new MemberServer(app, key.AddTo(await WebListening.StartAsync(app, listen.ToString(), cancel)));

@@ -44,14 +44,15 @@ internal static class PageEndpoints
     }
 
     // From the bank, which signs for exactly this block. A later checkpoint would disclose the blocks in between.
-    private static async Task<IResult> ReceiptAsync(string txid, MemberClient client, CancellationToken cancel)
+    private static async Task<IResult> ReceiptAsync(
+        string txid, RequestAccount account, MemberClient client, CancellationToken cancel)
     {
         if (!TransferId.TryParse(txid, out TransferId id))
         {
             return Problems.BadRequest("a transfer id has 32 hexadecimal digits.");
         }
 
-        using UrlSource bank = new("the bank", client.Host.Bank, new DataFolders(client.Options.DataDirectory));
+        using UrlSource bank = new("the bank", account.Host.Bank, new DataFolders(client.Options.DataDirectory));
         Receipt receipt = await Receipt.MakeAsync(await bank.ResolveAsync(cancel), id, cancel);
         return TypedResults.Bytes((byte[])[.. receipt.ToBytes(), (byte)'\n'], "application/json");
     }

@@ -1,12 +1,11 @@
 using Blockchain.Cli.Operations;
-using Blockchain.Client.Files;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
 namespace Blockchain.Cli.Member;
 
-/// <summary>The page's routes that choose, set up and back up an account.</summary>
+/// <summary>The page's routes that choose and set up an account.</summary>
 internal static class SetupEndpoints
 {
     public static void MapSetup(this IEndpointRouteBuilder routes)
@@ -25,9 +24,5 @@ internal static class SetupEndpoints
             client.SwitchAsync(LocalAccounts.Resolve(client.Options.DataDirectory, body.Name), client.Options.Bank));
         routes.MapPost("/page/close", (MemberClient client) =>
             client.SwitchAsync(() => Task.FromResult<(string, Uri?)?>(null)));
-        routes.MapPost("/page/backup", async (MemberClient client) => TypedResults.Bytes(
-            await ClientBackupZip.CreateAsync(client.Options.DataDirectory, client.Host.Name), "application/zip"));
-        routes.MapPost("/page/backed-up", (MemberClient client) =>
-            BackupMark.Write(ClientFolder.PathOf(client.Options.DataDirectory, client.Host.Name)));
     }
 }

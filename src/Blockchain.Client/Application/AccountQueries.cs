@@ -21,7 +21,8 @@ internal sealed record Party(string Name, string Reference, string DisplayName, 
 /// <param name="ApprovalsDue">How many open approvals this account could join or complete as a guardian.</param>
 internal sealed record AccountOverview(
     string Ledger, Party Owner, string Balance, string CreditLimit, string Available,
-    IReadOnlyList<AccountEntry> Pending, int PendingCount, bool IsRecoverable, bool HasApprovals, int ApprovalsDue);
+    IReadOnlyList<AccountEntry> Pending, int PendingCount, bool IsRecoverable, bool HasApprovals, int ApprovalsDue,
+    string PublicKey);
 
 /// <summary>Snapshots of the accounts, for people.</summary>
 internal sealed class AccountQueries(IClientSession session)
@@ -39,7 +40,7 @@ internal sealed class AccountQueries(IClientSession session)
                 $"{ledger.LedgerId}", Party.Of(own), $"{own.Balance}", $"{own.CreditLimit}", $"{own.Available}",
                 [.. process.Pending.Take(MaxPendingShown).Select(transfer => Describe(transfer, process))],
                 process.Pending.Count, ledger.IsRecoverable(own), !own.Mandate.Approvals.IsEmpty,
-                ledger.Accounts.Sum(ward => CountDue(ward.Mandate, own.Id)))
+                ledger.Accounts.Sum(ward => CountDue(ward.Mandate, own.Id)), $"{own.PublicKey}")
             : null);
 
     private static AccountEntry Describe(Transfer pending, ClientProcess process) =>

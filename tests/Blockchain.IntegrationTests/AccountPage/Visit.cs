@@ -1,3 +1,6 @@
+using System.Net;
+using System.Text;
+using System.Text.Json.Nodes;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;
 using Deque.AxeCore.Commons;
@@ -47,6 +50,30 @@ internal sealed class Visit : IAsyncDisposable
     }
 
     public ValueTask KillClientAsync() => Process.DisposeAsync();
+
+    /// <summary>Sends a request to the page's server with the access key, as another tab or a program would.</summary>
+    /// <param name="request">The method and the path.</param>
+    /// <param name="account">The account that it is meant for; null to name none.</param>
+    public async Task<(HttpStatusCode Status, string Body)> SendAsync(
+        string request, string body = "{}", string? account = null)
+    {
+        string[] words = request.Split(' ');
+        using HttpClient http = new();
+        using HttpRequestMessage message = new(new HttpMethod(words[0]), new Uri(Url, words[1]));
+        message.Content = new StringContent(body, Encoding.UTF8, "application/json");
+        message.Headers.Authorization = new("Bearer", Url.Fragment["#key=".Length..]);
+        if (account is not null)
+        {
+            message.Headers.Add("Expected-Account", account);
+        }
+
+        using HttpResponseMessage response = await http.SendAsync(message);
+        return (response.StatusCode, await response.Content.ReadAsStringAsync());
+    }
+
+    /// <summary>What the server says about the running client.</summary>
+    public async Task<JsonNode> RunningAsync() =>
+        JsonNode.Parse((await SendAsync("GET /page/state")).Body)!["running"]!;
 
     public Task SeeAsync(string text) => WaitForAsync(Page.GetByText(text).Locator("visible=true").First);
 

@@ -2,6 +2,21 @@
 
 const KEY = "access-key";
 
+/** The status of a request that was meant for an account that is not open. */
+export const OTHER_ACCOUNT = 412;
+
+/** The account that this tab shows. Every request names it, and only a reload changes it. @type {string | null} */
+let owner = null;
+
+/** Several accounts may use this origin in turn. @param {import("./types.js").Account} account */
+export const ownerOf = account => `${account.ledger}/${account.owner.name}`;
+
+/** Binds the tab to the first account that it is given.
+ * @param {import("./types.js").Account} account @returns {boolean} Whether this is that account. */
+export const bind = account => (owner ??= ownerOf(account)) === ownerOf(account);
+
+export const isBound = () => owner !== null;
+
 /** A request that failed. */
 export class Failure extends Error {
     /** @param {string} message @param {number} status 0 if there was no response. */
@@ -12,7 +27,7 @@ export class Failure extends Error {
 
     /** Whether it says nothing about the order, which this or an earlier request may have carried out. */
     get isUncertain() {
-        return this.status === 0 || this.status === 401 || this.status >= 500;
+        return this.status === 0 || this.status === 401 || this.status === OTHER_ACCOUNT || this.status >= 500;
     }
 }
 
@@ -38,7 +53,9 @@ export async function signIn() {
 
 /** @param {string} path @param {RequestInit} [options] @returns {Promise<Blob>} */
 export async function send(path, options = {}) {
-    const headers = { ...options.headers, ...bearer(localStorage.getItem(KEY) ?? "") };
+    const headers = {
+        ...options.headers, ...bearer(localStorage.getItem(KEY) ?? ""), ...owner ? { "Expected-Account": owner } : {},
+    };
     let response, content;
     try {
         response = await fetch(path, { ...options, headers });

@@ -1,13 +1,14 @@
 // The account page: follows the client's state, and chooses the screen.
 import { $, h, show, tellStatus } from "../dom.js";
 import { allowancesScreen } from "./allowances.js";
-import { Failure, get, post, signIn } from "./api.js";
+import { Failure, bind, get, isBound, post, signIn } from "./api.js";
 import { correctScreen, wardScreen } from "./approvals.js";
 import { entryScreen } from "./entry.js";
 import { guardiansScreen } from "./guardians.js";
 import { listsScreen } from "./lists.js";
+import { newKeyScreen, replacingScreen } from "./newkey.js";
 import { overviewScreen } from "./overview.js";
-import { action, actions, failure, hint, link, page, replace } from "./parts.js";
+import { action, actions, failure, hint, link, note, page, replace } from "./parts.js";
 import { payScreen } from "./pay.js";
 import { reviewScreen } from "./review.js";
 import { settingsScreen } from "./settings.js";
@@ -33,7 +34,7 @@ const CONNECTING_MS = 3000;
 const SCREENS = new Map(Object.entries({
     pay: payScreen, review: reviewScreen, entry: entryScreen, statement: statementScreen, allowances: allowancesScreen,
     guardians: guardiansScreen, ward: wardScreen, correct: correctScreen, lists: listsScreen, settings: settingsScreen,
-    start: startScreen,
+    start: startScreen, "new-key": newKeyScreen,
 }));
 
 /** @type {State | null} */
@@ -46,7 +47,26 @@ let drawings = 0;
 let polls = 0;
 let reachableMs = performance.now();
 
-const openAccount = () => state?.running?.account ? /** @type {Open} */ (state.running) : null;
+const openAccount = () =>
+    state?.running?.account && bind(state.running.account) ? /** @type {Open} */ (state.running) : null;
+
+/** A reload ends whatever the tab was doing for its account, and frees it for another. */
+async function leaveAccount() {
+    history.replaceState(null, "", "#/");
+    location.reload();
+}
+
+/** The screen of a client that this tab cannot use. @param {import("./types.js").Running} running */
+function unusable({ name, account, isReplacingKey }) {
+    if (account) {
+        return page("Another account is open", note("plain", `The program has switched to ${name}. Nothing that you `
+            + "entered in this tab is carried out for that account. If you had just confirmed something, open your "
+            + "earlier account again to see whether it went through."), action(`Continue as ${name}`, leaveAccount));
+    }
+    return isReplacingKey ? replacingScreen()
+        : page("Opening your account…", hint("The first time, this computer downloads and checks the whole ledger."),
+            action("Start over", () => post("/page/close")));
+}
 
 /** @param {string} [title] @param {string} [advice] */
 const banner = (title, advice) => show($("#lost"), title && [h("b", {}, title), " ", advice]);
@@ -81,8 +101,7 @@ async function choose(now) {
         return {
             element: now.stopped ? stoppedScreen(now.stopped)
             : now.recovery ? recoveryScreen(now.recovery)
-            : now.running ? page("Opening your account…", hint("The first time, this computer downloads and checks "
-                + "the whole ledger."), action("Start over", () => post("/page/close")))
+            : now.running ? unusable(now.running)
             : welcome(now),
         };
     }
@@ -147,12 +166,15 @@ async function refresh() {
     if (answer instanceof Error) {
         return tellLost(answer);
     }
+    if (answer.accounts && isBound()) {
+        return leaveAccount();
+    }
     state = answer;
     document.body.classList.remove("lost");
     tellBank(state.running);
     const open = openAccount();
-    const subject = JSON.stringify(open ? [open.account.ledger, open.name, location.hash]
-        : [state.running?.name, state.recovery, state.stopped]);
+    const subject = JSON.stringify(open ? [open.publicKey, open.account.publicKey, location.hash]
+        : [state.running?.name, !state.running?.account, state.running?.isReplacingKey, state.recovery, state.stopped]);
     if (subject !== drawn) {
         drawn = subject;
         await draw(state);

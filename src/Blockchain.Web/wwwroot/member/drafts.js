@@ -1,6 +1,6 @@
 // Every order that the member reviews is a draft with one idempotency key. Drafts are in local storage, so that the key
 // survives a reload, another tab and a restart of the client.
-import { Failure, address, get, post } from "./api.js";
+import { Failure, address, get, ownerOf, post } from "./api.js";
 
 /**
  * @typedef {object} Order
@@ -19,9 +19,6 @@ import { Failure, address, get, post } from "./api.js";
 
 const PREFIX = "draft:";
 const KEEP_MS = 30 * 86_400_000;
-
-/** Several accounts may use this origin in turn. @param {import("./types.js").Account} account */
-const ownerOf = account => `${account.ledger}/${account.owner.name}`;
 
 /** @param {Draft} draft */
 const isFinal = draft => draft.status !== undefined && draft.status !== "PENDING";

@@ -1,7 +1,7 @@
 // Paying or collecting a CSV list. Each row has its own idempotency key, so repeating a list is always safe.
 import { cents, money, sum } from "../amounts.js";
 import { count, h, show } from "../dom.js";
-import { Failure, address, upload } from "./api.js";
+import { Failure, OTHER_ACCOUNT, address, upload } from "./api.js";
 import { field, form, hint, input, note, page, section } from "./parts.js";
 import { amount, named, plain, quoted, reason, sentence } from "./words.js";
 
@@ -83,7 +83,8 @@ export function listsScreen() {
         async function confirm() {
             reminder.remove();
             const done = await run(list.unpaid).catch(error => {
-                throw error instanceof Failure && error.isUncertain ? new Error(`there was no answer. ${REPEAT}`) : error;
+                const isLost = error instanceof Failure && error.isUncertain && error.status !== OTHER_ACCOUNT;
+                throw isLost ? new Error(`there was no answer. ${REPEAT}`) : error;
             });
             present("Result", done, done.rows.some(row => row.status === "Pending") && note("plain", REPEAT));
         }

@@ -1,27 +1,10 @@
-// The key backup, the display name, and leaving.
+// The key, the display name, and leaving.
 import { h, show } from "../dom.js";
-import { download } from "../export.js";
-import { post, send } from "./api.js";
-import { action, actions, failure, field, form, hint, input, note, page, section } from "./parts.js";
+import { post } from "./api.js";
+import { backup } from "./backup.js";
+import { replaceKeyButton } from "./newkey.js";
+import { action, actions, field, form, hint, input, note, page, section } from "./parts.js";
 import { preview, review } from "./review.js";
-
-/** @param {string} name @param {...unknown} more Beside the button. */
-export function backup(name, ...more) {
-    const file = `${name}-key-backup.zip`;
-    const saved = h("div", { role: "status" });
-    const confirm = () => post("/page/backed-up").then(
-        () => show(saved, note("good", "Your key is backed up.")), error => show(saved, failure(error)));
-    return form([
-        h("p", {}, "Your key is what makes this account yours. With a backup, you can use it on another computer."),
-        note("plain", "Anyone who has the file can spend your money. Keep it on a USB stick or in a password manager, "
-            + "and then delete it from your downloads."),
-        saved,
-    ], "Save a backup", async () => {
-        download(file, await send("/page/backup", { method: "POST" }));
-        saved.replaceChildren(note("good", `Look for ${file} in your downloads. `,
-            h("button", { type: "button", onclick: confirm }, "I have it in a safe place")));
-    }, more);
-}
 
 /** @param {import("./types.js").Open} open @returns {import("./types.js").Screen} */
 export function settingsScreen(open) {
@@ -36,7 +19,9 @@ export function settingsScreen(open) {
 
     return {
         element: page("Settings",
-            section("Key backup", backup(open.name)),
+            section("Key backup", backup(open)),
+            section("A new key", hint("Replace your key if someone else may have it: for example, if you lost a backup "
+                + "or an old computer, or someone set up this account for you."), replaceKeyButton(open)),
             section("Your name", form([
                 field("Display name", name, `Other members see it beside your account name, ${open.account.owner.name}.`),
             ], "Review", rename)),

@@ -2,8 +2,8 @@
 import { cents } from "../amounts.js";
 import { h, show } from "../dom.js";
 import { post, upload } from "./api.js";
+import { backup } from "./backup.js";
 import { action, actions, facts, field, form, hint, input, link, note, page, replace, section } from "./parts.js";
-import { backup } from "./settings.js";
 import { amount, named, namedList } from "./words.js";
 
 /** @typedef {import("./types.js").Terms} Terms */
@@ -111,7 +111,7 @@ export function startScreen(open) {
     const changes = h("div", { class: "stack" });
     return {
         element: page("Your account is ready", changes,
-            section("Keep your key safe", backup(open.name, link("#/", "Go to my account")))),
+            section("Keep your key safe", backup(open, link("#/", "Go to my account")))),
         update: () => show(changes, changedTerms
             && [note("bad", "The account changed while you were claiming it. It now has:"), describe(changedTerms)]),
     };

@@ -25,7 +25,11 @@ const CAUSES = {
         + "treasurer at once. To restore a newer backup or to recover the account, choose \"Start over\"."],
     "name-taken": ["This computer does not have the key of this account", KEY_GONE],
     "superseded": ["Your account was opened on another computer",
-        "It works on one computer at a time. If that was not you, tell your treasurer at once."],
+        "It works on one computer at a time. If that was not you, choose \"Try again\", replace your key under "
+        + "Settings, and tell your treasurer at once."],
+    "key-unconfirmed": ["The bank has not confirmed your new key yet", "This computer keeps both the old key and the "
+        + "new one, so do not delete anything. Your account opens by itself when the bank answers, even if you restart "
+        + "the program. Then save a new backup."],
     "admission-closed": ["The bank is not opening new accounts", "Ask your treasurer for a personal invitation."],
     "uninvited": ["The invitation is no longer valid", "Ask your treasurer for the current one, and start over."],
     "upgrade-required": ["This program is too old for the bank", "Install the new version. It keeps your account."],

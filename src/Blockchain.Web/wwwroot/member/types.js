@@ -7,13 +7,14 @@
  *     block: number | null, reason: string | null, refundable: string | null, canCancel: boolean }} Entry
  * @typedef {{ entries: Entry[], next: number | null, end: number }} EntryPage
  * @typedef {{ ledger: string, owner: Party, balance: string, creditLimit: string, available: string, pending: Entry[],
- *     pendingCount: number, isRecoverable: boolean, hasApprovals: boolean, approvalsDue: number }} Account
+ *     pendingCount: number, isRecoverable: boolean, hasApprovals: boolean, approvalsDue: number,
+ *     publicKey: string }} Account
  * @typedef {{ name: string, account: Account | null, verified: number, isCurrent: boolean, isBankReachable: boolean,
  *     trouble: string | null, waitingFor: string[] | null, lacksBackup: boolean, hasPageMoved: boolean,
- *     copy: Copy | null }} Running
+ *     copy: Copy | null, publicKey: string | null, isReplacingKey: boolean }} Running
  * @typedef {{ by: string, block: number, at: string }} Witnessed
  * @typedef {{ code: string, confirmed: Witnessed | null, disputed: Witnessed | null }} Copy
- * @typedef {Running & { account: Account }} Open
+ * @typedef {Running & { account: Account, publicKey: string }} Open
  * @typedef {{ name: string, publicKey: string, threshold: number, guardians: string[], approvers: string[] }} Recovery
  * @typedef {{ name: string, cause: string, detail: string, folder: string, page: string | null }} Stopped
  * @typedef {{ accounts: string[] | null, invitation: string | null, recovery: Recovery | null, running: Running | null,
