@@ -4,7 +4,10 @@ using Blockchain.Client;
 using Blockchain.Client.Files;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Bytes;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
 using Blockchain.Host;
+using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Operations;
@@ -101,6 +104,23 @@ public sealed class ClaimTests
         Directory.GetFiles(ClientFolder.PathOf(site.PathOf(claimedAt), "bob")).Select(File.ReadAllText)
             .Should().NotContain(text => text.Contains(temporary.ExportPem()) || text.Contains("#claim"));
         await Site.QuitAsync(await Club.JoinAsync("bob", site.PathOf(claimedAt)));
+    }
+
+    [Fact]
+    public async Task After_a_claim_the_temporary_key_neither_joins_nor_replaces_the_key()
+    {
+        await using Site site = await Site.StartAsync();
+        await site.ImportAsync();
+        (PersonalInvitation invitation, string office) = (site.InvitationOf("bob"), site.PathOf("treasurer"));
+        await Club.ManageAsync(invitation, office);
+        await Site.QuitAsync(await Club.JoinAsync("bob", office));
+
+        await Club.ClaimAsync(invitation, site.PathOf("home"));
+
+        (await Site.EndOfAsync(await Club.StartAsync("bob", office)))
+            .Should().Be(new ClientEvent.JoinRefused(JoinRefusal.InvalidKey));
+        (await FluentActions.Awaiting(() => KeyReplacement.RunAsync(office, "bob", null, default))
+            .Should().ThrowAsync<ApiException>()).Which.Type.Should().Be(ProblemTypes.BadSignature);
     }
 
     [Fact]

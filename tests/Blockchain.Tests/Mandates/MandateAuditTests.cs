@@ -42,6 +42,7 @@ public sealed class MandateAuditTests : IDisposable
         ["key after a change of key"] = it => it.Approve(2).Rotate().Recover(3, it._key),
         ["key after a guardian's change of key"] = it => it.Approve(2).Rotate(account: 2).Recover(3, it._key),
         ["key after a change of guardians"] = it => it.Approve(2).NameGuardians().Recover(3, it._key),
+        ["key that the bank signed"] = it => it.RotateAsBank(),
         ["correction with too few approvals"] = it => it.Correct(9_00),
         ["correction with one guardian counted twice"] = it => it.Approve(1).Correct(9_00),
         ["correction of another amount"] = it => it.Approve(2).Correct(10_00),
@@ -172,6 +173,12 @@ public sealed class MandateAuditTests : IDisposable
         Transfer[] rows = [.. old.Select(it => newIds ? _books.Set(1, (Setting)it.Transfer.Terms!) : it.Transfer)];
         return Block.Payment.OfRequest(
             State.Epoch, new Token(NextClock, 1), rows, [Success, Success], old[0].Owner!.Value.Signature, 5_000, 4);
+    }
+
+    private Block[] RotateAsBank()
+    {
+        Signature signature = _books.Sign(State.BankKey, Block.KeyChange.Digest(State.LedgerId, 3, _key));
+        return [new Block.KeyChange(State.Epoch, new(new(NextClock, 0), 0), 5_000, 3, _key, signature) { Format = 4 }];
     }
 
     private Block[] CorrectAsBank(int signer)
