@@ -93,14 +93,27 @@ internal sealed class Revoker(BankService service, KeyPair keys, Invitation gene
 
             Invariant.Holds(account.IsManaged && account.PublicKey == key.PublicKey, "a reinvitation takes effect");
             service.Log.AdminCommand("reinvite", account.Name);
-            string[] warnings = account.HasBeenMember
-                ? [$"a client has run as {account.Name}. If it was not yours, check the account's history and mandate."]
-                : [];
+            string[] warnings = account.HasBeenMember ? [DescribeUse(account, bank)] : [];
             return new ReinvitationDto(account.Id, account.Name, block, personal.PathOf(account.Name), warnings);
         }
     }
 
     private static ApiException Refuse(string message) => OrderRunner.Conflict("refused", message);
+
+    // A new key does not undo what the old one has authorized.
+    private static string DescribeUse(Account account, BankProcess bank)
+    {
+        Wording names = Wording.With(bank.Ledger);
+        string[] mandates =
+        [
+            .. account.Mandate.Guardians.Members.Select(id => $"{names.Account(id)} is a guardian"),
+            .. account.Mandate.Allowances.Where(each => each.Value.Remaining != Money.Zero)
+                .Select(each => $"{names.Account(each.Key)} may collect {each.Value.Remaining}"),
+        ];
+        return $"a client has run as {account.Name}. If it was not yours, check the account's history."
+            + (mandates.Length == 0 ? string.Empty : $" These remain in force: {string.Join("; ", mandates)}. "
+                + "Suspend anyone who should not be listed, and correct the mandate with 'client --manage'.");
+    }
 
     private static Account RequireUnclaimed(Account account) => account switch
     {

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Blockchain.Client.Files;
+using Blockchain.Client.Links;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -55,8 +56,21 @@ public sealed class ClientFolderSource(string title, string folder) : LedgerSour
         }
 
         using KeyPair? key = KnownBanks.KeyOf(folder);
-        using IBankApi bank = Rest.Bank(new Uri(identity.Bank), key);
-        Checkpoint signed = WireConvert.ToCheckpoint(await bank.GetCheckpointAtAsync(block, cancellation)).Checkpoint;
-        return signed.IsSignedBy(bankKey, ledger, new EcdsaP256()) ? signed : null;
+        foreach (Uri address in new BankAddresses(new Uri(identity.Bank)).All)
+        {
+            if (await TryBrieflyAsync(timeout => AskAsync(address, timeout), cancellation) is { } signed
+                && signed.IsSignedBy(bankKey, ledger, new EcdsaP256()))
+            {
+                return signed;
+            }
+        }
+
+        return null;
+
+        async Task<Checkpoint?> AskAsync(Uri address, CancellationToken timeout)
+        {
+            using IBankApi bank = Rest.Bank(address, key);
+            return WireConvert.ToCheckpoint(await bank.GetCheckpointAtAsync(block, timeout)).Checkpoint;
+        }
     }
 }

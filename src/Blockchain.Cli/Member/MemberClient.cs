@@ -75,6 +75,13 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
                 throw new CliException(ExitCode.Failed, "the account was closed or reopened meanwhile. Try again.");
             }
 
+            // Otherwise the treasurer would hold the account's own key, and no warning would show it.
+            if (await host.Application.Accounts.OverviewAsync() is { Owner.IsManaged: true })
+            {
+                throw new CliException(
+                    ExitCode.Failed, "this account is unclaimed. The operator replaces its key with 'admin reinvite'.");
+            }
+
             if (!host.Session.BankReachable)
             {
                 throw new CliException(
@@ -279,9 +286,13 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
     private Stage Failed(string name, Exception fault)
     {
         (int exit, string line) = Failures.Explain(fault);
-        string cause = fault is IntegrityException ? "damaged"
-            : fault is HttpRequestException and not WrongKeyException ? "unreachable"
-            : "failed";
+        string cause = fault switch
+        {
+            IntegrityException => "damaged",
+            CliException { ExitCode: ExitCode.Integrity } => "alarm",
+            HttpRequestException and not WrongKeyException => "unreachable",
+            _ => "failed",
+        };
         return Stopped(name, cause, line, exit);
     }
 

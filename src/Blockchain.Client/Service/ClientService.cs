@@ -226,14 +226,21 @@ internal sealed partial class ClientService(
 
         if (Pin.Of(calls.Address) is { } pin && pin != Pin.Of(answer.BankKey))
         {
-            throw new Host.CliException(
-                Host.ExitCode.Integrity,
-                $"ALARM: the bank at {BankAddress} signs its ledger with another key than its invitation names.");
+            throw Alarm("signs its ledger with another key than its invitation names");
+        }
+
+        // The saved number stays, so that every later start raises the alarm too.
+        if (answer.Id != known.Id && folder.Ledger.FindNamed(known.Name)?.Id == known.Id)
+        {
+            throw Alarm($"assigns account {answer.Id} to {known.Name}, whose number in the chain is {known.Id}");
         }
 
         folder.Update(known with { Id = answer.Id, Ledger = answer.Ledger, BankKey = answer.BankKey });
         bank.Open();
         return input;
+
+        Host.CliException Alarm(string what) =>
+            new(Host.ExitCode.Integrity, $"ALARM: the bank at {BankAddress} {what}.");
     }
 
     [LoggerMessage(EventId = 2026, EventName = "ClientStarted", Level = LogLevel.Information,

@@ -35,19 +35,21 @@ internal sealed class ReaderCheck(ClientFolder folder, BankAddresses banks, Time
             return true;
         }
 
-        if (Base64Url.IsValid(right, out int length) && length == Pin.RightBytes && await _asking.WaitAsync(Patience))
+        // Anyone can fill the queue, so a timeout there must not count as the bank's silence.
+        if (!Base64Url.IsValid(right, out int length) || length != Pin.RightBytes || !await _asking.WaitAsync(Patience))
         {
-            try
-            {
-                await (IsConfirmed(right) ? Task.CompletedTask : AskBankAsync(right!));
-            }
-            finally
-            {
-                _asking.Release();
-            }
+            return IsConfirmed(right);
         }
 
-        return PartyGuard.IsSame(right, _known.Right);
+        try
+        {
+            await (IsConfirmed(right) ? Task.CompletedTask : AskBankAsync(right!));
+            return PartyGuard.IsSame(right, _known.Right);
+        }
+        finally
+        {
+            _asking.Release();
+        }
     }
 
     private bool IsConfirmed(string? right) => _known is { CheckedAt: { } at } known

@@ -21,7 +21,7 @@ internal sealed class DishonestBank(World world, ulong seed)
     private int _perMille;
     private int _newClients;
 
-    /// <summary>The kinds of answer that it has falsified, by type name.</summary>
+    /// <summary>The kinds of answer that it has falsified or invented, by type name.</summary>
     public HashSet<string> Falsified { get; } = [];
 
     private LedgerState Ledger => world.Bank.Process!.Ledger;
@@ -59,7 +59,7 @@ internal sealed class DishonestBank(World world, ulong seed)
             return [input];
         }
 
-        object answer = (input as ClientInput.FromBank)?.Message ?? (object)input;
+        object answer = AnswerIn(input);
         _attestations.AddRange(new[] { answer }.OfType<FromBank.Attested>());
 
         // With only some kinds in each run, clients live long enough to hear the rare ones.
@@ -70,9 +70,8 @@ internal sealed class DishonestBank(World world, ulong seed)
             return [input];
         }
 
-        Falsified.Add(kind);
         world.Coverage.Count(Happening.BankLie);
-        return answer switch
+        ClientInput[] told = answer switch
         {
             ClientInput.Joined joined => [Falsify(joined.Answer)],
             ClientInput.Fetched fetched => Falsify(fetched, process),
@@ -83,7 +82,11 @@ internal sealed class DishonestBank(World world, ulong seed)
             ],
             _ => [new ClientInput.FromBank(Falsify((FromBank)answer, client))],
         };
+        Falsified.UnionWith(told.Select(each => AnswerIn(each).GetType().Name));
+        return told;
     }
+
+    private static object AnswerIn(ClientInput input) => (input as ClientInput.FromBank)?.Message ?? (object)input;
 
     private void UseClients() => world.Schedule.After(_random.Between(20, 400), () =>
     {

@@ -51,6 +51,20 @@ public sealed class ReplaceKeyTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task The_treasurer_cannot_claim_a_managed_account_by_replacing_its_key()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit treasurer = await Visit.StartAsync(browser, "--manage", club.InvitationOf("bob"));
+        await treasurer.SeeAsync("Up to date.");
+
+        (_, string body) =
+            await treasurer.SendAsync($"POST /page/new-key?publicKey={(await treasurer.RunningAsync())["publicKey"]}");
+
+        body.Should().Contain("admin reinvite");
+        (await club.RunAsync("admin", "reinvite", "bob")).Should().Contain("is void");
+    }
+
+    [BrowserFact]
     public async Task An_unreachable_bank_leaves_the_account_running_with_its_key()
     {
         await using Club club = await Club.StartAsync();

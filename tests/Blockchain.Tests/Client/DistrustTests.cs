@@ -1,9 +1,11 @@
 using Blockchain.Client;
 using Blockchain.Client.Application;
+using Blockchain.Client.Files;
 using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
 using Blockchain.Core.Protocol;
+using Blockchain.Host;
 using Blockchain.Host.Keys;
 
 namespace Blockchain.Tests.Client;
@@ -25,6 +27,22 @@ public sealed class DistrustTests
 
         StopReason.Find(bob.Session)!.Lines[0].Should().Contain("ALARM").And.Contain("account 1");
         (await bob.Application.Accounts.OverviewAsync()).Should().BeNull();
+    }
+
+    [Fact]
+    public async Task A_client_never_saves_another_number_for_an_account_that_its_chain_has()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        await (await network.MemberAsync("alice")).DisposeAsync();
+        await (await network.MemberAsync("bob")).DisposeAsync();
+        await using WireRecorder wire = new(network.Bank.Address.Port);
+        wire.Edit = text => text.Replace("\"id\":2,\"ledger\"", "\"id\":3,\"ledger\"");
+
+        Func<Task> run = async () => await (await network.ClientAsync(Through(wire, network, "bob")))
+            .Completion.WaitAsync(SmallNetwork.Patience);
+
+        await run.Should().ThrowAsync<CliException>().WithMessage("ALARM*account 3 to bob*");
+        ClientIdentity.Read(Path.Combine(network.DataDirectory, "clients", "bob", "identity.json"))!.Id.Should().Be(2);
     }
 
     [Fact]

@@ -55,7 +55,7 @@ public sealed class ReinviteTests
 
         ReinvitationDto result = (ReinvitationDto)(await site.AdminAsync("reinvite", "bob")).Json;
 
-        result.Warnings.Should().ContainMatch("a client has run as bob*");
+        result.Warnings.Should().ContainMatch("a client has run as bob*remain in force: club is a guardian.*");
         await Site.EndOfAsync(old);
         await (managesAgain
             ? Club.ManageAsync(site.InvitationOf("bob"), site.Data)

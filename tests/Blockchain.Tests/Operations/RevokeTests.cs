@@ -1,8 +1,14 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Cryptography;
 using Blockchain.Bank.Store;
 using Blockchain.Cli;
 using Blockchain.Client;
 using Blockchain.Client.Files;
+using Blockchain.Client.Links;
 using Blockchain.Client.Service;
+using Blockchain.Client.Web;
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
@@ -42,6 +48,25 @@ public sealed class RevokeTests
         await site.Awaiting(each => each.AdminAsync("resume", "ann")).Should().ThrowAsync<ApiException>();
         await FluentActions.Awaiting(() => KeyReplacement.RunAsync(home, "ann", null, default))
             .Should().ThrowAsync<ApiException>().WithMessage("*revoked*");
+    }
+
+    [Fact]
+    [Slow]
+    public async Task A_client_too_busy_to_ask_the_bank_does_not_accept_its_stored_invitation()
+    {
+        using TemporaryFolder data = new();
+        using TcpListener silent = new(IPAddress.Loopback, 0);
+        silent.Start();
+        Uri bank = new Uri($"https://{silent.LocalEndpoint}").To(Hash.Empty, new byte[Pin.RightBytes]);
+        using ClientFolder folder = ClientFolder.Open(data.Path, "bob", $"{bank}");
+        ReaderCheck check = new(folder, new BankAddresses(bank), TimeProvider.System);
+        string other = Pin.RightOf(bank.To(Hash.Empty, RandomNumberGenerator.GetBytes(Pin.RightBytes)))!;
+
+        bool[] admitted = await Task.WhenAll(
+            check.AdmitsAsync(other), check.AdmitsAsync(other), check.AdmitsAsync(other),
+            check.AdmitsAsync(Pin.RightOf(bank)));
+
+        admitted.Should().OnlyContain(each => !each);
     }
 
     [Fact]

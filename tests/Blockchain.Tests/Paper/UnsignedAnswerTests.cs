@@ -47,10 +47,18 @@ public sealed class UnsignedAnswerTests
         _events.OfType<ClientEvent.Alarm>().Single().Evidence.Explanation.Should().Contain("account 1");
     }
 
+    [Fact]
+    public void A_rotated_or_recovered_key_must_be_in_the_account_with_the_client_s_name()
+    {
+        Join(Honest, "client-1", hasNewKey: false).Phase.Should().Be(ClientPhase.Stopped);
+
+        _events.OfType<ClientEvent.Alarm>().Single().Evidence.Explanation.Should().Contain("instead of client-1");
+    }
+
     [Theory]
     [InlineData("ledger", "another bank")]
     [InlineData("bank key", "another bank")]
-    [InlineData("name", "as client-2 instead of carol")]
+    [InlineData("name", "client-2 instead of carol")]
     [InlineData("members", "that its ledger lacks")]
     [InlineData("epoch", "that its ledger lacks")]
     [InlineData("clock", "that its ledger lacks")]

@@ -10,12 +10,12 @@ public sealed class DishonestBankTests
     [Fact]
     public void Clients_stay_correct_or_raise_the_alarm_whatever_kind_of_answer_the_bank_falsifies()
     {
-        // Queries assert nothing, and SUSPENDED is invented instead of falsified.
+        // Queries assert nothing.
         HashSet<string> kinds =
         [
-            nameof(ClientInput.Joined), nameof(ClientInput.Fetched),
-            .. typeof(FromBank).GetNestedTypes().Where(kind => !kind.IsAssignableTo(typeof(FromBank.Query))
-                && kind != typeof(FromBank.Suspended)).Select(kind => kind.Name),
+            nameof(ClientInput.Joined), nameof(ClientInput.JoinFailed), nameof(ClientInput.Fetched),
+            .. typeof(FromBank).GetNestedTypes().Where(kind => !kind.IsAssignableTo(typeof(FromBank.Query)))
+                .Select(kind => kind.Name),
         ];
         WorldOptions options = new(3, Fault.Liar | Fault.Follow | Fault.Firewall, ProtocolRules.All);
 

@@ -1,0 +1,23 @@
+using Blockchain.WebTests.Support;
+
+namespace Blockchain.IntegrationTests.AccountPage;
+
+[Collection(BrowserTests.Name)]
+public sealed class ConfirmationTests(Chromium browser)
+{
+    [BrowserFact]
+    public async Task Two_members_with_default_options_confirm_each_other_and_see_the_same_code()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        await maria.SeeAsync("No other member has confirmed these records yet.");
+
+        await using Visit bob = await Visit.AsAsync(browser, club, "bob");
+
+        await bob.SeeAsync("Last confirmed by maria");
+        await maria.SeeAsync("Last confirmed by bob");
+        await maria.SeeAsync($"Ledger code {(await bob.RunningAsync())["copy"]!["code"]}.");
+        await maria.CheckAsync("confirmed");
+        maria.ExpectNoErrors();
+    }
+}
