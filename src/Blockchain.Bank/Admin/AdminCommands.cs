@@ -39,13 +39,14 @@ internal static class AdminCommands
     private static AdminAction Suspend(string name, bool suspended) => async (bank, cancel) =>
     {
         AccountChangeDto result = await bank.SetSuspendedAsync(name, suspended, cancel);
-        return new(result, (suspended, result.Changed) switch
+        string line = (suspended, result.Changed) switch
         {
             (true, true) => $"{result.Name} is suspended until 'resume {result.Name}'",
             (true, false) => $"{result.Name} is already suspended",
             (false, true) => $"{result.Name} may join again",
             (false, false) => $"{result.Name} is not suspended",
-        });
+        };
+        return new(result, [line, .. (result.Warnings ?? []).Select(warning => $"warning: {warning}")]);
     };
 
     private static AdminAction Revoke(string name) => async (bank, cancel) =>

@@ -44,7 +44,10 @@ internal sealed class BankAdmin(BankService service, Importer? importer = null, 
             service.Log.AdminCommand(suspended ? "suspend" : "resume", found.Name);
             IReadOnlyList<string> before = bank.Policy.Suspended;
             string[] after = [.. suspended ? before.Union([found.Name]) : before.Except([found.Name])];
-            AccountChangeDto result = new(found.Id, found.Name, after.Length != before.Count);
+            AccountChangeDto result = new(found.Id, found.Name, after.Length != before.Count)
+            {
+                Warnings = DescribeApprovals(bank.Ledger, found, suspended) is [_, ..] warnings ? warnings : null,
+            };
             return (new BankInput.SetPolicy(bank.Policy with { Suspended = after }), result);
         },
         cancellationToken);
@@ -133,6 +136,17 @@ internal sealed class BankAdmin(BankService service, Importer? importer = null, 
     /// <inheritdoc/>
     public Task<ConfirmedTimeDto> ConfirmDateAsync(string date, string? tz, CancellationToken cancellationToken) =>
         _time.ConfirmAsync(date, tz, cancellationToken);
+
+    private static string[] DescribeApprovals(LedgerState ledger, Account guardian, bool isSuspended) =>
+    [
+        .. from ward in ledger.Accounts
+           where ward.Mandate.Approvals.Exists(
+               open => open.Guardian == guardian.Id && open.Approval is Setting.ApproveKey)
+           select $"{guardian.Name} has approved a new key for {ward.Name}. " + (isSuspended
+               ? $"That counts again on 'resume', unless {guardian.Name} gets a new key or {ward.Name} sets its "
+                   + "guardians first."
+               : $"That counts now, so check 'mandate {ward.Name}' at a client."),
+    ];
 
     private static ApiException Unavailable(string command) =>
         OrderRunner.Conflict("refused", $"this prompt cannot {command}. Use 'blockchain admin {command}'.");

@@ -59,6 +59,12 @@ public static class LedgerExport
             throw new IntegrityException(written, "the last request is truncated or unsigned");
         }
 
+        // Without its checkpoint, a truncated file would pass as an unsigned one.
+        if (source.Kind == "file" && earlier?.Index >= written)
+        {
+            throw new IntegrityException(written, $"it is missing: the bank has signed up to block {earlier.Index}");
+        }
+
         Checkpoint? fitting =
             written == 0 ? null : await FindCheckpointAsync(source, written - 1, head, earlier, cancellation);
         source.ExportCaveat = Authentication.CaveatOfExport(written, fitting);

@@ -48,10 +48,12 @@ internal sealed class MandateOperations(IClientSession session, TransferOperatio
     {
         (AccountMandate? mandate, GuardianGraph graph) = await session.ReadAsync(process => (
             process.Ledger.Find(TransferOrder.Resolve(account ?? $"{process.Id}", process.Ledger) ?? 0) is { } found
-                ? Describe(found, process.Ledger)
+                ? Describe(found, process.Ledger) with { Warnings = FindHeldApprovals(found, process) }
                 : null,
             new GuardianGraph(process.Ledger)));
-        return mandate is null ? null : mandate with { Warnings = graph.Assess()[mandate.Account - 1].Describe() };
+        return mandate is null
+            ? null
+            : mandate with { Warnings = [.. graph.Assess()[mandate.Account - 1].Describe(), .. mandate.Warnings!] };
     }
 
     private async Task<TransferResult?> CorrectIfApprovedAsync(
@@ -107,6 +109,14 @@ internal sealed class MandateOperations(IClientSession session, TransferOperatio
         ];
     }
 
+    private static string[] FindHeldApprovals(Account ward, ClientProcess process) =>
+    [
+        .. ward.Mandate.Approvals
+            .Where(open => open.Approval is Setting.ApproveKey && process.Suspended.Contains(open.Guardian))
+            .Select(open => $"{process.Ledger.Find(open.Guardian)!.Name} is suspended, so that approval of a new key "
+                + "does not count for now."),
+    ];
+
     private static TransferOrder? DueCorrection(Setting.ApproveCorrection approval, ClientProcess process) =>
         process.Ledger.Find(approval.Account)!.Mandate.IsApproved(approval)
             && process.Ledger.FindReversible(approval.Deposit)!.Value.Remaining is var remaining
@@ -125,6 +135,10 @@ internal sealed class MandateOperations(IClientSession session, TransferOperatio
         {
             Setting.Allow when mandate.LastReplaced is var before && before != default =>
                 $"{before.Collected} of the previous allowance had been collected, and {before.Remaining} had not",
+            Setting.ApproveKey key when FindHeldApprovals(account, process) is [_, ..] held
+                && mandate.Approvers(key).Except(process.Suspended).Count() is var count
+                && count < mandate.Guardians.Threshold =>
+                $"{count} of {mandate.Guardians.Threshold} approvals; {string.Join(' ', held)}",
             Setting.ApproveKey key when account.PublicKey == key.Key || mandate.IsApproved(key) =>
                 $"enough guardians have approved: {account.Name} gets the new key",
             Setting.Approval approval =>

@@ -127,11 +127,13 @@ internal sealed partial class ClientService
 
     /// <inheritdoc/>
     public async Task<bool> TryCatchUpAsync(CancellationToken cancellationToken) =>
-        await _join.TryCatchUpAsync(cancellationToken) && await ReadAsync(_ =>
+        await _join.TryCatchUpAsync(cancellationToken) && await ReadAsync(process =>
         {
             // The bank has proved itself with a signed checkpoint, so its address is saved as after a join.
             folder.Update(folder.Identity);
-            return true;
+
+            // If the new blocks have replaced this key, the refusal of a join says so.
+            return process.Ledger.FindOwner(folder.Keys.PublicKey) is not null;
         });
 
     /// <inheritdoc/>

@@ -147,7 +147,12 @@ public sealed record AccountStatusDto(
 
 /// <summary>The result of a command on one account.</summary>
 /// <param name="Changed">False if the account was already in the requested state.</param>
-public sealed record AccountChangeDto(int Id, string Name, bool Changed);
+public sealed record AccountChangeDto(int Id, string Name, bool Changed)
+{
+    /// <summary>What else the command affects; omitted for nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string[]? Warnings { get; init; }
+}
 
 /// <summary>Whether new accounts can be opened.</summary>
 public sealed record AdmissionDto(bool AdmissionOpen);

@@ -22,7 +22,8 @@ internal static class BankKeyHash
     /// <exception cref="FormatException">There is none.</exception>
     public static string Parse(string text)
     {
-        string part = text[(text.LastIndexOf('#') + 1)..];
+        // In a personal invitation it follows "#claim:NAME:".
+        string part = text[(text.LastIndexOfAny(['#', ':']) + 1)..];
 
         // In an invitation, the 43rd character also holds two bits of the secret, so the text cannot simply be cut.
         return Base64Url.IsValid(part, out int length) && length >= Hash.Size

@@ -16,7 +16,9 @@ public sealed class ConfirmationTests(Chromium browser)
 
         await bob.SeeAsync("Last confirmed by maria");
         await maria.SeeAsync("Last confirmed by bob");
-        await maria.SeeAsync($"Ledger code {(await bob.RunningAsync())["copy"]!["code"]}.");
+        string code = $"{(await bob.RunningAsync())["copy"]!["code"]}";
+        code.Should().MatchRegex(@"^\d+:( [0-9a-f]{4}){6}$");
+        await maria.SeeAsync($"Ledger code {code}.");
         await maria.CheckAsync("confirmed");
         maria.ExpectNoErrors();
     }

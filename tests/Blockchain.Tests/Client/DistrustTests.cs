@@ -46,6 +46,21 @@ public sealed class DistrustTests
     }
 
     [Fact]
+    public async Task A_copy_that_only_reads_learns_at_once_that_its_key_was_replaced()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        await (await network.MemberAsync("bob")).DisposeAsync();
+        string key = Path.Combine(network.DataDirectory, "clients", "bob", "key.pem");
+        byte[] old = await File.ReadAllBytesAsync(key);
+        await KeyReplacement.RunAsync(network.DataDirectory, "bob", null, default);
+        await File.WriteAllBytesAsync(key, old);
+
+        ClientHost copy = await network.ClientAsync(network.Options("bob") with { JoinOnDemand = true });
+
+        (await copy.Session.TryCatchUpAsync(default)).Should().BeFalse("only a join is refused with the reason");
+    }
+
+    [Fact]
     public async Task Balances_come_from_the_chain_whatever_the_bank_answers()
     {
         await using SmallNetwork network = await SmallNetwork.StartAsync();

@@ -176,6 +176,23 @@ public sealed class AuthenticationTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task Exporting_a_truncated_file_does_not_drop_the_checkpoint_that_exposes_it()
+    {
+        string truncated = Export(new LedgerFile([.. _real.Blocks.Take(3)], _real.CheckpointAt(10)));
+
+        (await CommandLine.RunAsync(["export", truncated, "--output", _folder.File("again")])).Should().Be(4);
+    }
+
+    [Fact]
+    public void The_banks_key_can_be_given_as_a_personal_invitation()
+    {
+        using KeyPair bank = KeyPair.Create();
+        string invitation = PersonalInvitation.Derive(new Uri("https://127.0.0.1:8000"), bank, default, "ann").Reveal();
+
+        BankKeyHash.Parse(invitation).Should().Be(BankKeyHash.Of(bank.PublicKey));
+    }
+
     [Theory]
     [InlineData(0x00)]
     [InlineData(0xff)]

@@ -5,6 +5,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Keys;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Network;
 using Blockchain.Tests.Operations;
@@ -134,6 +135,23 @@ public sealed class SuspensionTests
         Suspend("client-1");
         _network.RunFor(500);
         Ledger.Find(1)!.PublicKey.Should().Be(approval.Key);
+    }
+
+    [Fact]
+    public async Task Guardians_and_the_operator_are_told_that_a_suspended_approval_is_on_hold()
+    {
+        await using Club club = await Club.StartAsync("ann", "dan", "eve");
+        using KeyPair next = KeyPair.Create();
+        await club.RunAsync("ann", "guardians 2 dan eve");
+        await club.RunAsync("dan", $"approve key ann {next.PublicKey}");
+
+        (await club.Site.AdminAsync("suspend", "dan")).Lines.Should().ContainMatch("*for ann*counts again on*");
+        await SmallNetwork.UntilAsync(club["eve"], process => process.Suspended.Count == 1);
+
+        (await club.RunAsync("eve", $"approve key ann {next.PublicKey}"))
+            .Should().Contain("1 of 2 approvals; dan is suspended");
+        (await club.RunAsync("eve", "mandate ann")).Should().Contain("warning: dan is suspended");
+        (await club.Site.AdminAsync("resume", "dan")).Lines.Should().ContainMatch("*for ann. That counts now*");
     }
 
     [Fact]

@@ -52,9 +52,10 @@ const confirmation = ({ copy, verified }) => copy && [
         ? `Last confirmed by ${copy.confirmed.by} on ${when(Date.parse(copy.confirmed.at))}: `
             + "you both had the same records."
             + (verified > copy.confirmed.block + 1 ? " Newer ones are not confirmed yet." : "")
-        : "No other member has confirmed these records yet. That happens when you are both online."),
+        : "No other member has confirmed these records yet. That happens when you are both online, if you both and the "
+            + "bank have version 0.6.0 or later."),
     hint(["Ledger code ", h("code", {}, copy.code),
-        ". Members who see the same number before the colon must see the same code."]),
+        ". If another member sees the same number before the colon but another code, tell your treasurer."]),
 ];
 
 /** @param {Open} open @param {HTMLElement} outcome Outlives the row of a payment, and says how its cancellation went. */
