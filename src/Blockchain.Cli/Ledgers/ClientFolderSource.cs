@@ -5,6 +5,7 @@ using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Audit;
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 
@@ -44,13 +45,9 @@ public sealed class ClientFolderSource(string title, string folder) : LedgerSour
         Task.FromResult(CheckpointFile.Read(ClientFolder.MarkPath(folder))?.Checkpoint);
 
     /// <summary>Asks the client's bank: a client that ran one script has left before the next checkpoint.</summary>
-    internal override Task<Checkpoint?> RequestCheckpointAsync(long block, CancellationToken cancellation) =>
-        TryBrieflyAsync(timeout => AskBankAsync(block, timeout), cancellation);
-
-    private async Task<Checkpoint?> AskBankAsync(long block, CancellationToken cancellation)
+    internal override async Task<Checkpoint?> RequestCheckpointAsync(long block, CancellationToken cancellation)
     {
-        if (ClientIdentity.Read(Path.Combine(folder, BackupContents.ClientIdentityFile))
-            is not { Ledger: { } ledger, BankKey: { } bankKey } identity)
+        if (FindIdentity() is not { Ledger: { } ledger, BankKey: { } bankKey } identity)
         {
             return null;
         }
@@ -71,6 +68,19 @@ public sealed class ClientFolderSource(string title, string folder) : LedgerSour
         {
             using IBankApi bank = Rest.Bank(address, key);
             return WireConvert.ToCheckpoint(await bank.GetCheckpointAtAsync(block, timeout)).Checkpoint;
+        }
+    }
+
+    private ClientIdentity? FindIdentity()
+    {
+        try
+        {
+            return ClientIdentity.Read(Path.Combine(folder, BackupContents.ClientIdentityFile));
+        }
+        catch (StoreFaultException)
+        {
+            // The chain can be exported without it.
+            return null;
         }
     }
 }

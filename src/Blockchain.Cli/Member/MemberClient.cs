@@ -76,10 +76,11 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
             }
 
             // Otherwise the treasurer would hold the account's own key, and no warning would show it.
-            if (await host.Application.Accounts.OverviewAsync() is { Owner.IsManaged: true })
+            if (await host.Application.Accounts.OverviewAsync() is var open and not { Owner.IsManaged: false })
             {
-                throw new CliException(
-                    ExitCode.Failed, "this account is unclaimed. The operator replaces its key with 'admin reinvite'.");
+                throw new CliException(ExitCode.Failed, open is null
+                    ? "the account is still opening. Try again in a moment."
+                    : "this account is unclaimed. The operator replaces its key with 'admin reinvite'.");
             }
 
             if (!host.Session.BankReachable)

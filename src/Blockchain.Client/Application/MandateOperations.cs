@@ -138,18 +138,19 @@ internal sealed class MandateOperations(IClientSession session, TransferOperatio
             Setting.ApproveKey key when FindHeldApprovals(account, process) is [_, ..] held
                 && mandate.Approvers(key).Except(process.Suspended).Count() is var count
                 && count < mandate.Guardians.Threshold =>
-                $"{count} of {mandate.Guardians.Threshold} approvals; {string.Join(' ', held)}",
+                $"{count} of {mandate.Guardians.Threshold} approvals{Others(key)}; {string.Join(' ', held)}",
             Setting.ApproveKey key when account.PublicKey == key.Key || mandate.IsApproved(key) =>
                 $"enough guardians have approved: {account.Name} gets the new key",
             Setting.Approval approval =>
-                $"{mandate.Approvers(approval).Count()} of {mandate.Guardians.Threshold} approvals"
-                    + (mandate.Approvals.Exists(open => open.Approval != approval)
-                        ? $"; others are open that differ from yours. See 'mandate {account.Name}'"
-                        : string.Empty),
+                $"{mandate.Approvers(approval).Count()} of {mandate.Guardians.Threshold} approvals{Others(approval)}",
             Setting.Guardians { Threshold: > 0 and var threshold } =>
                 $"any {threshold} of them can give this account a new key, and so take it over",
             _ => null,
         };
+
+        string Others(Setting.Approval own) => mandate.Approvals.Exists(open => open.Approval != own)
+            ? $"; others are open that differ from yours. See 'mandate {account.Name}'"
+            : string.Empty;
     }
 
     private static AccountMandate Describe(Account account, LedgerState ledger)

@@ -262,6 +262,7 @@ public sealed class ClientFolder : IDisposable
         Token = LoadToken();
         HasNextKeys = System.IO.File.Exists(File(NextKeyName));
         Identity = stored ?? new ClientIdentity(name, ClientIdentity.UsualBank, 0, null, null);
+        Identity = IsNew ? Identity with { IsNameBound = true } : Identity;
         Identity = bank is null ? Identity : Identity.At(new Uri(bank));
         _savedIdentity = stored;
 

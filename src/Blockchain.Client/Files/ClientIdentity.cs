@@ -19,6 +19,16 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
     private const int Format = 1;
     private const int MaxBytes = 1 << 16;
 
+    /// <summary>Whether the program made the key for an account with this name.</summary>
+    internal bool IsNameBound { get; init; }
+
+    /// <summary>Compares the public members, so that an identity equals one that is built from them.</summary>
+    public bool Equals(ClientIdentity? other) => other is not null
+        && (Name, Bank, Id, Ledger, BankKey) == (other.Name, other.Bank, other.Id, other.Ledger, other.BankKey);
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Name, Bank, Id, Ledger, BankKey);
+
     /// <summary>The same client at another address. One that does not say whose it is means the bank that the client
     /// knows.</summary>
     public ClientIdentity At(Uri bank)
@@ -77,6 +87,7 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
             writer.WriteNumber("id", Id);
             writer.WriteString("ledger", Ledger?.ToString());
             writer.WriteString("bankKey", BankKey?.ToString());
+            writer.WriteBoolean("nameBound", IsNameBound);
             writer.WriteEndObject();
         }
 
@@ -107,6 +118,9 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
         }
 
         return new ClientIdentity(
-            name, bank, id, ledger is null ? null : ledgerHash, bankKey is null ? null : key);
+            name, bank, id, ledger is null ? null : ledgerHash, bankKey is null ? null : key)
+        {
+            IsNameBound = root.TryGetProperty("nameBound", out JsonElement bound) && bound.GetBoolean(),
+        };
     }
 }

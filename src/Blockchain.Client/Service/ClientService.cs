@@ -102,7 +102,7 @@ internal sealed partial class ClientService(
         {
             Name = folder.Identity.Name,
             PublicKey = folder.Keys.PublicKey,
-            HasNewKey = folder.IsNew,
+            IsNameBound = folder.Identity.IsNameBound,
             Witness = new WitnessKeys(new Hash(RandomNumberGenerator.GetBytes(Hash.Size)), folder.Keys.Sign),
             Incarnation = folder.Incarnation,
             Endpoint = endpoint,
@@ -230,7 +230,8 @@ internal sealed partial class ClientService(
         }
 
         // The saved number stays, so that every later start raises the alarm too.
-        if (answer.Id != known.Id && folder.Ledger.FindNamed(known.Name)?.Id == known.Id)
+        if (answer.Id != known.Id && folder.Ledger.FindNamed(known.Name)?.Id == known.Id
+            && folder.Ledger.FindOwner(folder.Keys.PublicKey)?.Id != answer.Id)
         {
             throw Alarm($"assigns account {answer.Id} to {known.Name}, whose number in the chain is {known.Id}");
         }

@@ -35,8 +35,10 @@ internal sealed class ReaderCheck(ClientFolder folder, BankAddresses banks, Time
             return true;
         }
 
-        // Anyone can fill the queue, so a timeout there must not count as the bank's silence.
-        if (!Base64Url.IsValid(right, out int length) || length != Pin.RightBytes || !await _asking.WaitAsync(Patience))
+        // Anyone can fill the queue, so a timeout there must not count as the bank's silence. It allows for one
+        // unanswered question ahead.
+        if (!Base64Url.IsValid(right, out int length) || length != Pin.RightBytes
+            || !await _asking.WaitAsync(2 * Patience))
         {
             return IsConfirmed(right);
         }

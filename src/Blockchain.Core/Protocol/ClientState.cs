@@ -13,9 +13,9 @@ public sealed record ClientState
     /// <summary>Its key.</summary>
     public required PublicKey PublicKey { get; init; }
 
-    /// <summary>Whether the key was made for this start, so that its account must be a new one with this name.
+    /// <summary>Whether the key was made for an account with this name. Any other key may be run under any name.
     /// </summary>
-    public bool HasNewKey { get; init; }
+    public bool IsNameBound { get; init; }
 
     /// <summary>Null for a client that neither sends challenges nor answers them.</summary>
     public WitnessKeys? Witness { get; init; }

@@ -6,9 +6,8 @@ namespace Blockchain.Core.Protocol;
 /// <summary>Checks the bank's unsigned answer to a join against the chain, as far as that has settled.</summary>
 internal static class JoinClaim
 {
-    /// <param name="wasKeyKnown">Whether the stored chain had the client's key when it started.</param>
     /// <returns>Null unless the chain contradicts the answer.</returns>
-    public static Evidence? Refute(JoinAccepted answer, ClientState client, bool wasKeyKnown)
+    public static Evidence? Refute(JoinAccepted answer, ClientState client)
     {
         LedgerState ledger = client.Ledger;
         if (ledger.Count > 0 && (answer.Ledger != ledger.LedgerId || answer.BankKey != ledger.BankKey))
@@ -25,9 +24,7 @@ internal static class JoinClaim
             return Because($"the bank assigned account {answer.Id} to this client, but that account has another key");
         }
 
-        // An existing account may be run under any name, but a rotated or recovered key belongs to the named account.
-        bool mustMatch = client.HasNewKey || (!wasKeyKnown && ledger.HasName(client.Name));
-        return mustMatch && own is not null && own != ledger.FindNamed(client.Name)
+        return client.IsNameBound && own is not null && own != ledger.FindNamed(client.Name)
             ? Because($"the bank gave this client's key to the account {own.Name} instead of {client.Name}")
             : null;
 

@@ -14,7 +14,6 @@ internal sealed class Replica(
     private const long StoreCheckpointEveryMs = 1_000;
 
     private readonly List<Transfer> _received = [];
-    private readonly bool _wasKeyKnown = context.Ledger.HasKey(context.State.PublicKey);
     private JoinAccepted? _unproven;
     private Checkpoint? _checkpointAhead;
     private Checkpoint? _checkpointEarly;
@@ -109,7 +108,7 @@ internal sealed class Replica(
     /// <returns>False if they contradict it, which raises the alarm.</returns>
     public bool Expect(JoinAccepted answer)
     {
-        Evidence? evidence = JoinClaim.Refute(answer, context.State, _wasKeyKnown);
+        Evidence? evidence = JoinClaim.Refute(answer, context.State);
         _unproven = Ledger.HasKey(context.State.PublicKey) ? null : answer;
         if (evidence is not null)
         {

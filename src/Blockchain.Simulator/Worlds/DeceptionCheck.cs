@@ -9,11 +9,10 @@ namespace Blockchain.Simulator.Worlds;
 /// tells its user is true of a valid ledger.</summary>
 internal sealed class DeceptionCheck(World world)
 {
-    private const int FreshMs = 10_000;
-
     private readonly long _beginMs = world.Schedule.Now;
     private readonly HashSet<TransferId> _reported = [];
-    private readonly Dictionary<(int Witness, Hash Hash), long> _attestedMs = [];
+    private readonly Dictionary<SimulatedClient, Hash> _nonces = [];
+    private readonly HashSet<(int Witness, Hash Nonce, Hash Hash)> _attested = [];
     private readonly Dictionary<SimulatedClient, Testimony?> _confirmations =
         world.Clients.ToDictionary(client => client, client => client.Process?.Confirmation);
 
@@ -37,7 +36,10 @@ internal sealed class DeceptionCheck(World world)
                         "settled a forged block");
                     break;
                 case ClientOutput.ToBank { Message: ToBank.Attest attest }:
-                    _attestedMs[(client.Id, attest.Attestation.Hash)] = world.Schedule.Now;
+                    _attested.Add((client.Id, attest.Attestation.Nonce, attest.Attestation.Hash));
+                    break;
+                case ClientOutput.ToBank { Message: ToBank.Challenge challenge }:
+                    _nonces[host] = challenge.Question.Nonce;
                     break;
                 case ClientOutput.Tell tell:
                     Told(host, tell.Event);
@@ -133,14 +135,11 @@ internal sealed class DeceptionCheck(World world)
     {
         world.Coverage.Count(Happening.Confirmation);
 
-        // An answer from before the epilogue may still have been on its way.
-        long attestedMs = _attestedMs.GetValueOrDefault((confirmation.Witness, confirmation.Hash), _beginMs);
-        bool isShared = world.Clients.Any(other => other != host && other.Id == confirmation.Witness
-            && other.Disk.Read(0, (int)confirmation.Index + 1)
-                .Aggregate(Hash.Empty, (previous, block) => block.HashAfter(previous)) == confirmation.Hash);
+        // The answer to a challenge from before the epilogue may still have been on its way.
+        bool isFresh = !_nonces.TryGetValue(host, out Hash nonce)
+            || _attested.Contains((confirmation.Witness, nonce, confirmation.Hash));
         Require(
-            (isShared || _attestedMs.ContainsKey((confirmation.Witness, confirmation.Hash)))
-                && confirmation.Witness != host.Process!.Id && world.Schedule.Now - attestedMs <= FreshMs
+            isFresh && confirmation.Witness != host.Process!.Id
                 && host.Process.Ledger.HashAt(confirmation.Index) == confirmation.Hash,
             host, $"counts a confirmation that client {confirmation.Witness} did not give");
     }

@@ -82,7 +82,11 @@ internal sealed class DishonestBank(World world, ulong seed)
             ],
             _ => [new ClientInput.FromBank(Falsify((FromBank)answer, client))],
         };
-        Falsified.UnionWith(told.Select(each => AnswerIn(each).GetType().Name));
+
+        // An honest bank rarely sends these, so they count when they are invented.
+        Falsified.UnionWith(told.Select(AnswerIn)
+            .Where(each => each is FromBank.Refused or FromBank.Suspended or ClientInput.JoinFailed)
+            .Select(each => each.GetType().Name).Append(kind));
         return told;
     }
 

@@ -121,7 +121,7 @@ internal sealed class SimulatedClient
         {
             Name = Name,
             PublicKey = Key,
-            HasNewKey = Life == 1,
+            IsNameBound = true,
             Witness = _world.Plan.Chosen.HasFlag(Fault.Follow)
                 ? new WitnessKeys(Hash.Of([(byte)Place, .. BitConverter.GetBytes(Life)]), SignNow)
                 : null,

@@ -61,6 +61,24 @@ public sealed class DistrustTests
     }
 
     [Fact]
+    public async Task A_key_that_the_bank_has_put_under_another_name_raises_the_alarm_at_every_start()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        await (await network.MemberAsync("mallory")).DisposeAsync();
+        ClientFolder.Open(network.DataDirectory, "alice", $"{network.Bank.Address}").Dispose();
+        string clients = Path.Combine(network.DataDirectory, "clients");
+        File.Copy(Path.Combine(clients, "mallory", "key.pem"), Path.Combine(clients, "alice", "key.pem"), true);
+
+        for (int start = 0; start < 2; start++)
+        {
+            await using ClientHost alice = await ClientHost.StartAsync(network.Options("alice"), null, default);
+            await SmallNetwork.UntilAsync(alice, process => process.Phase is ClientPhase.Stopped or ClientPhase.Member);
+
+            (StopReason.Find(alice.Session)?.Lines[0]).Should().Contain("mallory instead of alice");
+        }
+    }
+
+    [Fact]
     public async Task Balances_come_from_the_chain_whatever_the_bank_answers()
     {
         await using SmallNetwork network = await SmallNetwork.StartAsync();

@@ -63,8 +63,7 @@ public sealed class RevokeTests
         string other = Pin.RightOf(bank.To(Hash.Empty, RandomNumberGenerator.GetBytes(Pin.RightBytes)))!;
 
         bool[] admitted = await Task.WhenAll(
-            check.AdmitsAsync(other), check.AdmitsAsync(other), check.AdmitsAsync(other),
-            check.AdmitsAsync(Pin.RightOf(bank)));
+            Enumerable.Repeat(other, 5).Append(Pin.RightOf(bank)).Select(check.AdmitsAsync));
 
         admitted.Should().OnlyContain(each => !each);
     }

@@ -30,9 +30,10 @@ public sealed class UnsignedAnswerTests
     [Theory]
     [InlineData("client-2", true)]
     [InlineData("renamed", false)]
-    public void An_honest_answer_is_accepted(string name, bool hasNewKey)
+    [InlineData("client-1", false)]
+    public void An_honest_answer_is_accepted(string name, bool isNameBound)
     {
-        ClientProcess client = Join(Honest, name, hasNewKey);
+        ClientProcess client = Join(Honest, name, isNameBound);
 
         (client.Id, client.Phase).Should().Be((2, ClientPhase.Member));
     }
@@ -45,14 +46,6 @@ public sealed class UnsignedAnswerTests
         (client.Id, client.Phase).Should().Be((0, ClientPhase.Stopped));
         _events.OfType<ClientEvent.Received>().Should().BeEmpty();
         _events.OfType<ClientEvent.Alarm>().Single().Evidence.Explanation.Should().Contain("account 1");
-    }
-
-    [Fact]
-    public void A_rotated_or_recovered_key_must_be_in_the_account_with_the_client_s_name()
-    {
-        Join(Honest, "client-1", hasNewKey: false).Phase.Should().Be(ClientPhase.Stopped);
-
-        _events.OfType<ClientEvent.Alarm>().Single().Evidence.Explanation.Should().Contain("instead of client-1");
     }
 
     [Theory]
@@ -81,13 +74,13 @@ public sealed class UnsignedAnswerTests
         _events.OfType<ClientEvent.Installed>().Should().BeEmpty();
     }
 
-    private ClientProcess Join(JoinAccepted answer, string name = "client-2", bool hasNewKey = true)
+    private ClientProcess Join(JoinAccepted answer, string name = "client-2", bool isNameBound = true)
     {
         ClientState state = new()
         {
             Name = name,
             PublicKey = _network.Clients[1].Key,
-            HasNewKey = hasNewKey,
+            IsNameBound = isNameBound,
             Incarnation = 1,
             Endpoint = string.Empty,
         };

@@ -18,15 +18,19 @@ public sealed class DishonestBankTests
                 .Select(kind => kind.Name),
         ];
         WorldOptions options = new(3, Fault.Liar | Fault.Follow | Fault.Firewall, ProtocolRules.All);
+        Coverage coverage = new();
 
         for (ulong seed = 1; seed <= 1_000 && kinds.Count > 0; seed++)
         {
             World world = new(seed, options, null);
             world.Invoking(each => each.Run()).Should().NotThrow($"seed {seed}");
             kinds.ExceptWith(world.Dishonesty.Falsified);
+            coverage.Add(world.Coverage);
         }
 
         kinds.Should().BeEmpty();
+        coverage[Happening.ExposedBank].Should().BePositive();
+        coverage[Happening.Confirmation].Should().BePositive();
     }
 
     [Fact]

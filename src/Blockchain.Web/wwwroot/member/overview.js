@@ -54,8 +54,8 @@ const confirmation = ({ copy, verified }) => copy && [
             + (verified > copy.confirmed.block + 1 ? " Newer ones are not confirmed yet." : "")
         : "No other member has confirmed these records yet. That happens when you are both online, if you both and the "
             + "bank have version 0.6.0 or later."),
-    hint(["Ledger code ", h("code", {}, copy.code),
-        ". If another member sees the same number before the colon but another code, tell your treasurer."]),
+    h("p", { class: "soft" }, "Ledger code ", h("code", {}, copy.code),
+        ". If another member sees the same number before the colon but another code, tell your treasurer."),
 ];
 
 /** @param {Open} open @param {HTMLElement} outcome Outlives the row of a payment, and says how its cancellation went. */
