@@ -86,7 +86,7 @@ public static class CommandTable
                 Details = "'full' shows every field of every block.",
             },
             new("block", [], "INDEX|HASH", "show one block in full", 1, ReadBlock),
-            new("verify", [], "", "check your chain against the bank's and others'", 0, _ => new Command.Verify()),
+            new("verify", [], "", "check your chain against the bank's", 0, _ => new Command.Verify()),
         ]),
         ("Mutual exclusion",
         [

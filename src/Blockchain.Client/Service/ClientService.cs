@@ -233,7 +233,10 @@ internal sealed partial class ClientService(
         if (answer.Id != known.Id && folder.Ledger.FindNamed(known.Name)?.Id == known.Id
             && folder.Ledger.FindOwner(folder.Keys.PublicKey)?.Id != answer.Id)
         {
-            throw Alarm($"assigns account {answer.Id} to {known.Name}, whose number in the chain is {known.Id}");
+            // If the chain has the key, the protocol raises the alarm, with its evidence.
+            return folder.Ledger.HasKey(folder.Keys.PublicKey)
+                ? input
+                : throw Alarm($"assigns account {answer.Id} to {known.Name}, whose number in the chain is {known.Id}");
         }
 
         folder.Update(known with { Id = answer.Id, Ledger = answer.Ledger, BankKey = answer.BankKey });

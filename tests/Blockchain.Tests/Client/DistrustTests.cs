@@ -35,6 +35,7 @@ public sealed class DistrustTests
         await using SmallNetwork network = await SmallNetwork.StartAsync();
         await (await network.MemberAsync("alice")).DisposeAsync();
         await (await network.MemberAsync("bob")).DisposeAsync();
+        await KeyReplacement.RunAsync(network.DataDirectory, "bob", null, default);
         await using WireRecorder wire = new(network.Bank.Address.Port);
         wire.Edit = text => text.Replace("\"id\":2,\"ledger\"", "\"id\":3,\"ledger\"");
 
