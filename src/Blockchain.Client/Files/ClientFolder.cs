@@ -186,7 +186,7 @@ public sealed class ClientFolder : IDisposable
     public void Update(ClientIdentity identity)
     {
         Identity = identity;
-        if (identity != _savedIdentity)
+        if (identity != _savedIdentity || identity.NamedKey != _savedIdentity.NamedKey)
         {
             identity.Write(File(IdentityName));
             _savedIdentity = identity;
@@ -262,7 +262,7 @@ public sealed class ClientFolder : IDisposable
         Token = LoadToken();
         HasNextKeys = System.IO.File.Exists(File(NextKeyName));
         Identity = stored ?? new ClientIdentity(name, ClientIdentity.UsualBank, 0, null, null);
-        Identity = IsNew ? Identity with { IsNameBound = true } : Identity;
+        Identity = IsNew ? Identity with { NamedKey = Keys.PublicKey } : Identity;
         Identity = bank is null ? Identity : Identity.At(new Uri(bank));
         _savedIdentity = stored;
 

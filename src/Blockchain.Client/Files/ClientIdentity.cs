@@ -19,8 +19,8 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
     private const int Format = 1;
     private const int MaxBytes = 1 << 16;
 
-    /// <summary>Whether the program made the key for an account with this name.</summary>
-    internal bool IsNameBound { get; init; }
+    /// <summary>The key that the program made for the account with this name; null if none is recorded.</summary>
+    internal PublicKey? NamedKey { get; init; }
 
     /// <summary>Compares the public members, so that an identity equals one that is built from them.</summary>
     public bool Equals(ClientIdentity? other) => other is not null
@@ -87,7 +87,7 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
             writer.WriteNumber("id", Id);
             writer.WriteString("ledger", Ledger?.ToString());
             writer.WriteString("bankKey", BankKey?.ToString());
-            writer.WriteBoolean("nameBound", IsNameBound);
+            writer.WriteString("namedKey", NamedKey?.ToString());
             writer.WriteEndObject();
         }
 
@@ -107,12 +107,14 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
         string? ledger = root.GetProperty("ledger").GetString();
         string? bankKey = root.GetProperty("bankKey").GetString();
         string? bank = root.GetProperty("bank").GetString();
+        string? namedKey = root.TryGetProperty("namedKey", out JsonElement stored) ? stored.GetString() : null;
         Hash ledgerHash = default;
-        PublicKey key = default;
+        PublicKey key = default, named = default;
         int id = root.GetProperty("id").GetInt32();
         if (!ClientName.IsValid(name) || id < 0 || !Uri.TryCreate(bank, UriKind.Absolute, out _)
             || (ledger is not null && !Hash.TryParse(ledger, out ledgerHash))
-            || (bankKey is not null && !PublicKey.TryParse(bankKey, out key)))
+            || (bankKey is not null && !PublicKey.TryParse(bankKey, out key))
+            || (namedKey is not null && !PublicKey.TryParse(namedKey, out named)))
         {
             throw new FormatException("a value in it is not allowed");
         }
@@ -120,7 +122,7 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
         return new ClientIdentity(
             name, bank, id, ledger is null ? null : ledgerHash, bankKey is null ? null : key)
         {
-            IsNameBound = root.TryGetProperty("nameBound", out JsonElement bound) && bound.GetBoolean(),
+            NamedKey = namedKey is null ? null : named,
         };
     }
 }

@@ -102,7 +102,7 @@ internal sealed partial class ClientService(
         {
             Name = folder.Identity.Name,
             PublicKey = folder.Keys.PublicKey,
-            IsNameBound = folder.Identity.IsNameBound,
+            IsNameBound = folder.Identity.NamedKey == folder.Keys.PublicKey,
             Witness = new WitnessKeys(new Hash(RandomNumberGenerator.GetBytes(Hash.Size)), folder.Keys.Sign),
             Incarnation = folder.Incarnation,
             Endpoint = endpoint,
@@ -226,25 +226,16 @@ internal sealed partial class ClientService(
 
         if (Pin.Of(calls.Address) is { } pin && pin != Pin.Of(answer.BankKey))
         {
-            throw Alarm("signs its ledger with another key than its invitation names");
+            throw new Host.CliException(
+                Host.ExitCode.Integrity,
+                $"ALARM: the bank at {BankAddress} signs its ledger with another key than its invitation names.");
         }
 
-        // The saved number stays, so that every later start raises the alarm too.
-        if (answer.Id != known.Id && folder.Ledger.FindNamed(known.Name)?.Id == known.Id
-            && folder.Ledger.FindOwner(folder.Keys.PublicKey)?.Id != answer.Id)
-        {
-            // If the chain has the key, the protocol raises the alarm, with its evidence.
-            return folder.Ledger.HasKey(folder.Keys.PublicKey)
-                ? input
-                : throw Alarm($"assigns account {answer.Id} to {known.Name}, whose number in the chain is {known.Id}");
-        }
-
-        folder.Update(known with { Id = answer.Id, Ledger = answer.Ledger, BankKey = answer.BankKey });
+        // The protocol checks the answer's number. Until the chain has this key, it is all there is to save.
+        int id = folder.Ledger.FindOwner(folder.Keys.PublicKey)?.Id ?? answer.Id;
+        folder.Update(known with { Id = id, Ledger = answer.Ledger, BankKey = answer.BankKey });
         bank.Open();
         return input;
-
-        Host.CliException Alarm(string what) =>
-            new(Host.ExitCode.Integrity, $"ALARM: the bank at {BankAddress} {what}.");
     }
 
     [LoggerMessage(EventId = 2026, EventName = "ClientStarted", Level = LogLevel.Information,

@@ -15,11 +15,9 @@ internal sealed class ClientContext(ClientState state, ProtocolRules rules)
     /// </summary>
     public int Id { get; set; } = state.Ledger.FindOwner(state.PublicKey)?.Id ?? 0;
 
-    /// <summary>That account, once the settled blocks have given it this client's key.</summary>
-    public Account? Account
-    {
-        get => field ??= Ledger.FindOwnerEver(state.PublicKey) is { } own && own.Id == Id ? own : null;
-    }
+    /// <summary>That account, once the settled blocks have given it this client's key and name.</summary>
+    public Account? Account => field ??=
+        Ledger.FindOwnerEver(state.PublicKey) is { } own && own.Id == Id && state.AcceptsNameOf(own) ? own : null;
 
     public long NowMs { get; set; }
 

@@ -49,6 +49,8 @@ public sealed record ClientState
 
     /// <summary>How long messages are held on their way here, in milliseconds. Waiting times grow by it.</summary>
     public int DelayMs { get; init; }
+
+    internal bool AcceptsNameOf(Account own) => !IsNameBound || own == Ledger.FindNamed(Name);
 }
 
 /// <summary>Where a client stands.</summary>

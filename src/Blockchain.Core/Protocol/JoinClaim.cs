@@ -24,7 +24,7 @@ internal static class JoinClaim
             return Because($"the bank assigned account {answer.Id} to this client, but that account has another key");
         }
 
-        return client.IsNameBound && own is not null && own != ledger.FindNamed(client.Name)
+        return own is not null && !client.AcceptsNameOf(own)
             ? Because($"the bank gave this client's key to the account {own.Name} instead of {client.Name}")
             : null;
 

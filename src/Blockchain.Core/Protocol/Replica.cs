@@ -113,9 +113,16 @@ internal sealed class Replica(
         if (evidence is not null)
         {
             Alarm(evidence);
+            return false;
         }
 
-        return evidence is null;
+        if (_unproven is not null)
+        {
+            // With a false number, no link comes up and no view is installed, so nothing else would start a fetch.
+            CatchUp.Learn(answer.View.Index, answer.View.Hash);
+        }
+
+        return true;
     }
 
     /// <summary>Raises the alarm if an announced view differs from its settled block.</summary>

@@ -24,8 +24,8 @@ internal sealed class DeceptionCheck(World world)
     {
         ClientProcess client = host.Process!;
         Require(
-            client.Ledger.Find(client.Id) is not { } shown || shown.PublicKey == host.Key, host,
-            "shows another account as its own");
+            client.Ledger.Find(client.Id) is not { } shown || (shown.PublicKey, shown.Name) == (host.Key, host.Name),
+            host, "shows another account as its own");
         foreach (ClientOutput output in outputs)
         {
             switch (output)

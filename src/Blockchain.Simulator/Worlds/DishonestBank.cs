@@ -90,6 +90,18 @@ internal sealed class DishonestBank(World world, ulong seed)
         return told;
     }
 
+    /// <summary>The join that the bank carries out: it may open a newcomer's account under another name.</summary>
+    public JoinRequest Falsify(JoinRequest request)
+    {
+        if (_perMille == 0 || Ledger.HasKey(request.PublicKey) || !_random.PerMille(300))
+        {
+            return request;
+        }
+
+        Falsified.Add(nameof(JoinRequest));
+        return request with { Name = $"not-{request.Name}" };
+    }
+
     private static object AnswerIn(ClientInput input) => (input as ClientInput.FromBank)?.Message ?? (object)input;
 
     private void UseClients() => world.Schedule.After(_random.Between(20, 400), () =>

@@ -336,7 +336,7 @@ internal sealed class SimulatedClient
         switch (output)
         {
             case ClientOutput.Join join:
-                _links.Join(Liar is null ? join.Request : Liar.Twist(join.Request));
+                _links.Join(_world.Dishonesty.Falsify(Liar is null ? join.Request : Liar.Twist(join.Request)));
                 break;
             case ClientOutput.ToBank { Message: ToBank.Apply } apply when _world.Player is { InsideMs: > 0 } player:
                 StayInside(apply, player.InsideMs);

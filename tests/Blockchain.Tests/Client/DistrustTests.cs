@@ -13,19 +13,25 @@ namespace Blockchain.Tests.Client;
 /// <summary>Real clients of a bank whose answers are falsified on their way, or whose ledger has forked.</summary>
 public sealed class DistrustTests
 {
-    [Fact]
-    public async Task A_client_that_is_assigned_another_account_raises_the_alarm_and_shows_no_balance()
+    [Theory]
+    [InlineData(1, false, false)]
+    [InlineData(1, false, true)]
+    [InlineData(1, true, false)]
+    [InlineData(1, true, true)]
+    [InlineData(9, false, false)]
+    public async Task A_client_that_is_assigned_another_account_raises_the_alarm_and_shows_no_balance(
+        int assigned, bool ownerFollows, bool follows)
     {
         await using SmallNetwork network = await SmallNetwork.StartAsync();
-        ClientHost alice = await network.ClientAsync(network.Options("alice") with { Follow = true });
+        ClientHost alice = await network.ClientAsync(network.Options("alice") with { Follow = ownerFollows });
         await SmallNetwork.UntilAsync(alice, process => process.IsReady);
         await using WireRecorder wire = new(network.Bank.Address.Port);
-        wire.Edit = text => text.Replace("\"id\":2,\"ledger\"", "\"id\":1,\"ledger\"");
+        wire.Edit = text => text.Replace("\"id\":2,\"ledger\"", $"\"id\":{assigned},\"ledger\"");
 
-        ClientHost bob = await network.ClientAsync(Through(wire, network, "bob") with { Follow = true });
-        await SmallNetwork.UntilAsync(bob, process => process.Phase == ClientPhase.Stopped || process.Ledger.Count > 0);
+        ClientHost bob = await network.ClientAsync(Through(wire, network, "bob") with { Follow = follows });
+        await SmallNetwork.UntilAsync(bob, process => process.Phase == ClientPhase.Stopped || process.IsReady);
 
-        StopReason.Find(bob.Session)!.Lines[0].Should().Contain("ALARM").And.Contain("account 1");
+        StopReason.Find(bob.Session)!.Lines[0].Should().Contain("ALARM").And.Contain($"account {assigned}");
         (await bob.Application.Accounts.OverviewAsync()).Should().BeNull();
     }
 
@@ -35,14 +41,12 @@ public sealed class DistrustTests
         await using SmallNetwork network = await SmallNetwork.StartAsync();
         await (await network.MemberAsync("alice")).DisposeAsync();
         await (await network.MemberAsync("bob")).DisposeAsync();
-        await KeyReplacement.RunAsync(network.DataDirectory, "bob", null, default);
         await using WireRecorder wire = new(network.Bank.Address.Port);
-        wire.Edit = text => text.Replace("\"id\":2,\"ledger\"", "\"id\":3,\"ledger\"");
+        wire.Edit = text => text.Replace("\"id\":2,\"ledger\"", "\"id\":1,\"ledger\"");
 
-        Func<Task> run = async () => await (await network.ClientAsync(Through(wire, network, "bob")))
-            .Completion.WaitAsync(SmallNetwork.Patience);
+        ClientHost bob = await network.ClientAsync(Through(wire, network, "bob"));
 
-        await run.Should().ThrowAsync<CliException>().WithMessage("ALARM*account 3 to bob*");
+        (await VerdictOfAsync(bob)).Should().Contain("ALARM").And.Contain("account 1");
         ClientIdentity.Read(Path.Combine(network.DataDirectory, "clients", "bob", "identity.json"))!.Id.Should().Be(2);
     }
 
@@ -65,18 +69,48 @@ public sealed class DistrustTests
     public async Task A_key_that_the_bank_has_put_under_another_name_raises_the_alarm_at_every_start()
     {
         await using SmallNetwork network = await SmallNetwork.StartAsync();
-        await (await network.MemberAsync("mallory")).DisposeAsync();
         ClientFolder.Open(network.DataDirectory, "alice", $"{network.Bank.Address}").Dispose();
-        string clients = Path.Combine(network.DataDirectory, "clients");
-        File.Copy(Path.Combine(clients, "mallory", "key.pem"), Path.Combine(clients, "alice", "key.pem"), true);
+        await OpenAccountWithKeyOfAsync(network, "alice", "mallory");
 
         for (int start = 0; start < 2; start++)
         {
             await using ClientHost alice = await ClientHost.StartAsync(network.Options("alice"), null, default);
-            await SmallNetwork.UntilAsync(alice, process => process.Phase is ClientPhase.Stopped or ClientPhase.Member);
 
-            (StopReason.Find(alice.Session)?.Lines[0]).Should().Contain("mallory instead of alice");
+            (await VerdictOfAsync(alice)).Should().Contain("mallory instead of alice");
+            (await alice.Application.Accounts.OverviewAsync()).Should().BeNull();
         }
+    }
+
+    [Fact]
+    public async Task A_replacement_key_that_the_bank_has_put_under_another_name_raises_the_alarm()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        await (await network.MemberAsync("alice")).DisposeAsync();
+        Func<Task> restore = await CopyBankAsync(network);
+        await KeyReplacement.RunAsync(network.DataDirectory, "alice", null, default);
+        await restore();
+        await OpenAccountWithKeyOfAsync(network, "alice", "mallory");
+
+        ClientHost alice = await network.ClientAsync(network.Options("alice"));
+
+        (await VerdictOfAsync(alice)).Should().Contain("mallory instead of alice");
+    }
+
+    [Fact]
+    public async Task A_key_that_its_user_copied_into_another_folder_runs_its_account_and_can_be_replaced_there()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        await (await network.MemberAsync("laptop")).DisposeAsync();
+        await (await network.MemberAsync("alice")).DisposeAsync();
+        CopyKey(network, "alice", "laptop");
+
+        await using (ClientHost laptop = await network.ClientAsync(network.Options("laptop")))
+        {
+            (await VerdictOfAsync(laptop)).Should().Be("runs alice");
+        }
+
+        await KeyReplacement.RunAsync(network.DataDirectory, "laptop", null, default);
+        (await VerdictOfAsync(await network.ClientAsync(network.Options("laptop")))).Should().Be("runs alice");
     }
 
     [Fact]
@@ -103,22 +137,16 @@ public sealed class DistrustTests
     public async Task Verify_compares_a_shorter_chain_at_its_own_length(bool isForked, string comparison)
     {
         await using SmallNetwork network = await SmallNetwork.StartAsync();
-        string store = Path.Combine(network.DataDirectory, "bank");
         await (await network.MemberAsync("bob")).DisposeAsync();
-        await network.StopBankAsync();
-        Dictionary<string, byte[]> copy = Directory.GetFiles(store).ToDictionary(path => path, File.ReadAllBytes);
-        await network.StartBankAsync();
+        Func<Task> restore = await CopyBankAsync(network);
         ClientHost alice = await network.MemberAsync("alice");
         long count = (await SmallNetwork.PayAsync(alice, 1, 7_00)).Index + 1;
         await alice.DisposeAsync();
-        await network.StopBankAsync();
         if (isForked)
         {
-            Array.ForEach(Directory.GetFiles(store), File.Delete);
-            await Task.WhenAll(copy.Select(file => File.WriteAllBytesAsync(file.Key, file.Value)));
+            await restore();
         }
 
-        await network.StartBankAsync();
         await GrowAsync();
         string folder = Path.Combine(network.DataDirectory, "clients", "alice");
         using KeyPair keys = KeyPair.Load(await File.ReadAllTextAsync(Path.Combine(folder, "key.pem")));
@@ -165,6 +193,41 @@ public sealed class DistrustTests
         await alice.DisposeAsync();
         (await network.ClientAsync(options)).Session.Witnesses!.Confirmed.Should().Be(copy.Confirmed);
     }
+
+    private static async Task<string> VerdictOfAsync(ClientHost client)
+    {
+        await SmallNetwork.UntilAsync(client, process => process.Phase is ClientPhase.Stopped or ClientPhase.Member);
+        return StopReason.Find(client.Session)?.Lines[0]
+            ?? $"runs {(await client.Application.Accounts.OverviewAsync())!.Owner.Name}";
+    }
+
+    /// <returns>What restarts the bank on the copy.</returns>
+    private static async Task<Func<Task>> CopyBankAsync(SmallNetwork network)
+    {
+        string store = Path.Combine(network.DataDirectory, "bank");
+        await network.StopBankAsync();
+        Dictionary<string, byte[]> copy = Directory.GetFiles(store).ToDictionary(path => path, File.ReadAllBytes);
+        await network.StartBankAsync();
+        return async () =>
+        {
+            await network.StopBankAsync();
+            Array.ForEach(Directory.GetFiles(store), File.Delete);
+            await Task.WhenAll(copy.Select(file => File.WriteAllBytesAsync(file.Key, file.Value)));
+            await network.StartBankAsync();
+        };
+    }
+
+    // A dishonest bank needs only the public key for this. An honest one must be asked with the private key.
+    private static async Task OpenAccountWithKeyOfAsync(SmallNetwork network, string owner, string name)
+    {
+        ClientFolder.Open(network.DataDirectory, name, $"{network.Bank.Address}").Dispose();
+        CopyKey(network, owner, name);
+        await (await network.MemberAsync(name)).DisposeAsync();
+    }
+
+    private static void CopyKey(SmallNetwork network, string from, string to) => File.Copy(
+        Path.Combine(ClientFolder.PathOf(network.DataDirectory, from), "key.pem"),
+        Path.Combine(ClientFolder.PathOf(network.DataDirectory, to), "key.pem"), overwrite: true);
 
     private static ClientOptions Through(WireRecorder wire, SmallNetwork network, string name) =>
         network.Options(name) with { Bank = new Uri($"http://127.0.0.1:{wire.Port}") };

@@ -14,6 +14,7 @@ public sealed class DishonestBankTests
         HashSet<string> kinds =
         [
             nameof(ClientInput.Joined), nameof(ClientInput.JoinFailed), nameof(ClientInput.Fetched),
+            nameof(JoinRequest),
             .. typeof(FromBank).GetNestedTypes().Where(kind => !kind.IsAssignableTo(typeof(FromBank.Query)))
                 .Select(kind => kind.Name),
         ];
