@@ -3,6 +3,8 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using Blockchain.Bank;
+using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Client;
 using Blockchain.Client.Files;
@@ -13,6 +15,7 @@ using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
+using Blockchain.Tests.Bank;
 
 namespace Blockchain.Tests.Client;
 
@@ -184,6 +187,44 @@ public sealed class EncryptionTests : IAsyncLifetime
             using IBankApi bank = Rest.Bank(address, keys);
             return await EncryptionTests.RefusalAsync(() => ask(bank));
         }
+    }
+
+    [Fact]
+    public async Task A_key_whose_account_is_not_yet_durable_needs_an_invitation_and_is_not_called_replaced()
+    {
+        using TemporaryFolder data = new();
+        using KeyPair keys = KeyPair.Create();
+        using SlowStore store = new(new MemoryLedgerStore());
+        BankOptions options = new() { DataDirectory = data.Path, Listen = "127.0.0.1:0", Tls = true };
+        Directory.CreateDirectory(options.Folder);
+        await using BankHost host = BankHost.Build(options, taken: new TakenLedger(store, new BankReplay()));
+        await host.StartAsync(default);
+        Hash ledger = host.Service.LedgerId;
+        JoinRequest first = new("eve", keys.PublicKey, 1, 1, "https://127.0.0.1:1", null);
+        JoinRequest retry = new("eve", keys.PublicKey, 1, 2, first.Endpoint, null);
+        JoinBody body = JoinBody.From(ledger, retry, keys.Sign(JoinProof.Digest(ledger, retry)));
+        using IBankApi uninvited = Rest.Bank(host.Address.To(host.Service.BankKey), keys);
+        using CancellationTokenSource timeout = new(SmallNetwork.Patience);
+
+        store.Hold();
+        Task opened = host.Service.JoinAsync(first, timeout.Token);
+        try
+        {
+            while (!await host.Service.ReadAsync(bank => bank.Ledger.HasKey(keys.PublicKey), timeout.Token))
+            {
+                timeout.Token.ThrowIfCancellationRequested();
+            }
+
+            (await RefusalAsync(() => uninvited.JoinAsync(body, timeout.Token)))
+                .Should().Be(ProblemTypes.Of(JoinRefusal.Uninvited));
+        }
+        finally
+        {
+            store.Release();
+        }
+
+        await opened;
+        (await RefusalAsync(() => uninvited.JoinAsync(body, timeout.Token))).Should().BeNull();
     }
 
     [Fact]

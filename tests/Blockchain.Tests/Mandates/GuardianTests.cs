@@ -106,6 +106,32 @@ public sealed class GuardianTests
     }
 
     [Fact]
+    public async Task An_approved_correction_is_due_for_its_guardians_until_one_carries_it_out()
+    {
+        await using Club club = await Club.StartAsync("ann", "ben", "cem");
+        await club.RunAsync("ann", "guardians 2 ben cem");
+        string approve = $"approve correction {await DepositAsync(club)} 400";
+        await club.RunAsync("ben", approve);
+        (await DueAsync("ben"), await DueAsync("cem")).Should().Be((0, 1));
+
+        // Only the approval, as if the command had been interrupted before the correction.
+        Setting approval =
+            await club["cem"].Service.ReadAsync(process => process.Ledger.Find(1)!.Mandate.Approvals[0].Approval);
+        await club["cem"].Session.SubmitAllAsync([new PaymentOrder(0, Money.Zero, "", "") { Terms = approval }]);
+        await SmallNetwork.UntilAsync(club["ben"], process => process.Ledger.Find(1)!.Mandate.Approvals.Count == 2);
+        (await DueAsync("ben"), await DueAsync("cem")).Should().Be((1, 1), "the correction is still to be made");
+
+        await club.RunAsync("ben", approve);
+        (await DueAsync("ben"), await DueAsync("cem")).Should().Be((0, 0));
+
+        async Task<int> DueAsync(string name)
+        {
+            await club[name].Session.SyncAsync();
+            return (await club[name].Application.Accounts.OverviewAsync())!.ApprovalsDue;
+        }
+    }
+
+    [Fact]
     public async Task An_approval_ends_with_the_key_that_gave_it()
     {
         await using Club club = await Club.StartAsync("ann", "ben", "cem");
@@ -165,6 +191,28 @@ public sealed class GuardianTests
             .Should().Equal("warning: ann now has too few guardians to recover");
         await club.Site.Awaiting(site => KeyRecovery.StartAsync(site.PathOf("new"), "ann", site.Invitation, default))
             .Should().ThrowAsync<CliException>().WithMessage("*too few guardians*");
+    }
+
+    [Fact]
+    public async Task A_closed_guardian_still_counts_for_the_key_that_it_had_approved()
+    {
+        await using Club club = await Club.StartAsync("ann", "ben", "cem");
+        await club.RunAsync("ann", "guardians 2 ben cem");
+        string approve = $"approve key ann {(await RecoverAsync("laptop")).PublicKey}";
+        await RecoverAsync("phone");
+        await club.RunAsync("cem", $"{approve}; withdraw 10");
+        await club.Site.AdminAsync("close", "cem");
+
+        (await RecoverAsync("laptop")).Approvers.Should().Equal("cem");
+        await FluentActions.Awaiting(() => RecoverAsync("phone"))
+            .Should().ThrowAsync<CliException>().WithMessage("*too few guardians*");
+
+        await club.RunAsync("ben", approve);
+        await Site.EndOfAsync(club["ann"]);
+        (await RecoverAsync("laptop")).IsDone.Should().BeTrue();
+
+        Task<RecoveryStatus> RecoverAsync(string machine) =>
+            KeyRecovery.StartAsync(club.Site.PathOf(machine), "ann", club.Site.Invitation, default);
     }
 
     private static async Task<long> DepositAsync(Club club) =>

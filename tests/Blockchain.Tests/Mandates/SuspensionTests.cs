@@ -137,6 +137,30 @@ public sealed class SuspensionTests
         Ledger.Find(1)!.PublicKey.Should().Be(approval.Key);
     }
 
+    [Theory]
+    [InlineData(false, "thief")]
+    [InlineData(true, "laptop")]
+    public void A_suspension_drops_a_queued_rotation_that_would_void_an_approval(bool isSuspended, string holder)
+    {
+        Setting.ApproveKey approval = new(1, TestSignatures.KeyOf("laptop"));
+        (PublicKey stolen, PublicKey next) = (Ledger.Find(1)!.PublicKey, TestSignatures.KeyOf("thief"));
+        Signature signature = TestSignatures.Sign(stolen, Block.KeyChange.Digest(Ledger.LedgerId, 1, next));
+        Set(1, new Setting.Guardians(2, [2, 3]));
+        Set(2, approval);
+        _network.HoldBankDisk = true;
+        _network.Feed(Limits.Bank, new BankInput.Evict(2));
+        _network.Feed(Limits.Bank, new BankInput.ChangeKey(new NewKey(1, next, signature)));
+        Ledger.Find(1)!.PublicKey.Should().Be(stolen, "the rotation waits for the previous view to be durable");
+
+        Suspend(isSuspended ? ["client-1"] : []);
+        _network.HoldBankDisk = false;
+        _network.FlushBankDisk();
+        _network.RunFor(500);
+        Set(3, approval);
+
+        Ledger.Find(1)!.PublicKey.Should().Be(TestSignatures.KeyOf(holder), $"the {holder} has the account");
+    }
+
     [Fact]
     public async Task Guardians_and_the_operator_are_told_that_a_suspended_approval_is_on_hold()
     {

@@ -40,6 +40,17 @@ public sealed class ClockTests
     }
 
     [Fact]
+    public async Task A_deposit_dated_today_is_not_called_future_while_the_clock_is_unconfirmed()
+    {
+        await using Site site = await Site.StartAsync();
+        await Site.QuitAsync(await site.MemberAsync("bob"));
+        DateTimeOffset shown = await RestartAsync(site, daysAhead: 365);
+
+        await RefusedAsync(site, $"deposit bob 5 --date {shown:yyyy-MM-dd}", "*365 days ahead*confirm-date*");
+        await RefusedAsync(site, $"deposit bob 5 --date {shown.AddDays(3):yyyy-MM-dd}", "*is in the future*");
+    }
+
+    [Fact]
     public async Task The_operator_finalizes_a_past_day_on_an_idle_ledger()
     {
         await using Site site = await Site.StartAsync();

@@ -36,6 +36,19 @@ public sealed class Format1Tests : IDisposable
     }
 
     [Fact]
+    public async Task The_account_page_refers_to_an_account_by_number_if_its_name_reads_as_one()
+    {
+        await using SmallNetwork network = new();
+        Format1Ledger old = new(network.DataDirectory, 1);
+        old.WriteBank(old.Blocks.Count);
+        await network.StartBankAsync();
+        Blockchain.Client.ClientHost member = await network.MemberAsync(Names[0]);
+
+        (await member.Application.Accounts.PartiesAsync()).Select(party => (party.Name, party.Reference))
+            .Should().Equal(("7", "1"), (Names[1], Names[1]), (Names[2], Names[2]));
+    }
+
+    [Fact]
     public async Task A_restored_bank_recovers_format_1_blocks_before_it_raises_the_format()
     {
         await using SmallNetwork network = new();
