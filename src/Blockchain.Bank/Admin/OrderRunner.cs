@@ -53,7 +53,7 @@ internal sealed class OrderRunner(BankService service)
 
         T? TryChange(BankProcess bank)
         {
-            if ((bank.IsComplete || bank.Gate == GateState.Idle) && !cancel.IsCancellationRequested)
+            if (bank.CanDecideOrders && !cancel.IsCancellationRequested)
             {
                 T? changed = change(bank);
                 count = bank.Ledger.Count;

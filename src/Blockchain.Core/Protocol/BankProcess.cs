@@ -71,7 +71,7 @@ public sealed class BankProcess
     public GateState Gate => _gate.State;
 
     /// <summary>Whether it takes requests, or only waits for a first client.</summary>
-    public bool IsReady => Gate is GateState.Serving or GateState.Idle;
+    public bool IsReady => _gate.IsReady;
 
     /// <summary>Whether the ledger is known to be an older copy, so its balances must not be shown as current.
     /// </summary>
@@ -90,7 +90,11 @@ public sealed class BankProcess
     public IEnumerable<string> ClockWarnings => _clockWarnings.Current().Select(warning => warning.Text);
 
     /// <summary>Whether a view that this life has made is durable, and with it all that members held more.</summary>
-    public bool IsComplete => _sequencer.IsComplete;
+    public bool IsComplete => _gate.MayChangeView;
+
+    /// <summary>Whether an operator's order can be checked against the ledger now. An idle bank records none yet, but
+    /// stops waiting if the order is valid.</summary>
+    public bool CanDecideOrders => IsComplete || Gate == GateState.Idle;
 
     /// <summary>The ledger with everything ordered, durable or not.</summary>
     public LedgerState Ledger => _context.Ledger;
@@ -152,6 +156,7 @@ public sealed class BankProcess
     {
         _context.Outputs.Clear();
         Invariant.Holds(_started || input is BankInput.Tick, "the first input of a bank is a tick");
+        long count = Ledger.Count;
         switch (input)
         {
             case BankInput.Tick tick:
@@ -191,6 +196,10 @@ public sealed class BankProcess
         }
 
         _membership.ChangeViewIfDue();
+        Invariant.Holds(
+            _gate.MayWrite || Ledger.Count == Math.Max(count, _reconciliation.RecoveredCount),
+            "the bank appends its own blocks only while serving");
+        Invariant.Holds(_log.Count == Ledger.Count, "every block is on disk or on its way there");
         return _context.Outputs;
     }
 
@@ -199,7 +208,7 @@ public sealed class BankProcess
         long nowMs = _context.NowMs = Math.Max(_context.NowMs, tick.NowMs);
         long unixMs = _reconciliation.Recovery.UnixMs = Math.Max(0, tick.UnixMs);
         _roster.Detector.Tick(nowMs);
-        _gate.Tick(nowMs);
+        _gate.Reports.Tick(nowMs);
         _clock.Tick(nowMs, unixMs);
         if (!_started)
         {
@@ -208,7 +217,7 @@ public sealed class BankProcess
         }
 
         _membership.OpenGateIfDue();
-        if (Phase == BankPhase.Serving)
+        if (_gate.MayWrite)
         {
             _membership.RemoveSuspects();
             _reception.AnswerUnlinked();
@@ -275,7 +284,7 @@ public sealed class BankProcess
                 _reception.OnPolicy(change.Policy);
                 break;
             case BankInput.OperatorWaiting:
-                _gate.WantWrite();
+                _gate.Reports.WantWrite();
                 break;
             case BankInput.Book book:
                 _sequencer.Book(book.Order, book.Format);

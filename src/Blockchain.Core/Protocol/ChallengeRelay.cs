@@ -16,7 +16,7 @@ internal sealed class ChallengeRelay(BankContext context, Roster roster, WriteGa
         (int witness, long atMs) = _last.GetValueOrDefault(client, (client, context.NowMs - MinPeriodMs));
 
         // During a restore or an alarm, clients are known to differ, and the operator is already dealing with it.
-        if (gate.State is not (GateState.Serving or GateState.Idle) || context.NowMs - atMs < MinPeriodMs)
+        if (!gate.IsReady || context.NowMs - atMs < MinPeriodMs)
         {
             return;
         }

@@ -17,6 +17,9 @@ internal sealed class CommitLog(BankContext context, Roster roster)
 
     public long DurableCount { get; private set; } = context.Ledger.Count;
 
+    /// <summary>The blocks that are durable or being written.</summary>
+    public long Count => DurableCount + _undurable.Count;
+
     public DurableBalances Balances { get; } = new(context.Ledger.Accounts);
 
     public Checkpoint? Checkpoint { get; private set; }
@@ -31,8 +34,11 @@ internal sealed class CommitLog(BankContext context, Roster roster)
 
     public void Persist(long from, IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes)
     {
+        Invariant.Holds(from == Count && blocks.Count == hashes.Count, "blocks are written in order, with no gap");
         foreach (Block block in blocks)
         {
+            // A payment's transfer has been decoded already, from its request.
+            Invariant.Holds(block is Block.Payment || IsReadable(block), "the bank writes only what it can read back");
             _undurable.Enqueue(block);
         }
 
@@ -111,5 +117,21 @@ internal sealed class CommitLog(BankContext context, Roster roster)
         }
     }
 
-    private FromBank.Durable DurableAt(long index) => new(index, Ledger.HashAt(index));
+    private static bool IsReadable(Block block)
+    {
+        try
+        {
+            return Block.Decode(block.Canonical.Span).Canonical.Span.SequenceEqual(block.Canonical.Span);
+        }
+        catch (FormatFaultException)
+        {
+            return false;
+        }
+    }
+
+    private FromBank.Durable DurableAt(long index)
+    {
+        Invariant.Holds(index < DurableCount, "only a block on disk is reported as durable");
+        return new FromBank.Durable(index, Ledger.HashAt(index));
+    }
 }

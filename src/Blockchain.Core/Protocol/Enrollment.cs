@@ -1,3 +1,4 @@
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Exclusion;
 using Blockchain.Core.Messages;
 
@@ -327,6 +328,10 @@ internal sealed class Enrollment(
 
     private void Install(ViewInfo view)
     {
+        Invariant.Holds(Session is null, "a client takes part in one view at a time");
+        Invariant.Holds(
+            view.Epoch == context.Ledger.Epoch || !context.Rules.HasFlag(ProtocolRules.Catchup),
+            "a client installs only the last view of its chain");
         (Target, View) = (null, view);
         clock.Begin(view.Clock);
         replica.Chain.DropBefore(view.Epoch);

@@ -16,6 +16,9 @@ internal sealed class JoinRules(
     public bool CanReplay(ProgramVersion version) =>
         version.Reads(ledger.FirstFormat) && version.Reads(writer.NextFormat);
 
+    /// <summary>The same for a member. One that has not connected since the start is assumed to.</summary>
+    public bool CanReplay(int member) => roster.VersionOf(member) is not { } version || CanReplay(version);
+
     /// <summary>A client without an account gets one at once. A client with an account becomes a member only when it
     /// has a link, because all members wait to hear from each other.</summary>
     public bool IsAdmissible(BankInput.Join join) => ledger.FindOwner(join.Request.PublicKey) is not { } account

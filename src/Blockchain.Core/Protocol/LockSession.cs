@@ -1,3 +1,4 @@
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Exclusion;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
@@ -77,6 +78,7 @@ internal sealed class LockSession(
     /// <param name="applied">What the bank recorded; null for nothing.</param>
     private void Release(OwnRequest own, Applied? applied)
     {
+        Invariant.Holds(own.HasEntered && mutex.Own == own.Token, "only the holder of the lock releases it");
         (Own, HasHadTurn) = (null, true);
         mutex.Release();
         links.Broadcast(Clock, new PeerMessage.Release(own.Token, applied), context.NowMs);

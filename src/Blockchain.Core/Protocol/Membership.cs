@@ -4,22 +4,16 @@ using Blockchain.Core.Messages;
 
 namespace Blockchain.Core.Protocol;
 
-/// <summary>Rules 9 and 12: collects joins, departures, key rotations and the operator's orders, and turns them into
-/// the next view. One view at a time is on its way to the disk, and changes that arrive meanwhile share the next.
-/// </summary>
+/// <summary>Rules 9 and 12: collects joins, departures, key rotations and the operator's orders, and appends the view
+/// that <see cref="ViewPlanner"/> makes of them. One view at a time is on its way to the disk, and changes that arrive
+/// meanwhile share the next.</summary>
 internal sealed class Membership(
     BankContext context, Roster roster, JoinQueue joins, JoinRules rules, WriteGate gate, CommitLog log,
     BankLedger writer, BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, FollowerFeed followers)
 {
     private const long RetireAfterMs = 1_000;
 
-    private readonly HashSet<int> _leavers = [];
-    private readonly List<NewKey> _newKeys = [];
-
-    // By account, the key that was current when its rotation was accepted.
-    private readonly Dictionary<int, PublicKey> _retiringKeys = [];
-    private OperatorBlock? _order;
-    private IReadOnlyList<ImportedAccount> _imports = [];
+    private PendingChanges _pending = PendingChanges.None;
     private Urgency _urgency;
     private long _lastViewMs;
 
@@ -47,16 +41,16 @@ internal sealed class Membership(
     /// <summary>Whether the other members must go on waiting for a client: it is a member, and not about to be removed.
     /// </summary>
     public bool IsStaying(int client) =>
-        Ledger.IsMember(client) && !(_leavers.Contains(client) && _urgency == Urgency.Immediate);
+        Ledger.IsMember(client) && !(_pending.Leavers.Contains(client) && _urgency == Urgency.Immediate);
 
-    public bool IsRotatingKey(int account) => _newKeys.Exists(key => key.Account == account && !IsOvertaken(key));
+    public bool IsRotatingKey(int account) => _pending.IsRotatingKey(account, Ledger);
 
     public void Start()
     {
         gate.Start();
         if (Ledger.Count == 0)
         {
-            Append([], [], [], "the ledger begins");
+            Append(ViewPlan.Empty, "the ledger begins");
         }
         else if (gate.Awaited is { Count: > 0 } awaited)
         {
@@ -67,9 +61,9 @@ internal sealed class Membership(
     /// <summary>Requests are taken only in a view made after the start.</summary>
     public void OpenGateIfDue()
     {
-        if (gate.TryOpen(log.DurableCount))
+        if (gate.TryOpen())
         {
-            if (context.State.MayBeBackup && gate.Outstanding.ToArray() is { Length: > 0 } unheard)
+            if (context.State.MayBeBackup && gate.Reports.Outstanding.ToArray() is { Length: > 0 } unheard)
             {
                 context.Tell(new BankEvent.Unheard(unheard));
             }
@@ -81,9 +75,9 @@ internal sealed class Membership(
 
     public void OnPolicy(BankPolicy policy)
     {
-        gate.Policy = policy;
+        gate.SetPolicy(policy);
         OpenGateIfDue();
-        if (gate.Phase == BankPhase.Serving)
+        if (gate.MayWrite)
         {
             RemoveSuspended();
         }
@@ -129,17 +123,17 @@ internal sealed class Membership(
         if (Ledger.Find(key.Account) is { } account && key.Signature != default && !ObstructsRecovery(key)
             && !gate.Policy.IsRevoked(account)
             && signatures.Verify(
-                account.PublicKey, Block.KeyChange.Digest(Ledger.LedgerId, key.Account, key.PublicKey), key.Signature))
+                account.PublicKey, Block.KeyChange.Digest(Ledger.LedgerId, key.Account, key.PublicKey), key.Signature)
+            && _pending.TryAdd(key, Ledger) is { } pending)
         {
-            ReplaceKey(account, key);
+            _pending = pending;
+            gate.Reports.WantWrite();
+            joins.Refuse(account.PublicKey, JoinRefusal.InvalidKey);
+            RetireKey(account.Id);
         }
     }
 
-    /// <summary>Whether a rotation would void the approvals for a suspended account, whose key may be stolen, or use up
-    /// the key that another account is waiting for.</summary>
-    public bool ObstructsRecovery(NewKey key) => Ledger.Accounts.Any(account => account.Mandate.Approvals.Exists(open =>
-        open.Approval is Setting.ApproveKey approved
-        && (account.Id == key.Account ? gate.Policy.Suspended.Contains(account.Name) : approved.Key == key.PublicKey)));
+    public bool ObstructsRecovery(NewKey key) => ViewPlanner.ObstructsRecovery(Ledger, gate.Policy, key);
 
     /// <summary>Asks for a view if guardians have now approved a key. The view decides which keys still are.</summary>
     public void OnKeyApproved()
@@ -156,7 +150,8 @@ internal sealed class Membership(
 
     public void Import(IReadOnlyList<ImportedAccount> accounts)
     {
-        _imports = accounts;
+        Invariant.Holds(gate.MayChangeView, "an import gets its view in the same step");
+        _pending = _pending with { Imports = accounts };
         WantView($"the operator imported {accounts.Count} account{(accounts.Count == 1 ? "" : "s")}");
     }
 
@@ -164,93 +159,54 @@ internal sealed class Membership(
     /// <param name="order">The block to record with it; null for none.</param>
     public void Record(OperatorBlock? order, string cause)
     {
-        _order = order;
+        Invariant.Holds(gate.MayChangeView, "an order gets its view in the same step");
+        _pending = _pending with { Order = order };
         WantView(cause);
     }
 
     public void ChangeViewIfDue()
     {
-        if (_cause is null || gate.Phase != BankPhase.Serving || !log.IsViewDurable || !IsDue())
+        if (_cause is null || !gate.MayChangeView || !IsDue())
         {
             return;
         }
 
-        _newKeys.RemoveAll(key => IsOvertaken(key) || ObstructsRecovery(key));
-        RecoverAccounts();
-        RefuseClashingJoins();
-
-        // Recovered blocks, the operator or a new format may have ruled out a join while it waited.
-        joins.Refuse(rules.Forbid);
-        joins.Refuse(request => rules.CanReplay(request.Version) ? null : JoinRefusal.UpgradeRequired);
-        List<BankInput.Join> admitted = joins.Take(rules.IsAdmissible);
-        SortedSet<int> members = [.. Ledger.Members.Where(member => !_leavers.Contains(member) && CanReplay(member))];
-        List<NewAccount> opened = [];
-        foreach (JoinRequest request in admitted.Select(join => join.Request))
+        ViewPlan plan = ViewPlanner.Plan(Ledger, gate.Policy, _pending, joins.Waiting, rules);
+        Check(plan);
+        foreach ((BankInput.Join join, JoinRefusal reason) in plan.Refused)
         {
-            if (Ledger.FindOwner(request.PublicKey) is { } account)
-            {
-                members.Add(account.Id);
-                Welcome(account.Id, request);
-            }
-            else
-            {
-                opened.Add(new NewAccount(request.Name, request.PublicKey, gate.Policy.Deposit));
-            }
+            joins.Refuse(join.Request.PublicKey, reason);
         }
 
-        members.RemoveWhere(IsRotatingKey);
-        Append([.. members], opened, admitted, _cause);
+        foreach (int account in plan.Recovered)
+        {
+            RetireKey(account);
+        }
+
+        joins.Take(plan.Admitted.Contains).ForEach(join => Welcome(join.Request));
+        Append(plan, _cause);
     }
 
-    private void ReplaceKey(Account account, NewKey key)
+    private void Check(ViewPlan plan)
     {
-        if (Ledger.HasKey(key.PublicKey) || IsRotatingKey(key.Account) || IsAboutToBeUsed(key.PublicKey))
+        HashSet<PublicKey> joining = [.. plan.Admitted.Select(join => join.Request.PublicKey)];
+        foreach (Account member in plan.Members.Select(id => Ledger.Find(id)!))
         {
-            return;
+            bool stays = Ledger.IsMember(member.Id) && !_pending.Leavers.Contains(member.Id);
+            Invariant.Holds(stays || joining.Contains(member.PublicKey), "a member of a new view stays or has joined");
+            Invariant.Holds(!plan.Changes.IsRotatingKey(member.Id, Ledger), "no member of a new view loses its key");
+            Invariant.Holds(!gate.Policy.IsSuspended(member), "no member of a new view is suspended");
         }
 
-        _newKeys.RemoveAll(IsOvertaken);
-        _newKeys.Add(key);
-        _retiringKeys[key.Account] = account.PublicKey;
-        gate.WantWrite();
-        joins.Refuse(account.PublicKey, JoinRefusal.InvalidKey);
-        context.Emit(new BankOutput.Disconnect(key.Account));
-        WantView($"{account.Name} has a new key");
+        Invariant.Holds(
+            !plan.Refused.Any(each => joining.Contains(each.Join.Request.PublicKey)), "a join gets one answer");
     }
 
-    // A rotation that waits for the gate may be overtaken by one in the recovered blocks.
-    private bool IsOvertaken(NewKey key) =>
-        Ledger.HasKey(key.PublicKey) || Ledger.Find(key.Account)!.PublicKey != _retiringKeys[key.Account];
-
-    private bool IsAboutToBeUsed(PublicKey key) =>
-        _newKeys.Exists(other => other.PublicKey == key) || _imports.Any(import => import.Account.PublicKey == key);
-
-    // Derived from the ledger at every view, so a crash after the last approval loses nothing.
-    private void RecoverAccounts()
+    private void RetireKey(int account)
     {
-        foreach (Account account in Ledger.Accounts.Where(static account => !account.Mandate.Approvals.IsEmpty))
-        {
-            foreach (PublicKey key in account.Mandate.ApprovedKeys)
-            {
-                IEnumerable<int> approvers = account.Mandate.Approvers(new Setting.ApproveKey(account.Id, key));
-                if (approvers.Count(MayApprove) >= account.Mandate.Guardians.Threshold)
-                {
-                    ReplaceKey(account, new NewKey(account.Id, key, Signature: default));
-                }
-            }
-        }
+        context.Emit(new BankOutput.Disconnect(account));
+        WantView($"{Ledger.Find(account)!.Name} has a new key");
     }
-
-    // A guardian's new key earlier in this view change voids its approval. A suspended guardian's key may be stolen.
-    private bool MayApprove(int guardian) =>
-        !IsRotatingKey(guardian) && !gate.Policy.IsSuspended(Ledger.Find(guardian)!);
-
-    // Such a client joins again, and then finds the account that has its key or its name.
-    private void RefuseClashingJoins() => joins.Refuse(request => Ledger.FindOwner(request.PublicKey) is null
-        && (IsAboutToBeUsed(request.PublicKey)
-            || _imports.Any(import => import.Account.Name.Equals(request.Name, StringComparison.OrdinalIgnoreCase)))
-            ? JoinRefusal.Repeated
-            : null);
 
     /// <summary>Rule 18: followers come and go only when every member that was waiting has had its turn.</summary>
     private bool IsDue()
@@ -277,8 +233,9 @@ internal sealed class Membership(
             return;
         }
 
-        if (_leavers.Add(client))
+        if (!_pending.Leavers.Contains(client))
         {
+            _pending = _pending with { Leavers = _pending.Leavers.Add(client) };
             WantView($"{Wording.With(Ledger).Client(client)} {cause}", urgency);
         }
         else if (urgency > _urgency)
@@ -286,8 +243,6 @@ internal sealed class Membership(
             _urgency = urgency;
         }
     }
-
-    private bool CanReplay(int member) => roster.VersionOf(member) is not { } version || rules.CanReplay(version);
 
     private void RemoveSuspended()
     {
@@ -309,30 +264,30 @@ internal sealed class Membership(
         _cause = causes.Length <= Limits.CauseCharacters ? causes : _cause ?? string.Empty;
     }
 
-    private void Welcome(int client, JoinRequest request)
+    private void Welcome(JoinRequest request)
     {
-        Presence presence = roster[client];
-        if (request.Incarnation >= presence.Incarnation)
+        if (Ledger.FindOwner(request.PublicKey)?.Id is { } client && request.Incarnation >= roster[client].Incarnation)
         {
+            Presence presence = roster[client];
             presence.Incarnation = presence.JoinedIncarnation = request.Incarnation;
             presence.Endpoint = request.Endpoint;
             roster.Detector.Renew(client);
         }
     }
 
-    private void Append(int[] members, List<NewAccount> opened, List<BankInput.Join> admitted, string cause)
+    private void Append(ViewPlan plan, string cause)
     {
-        long from = Ledger.Count;
-        long unixMs = clock.ForView(isAttended: opened.Count > 0 || roster.Connected.Any());
-        (IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes) =
-            writer.ChangeView(members, [.. _newKeys], opened, context.State.BankKey, unixMs, _order, _imports);
-        (_cause, _urgency, _order, _imports, _lastViewMs) = (null, default, null, [], context.NowMs);
-        _leavers.Clear();
+        (long from, int epoch) = (Ledger.Count, Ledger.Epoch);
+        long unixMs = clock.ForView(isAttended: plan.Opened.Count > 0 || roster.Connected.Any());
+        NewKey[] keys = [.. plan.Changes.Keys.Select(each => each.Key)];
+        (IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes) = writer.ChangeView(
+            plan.Members, keys, plan.Opened, context.State.BankKey, unixMs, plan.Changes.Order, plan.Changes.Imports);
+        Invariant.Holds(Ledger.Epoch == epoch + 1, "each view change raises the epoch by one");
+        (_pending, _cause, _urgency, _lastViewMs) = (PendingChanges.None, null, default, context.NowMs);
 
         // Otherwise whoever had the old key could lock the owner out with a high incarnation.
-        _newKeys.ForEach(key => roster[key.Account].ForgetIncarnations());
-        _newKeys.Clear();
+        Array.ForEach(keys, key => roster[key.Account].ForgetIncarnations());
         log.Persist(from, blocks, hashes);
-        views.OnViewMade(cause, admitted);
+        views.OnViewMade(cause, plan.Admitted);
     }
 }

@@ -115,7 +115,7 @@ internal sealed class Reception(
     {
         Presence presence = roster[client];
         Account? account = Ledger.Find(client);
-        Gate.Reported(client, isFollower: presence.IsIdle);
+        Gate.Reports.Add(client, isFollower: presence.IsIdle);
         if (presence.IsSoleNewLink && hello.Incarnation < presence.Incarnation)
         {
             // Incarnations follow the wall clock, so a client restored from its key can have a lower one than an
@@ -263,7 +263,7 @@ internal sealed class Reception(
         }
 
         presence.IsIdle = false;
-        Gate.Joining(join.Request);
+        Gate.Reports.Joining(join.Request);
         if (join.Request.Incarnation != presence.JoinedIncarnation || views.Current is not { } view
             || !Ledger.IsMember(client))
         {
@@ -294,7 +294,7 @@ internal sealed class Reception(
     {
         InstallProgress progress = roster[client].Progress;
         bool wasStalled = progress.IsStalled;
-        ViewInfo? toInstall = Gate.Phase == BankPhase.Serving && membership.IsStaying(client) ? views.View : null;
+        ViewInfo? toInstall = Gate.MayWrite && membership.IsStaying(client) ? views.View : null;
         progress.Observe(heartbeat, toInstall, context.NowMs, context.State.LeaseMs, roster.Detector.GraceMs);
         if (progress.IsUnchanged && heartbeat.Settled < log.DurableCount)
         {

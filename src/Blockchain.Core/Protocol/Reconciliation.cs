@@ -14,7 +14,6 @@ internal sealed class Reconciliation
     private readonly Roster _roster;
     private readonly CommitLog _log;
     private readonly JoinQueue _joins;
-    private long _recoveredCount;
 
     public Reconciliation(
         BankContext context, ISignatureScheme signatures, Roster roster, CommitLog log, JoinQueue joins)
@@ -25,16 +24,20 @@ internal sealed class Reconciliation
             InsistsOn = client => Gate!.InsistsOn(client),
             AcceptsViews = context.State.Policy.AwaitsAllAccounts,
         };
-        Gate = new WriteGate(context.State, roster.Detector, Recovery, joins.Waiting);
+        Gate = new WriteGate(
+            context.State, new ClientReports(context.State, roster.Detector, Recovery, joins.Waiting), Recovery, log);
     }
 
     public LedgerRecovery Recovery { get; }
 
     public WriteGate Gate { get; }
 
+    /// <summary>The ledger's length after the last recovered block; 0 if there was none.</summary>
+    public long RecoveredCount { get; private set; }
+
     /// <summary>Whether the durable ledger is known to lack blocks.</summary>
     public bool IsOutdated =>
-        Gate.State is GateState.ExplicitRestore or GateState.Recovering || _log.DurableCount < _recoveredCount;
+        Gate.State is GateState.ExplicitRestore or GateState.Recovering || _log.DurableCount < RecoveredCount;
 
     private LedgerState Ledger => _context.Ledger;
 
@@ -82,7 +85,7 @@ internal sealed class Reconciliation
     /// again.</summary>
     private bool Contradicts(Checkpoint checkpoint) => checkpoint.Index < Ledger.Count
         ? Ledger.HashAt(checkpoint.Index) != checkpoint.Hash
-        : Gate.Phase == BankPhase.Serving;
+        : Gate.MayWrite;
 
     private void RaiseAlarm(int client, Checkpoint checkpoint)
     {
@@ -96,12 +99,13 @@ internal sealed class Reconciliation
 
     private void OnRecovered(long from, IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes)
     {
+        Invariant.Holds(Gate.CanRecover, "blocks are recovered only before the bank has written its own");
         _log.Persist(from, blocks, hashes);
-        _recoveredCount = Ledger.Count;
+        RecoveredCount = Ledger.Count;
         foreach (Block.KeyChange change in blocks.OfType<Block.KeyChange>())
         {
             // Anyone who connected with the replaced key does not speak for the account.
-            Gate.Forget(change.Account);
+            Gate.Reports.Forget(change.Account);
             _roster[change.Account].ForgetIncarnations();
             _context.Emit(new BankOutput.Disconnect(change.Account));
         }

@@ -265,6 +265,7 @@ internal sealed class Replica(
         });
         if (blocks.Count > 0)
         {
+            Invariant.Holds(from + blocks.Count == Chain.SettledCount, "every block that settles is stored");
             TellReceived(Chain.SettledCount - 1);
             if (context.Account is null)
             {

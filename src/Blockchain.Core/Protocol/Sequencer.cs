@@ -9,14 +9,11 @@ internal sealed class Sequencer(
     BankContext context, Roster roster, WriteGate gate, CommitLog log, BankLedger writer, BookingClock clock,
     Membership membership, SuspensionRules suspensions)
 {
-    /// <summary>Whether the bank is serving and its last view is durable.</summary>
-    public bool IsComplete => gate.Phase == BankPhase.Serving && log.IsViewDurable;
-
     private LedgerState Ledger => context.Ledger;
 
     public void Apply(int client, SignedRequest request, bool signatureHolds)
     {
-        if (gate.Phase != BankPhase.Serving)
+        if (!gate.MayWrite)
         {
             Refuse(client, request.Token, Refusal.Recovering);
             return;
@@ -120,14 +117,14 @@ internal sealed class Sequencer(
 
         if (gate.State == GateState.Idle)
         {
-            gate.WantWrite();
+            gate.Reports.WantWrite();
         }
-        else if (IsComplete)
+        else if (gate.MayChangeView)
         {
             clock.Confirm(clock.UnixMs);
         }
 
-        return IsComplete;
+        return gate.MayChangeView;
     }
 
     private OperatorBlock Sign(OperatorOrder order) =>

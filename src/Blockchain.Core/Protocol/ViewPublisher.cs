@@ -1,3 +1,4 @@
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
@@ -79,10 +80,14 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
         }
     }
 
-    public void Answer(BankInput.Join join, int id, ViewInfo view) => context.Emit(new BankOutput.AnswerJoin(
-        join.Call,
-        new JoinAccepted(
-            join.Request.Incarnation, id, Ledger.LedgerId, context.State.BankKey, context.State.LeaseMs, view)));
+    public void Answer(BankInput.Join join, int id, ViewInfo view)
+    {
+        Invariant.Holds(view.Index < log.DurableCount, "a join is answered only with a durable view");
+        context.Emit(new BankOutput.AnswerJoin(
+            join.Call,
+            new JoinAccepted(
+                join.Request.Incarnation, id, Ledger.LedgerId, context.State.BankKey, context.State.LeaseMs, view)));
+    }
 
     /// <summary>Sends the announced view, if there is one.</summary>
     public void Send(int client)
@@ -95,6 +100,8 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
 
     private void Announce()
     {
+        Invariant.Holds(log.IsViewDurable, "a view is announced only when it is durable");
+        Invariant.Holds(View is null || View.Epoch <= Ledger.Epoch, "announced epochs never decrease");
         View = Describe();
         foreach (int client in roster.Active)
         {
