@@ -161,8 +161,13 @@ internal sealed class AccountClaim : IDisposable
 
     private ClientFolder Open() => ClientFolder.Open(_dataDirectory, Name, _bank.ToString());
 
-    private void Record(ClientFolder folder) => folder.Update(
-        folder.Identity with { Id = Account.Id, Ledger = _ledger.State.LedgerId, BankKey = _ledger.State.BankKey });
+    private void Record(ClientFolder folder) => folder.Update(folder.Identity with
+    {
+        Id = Account.Id,
+        Ledger = _ledger.State.LedgerId,
+        BankKey = _ledger.State.BankKey,
+        NamedKey = folder.Keys.PublicKey,
+    });
 
     /// <returns>Null if the bank does not say.</returns>
     private async Task<bool?> IsUnclaimedAsync(CancellationToken cancel)

@@ -98,12 +98,12 @@ public static class KeyReplacement
             {
                 await SendAsync(bank, ledger, account, folder.Keys, next.PublicKey, cancellationToken)
                     .ConfigureAwait(false);
-                folder.AdoptNextKeys();
-                if (folder.Ledger.FindNamed(folder.Identity.Name)?.Id == account)
+                if (folder.IsNameBound || folder.Ledger.FindNamed(folder.Identity.Name)?.Id == account)
                 {
                     folder.Update(folder.Identity with { NamedKey = next.PublicKey });
                 }
 
+                folder.AdoptNextKeys();
                 return;
             }
             catch (Exception fault) when (fault is HttpRequestException or ApiException)

@@ -67,6 +67,9 @@ public sealed class ClientFolder : IDisposable
     /// <summary>What was known at the start to be on disk; null for nothing.</summary>
     public StoredMark? Mark { get; private set; }
 
+    /// <summary>Whether its key was made for the account with its name.</summary>
+    internal bool IsNameBound => Identity.NamedKey == Keys.PublicKey;
+
     /// <summary>The folder of a client.</summary>
     public static string PathOf(string dataDirectory, string name) =>
         System.IO.Path.Combine(dataDirectory, "clients", name);

@@ -22,7 +22,7 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
     /// <summary>The key that the program made for the account with this name; null if none is recorded.</summary>
     internal PublicKey? NamedKey { get; init; }
 
-    /// <summary>Compares the public members, so that an identity equals one that is built from them.</summary>
+    /// <summary>Compares only the public members, because other programs cannot set the rest.</summary>
     public bool Equals(ClientIdentity? other) => other is not null
         && (Name, Bank, Id, Ledger, BankKey) == (other.Name, other.Bank, other.Id, other.Ledger, other.BankKey);
 

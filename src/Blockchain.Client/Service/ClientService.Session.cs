@@ -132,8 +132,8 @@ internal sealed partial class ClientService
             // The bank has proved itself with a signed checkpoint, so its address is saved as after a join.
             folder.Update(folder.Identity);
 
-            // If the new blocks have replaced this key, the refusal of a join says so.
-            return process.Ledger.FindOwner(folder.Keys.PublicKey) is not null;
+            // If the chain has replaced this key or put it under another name, only a join reports that.
+            return process.Ledger.Find(process.Id)?.PublicKey == folder.Keys.PublicKey;
         });
 
     /// <inheritdoc/>

@@ -102,7 +102,7 @@ internal sealed partial class ClientService(
         {
             Name = folder.Identity.Name,
             PublicKey = folder.Keys.PublicKey,
-            IsNameBound = folder.Identity.NamedKey == folder.Keys.PublicKey,
+            IsNameBound = folder.IsNameBound,
             Witness = new WitnessKeys(new Hash(RandomNumberGenerator.GetBytes(Hash.Size)), folder.Keys.Sign),
             Incarnation = folder.Incarnation,
             Endpoint = endpoint,

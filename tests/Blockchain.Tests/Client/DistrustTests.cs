@@ -72,7 +72,18 @@ public sealed class DistrustTests
         ClientFolder.Open(network.DataDirectory, "alice", $"{network.Bank.Address}").Dispose();
         await OpenAccountWithKeyOfAsync(network, "alice", "mallory");
 
-        for (int start = 0; start < 2; start++)
+        await ShouldRaiseAlarmAsync();
+        await using (ClientHost reader = await ClientHost.StartAsync(
+            network.Options("alice") with { JoinOnDemand = true }, null, default))
+        {
+            (await reader.Session.TryCatchUpAsync(default)).Should().BeFalse("only a join raises the alarm");
+        }
+
+        await ShouldRaiseAlarmAsync();
+        await KeyReplacement.RunAsync(network.DataDirectory, "alice", null, default);
+        await ShouldRaiseAlarmAsync();
+
+        async Task ShouldRaiseAlarmAsync()
         {
             await using ClientHost alice = await ClientHost.StartAsync(network.Options("alice"), null, default);
 
