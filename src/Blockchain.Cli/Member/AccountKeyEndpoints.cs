@@ -14,9 +14,11 @@ internal static class AccountKeyEndpoints
     public static void MapAccountKey(this IEndpointRouteBuilder routes)
     {
         routes.MapPost("/page/backup", async (RequestAccount account, MemberClient client) => TypedResults.Bytes(
-            await ClientBackupZip.CreateAsync(client.Options.DataDirectory, account.Host.Name), "application/zip"));
+            await ClientBackupZip.CreateAsync(client.Options.DataDirectory, account.Host.FolderName),
+            "application/zip"));
         routes.MapPost("/page/backed-up", (string? publicKey, RequestAccount account, MemberClient client) =>
-            BackupMark.Write(ClientFolder.PathOf(client.Options.DataDirectory, HolderOf(publicKey, account).Name)));
+            BackupMark.Write(
+                ClientFolder.PathOf(client.Options.DataDirectory, HolderOf(publicKey, account).FolderName)));
         routes.MapPost("/page/new-key", (string publicKey, RequestAccount account, MemberClient client) =>
             client.ReplaceKeyAsync(HolderOf(publicKey, account)));
     }

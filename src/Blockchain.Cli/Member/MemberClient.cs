@@ -92,11 +92,11 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
             await StopAsync(new Stage(new(Running: new RunningState(host.Name) { IsReplacingKey = true })));
             try
             {
-                await Task.Run(() => KeyReplacement.RunAsync(options.DataDirectory, host.Name, null, stopping));
+                await Task.Run(() => KeyReplacement.RunAsync(options.DataDirectory, host.FolderName, null, stopping));
             }
             finally
             {
-                await StartAsync(host.Name, null);
+                await StartAsync(host.FolderName, null);
             }
         }
         finally
@@ -132,8 +132,11 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
             }
 
             RunningState running = await DescribeAsync(host.Application, cancel);
-            return new PageState(
-                Running: running with { HasPageMoved = HasPageMoved(host.Name), PublicKey = $"{host.PublicKey}" });
+            return new PageState(Running: running with
+            {
+                HasPageMoved = HasPageMoved(host.FolderName),
+                PublicKey = $"{host.PublicKey}",
+            });
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
@@ -269,9 +272,10 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
             if (_stage?.Host == host)
             {
                 await CloseAsync(host);
+                string name = host.FolderName;
                 _stage = end is not null && StopReason.Of(end) is { } reason
-                    ? Stopped(host.Name, CauseOf(end), reason.Lines[0], reason.Exit)
-                    : Failed(host.Name, host.Completion.Exception?.InnerException ?? new IOException("it stopped."));
+                    ? Stopped(name, CauseOf(end), reason.Lines[0], reason.Exit)
+                    : Failed(name, host.Completion.Exception?.InnerException ?? new IOException("it stopped."));
             }
         }
         finally

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Blockchain.WebTests.Support;
 
 namespace Blockchain.IntegrationTests.AccountPage;
@@ -20,6 +21,21 @@ public sealed class ConfirmationTests(Chromium browser)
         code.Should().MatchRegex(@"^\d+:( [0-9a-f]{4}){6}$");
         await maria.SeeAsync($"Ledger code {code}.");
         await maria.CheckAsync("confirmed");
+        maria.ExpectNoErrors();
+    }
+
+    [BrowserFact]
+    public async Task A_dispute_names_the_other_member_and_says_what_to_do()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        JsonNode running = await maria.RunningAsync();
+        running["copy"]!["disputed"] = JsonNode.Parse("""{"by":"bob","block":3,"at":"2026-01-02T03:04:05Z"}""");
+
+        await maria.Page.RouteAsync("**/page/state", route => route.FulfillAsync(new() { Body = $"{running.Root}" }));
+
+        await maria.SeeAsync("The computer of bob reports other records");
+        await maria.CheckAsync("disputed");
         maria.ExpectNoErrors();
     }
 }

@@ -51,6 +51,34 @@ public sealed class ReplaceKeyTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task The_page_of_a_renamed_folder_replaces_and_reopens_that_folder()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        await maria.SendAsync("POST /page/close");
+        Directory.Move(maria.Home.Sub("clients", "maria"), maria.Home.Sub("clients", "garden"));
+        await maria.SendAsync("POST /page/open", """{"name":"garden"}""");
+        await maria.Page.ReloadAsync();
+        await maria.GoAsync("Settings", "Settings");
+
+        await maria.PressAsync("Replace my key");
+        await maria.PressAsync("Confirm");
+        await maria.OnAsync("Your key has been replaced");
+        using TempFolder other = new();
+        await maria.DownloadAsync("Save a backup", other);
+        await maria.PressAsync("I have it in a safe place");
+        await maria.SeeAsync("Your key is backed up.");
+        await club.RunAsync("admin", "suspend", "maria");
+        await maria.SeeAsync("Try again");
+        await club.RunAsync("admin", "resume", "maria");
+        await maria.PressAsync("Try again");
+
+        await maria.SeeAsync("Up to date.");
+        (await maria.RunningAsync())["lacksBackup"]!.GetValue<bool>().Should().BeFalse();
+        Directory.GetDirectories(maria.Home.Sub("clients")).Select(Path.GetFileName).Should().Equal("garden");
+    }
+
+    [BrowserFact]
     public async Task The_treasurer_cannot_claim_a_managed_account_by_replacing_its_key()
     {
         await using Club club = await Club.StartAsync();
