@@ -74,7 +74,7 @@ internal sealed record Receipt(
                     found = new Receipt(
                         ledger.LedgerId, ledger.BankKey, ledger.Find(payment.Transfer.Signer)!.PublicKey, index,
                         previous, payment, [], request[0].Owner!.Value.Signature, following,
-                        await FindCheckpointAsync(source, earlier, index, cancellation));
+                        await FindCheckpointAsync(source, earlier, index, ledger.Head, cancellation));
                 }
             }
 
@@ -83,7 +83,7 @@ internal sealed record Receipt(
                 request.Clear();
                 found = new Receipt(
                     ledger.LedgerId, ledger.BankKey, ledger.BankKey, index, previous, signed, [], signed.Signature,
-                    following, await FindCheckpointAsync(source, earlier, index, cancellation));
+                    following, await FindCheckpointAsync(source, earlier, index, ledger.Head, cancellation));
             }
 
             if (index > found?.Index && index <= found.Checkpoint.Index)
@@ -201,17 +201,25 @@ internal sealed record Receipt(
     }
 
     private static async Task<Checkpoint> FindCheckpointAsync(
-        LedgerSource source, Checkpoint? earlier, long index, CancellationToken cancellation)
+        LedgerSource source, Checkpoint? earlier, long index, Hash hash, CancellationToken cancellation)
     {
         // A running bank signs for just this block. Others have one that may be far behind it, or ahead of all they
         // give.
         Checkpoint? own = await source.ReadCheckpointAsync(index, cancellation);
         Checkpoint? nearest = own?.Index == index || earlier is null ? own : earlier;
-        return nearest?.Index >= index ? nearest : throw new CliException(ExitCode.Failed, NotSigned(index));
+        if (nearest?.Index >= index)
+        {
+            return nearest;
+        }
+
+        Checkpoint? fresh = await source.RequestCheckpointAsync(index, cancellation);
+        return fresh?.Index == index && fresh.Hash == hash
+            ? fresh
+            : throw new CliException(ExitCode.Failed, NotSigned(index));
     }
 
     private static string NotSigned(long index) =>
-        $"the bank has not signed for block {index} in this copy. Try again in a moment, or use the bank's address.";
+        $"the bank has not signed for block {index} in this copy. Use the running bank's address as the source.";
 
     private static FormatFaultException Broken() => new("it is not a receipt, or it was modified");
 

@@ -31,6 +31,11 @@ public static class VerificationText
         if (results.Count > 1)
         {
             text.AppendLine(parting is null ? Agreement(results) : Describe(parting));
+            foreach (string line in parting is null ? Confirmations(results) : [])
+            {
+                text.AppendLine(line);
+            }
+
             if (parting?.Index > 0 && results.Any(result => result.Kind == "node"))
             {
                 text.AppendLine("Running nodes may briefly differ in their latest blocks. Try again.");
@@ -129,6 +134,14 @@ public static class VerificationText
                     ", ", shorter.Select(result => $"{result.Title} ({Plural(result.Length, "block")})"))
                 + ".";
     }
+
+    private static IEnumerable<string> Confirmations(IReadOnlyList<SourceResult> agreeing) =>
+        from result in agreeing
+        where result.Authentication?.Unconfirmed > 0
+        let other = agreeing.FirstOrDefault(each => each.Length >= result.Hashes.Count
+            && each.Report is { Holds: true } report && report.Checkpoint?.Index >= result.Hashes.Count - 1)
+        where other is not null
+        select $"The checkpoint in {other.Title} confirms the remaining blocks of {result.Title}.";
 
     private static string Describe(Parting parting)
     {

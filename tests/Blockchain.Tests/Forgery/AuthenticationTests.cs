@@ -62,6 +62,20 @@ public sealed class AuthenticationTests : IDisposable
         (await CommandLine.RunAsync(["statement", "extra", export])).Should().Be(1);
     }
 
+    [Theory]
+    [InlineData(7, false)]
+    [InlineData(10, true)]
+    public async Task Another_source_confirms_unconfirmed_blocks_only_with_its_checkpoint(int signed, bool confirms)
+    {
+        SourceResult[] results =
+        [
+            await VerifyAsync(Export(new LedgerFile(_real.Blocks, _real.CheckpointAt(7))), null),
+            await VerifyAsync(Bank(new LedgerFile(_real.Blocks, _real.CheckpointAt(signed))), null),
+        ];
+
+        VerificationText.Describe(results, null).Contains("confirms the remaining blocks").Should().Be(confirms);
+    }
+
     [Fact]
     public async Task A_copy_without_a_checkpoint_is_unsigned_and_is_refused_with_the_banks_key()
     {

@@ -58,6 +58,22 @@ public sealed class FreshCheckpointTests
         }
     }
 
+    [Fact]
+    public async Task A_receipt_from_a_clients_folder_gets_a_missing_checkpoint_from_the_bank()
+    {
+        await using Site site = await Site.StartAsync();
+        await site.MemberAsync("alice");
+        ClientHost bob = await site.MemberAsync("bob");
+        TransferId id = (await SmallNetwork.PayAsync(bob, 1, 1)).Block.Transfer.Id;
+        await Site.QuitAsync(bob);
+        string folder = site.PathOf("clients/bob");
+        File.Delete(Path.Combine(folder, "checkpoint"));
+
+        Receipt receipt = await Receipt.MakeAsync(Source(folder), id, default);
+
+        receipt.Checkpoint.Index.Should().Be(receipt.Index);
+    }
+
     private static Task<SourceResult> VerifyAsync(string source, string? key) =>
         Verification.AuditAsync(Source(source), key, default);
 }
