@@ -5,7 +5,6 @@ using Blockchain.Client.Links;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
 using Blockchain.Core.Protocol;
-using Blockchain.Host;
 using Blockchain.Host.Keys;
 
 namespace Blockchain.Tests.Client;
