@@ -213,7 +213,7 @@ internal sealed record Receipt(
         }
 
         Checkpoint? fresh = await source.RequestCheckpointAsync(index, cancellation);
-        return fresh?.Index == index && fresh.Hash == hash
+        return fresh is not null && (fresh.Index > index || (fresh.Index, fresh.Hash) == (index, hash))
             ? fresh
             : throw new CliException(ExitCode.Failed, NotSigned(index));
     }

@@ -248,6 +248,17 @@ public sealed class AuthenticationTests : IDisposable
     }
 
     [Fact]
+    public async Task A_receipt_from_a_killed_banks_folder_is_signed_with_the_key_beside_it()
+    {
+        string bank = Bank(new LedgerFile(_real.Blocks, _real.CheckpointAt(7)));
+        File.WriteAllText(new LedgerFolder(bank).Key, _real.BankKey.ExportPkcs8PrivateKeyPem());
+
+        Receipt receipt = await Receipt.MakeAsync(Source(bank), ((Block.Payment)_real.Blocks[8]).Transfer.Id, default);
+
+        (receipt.Index, receipt.Checkpoint.Index).Should().Be((8, 10));
+    }
+
+    [Fact]
     public async Task Export_does_not_sign_an_invalid_ledger()
     {
         Block.Payment stolen = _real.Signed(2, new Token(9, 1), (2, 1_00, Outcome.Success))[0];
