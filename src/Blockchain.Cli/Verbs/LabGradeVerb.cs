@@ -88,11 +88,9 @@ internal static class LabGradeVerb
         return all;
     }
 
-    // A version manager may provide a tool only in the course's folder, where some programs run in place.
+    // A version manager may select other tools in the course's folder, where some scripts run in place.
     private static Submission WithTools(Submission submission) =>
-        submission.On(Toolchain.Local) is { Obstacle: null } ready
-            ? ready
-            : submission.On(Toolchain.In(submission.Folder));
+        submission.On(submission.RunsInPlace ? Toolchain.In(submission.Folder) : Toolchain.Local);
 
     private static bool WouldRun(Submission submission) => submission is { Problem: null, Obstacle: null };
 

@@ -81,6 +81,7 @@ public sealed class ClassDownload : IDisposable
         return submission with
         {
             Obstacle = preparation.Obstacle(submission.Folder) is { } obstacle ? Characters.Plain(obstacle) : null,
+            RunsInPlace = !WorkFolder.IsWithin(submission.Folder, folder),
             Student = handIn.Student,
             Id = handIn.Id,
             Notes = [.. preparation.Notes.Select(Characters.Plain)],

@@ -36,6 +36,9 @@ public sealed record Submission(string Name, string Folder)
     /// <summary>Why this machine cannot grade it, if it cannot. Unlike a problem, this earns no grade at all.</summary>
     internal string? Obstacle { get; init; }
 
+    /// <summary>Whether it runs in the download's own folder instead of a temporary copy.</summary>
+    internal bool RunsInPlace { get; init; }
+
     /// <summary>Lists a folder's subfolders and scripts by name, to be run where they are. For anything that needs
     /// grouping or unpacking, use <see cref="ClassDownload"/>.</summary>
     /// <param name="run">The command for every subfolder; null to detect the program.</param>

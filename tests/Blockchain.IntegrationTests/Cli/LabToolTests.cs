@@ -66,6 +66,19 @@ public sealed class LabToolTests : IDisposable
     }
 
     [UnixFact]
+    public async Task A_tool_that_fails_only_in_the_course_folder_costs_no_points()
+    {
+        Install("node", "test ! -f ../.node-version");
+        Write("class/.node-version", "20");
+        Write("class/ann/node.py", "");
+        Write("class/bob/node.js", "");
+
+        RunResult result = await LabAsync("grade", "class", "--dry-run");
+
+        result.Lines[2].Should().MatchRegex("^bob +node.js +NOT GRADED$");
+    }
+
+    [UnixFact]
     public async Task A_tool_that_works_only_in_the_course_folder_is_found()
     {
         Install("node", "test -f ../.node-version");
