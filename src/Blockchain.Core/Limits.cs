@@ -45,6 +45,13 @@ public static class Limits
     /// <summary>Accounts in one import. Each takes two of the 65,536 places in a view change.</summary>
     public const int ImportedAccounts = 10_000;
 
+    /// <summary>Deposits in one view change, and likewise key changes. With an import, they still fit its places.
+    /// </summary>
+    internal const int ViewChanges = 4_096;
+
+    /// <summary>Earlier key changes that one join carries.</summary>
+    internal const int KeyHandovers = 16;
+
     /// <summary>Characters in the memo of a transfer.</summary>
     public const int MemoCharacters = 70;
 

@@ -73,8 +73,10 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
 
     /// <summary>Signs an order for the first place of the next view change. It cannot go between two requests, because
     /// its token might overtake one that the members have already agreed on.</summary>
-    public OperatorBlock Sign(OperatorOrder order, Func<Hash, Signature> sign) =>
-        new OperatorBlock(state.Epoch, new BlockKey(NextToken, 0), BookingTime(UnixMs), order, default)
+    public OperatorBlock Sign(OperatorOrder order, Func<Hash, Signature> sign) => SignAt(order, 0, sign);
+
+    internal OperatorBlock SignAt(OperatorOrder order, int place, Func<Hash, Signature> sign) =>
+        new OperatorBlock(state.Epoch, new BlockKey(NextToken, place), BookingTime(UnixMs), order, default)
         { Format = Math.Max(NextFormat, order.Format) }.Signed(state.LedgerId, sign);
 
     /// <summary>A view change that starts with an order from <see cref="Sign"/>, if there is one.</summary>
@@ -86,12 +88,17 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
     /// the joiners do.</summary>
     public (IReadOnlyList<Block> Blocks, IReadOnlyList<Hash> Hashes) ChangeView(
         IReadOnlyList<int> members, IReadOnlyList<NewKey> keys, IReadOnlyList<NewAccount> joiners, PublicKey bankKey,
-        long unixMs, OperatorBlock? order, IReadOnlyList<ImportedAccount> imports)
+        long unixMs, OperatorBlock? order, IReadOnlyList<ImportedAccount> imports) =>
+        ChangeView(order is null ? [] : [order], members, keys, joiners, bankKey, unixMs, imports);
+
+    internal (IReadOnlyList<Block> Blocks, IReadOnlyList<Hash> Hashes) ChangeView(
+        IReadOnlyList<OperatorBlock> orders, IReadOnlyList<int> members, IReadOnlyList<NewKey> keys,
+        IReadOnlyList<NewAccount> joiners, PublicKey bankKey, long unixMs, IReadOnlyList<ImportedAccount> imports)
     {
         Token token = NextToken;
         List<Block> blocks = [];
         List<Hash> hashes = [];
-        if (order is not null)
+        foreach (OperatorBlock order in orders)
         {
             Add(order);
         }

@@ -41,6 +41,7 @@ public sealed class LedgerState
 
     // Transfers of the last request that are to follow.
     private int _missing;
+    private int? _orderedView;
 
     /// <summary>Format of the first block, which is the lowest in the ledger.</summary>
     public byte FirstFormat { get; private set; } = Block.FormatVersion;
@@ -101,6 +102,15 @@ public sealed class LedgerState
 
     /// <summary>Names the ledger: the hash of its first block.</summary>
     public Hash LedgerId => Count > 0 ? _hashes[0] : default;
+
+    /// <summary>The latest OPEN block. Ledgers that hold it give the same meaning to every account number up to it.
+    /// </summary>
+    internal BlockRef LastOpening { get; private set; }
+
+    /// <summary>Whether the last view change included an operator's order.</summary>
+    internal bool ViewHasOrders => _orderedView == Epoch;
+
+    internal bool Holds(BlockRef block) => block.Index < Count && HashAt(block.Index) == block.Hash;
 
     /// <summary>Hash of one block.</summary>
     public Hash HashAt(long index) => _hashes[checked((int)index)];
@@ -166,6 +176,9 @@ public sealed class LedgerState
             && CanOpen(account.Name, account.PublicKey) && account.Deposit.Minor is >= 0 and <= Limits.AmountMinor)
         && imports.Sum(each => (decimal)each.Account.Deposit.Minor + each.Terms.Issued) <= Limits.IssuedMinor - _issued;
 
+    /// <summary>Whether this much more can be issued without the total exceeding a limit.</summary>
+    internal bool CanIssue(decimal minor, long limit) => _issued + minor <= limit;
+
     /// <summary>Why an operator's order cannot come next; <see cref="LedgerFault.None"/> if it can.</summary>
     public LedgerFault Check(OperatorOrder order) => Find(order.Account) is not { IsClosed: false } account
         ? LedgerFault.AccountNotOpen
@@ -221,7 +234,7 @@ public sealed class LedgerState
 
     private bool CanOpen(string name, PublicKey key) => ClientName.IsValid(name) && !HasName(name) && !HasKey(key);
 
-    private LedgerFault Check(Block block)
+    internal LedgerFault Check(Block block)
     {
         if (Count == 0 && block is not Block.View { Epoch: 1 })
         {
@@ -517,12 +530,14 @@ public sealed class LedgerState
                 {
                     ImportableAt = open.Key.Token,
                 });
+                LastOpening = new BlockRef(Count, hash);
                 _names.Add(open.Name, open.Account);
                 _owners.Add(open.PublicKey, open.Account);
                 _issued += open.Deposit.Minor;
                 Deposits = new Money(Deposits.Minor + open.Deposit.Minor);
                 break;
             case OperatorBlock order:
+                _orderedView = Epoch + 1;
                 ApplyOrder(order);
                 break;
             case Block.Payment payment:

@@ -26,6 +26,9 @@ public abstract record ToBank
     /// <param name="Epoch">The view installed, 0 for none.</param>
     public sealed record Heartbeat(int Epoch, long Settled) : ToBank
     {
+        /// <summary>The first protocol in which a member sends one on installing a view that records orders.</summary>
+        internal const int AfterOrdersSinceProtocol = 5;
+
         /// <summary>Whether the client has transfers to pay, and has not yet held the lock in its latest view. Only for
         /// a bank that knows <see cref="Follow"/>.</summary>
         public bool AwaitsTurn { get; init; }
@@ -175,6 +178,12 @@ public sealed record JoinRequest(
     /// <summary>Whether the client asks only to follow the ledger, which needs no view once it has an account.
     /// </summary>
     public bool Follows { get; init; }
+
+    /// <summary>The key changes that led to this key, oldest first.</summary>
+    internal IReadOnlyList<KeyHandover> KeyHandovers { get; init; } = [];
+
+    /// <summary>Set by the bank's host for a client that may supply missing blocks, but not open an account.</summary>
+    internal bool IsUninvited { get; init; }
 
     /// <summary>Whether it was made later than another of the same client.</summary>
     public bool IsLaterThan(long incarnation, long attempt) =>

@@ -71,6 +71,25 @@ public abstract record BankInput
         public byte Format { get; init; } = Block.BookkeepingFormat;
     }
 
+    /// <summary>Records deposits in one view change, under the same conditions as <see cref="Book"/>. It stops before
+    /// the first that the ledger refuses or that repeats an id or key, and at <see cref="Limits.ViewChanges"/>.
+    /// </summary>
+    internal sealed record BookDeposits(IReadOnlyList<OperatorOrder.Deposit> Deposits) : BankInput;
+
+    /// <summary>A stopped client has shown where its chain leaves the ledger. The host has checked that its blocks lead
+    /// from the ledger's to the checkpoint.</summary>
+    /// <param name="From">The index of the first block that differs from the ledger's.</param>
+    /// <param name="Hashes">The hashes of the blocks from there to the checkpoint.</param>
+    internal sealed record ForkReported(string Holder, Checkpoint Checkpoint, long From, IReadOnlyList<Hash> Hashes)
+        : BankInput
+    {
+        /// <summary>The first <see cref="ProgramVersion.Protocol"/> whose clients report a fork.</summary>
+        public const int SinceProtocol = 5;
+
+        public bool Contains(BlockRef block) =>
+            block.Index >= From && block.Index - From < Hashes.Count && Hashes[(int)(block.Index - From)] == block.Hash;
+    }
+
     /// <summary>Moves the ledger to format 4 and opens all of these accounts or none, under the same conditions as
     /// <see cref="Book"/>.</summary>
     public sealed record Import(IReadOnlyList<ImportedAccount> Accounts) : BankInput;
@@ -154,7 +173,8 @@ public abstract record BankEvent
     /// <param name="From">Index of the first.</param>
     public sealed record Restored(int Client, long From, long Count) : BankEvent;
 
-    /// <summary>A client holds a checkpoint of this bank that contradicts its ledger: writes stop for good.</summary>
+    /// <summary>A client holds a checkpoint of this bank that contradicts its ledger. Writes stop until the operator
+    /// resolves the fork.</summary>
     /// <param name="Client">The client; 0 for one without an account in this ledger.</param>
     public sealed record Alarm(int Client, Evidence Evidence) : BankEvent;
 

@@ -2,7 +2,8 @@ using Blockchain.Core.Ledger;
 
 namespace Blockchain.Core.Protocol;
 
-/// <summary>What the operator has decided. It is stored with the ledger but is not part of the chain.</summary>
+/// <summary>What the operator has decided, and the evidence that keeps the bank from writing. It is stored with the
+/// ledger but is not part of the chain.</summary>
 /// <param name="Deposit">The opening balance of a new account.</param>
 public sealed record BankPolicy(Money Deposit)
 {
@@ -35,8 +36,19 @@ public sealed record BankPolicy(Money Deposit)
     /// <summary>The accounts that the operator has stopped waiting for in the current restore.</summary>
     public IReadOnlyList<int> ReleasedAccounts { get; init; } = [];
 
+    /// <summary>Proof that the ledger lacks blocks, at most one per holder. The bank appends nothing of its own until
+    /// it has recovered them or the operator gives them up.</summary>
+    internal IReadOnlyList<HeldCheckpoint> Missing { get; init; } = [];
+
+    /// <summary>The cause of the ALARM; null if there is none.</summary>
+    internal HeldCheckpoint? Fork { get; init; }
+
+    /// <summary>Blocks of the histories that the operator has rejected. A chain with one of them raises no ALARM.
+    /// </summary>
+    internal IReadOnlyList<BlockRef> Abandoned { get; init; } = [];
+
     /// <summary>Whether an account is suspended.</summary>
-    public bool IsSuspended(Account account) => Suspended.Contains(account.Name);
+    public bool IsSuspended(Account account) => Suspended.Contains(account.Name, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Whether an account's access is revoked.</summary>
     public bool IsRevoked(Account account) => account.IsClosed && Revoked.Contains(account.Name);
@@ -44,4 +56,22 @@ public sealed record BankPolicy(Money Deposit)
     /// <summary>This policy at the start or the end of a restore.</summary>
     public BankPolicy WithRestore(bool isAwaiting) =>
         this with { AwaitsAllAccounts = isAwaiting, ReleasedAccounts = [] };
+
+    /// <summary>The operator stops waiting for everyone.</summary>
+    internal BankPolicy WithAllReleased() => WithRestore(isAwaiting: false) with { Missing = [] };
+
+    /// <summary>The operator stops waiting for one client.</summary>
+    /// <param name="account">Null if the ledger has no account with that name.</param>
+    internal BankPolicy WithReleased(string name, int? account) => this with
+    {
+        Missing = [.. Missing.Where(each => !each.Holder.Equals(name, StringComparison.OrdinalIgnoreCase))],
+        ReleasedAccounts =
+            AwaitsAllAccounts && account is { } id ? [.. ReleasedAccounts.Union([id])] : ReleasedAccounts,
+    };
+
+    /// <summary>The operator keeps the bank's history, which ends the ALARM.</summary>
+    internal BankPolicy WithForkResolved() => Fork is null ? this : WithAbandoned(Fork) with { Fork = null };
+
+    internal BankPolicy WithAbandoned(HeldCheckpoint history) =>
+        this with { Abandoned = [.. Abandoned.Union([history.Block, history.Divergence ?? history.Block])] };
 }

@@ -51,7 +51,7 @@ public sealed class BankProcess
         JoinCoalescer coalescer = new();
         _views = new ViewPublisher(_context, _roster, _log, coalescer);
         _followers = new FollowerFeed(_context, _roster, _log, _views);
-        JoinRules joinRules = new(state.Ledger, writer, _roster, _joins, _gate, _followers);
+        JoinRules joinRules = new(state.Ledger, writer, _roster, _joins, _gate, _followers, state.MaxMembers);
         _membership = new Membership(
             _context, _roster, _joins, joinRules, _gate, _log, writer, _clock, coalescer, _views, _followers);
         _reception = new Reception(
@@ -61,7 +61,8 @@ public sealed class BankProcess
         _challenges = new ChallengeRelay(_context, _roster, _gate);
     }
 
-    /// <summary>What the operator has decided.</summary>
+    /// <summary>What the operator has decided. Any step may add evidence to it, which the host stores before it carries
+    /// out that step's outputs.</summary>
     public BankPolicy Policy => _gate.Policy;
 
     /// <summary>Where the bank stands.</summary>
@@ -95,6 +96,10 @@ public sealed class BankProcess
     /// <summary>Whether an operator's order can be checked against the ledger now. An idle bank records none yet, but
     /// stops waiting if the order is valid.</summary>
     public bool CanDecideOrders => IsComplete || Gate == GateState.Idle;
+
+    /// <summary>Whether the host should pass on the operator's next order. Each one voids the requests in flight, so
+    /// the members get a turn in between.</summary>
+    internal bool IsOrderDue => _membership.IsOrderDue;
 
     /// <summary>The ledger with everything ordered, durable or not.</summary>
     public LedgerState Ledger => _context.Ledger;
@@ -167,6 +172,7 @@ public sealed class BankProcess
                 break;
             case BankInput.Persisted persisted:
                 _log.OnPersisted(persisted.Index);
+                _reconciliation.Forks.ReviewMissing(DurableCount);
                 _views.AnnounceIfDurable();
                 break;
             case BankInput.CheckpointSigned signed:
@@ -186,6 +192,9 @@ public sealed class BankProcess
                 break;
             case BankInput.Fetched fetched:
                 OpenGateIf(_reconciliation.OnFetched(fetched));
+                break;
+            case BankInput.ForkReported report:
+                OpenGateIf(_reconciliation.OnForkReported(report));
                 break;
             case BankInput.FetchFailed:
                 _reconciliation.Recovery.Fail(_context.NowMs);
@@ -213,6 +222,7 @@ public sealed class BankProcess
         if (!_started)
         {
             _started = true;
+            _reconciliation.Forks.Start();
             _membership.Start();
         }
 
@@ -288,6 +298,9 @@ public sealed class BankProcess
                 break;
             case BankInput.Book book:
                 _sequencer.Book(book.Order, book.Format);
+                break;
+            case BankInput.BookDeposits list:
+                _sequencer.BookDeposits(list.Deposits);
                 break;
             case BankInput.Import import:
                 _sequencer.Import(import.Accounts);

@@ -22,6 +22,9 @@ public sealed record BankState(
 
     /// <summary>Signs an operator's order with the bank's key. Without it, the bank records no orders.</summary>
     public Func<Hash, Signature>? SignOrder { get; init; }
+
+    /// <summary>The size limit of a view. Simulations lower it in order to reach it.</summary>
+    internal int MaxMembers { get; init; } = Limits.Members;
 }
 
 /// <summary>Where the bank stands.</summary>

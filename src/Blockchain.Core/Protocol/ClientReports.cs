@@ -56,7 +56,9 @@ internal sealed class ClientReports(
         .Where(account => !(account.IsClosed || HasReported(account.Id)) || recovery.Surplus(account.Id) > 0)
         .Select(account => account.Id);
 
-    public bool HasReported(int account) => _reported.Contains(account);
+    /// <summary>A client whose key change is missing can open no link. Recovery asks it what it holds instead.
+    /// </summary>
+    public bool HasReported(int account) => _reported.Contains(account) || recovery.HasSuccessor(account);
 
     public bool IsJoiningWithNewKey(Account account) =>
         joins.Any(join => join.Request.Name == account.Name && !Ledger.HasKey(join.Request.PublicKey));
@@ -70,7 +72,7 @@ internal sealed class ClientReports(
         _deadlineMs = Ledger.Members.Count + _expected.Count > 0 ? _nowMs + start.LeaseMs : long.MaxValue;
 
         // A payer or the members may overtake the running followers.
-        _followersMs = start.MayBeBackup ? _nowMs + FailureDetector.ReconnectMs : _followersMs;
+        _followersMs = _nowMs + FailureDetector.ReconnectMs;
         foreach (int member in Ledger.Members)
         {
             detector.Await(member);

@@ -1,5 +1,6 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
 
 namespace Blockchain.Core.Protocol;
 
@@ -49,6 +50,13 @@ public sealed record ClientState
 
     /// <summary>How long messages are held on their way here, in milliseconds. Waiting times grow by it.</summary>
     public int DelayMs { get; init; }
+
+    /// <summary>The <see cref="ClientOutput.PersistIntent.Anchor"/> of each stored transfer. One without an anchor is
+    /// taken to belong to the bank's history.</summary>
+    internal IReadOnlyDictionary<TransferId, BlockRef>? IntentAnchors { get; init; }
+
+    /// <summary>The key changes that led to its key, oldest first.</summary>
+    internal IReadOnlyList<KeyHandover> KeyHandovers { get; init; } = [];
 
     internal bool AcceptsNameOf(Account own) => !IsNameBound || own == Ledger.FindNamed(Name);
 }

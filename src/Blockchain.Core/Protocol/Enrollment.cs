@@ -255,7 +255,7 @@ internal sealed class Enrollment(
         ClientState state = context.State;
         JoinRequest request = new(
             state.Name, state.PublicKey, state.Incarnation, ++_joins, state.Endpoint, replica.Checkpoint);
-        context.Emit(new ClientOutput.Join(request with { Follows = !WantsLock }));
+        context.Emit(new ClientOutput.Join(request with { Follows = !WantsLock, KeyHandovers = state.KeyHandovers }));
     }
 
     private void Follow(ViewInfo view)

@@ -26,6 +26,7 @@ public enum GateState
     /// <summary>The bank appends.</summary>
     Serving,
 
-    /// <summary>A checkpoint contradicts the ledger. The bank appends nothing more.</summary>
+    /// <summary>A checkpoint contradicts the ledger. The bank appends nothing until the operator resolves the fork.
+    /// </summary>
     Alarm,
 }

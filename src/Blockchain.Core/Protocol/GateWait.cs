@@ -23,11 +23,12 @@ internal abstract class GateWait(GateState state, ClientReports reports)
     /// <summary>Whether the bank waits for this client's blocks however long it takes.</summary>
     public virtual bool InsistsOn(int account) => false;
 
-    /// <summary>After a crash or a failover, one member is enough.</summary>
+    /// <summary>After a crash or a failover, one member is enough. A snapshot of a running bank looks the same, so
+    /// the running followers are heard too.</summary>
     public sealed class Restart(ClientReports reports) : GateWait(GateState.Restart, reports)
     {
         public override bool HasEnoughReports =>
-            !(Reports.Ledger.Members.Count == 0 && Reports.AreFollowersArriving)
+            !Reports.AreFollowersArriving
             && (Reports.HaveAllMembersReported || Reports.IsPastDeadline
                 || (Reports.HadTimeToReconnect && Reports.HasAnyMemberReported));
     }

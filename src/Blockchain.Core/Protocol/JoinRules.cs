@@ -5,8 +5,11 @@ namespace Blockchain.Core.Protocol;
 
 /// <summary>Decides who may join. It changes nothing.</summary>
 internal sealed class JoinRules(
-    LedgerState ledger, BankLedger writer, Roster roster, JoinQueue joins, WriteGate gate, FollowerFeed followers)
+    LedgerState ledger, BankLedger writer, Roster roster, JoinQueue joins, WriteGate gate, FollowerFeed followers,
+    int maxMembers)
 {
+    public int MaxMembers => maxMembers;
+
     /// <summary>Missing blocks may contain a client's account or key, and even a suspended client may hold them. So
     /// <see cref="Forbid"/> is not applied until they are recovered.</summary>
     private bool MayLackBlocks => gate.State is GateState.PossibleCopy or GateState.Recovering
@@ -52,15 +55,25 @@ internal sealed class JoinRules(
     /// <summary>Why the ledger or the operator rules a join out; null if neither does.</summary>
     public JoinRefusal? Forbid(JoinRequest request) => ledger.FindOwner(request.PublicKey) switch
     {
-        { } account => gate.Policy.Suspended.Contains(account.Name) ? JoinRefusal.Suspended : null,
+        { } account => gate.Policy.IsSuspended(account) ? JoinRefusal.Suspended : null,
         _ when ledger.HasKey(request.PublicKey) => JoinRefusal.InvalidKey,
+        _ when KeyHandover.FindMissing(request, ledger) is { } lost => MayRotate(lost) ? null : JoinRefusal.InvalidKey,
+        _ when request.KeyHandovers.Any(each => ledger.HasKey(each.From)) => JoinRefusal.InvalidKey,
         _ when ledger.HasName(request.Name) => JoinRefusal.NameTaken,
-        _ => gate.Policy.IsAdmissionOpen ? null : JoinRefusal.AdmissionClosed,
+        _ when request.IsUninvited => JoinRefusal.Uninvited,
+        _ => gate.Policy.IsAdmissionOpen && CanFund(accounts: 1) ? null : JoinRefusal.AdmissionClosed,
     };
+
+    /// <summary>Whether the operator's policy allows a key change that the account's key has signed.</summary>
+    public bool MayRotate(NewKey key) =>
+        !gate.Policy.IsRevoked(ledger.Find(key.Account)!) && !ViewPlanner.ObstructsRecovery(ledger, gate.Policy, key);
+
+    /// <summary>Whether the opening deposits of so many accounts fit into the ledger's 64-bit total.</summary>
+    public bool CanFund(int accounts) => ledger.CanIssue((decimal)accounts * gate.Policy.Deposit.Minor, long.MaxValue);
 
     /// <summary>Whether a connected client may go on following.</summary>
     public bool MayFollow(int client) => ledger.Find(client) is { } account
-        && (MayLackBlocks || !gate.Policy.Suspended.Contains(account.Name))
+        && (MayLackBlocks || !gate.Policy.IsSuspended(account))
         && roster.VersionOf(client) is { } version && CanReplay(version);
 
     // After a restore, an account's old and new machines may both be waiting. Neither of them opens an account.
@@ -96,7 +109,8 @@ internal sealed class JoinRules(
                 : null;
         }
 
-        bool isFull = ledger.Members.Count + joins.Waiting.Count >= Limits.Members
+        // Until the gate opens, the members of the last view may be gone, and this client may hold missing blocks.
+        bool isFull = gate.HasServed && ledger.Members.Count + joins.Waiting.Count >= maxMembers
             && !(account is not null && ledger.IsMember(account.Id));
         return isFull || joins.Waiting.Count >= Limits.WaitingJoins ? JoinRefusal.Full : null;
     }

@@ -9,7 +9,7 @@ internal enum RecoveryProgress
     /// <summary>Another fetch or a retry is pending.</summary>
     Pending,
 
-    /// <summary>The ledger now reaches the highest known checkpoint.</summary>
+    /// <summary>The ledger now reaches a checkpoint.</summary>
     ReachedCheckpoint,
 
     /// <summary>The source has nothing more that can be verified.</summary>
@@ -20,7 +20,7 @@ internal enum RecoveryProgress
 /// Rule 14: recovers the blocks that a restored ledger lacks from the clients that hold them.
 /// </summary>
 /// <remarks>
-/// Blocks up to the highest checkpoint may come from anyone, because the bank signed their last hash. Later blocks are
+/// Blocks up to a checkpoint may come from anyone, because the bank signed their last hash. Later blocks are
 /// accepted only after the clients have reported, so that a faulty client cannot get ahead of a checkpoint, and only as
 /// whole requests signed by their owners. After an explicit restore, view changes that open no account are accepted
 /// too: they move money only with the bank's signature, and the transfers that follow depend on them.
@@ -35,15 +35,22 @@ internal sealed class LedgerRecovery(
 
     private const long RetryMs = 500;
     private const int MaxFailures = 4;
-    private const long MaxClockSkewMs = 24 * 60 * 60 * 1000;
 
-    private readonly Dictionary<int, Source> _sources = [];
+    private readonly Dictionary<(int Client, bool IsSuccessor), Source> _sources = [];
 
     // Kept apart from the sources, so that repeating a claim does not reset the count.
     private readonly Dictionary<int, int> _failures = [];
     private readonly List<Block> _fetched = [];
-    private Checkpoint? _target;
     private Source? _source;
+
+    // The checkpoint that the current fetch must reach; null for the blocks after the last checkpoint.
+    private HeldCheckpoint? _target;
+
+    public Func<BankPolicy> Policy { get; init; } = static () => BankPolicy.Default;
+
+    /// <summary>Called with the key of a client whose blocks do not lead from the ledger to its own checkpoint.
+    /// </summary>
+    public Action<PublicKey> Diverged { get; init; } = static _ => { };
 
     /// <summary>Whether the operator is waiting for a client's blocks, so it is not given up on.</summary>
     public Func<int, bool> InsistsOn { get; init; } = static _ => false;
@@ -57,24 +64,48 @@ internal sealed class LedgerRecovery(
     /// <summary>When to try again after a failed fetch.</summary>
     public long RetryAtMs { get; private set; } = long.MaxValue;
 
-    private bool IsBehindCheckpoint => _target?.Index >= ledger.Count;
+    private IEnumerable<HeldCheckpoint> Ahead => Policy().Missing.Where(each => each.Block.Index >= ledger.Count);
+
+    private bool IsBehindCheckpoint => Ahead.Any();
 
     /// <summary>How many blocks a client claims to hold beyond the ledger.</summary>
-    public long Surplus(int client) => Math.Max(0, (_sources.GetValueOrDefault(client)?.Settled ?? 0) - ledger.Count);
+    public long Surplus(int client) =>
+        Math.Max(SurplusOf(_sources.GetValueOrDefault((client, false))), SurplusOf(FindSuccessor(client)));
+
+    /// <summary>Whether the holder of an account's later key, which the ledger lacks, has asked to join.</summary>
+    public bool HasSuccessor(int account) => FindSuccessor(account) is not null;
 
     /// <summary>Records what a client holds.</summary>
     /// <param name="settled">The length of its chain, reported on its link; null for a join, which counts only as far
     /// as its checkpoint.</param>
     /// <param name="checkpoint">Its checkpoint, already verified; null for none.</param>
-    public void Offer(int client, PublicKey key, string endpoint, long? settled, Checkpoint? checkpoint)
+    public void Offer(int client, PublicKey key, string endpoint, long? settled, BlockRef? checkpoint)
     {
-        _target = checkpoint?.Index > (_target?.Index ?? -1) ? checkpoint : _target;
         long holds = Math.Max(settled ?? 0, checkpoint?.Index + 1 ?? 0);
-        Source? known = _sources.GetValueOrDefault(client);
+        Source? known = _sources.GetValueOrDefault((client, false));
         bool replaces = known is null || holds >= known.Settled || (client == UnknownClient && known.HasFailed);
         if (settled is not null || (holds > ledger.Count && replaces))
         {
-            _sources[client] = new Source(client, key, endpoint, holds);
+            _sources[(client, false)] = new Source(client, key, endpoint, checkpoint) { Settled = holds };
+        }
+    }
+
+    /// <summary>Records a client that has proven a key change that the ledger lacks. It counts as holding more blocks
+    /// until a fetch shows otherwise.</summary>
+    public void OfferSuccessor(int account, PublicKey key, string endpoint, BlockRef? checkpoint)
+    {
+        if (FindSuccessor(account) is not { } known || (known.Key, known.Checkpoint) != (key, checkpoint))
+        {
+            _sources[(account, true)] = new Source(account, key, endpoint, checkpoint);
+        }
+    }
+
+    /// <summary>Stops expecting blocks from the clients whose checkpoints belong to another history.</summary>
+    public void Withdraw(Func<BlockRef, bool> isForeign)
+    {
+        foreach (Source source in _sources.Values.Where(each => each.Checkpoint is { } held && isForeign(held)))
+        {
+            source.Settled = 0;
         }
     }
 
@@ -95,12 +126,13 @@ internal sealed class LedgerRecovery(
 
         _source = _sources.Values.Where(IsUseful)
             .OrderBy(FailuresOf)
-            .ThenByDescending(source => source.Settled)
+            .ThenByDescending(Holds)
             .ThenByDescending(source => source.Client)
             .FirstOrDefault();
         _fetched.Clear();
         if (_source is not null)
         {
+            _target = FindTarget(_source);
             FetchNext();
         }
 
@@ -131,12 +163,28 @@ internal sealed class LedgerRecovery(
 
         _fetched.AddRange(page.Blocks);
         bool isEnd = page.Blocks.Count == 0;
-        return IsBehindCheckpoint ? AppendUpTo(_target!, isEnd, nowMs) : AppendSigned(isEnd, nowMs);
+        if (_target is not null)
+        {
+            return AppendUpTo(_target, isEnd, nowMs);
+        }
+
+        return IsBehindCheckpoint ? Fail(nowMs, failures: 0) : AppendSigned(isEnd, nowMs);
     }
 
-    private bool IsUseful(Source source) => source.Settled > ledger.Count
-        && (IsBehindCheckpoint || FailuresOf(source) < MaxFailures
-            || (InsistsOn(source.Client) && !source.IsExhausted));
+    private Source? FindSuccessor(int account) => _sources.GetValueOrDefault((account, true));
+
+    private long Holds(Source source) => source.Settled ?? Math.Max(ledger.Count, source.Checkpoint?.Index ?? 0) + 1;
+
+    private long SurplusOf(Source? source) => source is null ? 0 : Math.Max(0, Holds(source) - ledger.Count);
+
+    // Its own checkpoint comes first, because another client's may belong to another history.
+    private HeldCheckpoint? FindTarget(Source source) => Ahead.Where(each => each.Block.Index < Holds(source))
+        .MaxBy(each => (each.Block == source.Checkpoint, each.Block.Index));
+
+    private bool IsUseful(Source source) => IsBehindCheckpoint
+        ? FindTarget(source) is not null
+        : SurplusOf(source) > 0
+            && (FailuresOf(source) < MaxFailures || (InsistsOn(source.Client) && !source.IsExhausted));
 
     private int FailuresOf(Source source) => _failures.GetValueOrDefault(source.Client);
 
@@ -147,8 +195,9 @@ internal sealed class LedgerRecovery(
         return RecoveryProgress.Pending;
     }
 
-    private RecoveryProgress AppendUpTo(Checkpoint target, bool isEnd, long nowMs)
+    private RecoveryProgress AppendUpTo(HeldCheckpoint held, bool isEnd, long nowMs)
     {
+        BlockRef target = held.Block;
         int count = (int)(target.Index - ledger.Count + 1);
         if (_fetched.Count < count)
         {
@@ -157,6 +206,11 @@ internal sealed class LedgerRecovery(
 
         if (_fetched.Take(count).Aggregate(ledger.Head, (hash, block) => block.HashAfter(hash)) != target.Hash)
         {
+            if (_source!.Checkpoint == target)
+            {
+                Diverged(_source.Key);
+            }
+
             return Fail(nowMs);
         }
 
@@ -175,13 +229,13 @@ internal sealed class LedgerRecovery(
         isEnd |= _fetched.Count > 2 * Limits.RequestTransfers;
         int whole = isEnd ? _fetched.Count : Math.Max(0, _fetched.FindLastIndex(block => block.Key.Seq == 0));
         long from = ledger.Count;
-        (bool isValid, bool isTimely) = (true, true);
+        (bool isValid, bool isDeferred) = (true, false);
         for (int start = 0; start < whole && isValid; start = (int)(ledger.Count - from))
         {
             int next = _fetched.FindIndex(start + 1, block => block.Key.Seq == 0);
             List<Block> group = _fetched.GetRange(start, (next < 0 ? whole : next) - start);
-            isTimely = IsTimely(group);
-            isValid = isTimely && (IsSignedRequest(group) || IsPlainViewChange(group)) && TryAppend(group);
+            isDeferred = !UncoveredBlocks.IsTimely(group, ledger, UnixMs) || IsFromSuspended(group);
+            isValid = !isDeferred && IsSigned(group) && TryAppend(group);
         }
 
         Commit(from);
@@ -190,32 +244,26 @@ internal sealed class LedgerRecovery(
             return FetchNext();
         }
 
-        if (!isTimely)
+        if (isDeferred)
         {
-            // It may be the bank's clock that is wrong, so the blocks are fetched again.
+            // The operator may correct the bank's clock or resume the account, so the blocks are fetched again.
             return Fail(nowMs);
         }
 
         _source!.IsExhausted = true;
+        _source.Settled ??= ledger.Count + _fetched.Count;
         Fail(nowMs, MaxFailures);
         return RecoveryProgress.SourceExhausted;
     }
 
-    private bool IsSignedRequest(List<Block> blocks) => blocks[0] is Block.Payment && blocks[0].Epoch == ledger.Epoch
-        && BlockGroup.Check(blocks, ledger, signatures) == LedgerFault.None
-        && RequestPreview.IsConsistent(blocks, ledger);
+    private bool IsSigned(List<Block> group) => UncoveredBlocks.IsRequest(group, ledger, signatures)
+        || (AcceptsViews && UncoveredBlocks.IsViewChange(group, ledger, signatures));
 
-    // No signature covers these booking times, and one far in the future would date every later block.
-    private bool IsTimely(List<Block> blocks) => blocks.TrueForAll(block => block.BookedMs == blocks[0].BookedMs)
-        && !(blocks[0].BookedMs > Math.Max(UnixMs + MaxClockSkewMs, ledger.Bookings.LatestMs));
+    // A suspended key may be stolen, and its holder could have signed this request just now.
+    private bool IsFromSuspended(List<Block> group) => IsSuspended(_source!.Client)
+        && IsSuspended(group[0].Key.Token.Client);
 
-    private bool IsPlainViewChange(List<Block> blocks) => AcceptsViews && blocks[^1] is Block.View
-        && blocks.TrueForAll(block => block.Key.Token == new Token(ledger.LastKey.Token.Clock + 1, Limits.Bank)
-            && block.Format == blocks[0].Format)
-        && blocks.SkipLast(1).All(IsSignedChange);
-
-    private bool IsSignedChange(Block block) =>
-        block is Block.KeyChange or OperatorBlock && BlockGroup.Check([block], ledger, signatures) == LedgerFault.None;
+    private bool IsSuspended(int client) => ledger.Find(client) is { } account && Policy().IsSuspended(account);
 
     private bool TryAppend(List<Block> blocks) =>
         blocks.TrueForAll(block => ledger.TryAppend(block) == LedgerFault.None);
@@ -228,12 +276,25 @@ internal sealed class LedgerRecovery(
             Hash[] hashes = [.. Enumerable.Range(0, count).Select(offset => ledger.HashAt(from + offset))];
             persist(from, _fetched.GetRange(0, count), hashes);
             _fetched.RemoveRange(0, count);
+            ForgetKnownSuccessors();
             emit(new BankOutput.Tell(new BankEvent.Restored(_source!.Client, from, count)));
         }
     }
 
-    private sealed record Source(int Client, PublicKey Key, string Endpoint, long Settled)
+    // They now open a link and report like any other client.
+    private void ForgetKnownSuccessors()
     {
+        foreach (var slot in _sources.Keys.Where(each => each.IsSuccessor && ledger.HasKey(_sources[each].Key)))
+        {
+            _sources.Remove(slot);
+        }
+    }
+
+    private sealed record Source(int Client, PublicKey Key, string Endpoint, BlockRef? Checkpoint)
+    {
+        /// <summary>The length of its chain; null until a fetch has found the end.</summary>
+        public long? Settled { get; set; }
+
         public bool HasFailed { get; set; }
 
         public bool IsExhausted { get; set; }

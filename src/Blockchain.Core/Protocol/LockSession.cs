@@ -174,8 +174,9 @@ internal sealed class LockSession(
 
         OwnRequest own = Own!;
         context.Tell(new ClientEvent.Refused(own.Token, reason));
-        if (reason == Refusal.Stale)
+        if (reason is Refusal.Stale or Refusal.Conflict or Refusal.PartlyKnown)
         {
+            // A faulty member has gone out of turn or used one of these ids. Its block will show which.
             Abandon(own);
             return;
         }

@@ -13,6 +13,10 @@ internal sealed class Membership(
 {
     private const long RetireAfterMs = 1_000;
 
+    // How long the operator's next order waits for a member to install the view, and to have its turn.
+    private const long InstallTimeoutMs = 1_000;
+    private const long TurnTimeoutMs = 5_000;
+
     private PendingChanges _pending = PendingChanges.None;
     private Urgency _urgency;
     private long _lastViewMs;
@@ -35,6 +39,9 @@ internal sealed class Membership(
         /// <summary>The lock is blocked, or the operator is waiting.</summary>
         Immediate,
     }
+
+    /// <summary>Whether the members that were waiting have had their turn since the operator's last order.</summary>
+    public bool IsOrderDue => !gate.MayWrite || !Ledger.ViewHasOrders || Ledger.Members.All(HasHadTurn);
 
     private LedgerState Ledger => context.Ledger;
 
@@ -63,7 +70,7 @@ internal sealed class Membership(
     {
         if (gate.TryOpen())
         {
-            if (context.State.MayBeBackup && gate.Reports.Outstanding.ToArray() is { Length: > 0 } unheard)
+            if (gate.Reports.Outstanding.ToArray() is { Length: > 0 } unheard)
             {
                 context.Tell(new BankEvent.Unheard(unheard));
             }
@@ -75,7 +82,13 @@ internal sealed class Membership(
 
     public void OnPolicy(BankPolicy policy)
     {
+        if (gate.Policy.Fork is not null && policy.Fork is null)
+        {
+            WantView("the operator resolved a fork");
+        }
+
         gate.SetPolicy(policy);
+        gate.TryRecover();
         OpenGateIfDue();
         if (gate.MayWrite)
         {
@@ -109,6 +122,12 @@ internal sealed class Membership(
             return;
         }
 
+        if (KeyHandover.FindMissing(join.Request, Ledger) is not null)
+        {
+            WantView($"{join.Request.Name} repeated a key change");
+            return;
+        }
+
         Account? account = Ledger.FindOwner(join.Request.PublicKey);
         bool isMember = account is not null && Ledger.IsMember(account.Id);
         string what = account is null ? "opened an account" : isMember ? "started again" : "joined";
@@ -120,8 +139,7 @@ internal sealed class Membership(
 
     public void RotateKey(NewKey key, ISignatureScheme signatures)
     {
-        if (Ledger.Find(key.Account) is { } account && key.Signature != default && !ObstructsRecovery(key)
-            && !gate.Policy.IsRevoked(account)
+        if (Ledger.Find(key.Account) is { } account && key.Signature != default && rules.MayRotate(key)
             && signatures.Verify(
                 account.PublicKey, Block.KeyChange.Digest(Ledger.LedgerId, key.Account, key.PublicKey), key.Signature)
             && _pending.TryAdd(key, Ledger) is { } pending)
@@ -156,11 +174,11 @@ internal sealed class Membership(
     }
 
     /// <summary>Asks for a view on the operator's behalf.</summary>
-    /// <param name="order">The block to record with it; null for none.</param>
-    public void Record(OperatorBlock? order, string cause)
+    /// <param name="orders">The blocks to record with it.</param>
+    public void Record(IReadOnlyList<OperatorBlock> orders, string cause)
     {
         Invariant.Holds(gate.MayChangeView, "an order gets its view in the same step");
-        _pending = _pending with { Order = order };
+        _pending = _pending with { Orders = orders };
         WantView(cause);
     }
 
@@ -198,8 +216,18 @@ internal sealed class Membership(
             Invariant.Holds(!gate.Policy.IsSuspended(member), "no member of a new view is suspended");
         }
 
+        Invariant.Holds(plan.Members.Count <= rules.MaxMembers, "a view is no larger than its readers accept");
         Invariant.Holds(
             !plan.Refused.Any(each => joining.Contains(each.Join.Request.PublicKey)), "a join gets one answer");
+    }
+
+    private bool HasHadTurn(int member)
+    {
+        Presence presence = roster[member];
+        long waitedMs = context.NowMs - _lastViewMs;
+        bool isInstalling = presence.InstalledEpoch < Ledger.Epoch
+            && presence.Version?.Protocol >= ToBank.Heartbeat.AfterOrdersSinceProtocol;
+        return !(isInstalling && waitedMs < InstallTimeoutMs) && !(presence.AwaitsTurn && waitedMs < TurnTimeoutMs);
     }
 
     private void RetireKey(int account)
@@ -281,7 +309,7 @@ internal sealed class Membership(
         long unixMs = clock.ForView(isAttended: plan.Opened.Count > 0 || roster.Connected.Any());
         NewKey[] keys = [.. plan.Changes.Keys.Select(each => each.Key)];
         (IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes) = writer.ChangeView(
-            plan.Members, keys, plan.Opened, context.State.BankKey, unixMs, plan.Changes.Order, plan.Changes.Imports);
+            plan.Changes.Orders, plan.Members, keys, plan.Opened, context.State.BankKey, unixMs, plan.Changes.Imports);
         Invariant.Holds(Ledger.Epoch == epoch + 1, "each view change raises the epoch by one");
         (_pending, _cause, _urgency, _lastViewMs) = (PendingChanges.None, null, default, context.NowMs);
 

@@ -22,7 +22,7 @@ internal sealed record PendingChanges
 
     public ImmutableList<PendingKey> Keys { get; init; } = [];
 
-    public OperatorBlock? Order { get; init; }
+    public IReadOnlyList<OperatorBlock> Orders { get; init; } = [];
 
     public IReadOnlyList<ImportedAccount> Imports { get; init; } = [];
 
@@ -32,10 +32,11 @@ internal sealed record PendingChanges
     public bool Uses(PublicKey key) =>
         Keys.Exists(each => each.Key.PublicKey == key) || Imports.Any(import => import.Account.PublicKey == key);
 
-    /// <returns>Null if the key is taken, or if its account is already getting another.</returns>
+    /// <returns>Null if the key is taken, its account is already getting another, or the view is full.</returns>
     public PendingChanges? TryAdd(NewKey key, LedgerState ledger)
     {
-        if (ledger.HasKey(key.PublicKey) || Uses(key.PublicKey) || IsRotatingKey(key.Account, ledger))
+        if (ledger.HasKey(key.PublicKey) || Uses(key.PublicKey) || IsRotatingKey(key.Account, ledger)
+            || Keys.Count == Limits.ViewChanges)
         {
             return null;
         }

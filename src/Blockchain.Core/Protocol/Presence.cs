@@ -30,6 +30,9 @@ internal sealed class Presence
     /// <summary>Whether its last heartbeat said that it awaits a turn, and it has not had one since.</summary>
     public bool AwaitsTurn { get; set; }
 
+    /// <summary>The view that its last heartbeat or request showed it to be in.</summary>
+    public int InstalledEpoch { get; set; }
+
     public InstallProgress Progress { get; } = new();
 
     /// <summary>Lets a client with any incarnation join next.</summary>

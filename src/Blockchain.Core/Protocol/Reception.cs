@@ -133,15 +133,20 @@ internal sealed class Reception(
             views.OnAddressChanged(client);
         }
 
-        reconciliation.Compare(client, account?.PublicKey ?? default, hello.Endpoint, hello.Settled, hello.Checkpoint);
+        if (account is not null)
+        {
+            reconciliation.OnHello(account, hello);
+        }
+
         membership.OpenGateIfDue();
     }
 
     public void OnJoin(BankInput.Join join)
     {
-        JoinRequest request = join.Request;
+        JoinRequest request = reconciliation.Authenticate(join.Request);
+        join = join with { Request = request };
         int client = Ledger.FindOwner(request.PublicKey)?.Id ?? LedgerRecovery.UnknownClient;
-        if (rules.Check(request, membership.IsRotatingKey(client)) is { } reason)
+        if (Screen(request, client) is { } reason)
         {
             context.Emit(new BankOutput.RefuseJoin(join.Call, reason));
             return;
@@ -158,14 +163,14 @@ internal sealed class Reception(
         }
 
         joins.Add(join);
-        reconciliation.Compare(client, request.PublicKey, request.Endpoint, settled: null, request.Checkpoint);
+        reconciliation.OnJoin(client, request);
         membership.OpenGateIfDue();
         membership.TryAdmit(join);
     }
 
     public void OnHeartbeat(int client, ToBank.Heartbeat heartbeat)
     {
-        roster[client].AwaitsTurn = heartbeat.AwaitsTurn;
+        (roster[client].AwaitsTurn, roster[client].InstalledEpoch) = (heartbeat.AwaitsTurn, heartbeat.Epoch);
         if (heartbeat.Epoch < views.View?.Epoch)
         {
             views.Send(client);
@@ -218,6 +223,14 @@ internal sealed class Reception(
                 views.Answer(join, IdOf(join), views.Describe() with { Members = [] });
             }
         }
+    }
+
+    // A client whose account was lost in a fork looks like a newcomer, but must be told the real cause.
+    private JoinRefusal? Screen(JoinRequest request, int client)
+    {
+        JoinRefusal? reason = rules.Check(request, membership.IsRotatingKey(client));
+        bool isHeard = reason is null or JoinRefusal.NameTaken or JoinRefusal.Uninvited or JoinRefusal.AdmissionClosed;
+        return isHeard && reconciliation.DetectFork(request) ? JoinRefusal.Forked : reason;
     }
 
     // A resumed guardian's approval counts again, and an older client sends held transfers only in a new view.
@@ -279,15 +292,8 @@ internal sealed class Reception(
     {
         JoinRequest request = join.Request;
         joins.Refuse(request.PublicKey, JoinRefusal.Repeated);
-        reconciliation.Compare(client, request.PublicKey, request.Endpoint, settled: null, request.Checkpoint);
-        if (Gate.Phase == BankPhase.Alarmed)
-        {
-            context.Emit(new BankOutput.RefuseJoin(join.Call, JoinRefusal.Forked));
-        }
-        else
-        {
-            views.AnswerFollower(join, client);
-        }
+        reconciliation.OnJoin(client, request);
+        views.AnswerFollower(join, client);
     }
 
     private void CheckProgress(int client, ToBank.Heartbeat heartbeat)

@@ -13,24 +13,28 @@ internal sealed class Reconciliation
     private readonly ISignatureScheme _signatures;
     private readonly Roster _roster;
     private readonly CommitLog _log;
-    private readonly JoinQueue _joins;
 
     public Reconciliation(
         BankContext context, ISignatureScheme signatures, Roster roster, CommitLog log, JoinQueue joins)
     {
-        (_context, _signatures, _roster, _log, _joins) = (context, signatures, roster, log, joins);
+        (_context, _signatures, _roster, _log) = (context, signatures, roster, log);
         Recovery = new LedgerRecovery(context.Ledger, signatures, context.Emit, OnRecovered)
         {
+            Policy = () => Gate!.Policy,
+            Diverged = key => joins.Refuse(key, JoinRefusal.Forked),
             InsistsOn = client => Gate!.InsistsOn(client),
             AcceptsViews = context.State.Policy.AwaitsAllAccounts,
         };
         Gate = new WriteGate(
             context.State, new ClientReports(context.State, roster.Detector, Recovery, joins.Waiting), Recovery, log);
+        Forks = new ForkWatch(context, Gate, Recovery, joins);
     }
 
     public LedgerRecovery Recovery { get; }
 
     public WriteGate Gate { get; }
+
+    public ForkWatch Forks { get; }
 
     /// <summary>The ledger's length after the last recovered block; 0 if there was none.</summary>
     public long RecoveredCount { get; private set; }
@@ -41,24 +45,61 @@ internal sealed class Reconciliation
 
     private LedgerState Ledger => _context.Ledger;
 
-    /// <param name="settled">The length of the client's chain; null for a join, which does not state it.</param>
-    public void Compare(int client, PublicKey key, string endpoint, long? settled, Checkpoint? checkpoint)
+    /// <summary>The join without the checkpoint and key changes that are not validly signed.</summary>
+    public JoinRequest Authenticate(JoinRequest request) => request with
     {
-        if (Gate.Phase == BankPhase.Alarmed || Ledger.Count == 0)
+        Checkpoint = IsAuthentic(request.Checkpoint) ? request.Checkpoint : null,
+        KeyHandovers =
+            Ledger.HasKey(request.PublicKey) ? [] : KeyHandover.Verified(request, Ledger.LedgerId, _signatures),
+    };
+
+    /// <summary>Whether an authenticated join comes from another history, which may raise the alarm.</summary>
+    public bool DetectFork(JoinRequest request) => HeldBy(request) is { } held && Forks.Detect(held, request.Version);
+
+    /// <summary>Notes the blocks that an authenticated join can supply.</summary>
+    public void OnJoin(int client, JoinRequest request)
+    {
+        if (Gate.HasServed)
         {
             return;
         }
 
-        bool isAuthentic = checkpoint?.IsSignedBy(_context.State.BankKey, Ledger.LedgerId, _signatures) == true;
-        if (isAuthentic && Contradicts(checkpoint!))
+        HeldCheckpoint? held = HeldBy(request);
+        if (KeyHandover.FindMissing(request, Ledger) is { } lost)
         {
-            RaiseAlarm(client, checkpoint!);
+            Recovery.OfferSuccessor(lost.Account, request.PublicKey, request.Endpoint, held?.Block);
         }
-        else if (Gate.CanRecover)
+        else
         {
-            Recovery.Offer(client, key, endpoint, settled, isAuthentic ? checkpoint : null);
-            Gate.TryRecover();
+            Recovery.Offer(client, request.PublicKey, request.Endpoint, settled: null, held?.Block);
         }
+
+        Recover(held);
+    }
+
+    public void OnHello(Account account, ToBank.Hello hello)
+    {
+        HeldCheckpoint? held = IsAuthentic(hello.Checkpoint) ? new(account.Name, hello.Checkpoint!) : null;
+        if (held is not null && Forks.Detect(held, _roster.VersionOf(account.Id) ?? ProgramVersion.Undeclared))
+        {
+            Recovery.Withdraw(held.Block.Equals);
+        }
+        else if (!Gate.HasServed)
+        {
+            Recovery.Offer(account.Id, account.PublicKey, hello.Endpoint, hello.Settled, held?.Block);
+            Recover(held);
+        }
+    }
+
+    /// <returns>Whether recovery has ended, so that the gate may open.</returns>
+    public bool OnForkReported(BankInput.ForkReported report)
+    {
+        if (IsAuthentic(report.Checkpoint))
+        {
+            Forks.OnReport(report);
+        }
+
+        return !Gate.TryRecover();
     }
 
     /// <summary>Repeats a failed fetch when that is due.</summary>
@@ -69,7 +110,7 @@ internal sealed class Reconciliation
     /// <returns>Whether recovery has ended, so that the gate may open.</returns>
     public bool OnFetched(BankInput.Fetched fetched)
     {
-        switch (Gate.CanRecover ? Recovery.Receive(fetched, _context.NowMs) : RecoveryProgress.Pending)
+        switch (Gate.CanRecover ? Recovery.Receive(fetched, _context.NowMs) : Recovery.Fail(_context.NowMs))
         {
             case RecoveryProgress.ReachedCheckpoint:
                 Gate.Start();
@@ -81,20 +122,21 @@ internal sealed class Reconciliation
         }
     }
 
-    /// <summary>Whether the checkpoint belongs to another ledger, or to a longer one after the bank has begun to write
-    /// again.</summary>
-    private bool Contradicts(Checkpoint checkpoint) => checkpoint.Index < Ledger.Count
-        ? Ledger.HashAt(checkpoint.Index) != checkpoint.Hash
-        : Gate.MayWrite;
+    private bool IsAuthentic(Checkpoint? checkpoint) =>
+        checkpoint?.IsSignedBy(_context.State.BankKey, Ledger.LedgerId, _signatures) == true;
 
-    private void RaiseAlarm(int client, Checkpoint checkpoint)
+    private HeldCheckpoint? HeldBy(JoinRequest request) => request.Checkpoint is { } checkpoint
+        ? new(Ledger.FindOwner(request.PublicKey)?.Name ?? request.Name, checkpoint)
+        : null;
+
+    private void Recover(HeldCheckpoint? held)
     {
-        Gate.Alarm();
-        long index = Math.Min(checkpoint.Index, Ledger.Count - 1);
-        _context.Tell(new BankEvent.Alarm(client, new Evidence(
-            index, Ledger.HashAt(index), checkpoint.Hash, checkpoint,
-            $"a client holds a checkpoint of this bank for block {checkpoint.Index} that this ledger contradicts")));
-        _joins.Refuse(static _ => JoinRefusal.Forked);
+        if (held is not null)
+        {
+            Forks.NoteMissing(held);
+        }
+
+        Gate.TryRecover();
     }
 
     private void OnRecovered(long from, IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes)

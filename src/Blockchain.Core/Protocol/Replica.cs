@@ -6,7 +6,7 @@ namespace Blockchain.Core.Protocol;
 
 /// <summary>A client's copy of the ledger. It fetches missing blocks, verifies and settles those that are durable at
 /// the bank, keeps the bank's checkpoints, and raises the alarm on a contradiction. It needs no view.</summary>
-/// <param name="paid">Called for each of the client's own transfers as it settles.</param>
+/// <param name="paid">Called for each transfer as it settles.</param>
 /// <param name="advanced">Called with the last token after blocks have settled.</param>
 internal sealed class Replica(
     ClientContext context, ISignatureScheme signatures, Action<Block.Payment, long, Hash> paid, Action<Token> advanced)
@@ -261,7 +261,11 @@ internal sealed class Replica(
 
             blocks.Add(block);
             hashes.Add(itsHash);
-            OnSettled(block, at, itsHash);
+            Report(block, at);
+            if (block is Block.Payment payment)
+            {
+                paid(payment, at, itsHash);
+            }
         });
         if (blocks.Count > 0)
         {
@@ -285,13 +289,12 @@ internal sealed class Replica(
         return result;
     }
 
-    private void OnSettled(Block block, long index, Hash hash)
+    private void Report(Block block, long index)
     {
         if (block is Block.Payment payment && payment.Key.Token.Client == context.Id)
         {
             // Earlier income may have made this transfer possible, so it is reported first.
             TellReceived(index - 1);
-            paid(payment, index, hash);
         }
         else if (block.Movement is (var received, Outcome.Success) && received.To == context.Id)
         {

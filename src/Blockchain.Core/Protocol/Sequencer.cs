@@ -28,7 +28,7 @@ internal sealed class Sequencer(
         switch (writer.Apply(client, request, signatureHolds))
         {
             case ApplyResult.Applied applied:
-                roster[client].AwaitsTurn = false;
+                (roster[client].AwaitsTurn, roster[client].InstalledEpoch) = (false, request.Epoch);
                 log.Persist(applied.FirstIndex, applied.Blocks, applied.Hashes);
                 context.Send(client, new FromBank.Receipt(
                     request.Token, request.Token, applied.FirstIndex, applied.Outcomes, applied.Hashes[^1])
@@ -64,11 +64,36 @@ internal sealed class Sequencer(
         writer.UnixMs = clock.UnixMs;
         if (order is null)
         {
-            membership.Record(null, $"the ledger moves to format {format}");
+            membership.Record([], $"the ledger moves to format {format}");
         }
         else
         {
-            membership.Record(Sign(order), Wording.With(Ledger).Of(order));
+            membership.Record([Sign(order)], Wording.With(Ledger).Of(order));
+        }
+    }
+
+    public void BookDeposits(IReadOnlyList<OperatorOrder.Deposit> deposits)
+    {
+        HashSet<TransferId> ids = [];
+        HashSet<string> keys = [];
+        decimal total = 0;
+        OperatorOrder[] valid = [.. deposits.Take(Limits.ViewChanges).TakeWhile(CanFollow)];
+        if (valid.Length == 0 || !TryBeginOrder())
+        {
+            return;
+        }
+
+        writer.Upgrade(valid.Max(order => order.Format));
+        writer.UnixMs = clock.UnixMs;
+        membership.Record(
+            [.. valid.Select((order, place) => Sign(order, place))],
+            valid is [var only] ? Wording.With(Ledger).Of(only) : $"the operator booked {valid.Length} deposits");
+
+        bool CanFollow(OperatorOrder.Deposit deposit)
+        {
+            total += deposit.Amount.Minor;
+            return Ledger.Check(deposit) == LedgerFault.None && Ledger.CanIssue(total, Limits.IssuedMinor)
+                && ids.Add(deposit.Id) && (deposit.Key.Length == 0 || keys.Add(deposit.Key));
         }
     }
 
@@ -95,7 +120,8 @@ internal sealed class Sequencer(
         if (membership.IsRotatingKey(account.Id))
         {
             writer.UnixMs = clock.UnixMs;
-            membership.Record(Sign(new OperatorOrder.Limit(account.Id, account.CreditLimit)), "it is still unclaimed");
+            membership.Record(
+                [Sign(new OperatorOrder.Limit(account.Id, account.CreditLimit))], "it is still unclaimed");
         }
     }
 
@@ -103,7 +129,7 @@ internal sealed class Sequencer(
     {
         if (TryBeginOrder())
         {
-            membership.Record(null, "the operator finalized a period");
+            membership.Record([], "the operator finalized a period");
         }
     }
 
@@ -127,8 +153,8 @@ internal sealed class Sequencer(
         return gate.MayChangeView;
     }
 
-    private OperatorBlock Sign(OperatorOrder order) =>
-        writer.Sign(order, context.State.SignOrder ?? throw new InvariantException("the host signs"));
+    private OperatorBlock Sign(OperatorOrder order, int place = 0) =>
+        writer.SignAt(order, place, context.State.SignOrder ?? throw new InvariantException("the host signs"));
 
     private void Refuse(int client, Token token, Refusal reason)
     {

@@ -8,9 +8,13 @@ internal sealed class TransferIntake
 {
     private readonly ClientContext _context;
 
-    // Collections that the bank has refused: with the view of their request, and then until their removal is on disk.
+    // Collections that the bank has refused, with the view of their request.
     private readonly Dictionary<TransferId, int> _refusedIn = [];
-    private readonly HashSet<TransferId> _refused = [];
+
+    // Why each transfer is given up, until its removal is on disk.
+    private readonly Dictionary<TransferId, SubmitFault> _erasing = [];
+    private readonly OrderedDictionary<TransferId, Transfer> _held = [];
+    private bool _hasCheckedAnchors;
 
     public TransferIntake(ClientContext context)
     {
@@ -27,6 +31,9 @@ internal sealed class TransferIntake
     /// <summary>The accounts that the bank last reported as suspended.</summary>
     public IReadOnlyList<int> Suspended { get; set; } = [];
 
+    /// <summary>The stored transfers that belong to another history.</summary>
+    public IReadOnlyCollection<Transfer> Held => [.. _held.Values];
+
     private LedgerState Ledger => _context.Ledger;
 
     /// <summary>Drops the stored transfers that have settled, or that belong to an incomplete batch.</summary>
@@ -37,6 +44,25 @@ internal sealed class TransferIntake
         {
             Intents.Settle(transfer.Id, out _);
             _context.Emit(new ClientOutput.ForgetIntent(transfer.Id));
+        }
+    }
+
+    /// <summary>Holds the stored transfers whose anchors the chain lacks. Call it when a view is installed: only then
+    /// does the chain have every block from before this start, and no earlier request can still be applied.</summary>
+    public void CheckAnchors()
+    {
+        if (_hasCheckedAnchors || _context.State.IntentAnchors is not { } anchors)
+        {
+            return;
+        }
+
+        _hasCheckedAnchors = true;
+        foreach (Transfer transfer in Intents.Transfers.Where(
+            each => anchors.TryGetValue(each.Id, out BlockRef anchor) && !Ledger.Holds(anchor)))
+        {
+            Intents.Settle(transfer.Id, out _);
+            _held.Add(transfer.Id, transfer);
+            _context.Tell(new ClientEvent.Held(transfer));
         }
     }
 
@@ -74,11 +100,15 @@ internal sealed class TransferIntake
         }
     }
 
+    /// <inheritdoc cref="IntentBook.Cancellable"/>
+    public IReadOnlyList<TransferId> Cancellable(TransferId id) =>
+        _held.TryGetValue(id, out Transfer? held) ? BatchOf(held, _held.Values) : Intents.Cancellable(id);
+
     /// <returns>The transfers that were cancelled; none if it is too late.</returns>
     public IReadOnlyList<TransferId> Cancel(TransferId id)
     {
-        IReadOnlyList<TransferId> ids = Intents.Cancellable(id);
-        Erase(ids);
+        IReadOnlyList<TransferId> ids = Cancellable(id);
+        Erase(ids, SubmitFault.Cancelled);
         return ids;
     }
 
@@ -105,16 +135,14 @@ internal sealed class TransferIntake
 
         TransferId[] ids = [.. _refusedIn.Where(each => each.Value < Ledger.Epoch).Select(each => each.Key)];
         Array.ForEach(ids, id => _refusedIn.Remove(id));
-        ids = Array.FindAll(ids, Intents.Contains);
-        _refused.UnionWith(ids);
-        Erase(ids);
+        Erase(Array.FindAll(ids, Intents.Contains), SubmitFault.PayerSuspended);
     }
 
     public void OnErased(IReadOnlyList<TransferId> ids)
     {
         foreach (TransferId id in ids)
         {
-            Reject(id, _refused.Remove(id) ? SubmitFault.PayerSuspended : SubmitFault.Cancelled);
+            Reject(id, _erasing.Remove(id, out SubmitFault reason) ? reason : SubmitFault.Cancelled);
         }
     }
 
@@ -126,28 +154,44 @@ internal sealed class TransferIntake
         }
     }
 
+    /// <summary>Takes any account's transfer as it settles.</summary>
     public void OnSettled(Block.Payment payment, long index, Hash hash)
     {
-        // Under an account number that is not proven yet, this may be another account's transfer with the same id.
-        bool isForeign = _context.Account is null && _context.State.Intents is [var own, ..]
-            && own.Signer != payment.Transfer.Signer;
-        if (!isForeign && Intents.Settle(payment.Transfer.Id, out bool isUntold))
+        if (Find(payment.Transfer.Id) is not { } own)
         {
-            if (isUntold)
-            {
-                _context.Tell(new ClientEvent.Accepted(payment.Transfer));
-            }
-
-            _context.Emit(new ClientOutput.ForgetIntent(payment.Transfer.Id));
-            _context.Tell(new ClientEvent.Settled(index, hash, payment, Ledger.Find(_context.Id)!.Balance));
+            return;
         }
+
+        if (own.Signer != payment.Transfer.Signer)
+        {
+            // Another member has copied the id from a REQUEST, so the bank can never record this transfer.
+            Erase(BatchOf(own, [.. Intents.Transfers, .. _held.Values]), SubmitFault.DuplicateId);
+            return;
+        }
+
+        _held.Remove(own.Id);
+        if (Intents.Settle(own.Id, out bool isUntold) && isUntold)
+        {
+            _context.Tell(new ClientEvent.Accepted(payment.Transfer));
+        }
+
+        _context.Emit(new ClientOutput.ForgetIntent(own.Id));
+        _context.Tell(new ClientEvent.Settled(index, hash, payment, Ledger.Find(own.Signer)!.Balance));
     }
 
-    private void Erase(IReadOnlyList<TransferId> ids)
+    private static TransferId[] BatchOf(Transfer row, IEnumerable<Transfer> all) => row.Terms is TransferTerms.Atomic
+        ? [.. all.Where(each => each.Terms == row.Terms).Select(each => each.Id)]
+        : [row.Id];
+
+    private Transfer? Find(TransferId id) => Intents.Find(id) ?? _held.GetValueOrDefault(id);
+
+    private void Erase(IReadOnlyList<TransferId> ids, SubmitFault reason)
     {
         foreach (TransferId each in ids)
         {
             Intents.Settle(each, out _);
+            _held.Remove(each);
+            _erasing[each] = reason;
         }
 
         if (ids.Count > 0)
@@ -166,8 +210,8 @@ internal sealed class TransferIntake
         rows.ForEach(fault is { } reason ? row => Reject(row.Id, reason) : Accept);
     }
 
-    private void Accept(Transfer transfer) =>
-        _context.Emit(new ClientOutput.PersistIntent(Intents.Accept(transfer), transfer));
+    private void Accept(Transfer transfer) => _context.Emit(
+        new ClientOutput.PersistIntent(Intents.Accept(transfer), transfer) { Anchor = Ledger.LastOpening });
 
     private void Reject(TransferId id, SubmitFault fault) => _context.Tell(new ClientEvent.Rejected(id, fault));
 
@@ -189,7 +233,7 @@ internal sealed class TransferIntake
         { Terms: Setting setting } when !CanEncode(setting) => SubmitFault.InvalidSetting,
         _ when !Fits(submit.Memo, Limits.MemoCharacters) || !Fits(submit.PaymentKey, Limits.PaymentKeyCharacters)
             || submit.UnixMs < 0 => SubmitFault.InvalidMemo,
-        _ when Intents.Contains(submit.Id) || Ledger.TryFind(submit.Id, out _, out _) => SubmitFault.DuplicateId,
+        _ when Find(submit.Id) is not null || Ledger.TryFind(submit.Id, out _, out _) => SubmitFault.DuplicateId,
         _ when HasSuspendedPayer(TransferOf(submit)) => SubmitFault.PayerSuspended,
         _ when Intents.Count >= Limits.PendingTransfers => SubmitFault.TooManyPending,
         _ => null,

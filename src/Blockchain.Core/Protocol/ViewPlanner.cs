@@ -6,7 +6,8 @@ namespace Blockchain.Core.Protocol;
 /// <summary>The next view change.</summary>
 /// <param name="Members">Ascending.</param>
 /// <param name="Changes">The pending changes that still apply, and the recovered keys.</param>
-/// <param name="Recovered">The accounts that get the key that their guardians have approved.</param>
+/// <param name="Recovered">The accounts that get the key that their guardians have approved, or one that a restore
+/// had lost.</param>
 /// <param name="Admitted">The joins that it answers. Those that are neither admitted nor refused go on waiting.</param>
 internal sealed record ViewPlan(
     IReadOnlyList<int> Members, PendingChanges Changes, IReadOnlyList<int> Recovered, IReadOnlyList<NewAccount> Opened,
@@ -28,6 +29,8 @@ internal static class ViewPlanner
                 each => each.IsOvertaken(ledger) || ObstructsRecovery(ledger, policy, each.Key)),
         };
         PendingChanges changes = AddRecoveredKeys(ledger, policy, current);
+        changes = joins.Select(join => KeyHandover.FindMissing(join.Request, ledger)).OfType<NewKey>()
+            .Where(rules.MayRotate).Aggregate(changes, (sum, key) => sum.TryAdd(key, ledger) ?? sum);
         PendingKey[] recovered = [.. changes.Keys.Skip(current.Keys.Count)];
 
         // Recovered blocks, the operator or a new format may have ruled out a join while it waited.
@@ -36,28 +39,52 @@ internal static class ViewPlanner
             request => recovered.Any(each => each.Retiring == request.PublicKey) ? JoinRefusal.InvalidKey : null,
             request => Clashes(ledger, changes, request) ? JoinRefusal.Repeated : null,
             rules.Forbid,
+            request => KeyHandover.FindMissing(request, ledger) is null ? null : JoinRefusal.Repeated,
             request => rules.CanReplay(request.Version) ? null : JoinRefusal.UpgradeRequired,
         ];
-        (BankInput.Join Join, JoinRefusal Reason)[] refused =
+        List<(BankInput.Join Join, JoinRefusal Reason)> refused =
         [
             .. checks.SelectMany(check => joins.Select(join => (Join: join, Reason: check(join.Request))))
                 .Where(each => each.Reason is not null).DistinctBy(each => each.Join.Request.PublicKey)
                 .Select(each => (each.Join, each.Reason!.Value)),
         ];
-        BankInput.Join[] admitted = [.. joins.Except(refused.Select(each => each.Join)).Where(rules.IsAdmissible)];
 
-        IEnumerable<int> staying = ledger.Members.Where(id => !changes.Leavers.Contains(id) && rules.CanReplay(id));
-        IEnumerable<int> entering = admitted.Select(join => ledger.FindOwner(join.Request.PublicKey)?.Id).OfType<int>();
+        SortedSet<int> members = [.. ledger.Members.Where(id => !changes.Leavers.Contains(id) && rules.CanReplay(id))];
+        List<NewAccount> opened = [];
+        List<BankInput.Join> admitted = [];
+        foreach (BankInput.Join join in joins.Except([.. refused.Select(each => each.Join)]).Where(rules.IsAdmissible))
+        {
+            if (TryPlace(join.Request))
+            {
+                admitted.Add(join);
+            }
+            else
+            {
+                refused.Add((join, JoinRefusal.Full));
+            }
+        }
+
+        members.RemoveWhere(id => changes.IsRotatingKey(id, ledger));
         return new ViewPlan(
-            Members: [.. staying.Union(entering).Where(id => !changes.IsRotatingKey(id, ledger)).Order()],
-            changes,
-            Recovered: [.. recovered.Select(each => each.Key.Account)],
-            Opened:
-            [
-                .. admitted.Select(join => join.Request).Where(request => ledger.FindOwner(request.PublicKey) is null)
-                    .Select(request => new NewAccount(request.Name, request.PublicKey, policy.Deposit)),
-            ],
-            admitted, refused);
+            [.. members], changes, [.. recovered.Select(each => each.Key.Account)], opened, admitted, refused);
+
+        bool TryPlace(JoinRequest request) =>
+            ledger.FindOwner(request.PublicKey) is { Id: var id } ? TryEnter(request, id) : TryOpen(request);
+
+        // A follower's join waits if its account is among the missing blocks. It still wants no place in the view.
+        bool TryEnter(JoinRequest request, int id) => members.Contains(id) || (request.Follows && !ledger.IsMember(id))
+            || (members.Count < rules.MaxMembers && members.Add(id));
+
+        bool TryOpen(JoinRequest request)
+        {
+            if (!rules.CanFund(opened.Count + 1))
+            {
+                return false;
+            }
+
+            opened.Add(new NewAccount(request.Name, request.PublicKey, policy.Deposit));
+            return true;
+        }
     }
 
     /// <summary>Whether a rotation would void the approvals for a suspended account, whose key may be stolen, or use up

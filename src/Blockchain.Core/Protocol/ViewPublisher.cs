@@ -41,7 +41,13 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
         log.SignIfDue(isUrgent: true);
         foreach (BankInput.Join join in _admitted)
         {
-            int id = Ledger.FindOwner(join.Request.PublicKey)!.Id;
+            if (Ledger.FindOwner(join.Request.PublicKey) is not { Id: var id })
+            {
+                // Recovered blocks have replaced the key of a waiting follower.
+                context.Emit(new BankOutput.RefuseJoin(join.Call, JoinRefusal.InvalidKey));
+                continue;
+            }
+
             if (join.Request.Incarnation < roster[id].Incarnation)
             {
                 context.Emit(new BankOutput.RefuseJoin(join.Call, JoinRefusal.Superseded));

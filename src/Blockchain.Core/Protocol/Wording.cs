@@ -73,6 +73,9 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     {
         ClientEvent.Accepted { Transfer: var transfer } => $"{Of(transfer)}: accepted as {transfer.Id}",
         ClientEvent.Rejected rejected => $"transfer {rejected.Id} is refused: {Of(rejected.Reason)}",
+        ClientEvent.Held { Transfer: var transfer } =>
+            $"transfer {transfer.Id} is held and will not be sent: it was entered on a history that the bank no longer "
+                + "has. Cancel it, and enter it again if it is still due.",
         ClientEvent.Requested requested => $"request {requested.Token}: {Of(requested.Transfers)}",
         ClientEvent.ReplyHeard heard => $"{Heard(heard)}   {heard.Heard}/{heard.Needed}",
         ClientEvent.Entered entered => $"request {entered.Token} enters the critical section",

@@ -23,6 +23,7 @@ internal sealed class WriteGate
         Policy = start.Policy with { Deposit = start.Deposit };
         _wait = ChooseWait();
         _state = start.Ledger.Count == 0 ? GateState.NewLedger : _wait.State;
+        SetPolicy(Policy);
     }
 
     public BankPolicy Policy { get; private set; }
@@ -50,6 +51,9 @@ internal sealed class WriteGate
     /// <summary>Whether the bank has appended nothing of its own, so missing blocks can still be recovered.</summary>
     public bool CanRecover => _state is not (GateState.Serving or GateState.Alarm);
 
+    /// <summary>Whether the gate has been open since the start. It is then too late to recover any block.</summary>
+    public bool HasServed { get; private set; }
+
     /// <summary>Whether it writes, or will as soon as a client or an order needs it to.</summary>
     public bool IsReady => State is GateState.Serving or GateState.Idle;
 
@@ -63,12 +67,22 @@ internal sealed class WriteGate
     /// <inheritdoc cref="GateWait.InsistsOn"/>
     public bool InsistsOn(int account) => _wait.InsistsOn(account);
 
-    /// <summary>Releasing every account turns an explicit restore into one of the other waits.</summary>
+    /// <summary>Releasing every account turns an explicit restore into one of the other waits. The alarm lasts as long
+    /// as the policy has a fork.</summary>
     public void SetPolicy(BankPolicy policy)
     {
         Policy = policy;
         _wait = ChooseWait();
-        if (IsWaiting)
+        if (policy.Fork is not null && _state != GateState.Alarm)
+        {
+            Become(GateState.Alarm);
+        }
+        else if (policy.Fork is null && _state == GateState.Alarm)
+        {
+            Become(HasServed ? GateState.Serving : _wait.State);
+            Reports.Start();
+        }
+        else if (IsWaiting)
         {
             Become(_wait.State);
         }
@@ -79,15 +93,24 @@ internal sealed class WriteGate
     public void Start()
     {
         _isStarted = true;
-        Become(_state == GateState.NewLedger ? GateState.Serving : _wait.State);
         Reports.Start();
+        if (_state == GateState.NewLedger)
+        {
+            Become(GateState.Serving);
+        }
+
+        TryRecover();
     }
 
     /// <summary>Starts or continues fetching missing blocks.</summary>
     /// <returns>False if none are known to be missing.</returns>
     public bool TryRecover()
     {
-        Become(_recovery.TryStart(IsWaitOver) ? GateState.Recovering : _wait.State);
+        if (CanRecover)
+        {
+            Become(_recovery.TryStart(IsWaitOver) ? GateState.Recovering : _wait.State);
+        }
+
         return _state == GateState.Recovering;
     }
 
@@ -103,8 +126,6 @@ internal sealed class WriteGate
         Become(GateState.Serving);
         return true;
     }
-
-    public void Alarm() => Become(GateState.Alarm);
 
     private static bool IsWait(GateState state) =>
         state is GateState.Restart or GateState.PossibleCopy or GateState.ExplicitRestore;
@@ -127,9 +148,10 @@ internal sealed class WriteGate
             _ when IsWaiting => IsWait(next) || next is GateState.Recovering or GateState.Serving or GateState.Alarm,
             GateState.Recovering => IsWait(next) || next is GateState.Recovering or GateState.Alarm,
             GateState.Serving => next == GateState.Alarm,
-            _ => false,
+            _ => HasServed ? next == GateState.Serving : IsWait(next),
         };
         Invariant.Holds(isAllowed, $"the write gate does not go from {_state} to {next}");
         _state = next;
+        HasServed |= MayWrite;
     }
 }

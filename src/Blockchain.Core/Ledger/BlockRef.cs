@@ -1,0 +1,6 @@
+using Blockchain.Core.Bytes;
+
+namespace Blockchain.Core.Ledger;
+
+/// <summary>Identifies a block, and with it the history that leads to it. No ledger holds the default value.</summary>
+internal readonly record struct BlockRef(long Index, Hash Hash);
