@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Blockchain.Core;
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Files;
@@ -14,7 +15,8 @@ internal sealed record StoredPolicy(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? ReleasedAccounts = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? Format4Accounts = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Revoked = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? RevokedInvitations = null)
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? RevokedInvitations = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] StoredEvidence? Evidence = null)
 {
     private const int Format = 1;
     private const string Origin = "the policy stored with the ledger";
@@ -28,7 +30,7 @@ internal sealed record StoredPolicy(
         }
 
         StoredPolicy stored = VersionedJson.Parse(text, StoreJson.Default.StoredPolicy, Format, Origin);
-        return stored.DepositMinor is < 0 or > Limits.AmountMinor
+        BankPolicy policy = stored.DepositMinor is < 0 or > Limits.AmountMinor
             ? throw new IntegrityException(-1, $"{Origin} has an invalid deposit")
             : new BankPolicy(new Money(stored.DepositMinor))
             {
@@ -41,6 +43,14 @@ internal sealed record StoredPolicy(
                 Revoked = stored.Revoked ?? [],
                 RevokedInvitations = stored.RevokedInvitations ?? [],
             };
+        try
+        {
+            return stored.Evidence?.AddTo(policy) ?? policy;
+        }
+        catch (FormatFaultException fault)
+        {
+            throw new IntegrityException(-1, $"{Origin} is damaged: {fault.Message}");
+        }
     }
 
     /// <summary>The text to store.</summary>
@@ -50,7 +60,7 @@ internal sealed record StoredPolicy(
             [.. policy.UpgradedAccounts], policy.ReleasedAccounts.Count > 0 ? [.. policy.ReleasedAccounts] : null,
             policy.Format4Accounts.Count > 0 ? [.. policy.Format4Accounts] : null,
             policy.Revoked.Count > 0 ? [.. policy.Revoked] : null,
-            policy.RevokedInvitations.Count > 0 ? [.. policy.RevokedInvitations] : null),
+            policy.RevokedInvitations.Count > 0 ? [.. policy.RevokedInvitations] : null, StoredEvidence.Of(policy)),
         StoreJson.Default.StoredPolicy);
 
     /// <summary>Stores a policy unless the store already has it.</summary>

@@ -1,0 +1,34 @@
+using System.Runtime.ExceptionServices;
+using Blockchain.Bank.Store;
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Bank.Service;
+
+/// <summary>Stores the policy whenever it has changed. It is cheap enough to call after every step.</summary>
+internal sealed class PolicyWriter(ILedgerStore store)
+{
+    private BankPolicy? _stored;
+    private ExceptionDispatchInfo? _failure;
+
+    /// <remarks>After one failure every call fails, so the next step stops the bank even if a request handler caught
+    /// the first exception.</remarks>
+    public void Save(BankPolicy policy)
+    {
+        _failure?.Throw();
+        if (ReferenceEquals(policy, _stored))
+        {
+            return;
+        }
+
+        try
+        {
+            StoredPolicy.Save(store, policy);
+            _stored = policy;
+        }
+        catch (Exception fault)
+        {
+            _failure = ExceptionDispatchInfo.Capture(fault);
+            throw;
+        }
+    }
+}
