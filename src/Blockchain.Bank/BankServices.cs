@@ -1,4 +1,5 @@
 using Blockchain.Bank.Admin;
+using Blockchain.Bank.Forks;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Bank.Web;
@@ -45,11 +46,16 @@ public static class BankServices
         services.AddSingleton<LinkEndpoint>();
         services.AddSingleton<Importer>();
         services.AddSingleton<Revoker>();
+        services.AddSingleton<BranchFiles>();
+        services.AddSingleton<ForkReceiver>();
         services.AddSingleton<BankAdmin>();
         services.AddSingleton<AccountLimit>();
         services.AddSingleton<BankMetrics>();
-        services.ConfigureHttpJsonOptions(
-            static json => json.SerializerOptions.TypeInfoResolverChain.Insert(1, AdminJson.Default));
+        services.ConfigureHttpJsonOptions(static json =>
+        {
+            json.SerializerOptions.TypeInfoResolverChain.Insert(1, AdminJson.Default);
+            json.SerializerOptions.TypeInfoResolverChain.Insert(2, ForkJson.Default);
+        });
         services.Configure<OpenApiOptions>("v1", BankOpenApi.Describe);
         services.AddLazyMetrics(BankMetrics.Meter);
         services.AddHealthChecks().AddCheck<BankHealth>("bank");

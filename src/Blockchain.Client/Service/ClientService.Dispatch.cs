@@ -1,5 +1,6 @@
 using Blockchain.Client.Links;
 using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
@@ -10,6 +11,9 @@ namespace Blockchain.Client.Service;
 /// input.</content>
 internal sealed partial class ClientService
 {
+    private static readonly TimeSpan ForkReportTimeout = TimeSpan.FromSeconds(30);
+
+    private Task? _forkReport;
     private volatile string? _bankTrouble;
     private volatile bool _isAnswered;
 
@@ -145,12 +149,32 @@ internal sealed partial class ClientService
             CancellationToken.None);
     }
 
+    // Stopping does not cancel it, because the program usually exits as soon as it has shown the alarm.
+    private async Task ReportForkAsync(Checkpoint? checkpoint)
+    {
+        using CancellationTokenSource timeout = new(ForkReportTimeout, time);
+        try
+        {
+            await chain.DrainAsync().ConfigureAwait(false);
+            await ForkReporter.SendAsync(folder, checkpoint, calls.Address, timeout.Token).ConfigureAwait(false);
+        }
+        catch (Exception fault) when (BankCalls.IsExpected(fault))
+        {
+            LogUnreported(fault.Message);
+        }
+    }
+
     private void Tell(ClientEvent happened)
     {
         ClientLog.Write(logger, happened, _process.Clock, _wording);
         if (happened is ClientEvent.JoinRefused)
         {
             bank.GiveUp();
+        }
+
+        if (happened is ClientEvent.Alarm or ClientEvent.JoinRefused { Reason: JoinRefusal.Forked })
+        {
+            _forkReport ??= ReportForkAsync(_process.Checkpoint);
         }
 
         metrics.Happened(happened);

@@ -88,6 +88,7 @@ internal sealed partial class ClientService(
             Events.Complete();
             Steps.Complete();
             Trace.Complete();
+            await (_forkReport ?? Task.CompletedTask).ConfigureAwait(false);
         }
     }
 
@@ -244,6 +245,10 @@ internal sealed partial class ClientService(
                 + "listening at {Endpoint}, bank {Bank}")]
     private partial void LogStarts(
         string name, long incarnation, long blocks, int intents, string endpoint, string bank);
+
+    [LoggerMessage(2029, LogLevel.Warning, "the bank did not get this client's fork report: {Reason}",
+        EventName = "ForkReportFailed")]
+    private partial void LogUnreported(string reason);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "@{Before} -> @{After} in  {Input}")]
     private partial void LogInput(long before, long after, string input);

@@ -19,7 +19,7 @@ public static class PartyGuard
     private static readonly string[] Open =
     [
         SharedRoutes.Live, SharedRoutes.Ready, SharedRoutes.Metrics, SharedRoutes.Link, BankRoutes.Join,
-        BankRoutes.Leave, BankRoutes.Keys, BankRoutes.Upgrade,
+        BankRoutes.Leave, BankRoutes.Keys, BankRoutes.Upgrade, BankRoutes.ForkReport,
     ];
 
     private static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(1);

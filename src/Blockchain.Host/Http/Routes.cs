@@ -37,6 +37,9 @@ public static class BankRoutes
     /// <summary>POST: move the ledger to format 3.</summary>
     public const string Upgrade = "/upgrade";
 
+    /// <summary>POST: show where a chain diverges from the ledger.</summary>
+    internal const string ForkReport = "/fork-report";
+
     /// <summary>WebSocket: the link of a member.</summary>
     public const string Link = SharedRoutes.Link;
 
