@@ -48,6 +48,7 @@ public static class BankServices
         services.AddSingleton<Revoker>();
         services.AddSingleton<BranchFiles>();
         services.AddSingleton<ForkReceiver>();
+        services.AddSingleton<ForkResolver>();
         services.AddSingleton<BankAdmin>();
         services.AddSingleton<AccountLimit>();
         services.AddSingleton<BankMetrics>();

@@ -24,8 +24,7 @@ internal static class AdminCommands
             static line => line.Words is [var name] ? Reinvite(name) : null),
         new("admission", "open|closed", "closed", "Allows or refuses new accounts.",
             static line => line.Words is [var word] ? Admission(word.ToLowerInvariant()) : null),
-        new("release", "[NAME]", "", "After a restore, stops waiting for one account, or for all.",
-            static line => line.Words.Count <= 1 ? Release(line.Words.SingleOrDefault()) : null),
+        .. RestoreCommands.All,
         .. BookingCommands.All,
         .. ClockCommands.All,
     ];
@@ -76,13 +75,24 @@ internal static class AdminCommands
         ? async (bank, cancel) => new(await bank.SetAdmissionAsync(state == "open", cancel), $"admission is {state}")
         : null;
 
-    private static AdminAction Release(string? name) => async (bank, cancel) =>
+    private static IEnumerable<string> RestoreNotes(BankStatusDto status)
     {
-        ReleaseDto result = await (name is null ? bank.ReleaseAsync(cancel) : bank.ReleaseAccountAsync(name, cancel));
-        return new(result, result.Skipped.Length > 0
-            ? $"no longer waiting for {string.Join(", ", result.Skipped)}; transfers that only they hold will be lost"
-            : $"the bank is not waiting for {name ?? "any account"}");
-    };
+        // A bank before 0.6.0 has no such command.
+        if (status is { State: BankStates.Alarm, MissingFrom: not null })
+        {
+            yield return "next       'blockchain admin resolve' shows both histories, and can end the ALARM.";
+        }
+
+        if (status.MissingFrom is [_, ..] holders)
+        {
+            yield return $"next       {BankStatus.DescribeMissing(holders)}";
+        }
+
+        if (status.SuspendedUnknown is [_, ..] names)
+        {
+            yield return $"warning    suspended, but not in the ledger: {string.Join(", ", names)}";
+        }
+    }
 
     private static async Task<AdminReply> StatusAsync(IBankAdmin bank, CancellationToken cancel)
     {
@@ -118,6 +128,7 @@ internal static class AdminCommands
             $"admission  {(status.AdmissionOpen ? "open" : "closed")}, opening deposit {status.Deposit}",
             $"lock       {(status.LockHolder is { } holder ? $"held by {holder}" : "free")}",
             $"awaited    {string.Join(", ", status.Awaited.DefaultIfEmpty("none"))}",
+            .. RestoreNotes(status),
             .. (status.ClockWarnings ?? []).Select(warning => $"warning    {warning}"),
             "",
             .. table.Lines(),

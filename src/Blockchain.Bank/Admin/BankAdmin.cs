@@ -9,8 +9,12 @@ namespace Blockchain.Bank.Admin;
 /// <summary>Carries out the operator's commands, for the bank's prompt and for <c>blockchain admin</c>.</summary>
 /// <param name="importer">Null if the caller has no access to the bank's key and folder.</param>
 /// <param name="revoker">Null in the same case.</param>
-internal sealed class BankAdmin(BankService service, Importer? importer = null, Revoker? revoker = null) : IBankControl
+/// <param name="forks">Null in the same case.</param>
+internal sealed class BankAdmin(
+    BankService service, Importer? importer = null, Revoker? revoker = null, ForkResolver? forks = null) : IBankControl
 {
+    private static readonly StringComparer Names = StringComparer.OrdinalIgnoreCase;
+
     private readonly Bookkeeper _books = new(service, Find);
     private readonly Timekeeper _time = new(service);
 
@@ -35,18 +39,24 @@ internal sealed class BankAdmin(BankService service, Importer? importer = null, 
         string account, bool suspended, CancellationToken cancellationToken) => service.ChangeAsync(
         bank =>
         {
-            Account found = Find(bank, account);
-            if (!suspended && bank.Policy.IsRevoked(found))
+            Account? found = FindUnless(MayLackAccount(bank, account), bank, account);
+            if (!suspended && found is not null && bank.Policy.IsRevoked(found))
             {
                 throw OrderRunner.Conflict("refused", $"the access of {found.Name} is revoked, which is permanent.");
             }
 
-            service.Log.AdminCommand(suspended ? "suspend" : "resume", found.Name);
+            string name = found?.Name ?? account;
+            service.Log.AdminCommand(suspended ? "suspend" : "resume", name);
             IReadOnlyList<string> before = bank.Policy.Suspended;
-            string[] after = [.. suspended ? before.Union([found.Name]) : before.Except([found.Name])];
-            AccountChangeDto result = new(found.Id, found.Name, after.Length != before.Count)
+            string[] after = [.. suspended ? before.Union([name], Names) : before.Except([name], Names)];
+            string[] warnings = found switch
             {
-                Warnings = DescribeApprovals(bank.Ledger, found, suspended) is [_, ..] warnings ? warnings : null,
+                null => suspended ? [DescribeUnknown(name)] : [],
+                _ => DescribeApprovals(bank.Ledger, found, suspended),
+            };
+            AccountChangeDto result = new(found?.Id ?? 0, name, after.Length != before.Count)
+            {
+                Warnings = warnings is [] ? null : warnings,
             };
             return (new BankInput.SetPolicy(bank.Policy with { Suspended = after }), result);
         },
@@ -74,8 +84,9 @@ internal sealed class BankAdmin(BankService service, Importer? importer = null, 
         bank =>
         {
             service.Log.AdminCommand("release", string.Empty);
-            ReleaseDto result = new(bank.Policy.AwaitsAllAccounts, BankStatus.Names(bank, bank.Awaited));
-            return (new BankInput.SetPolicy(bank.Policy.WithRestore(isAwaiting: false)), result);
+            string[] skipped = [.. BankStatus.Names(bank, bank.Awaited).Union(BankStatus.Holders(bank), Names)];
+            ReleaseDto result = new(bank.Policy.AwaitsAllAccounts || bank.Policy.Missing.Count > 0, skipped);
+            return (new BankInput.SetPolicy(bank.Policy.WithAllReleased()), result);
         },
         cancellationToken);
 
@@ -84,15 +95,25 @@ internal sealed class BankAdmin(BankService service, Importer? importer = null, 
         service.ChangeAsync(
             bank =>
             {
-                Account found = Find(bank, account);
-                service.Log.AdminCommand("release", found.Name);
-                int[] released = bank.Policy.AwaitsAllAccounts && bank.Awaited.Contains(found.Id) ? [found.Id] : [];
+                string[] holders = BankStatus.Holders(bank);
+                Account? found = FindUnless(holders.Contains(account, Names), bank, account);
+                string name = found?.Name ?? account;
+                service.Log.AdminCommand("release", name);
+                bool isAwaited = holders.Contains(name, Names)
+                    || (found is not null && bank.Policy.AwaitsAllAccounts && bank.Awaited.Contains(found.Id));
                 return (
-                    new BankInput.SetPolicy(
-                        bank.Policy with { ReleasedAccounts = [.. bank.Policy.ReleasedAccounts, .. released] }),
-                    new ReleaseDto(released.Length > 0, BankStatus.Names(bank, released)));
+                    new BankInput.SetPolicy(isAwaited ? bank.Policy.WithReleased(name, found?.Id) : bank.Policy),
+                    new ReleaseDto(isAwaited, isAwaited ? [name] : []));
             },
             cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<ForkDto> GetForkAsync(CancellationToken cancellationToken) =>
+        forks?.DescribeAsync(cancellationToken) ?? throw Unavailable("resolve");
+
+    /// <inheritdoc/>
+    public Task<ForkDto> ResolveForkAsync(string fork, CancellationToken cancellationToken) =>
+        forks?.ResolveAsync(fork, cancellationToken) ?? throw Unavailable("resolve");
 
     /// <inheritdoc/>
     public Task<SnapshotDto> GetSnapshotAsync(CancellationToken cancellationToken) => service.ReadAsync(
@@ -137,6 +158,11 @@ internal sealed class BankAdmin(BankService service, Importer? importer = null, 
     public Task<ConfirmedTimeDto> ConfirmDateAsync(string date, string? tz, CancellationToken cancellationToken) =>
         _time.ConfirmAsync(date, tz, cancellationToken);
 
+    /// <summary>The warning for a suspended name that the ledger lacks.</summary>
+    public static string DescribeUnknown(string name) =>
+        $"the ledger has no account named {name}. The suspension applies if one is recovered. If the name is a typo, "
+            + $"run 'blockchain admin resume {name}' and suspend the right one.";
+
     private static string[] DescribeApprovals(LedgerState ledger, Account guardian, bool isSuspended) =>
     [
         .. from ward in ledger.Accounts
@@ -150,6 +176,14 @@ internal sealed class BankAdmin(BankService service, Importer? importer = null, 
 
     private static ApiException Unavailable(string command) =>
         OrderRunner.Conflict("refused", $"this prompt cannot {command}. Use 'blockchain admin {command}'.");
+
+    // An account opened after the backup must be suspended before its blocks are recovered.
+    private static bool MayLackAccount(BankProcess bank, string name) => bank.Policy.Suspended.Contains(name, Names)
+        || (ClientName.IsFree(name)
+            && (bank.Policy.AwaitsAllAccounts || bank.Gate is GateState.Recovering or GateState.PossibleCopy));
+
+    private static Account? FindUnless(bool mayBeUnknown, BankProcess bank, string account) =>
+        mayBeUnknown && !bank.Ledger.HasName(account) ? null : Find(bank, account);
 
     private static Account Find(BankProcess bank, string account) => AccountLookup.Require(bank.Ledger, account);
 }

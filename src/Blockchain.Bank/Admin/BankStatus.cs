@@ -33,6 +33,14 @@ internal static class BankStatus
     public static string[] Names(BankProcess bank, IEnumerable<int> accounts) =>
         [.. accounts.Select(Wording.With(bank.Ledger).Account)];
 
+    /// <summary>The clients that have proven that the ledger lacks blocks. Some may have no account in it.</summary>
+    public static string[] Holders(BankProcess bank) => [.. bank.Policy.Missing.Select(held => held.Holder)];
+
+    /// <summary>What the operator can do about those blocks.</summary>
+    public static string DescribeMissing(string[] holders) =>
+        $"Missing blocks are held by {string.Join(", ", holders)}. Start those clients, or give the blocks up with "
+            + "'blockchain admin release NAME'.";
+
     private static BankStatusDto Describe(
         BankProcess bank, Dictionary<int, ToBank.LockState?> locks, TakeoverRisk[] risks)
     {
@@ -44,6 +52,8 @@ internal static class BankStatus
         {
             Reason = BankStates.Reason(bank),
             ClockWarnings = [.. bank.ClockWarnings],
+            MissingFrom = Holders(bank),
+            SuspendedUnknown = [.. bank.Policy.Suspended.Where(name => !bank.Ledger.HasName(name))],
         };
 
         // A member that cannot answer is taken to hold the lock when it heads another member's queue.
@@ -52,7 +62,7 @@ internal static class BankStatus
 
         AccountStatusDto DescribeAccount(Account account) => new(
             account.Id, account.Name, bank.Ledger.IsMember(account.Id), bank.IsConnected(account.Id),
-            bank.Policy.Suspended.Contains(account.Name), bank.VersionOf(account.Id)?.Release,
+            bank.Policy.IsSuspended(account), bank.VersionOf(account.Id)?.Release,
             bank.UnrecoveredBlocks(account.Id), Names(bank, locks.GetValueOrDefault(account.Id)?.WaitingFor ?? []),
             account.CreditLimit.ToString(), account.IsClosed)
         {

@@ -27,8 +27,8 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
         """;
 
     /// <summary>What to do when a client contradicts the ledger.</summary>
-    public const string Remedy = "Run verify on this bank and on the client to find where they diverge, and diff to "
-        + "list the transfers affected. Then stop the bank and choose one history (docs/operations.md, \"ALARM\").";
+    public const string Remedy = "Run 'blockchain admin resolve' to see both histories and keep the bank's. "
+        + "A restart does not end the ALARM (docs/restore.md).";
 
     private static readonly string[] Words =
     [
@@ -40,6 +40,9 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
     public const string Text = "bank> ";
 
     internal BankAdmin Admin { get; init; } = new(service);
+
+    /// <summary>Shows a question and reads the answer; null without a terminal.</summary>
+    internal Func<string, Task<string?>>? Ask { get; set; }
 
     /// <summary>The commands that begin with the last word of what was typed.</summary>
     public static IReadOnlyList<string> Complete(string before)
@@ -136,7 +139,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
                     break;
                 case var _ when admin is not null:
                     CommandWords rest = written with { Words = words[1..], Raw = [.. written.Raw.Skip(1)] };
-                    AdminReply reply = await admin.Parse(rest)(Admin, cancel);
+                    AdminReply reply = await admin.Parse(rest, new AdminConsole(output, Ask))(Admin, cancel);
                     await output.WriteLineAsync(string.Join(output.NewLine, reply.Lines));
                     break;
                 case var _ when words[0].ToLowerInvariant() is "help" or "?":

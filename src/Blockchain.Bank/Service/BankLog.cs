@@ -80,7 +80,8 @@ internal sealed partial class BankLog(ILogger logger)
 
     [LoggerMessage(1009, LogLevel.Critical,
         "ALARM: writes have stopped. {Client} holds this bank's checkpoint for block {OtherIndex}, hash {OtherHash}, "
-            + "signature {Signature}, which contradicts the ledger (block {Index}, hash {Hash})")]
+            + "signature {Signature}, which contradicts the ledger (block {Index}, hash {Hash}). "
+            + "Run 'blockchain admin resolve'.")]
     private partial void ForkDetected(
         string client, long otherIndex, Hash otherHash, Signature? signature, long index, Hash hash);
 

@@ -50,6 +50,10 @@ internal static class AdminEndpoints
             .WithSummary("Ends the wait after a restore.");
         routes.MapPost(AdminRoutes.ReleaseAccount, admin.ReleaseAccountAsync).WithName("releaseAccount")
             .WithSummary("Stops waiting for one account after a restore.");
+        routes.MapGet(AdminRoutes.Fork, admin.GetForkAsync).WithName("getFork")
+            .WithSummary("The fork that has stopped the bank, with what each side has.");
+        routes.MapPost(AdminRoutes.Resolve, admin.ResolveForkAsync).WithName("resolveFork")
+            .WithSummary("Ends an ALARM by keeping the bank's history.");
         routes.MapGet(AdminRoutes.Snapshot, admin.GetSnapshotAsync).WithName("getSnapshot")
             .WithSummary("Where a backup taken now ends.");
         routes.MapPost(AdminRoutes.Deposit, (DepositBody body, HttpRequest request, CancellationToken cancel) =>

@@ -1,3 +1,4 @@
+using Blockchain.Bank.Admin;
 using Blockchain.Bank.Prompt;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
@@ -7,18 +8,21 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Blockchain.Bank.Web;
 
 /// <summary>Whether the bank takes requests, and if not, why.</summary>
-internal sealed class BankHealth(BankService service, ILedgerStore store) : IHealthCheck
+internal sealed class BankHealth(BankService service, ILedgerStore store, TlsPolicy tls) : IHealthCheck
 {
     /// <inheritdoc/>
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancel)
     {
-        (string state, string? reason) =
-            await service.ReadAsync(static bank => (BankStates.Of(bank), BankStates.Reason(bank)), cancel);
+        (string state, string? reason, string[] holders) = await service.ReadAsync(
+            static bank => (BankStates.Of(bank), BankStates.Reason(bank), BankStatus.Holders(bank)), cancel);
         Dictionary<string, object> data = new() { [BankStates.Header] = state };
         string remedy = state switch
         {
             BankStates.Alarm => BankPrompt.Remedy,
             BankStates.Starting => "Ask again in a moment.",
+
+            // With TLS this route is open to unauthenticated callers, who must not learn members' names.
+            _ when holders.Length > 0 && !tls.IsRequired => BankStatus.DescribeMissing(holders),
             _ => "'blockchain admin status' shows whom it is waiting for.",
         };
         return reason is { } cause

@@ -15,6 +15,11 @@ internal sealed record BackupResult(string Path, string? Client, long? Blocks = 
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string[]? Unclaimed { get; init; }
+
+    /// <summary>After a bank's restore, the suspended names that no account in the backup has; omitted for none.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string[]? SuspendedUnknown { get; init; }
 }
 
 /// <summary>An owner-only folder with the files of a backup and their manifest.</summary>

@@ -47,8 +47,9 @@ internal static class BankBackup
     /// <summary>Restores a backup to a place that has no ledger, or continues an interrupted restore. The bank will
     /// wait for every account.</summary>
     /// <param name="store">PostgreSQL for the ledger; null for the folder.</param>
+    /// <param name="suspend">Names to suspend, besides those that the backup has suspended.</param>
     public static async Task<BackupResult> RestoreAsync(
-        string path, LedgerFolder bank, PostgresAddress? store, CancellationToken cancel)
+        string path, LedgerFolder bank, PostgresAddress? store, CancellationToken cancel, params string[] suspend)
     {
         LedgerFolder backup = new(path);
         AuditReport report = await new BackupSource(path, path).EnsureUsableAsync(client: null, cancel);
@@ -57,14 +58,20 @@ internal static class BankBackup
         using ILedgerStore target = await RestoreTarget.OpenAsync(bank, store, source, cancel);
 
         // The wait is stored before the blocks and the key after them, so an interrupted restore cannot fork.
-        LedgerState ledger = Copy(
-            source, target, StoredPolicy.Parse(source.ReadPolicy()).WithRestore(isAwaiting: true), cancel);
+        BankPolicy policy = StoredPolicy.Parse(source.ReadPolicy()).WithRestore(isAwaiting: true);
+        policy = policy with { Suspended = [.. policy.Suspended.Union(suspend, StringComparer.OrdinalIgnoreCase)] };
+        LedgerState ledger = Copy(source, target, policy, cancel);
         target.Close();
         CopySecrets(backup, bank);
         RestoreTarget.Finish(bank);
         string[] unclaimed =
             [.. ledger.Accounts.Where(each => each.IsManaged && !each.IsClosed).Select(each => each.Name)];
-        return ResultOf(store?.ToString() ?? bank.Path, report) with { Unclaimed = unclaimed is [] ? null : unclaimed };
+        string[] unknown = [.. policy.Suspended.Where(name => !ledger.HasName(name))];
+        return ResultOf(store?.ToString() ?? bank.Path, report) with
+        {
+            Unclaimed = unclaimed is [] ? null : unclaimed,
+            SuspendedUnknown = unknown is [] ? null : unknown,
+        };
     }
 
     /// <summary>Copies only the ledger of a backup into an empty store. The backup stays unchanged, which it would

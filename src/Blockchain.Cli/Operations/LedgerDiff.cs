@@ -1,3 +1,4 @@
+using Blockchain.Bank.Forks;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
@@ -82,7 +83,8 @@ internal static class LedgerDiff
             if (raw.Index >= from && block is not Block.View)
             {
                 entries.Add(new LedgerEntry(
-                    Describe(block, names), BlockJson.From(block, raw.Index, previous, ledger.Head, settled: true)));
+                    EntryText.Of(block, names),
+                    BlockJson.From(block, raw.Index, previous, ledger.Head, settled: true)));
             }
         }
 
@@ -94,9 +96,4 @@ internal static class LedgerDiff
 
         static void Fail(AuditFault fault) => throw new IntegrityException(fault.Index, fault.Explanation);
     }
-
-    private static string Describe(Block block, Wording names) => block.Movement is var (t, outcome)
-        ? $"{t.Id}  {names.Of(t)}: {Wording.Of(outcome)}  {Wording.Plain(t.Memo)}".TrimEnd()
-            + (t.PaymentKey.Length == 0 ? string.Empty : $"  key {Wording.Plain(t.PaymentKey)}")
-        : names.Of(block);
 }

@@ -44,13 +44,25 @@ internal static class AdminVerb
                 LedgerFolder folder = new(DataFolders.Find(context.Settings.Read(data)).Bank);
                 bool asJson = context.Settings.Read(json);
                 context.Settings.ThrowIfFaulty();
-                AdminAction action = command.Parse(context.Parsed.GetValue(words) ?? []);
+                AdminAction action = command.Parse(context.Parsed.GetValue(words) ?? [], OpenConsole(context.Stopping));
                 AdminReply reply = await RunningBank.CallAsync(
                     folder, (bank, _) => action(bank, context.Stopping), "Start it, or check --data.", command.Timeout);
                 Console.Out.WriteLine(asJson
                     ? JsonSerializer.Serialize(reply.Json, reply.Json.GetType(), AdminJson.Default)
                     : string.Join(Environment.NewLine, reply.Lines));
-                return ExitCode.Done;
+                return reply.ExitCode;
             });
+    }
+
+    // Standard output is only for the result, which may be JSON.
+    private static AdminConsole OpenConsole(CancellationToken cancel)
+    {
+        return new(Console.Error, Console.IsInputRedirected || Console.IsErrorRedirected ? null : AskAsync);
+
+        Task<string?> AskAsync(string question)
+        {
+            Console.Error.Write(question);
+            return Task.Run(Console.ReadLine, cancel).WaitAsync(cancel);
+        }
     }
 }

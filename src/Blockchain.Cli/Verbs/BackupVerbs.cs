@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
+using Blockchain.Bank.Admin;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Cli.Ledgers;
@@ -28,11 +29,28 @@ internal static class BackupVerbs
         "Restores a backup of a bank or a client. It never overwrites data.",
         static (job, cancel) => job.Client is { } name
             ? ClientBackup.RestoreAsync(job.Path, job.Data.Root, name, cancel)
-            : BankBackup.RestoreAsync(job.Path, new LedgerFolder(job.Data.Bank), job.Store, cancel),
-        static result => $"restored {Contents(result)} to {result.Path}" + (result.Client is null
-            ? Environment.NewLine + Invocation.Here(
-                "Start the bank and every client. 'blockchain admin status' shows whom the bank is waiting for.")
-            : string.Empty) + Unclaimed(result.Unclaimed));
+            : BankBackup.RestoreAsync(job.Path, new LedgerFolder(job.Data.Bank), job.Store, cancel, job.Suspend),
+        static result => $"restored {Contents(result)} to {result.Path}"
+            + (result.Client is null ? NextSteps(result) : string.Empty) + Unclaimed(result.Unclaimed),
+        new Setting<string[]>(
+            "--suspend", "Accounts to suspend before the bank starts, separated by commas.", "NAMES", null,
+            static text => [.. text.Split(',', StringSplitOptions.TrimEntries).Select(AccountName)]));
+
+    // A number given out after the backup may come to mean another account.
+    private static string AccountName(string text) => Texts.Name(text).All(char.IsAsciiDigit)
+        ? throw new FormatException("give each account's name, not its number")
+        : text;
+
+    private static string NextSteps(BackupResult result) => Invocation.Here(string.Join(
+        Environment.NewLine,
+        [
+            string.Empty,
+            "Suspensions, revocations and closed admission since the backup are lost. Repeat them first, while the",
+            "bank waits. If all clients are running, it waits only a second: unless you named those accounts with",
+            "--suspend, start it on another port until you are done (docs/restore.md).",
+            "Start the bank and every client. 'blockchain admin status' shows whom the bank is waiting for.",
+            .. (result.SuspendedUnknown ?? []).Select(name => $"warning: {BankAdmin.DescribeUnknown(name)}"),
+        ]));
 
     private static string Unclaimed(string[]? names) => names is null ? string.Empty : string.Join(
         Environment.NewLine,
@@ -47,7 +65,7 @@ internal static class BackupVerbs
 
     private static Command Create(
         string verb, string description, Func<Job, CancellationToken, Task<BackupResult>> run,
-        Func<BackupResult, string> describe)
+        Func<BackupResult, string> describe, Setting<string[]>? suspend = null)
     {
         Argument<string> path = new("DEST") { Description = "The folder of the backup." };
         Setting<string> data = CommonSettings.Data();
@@ -55,11 +73,12 @@ internal static class BackupVerbs
         Setting<string> store = new(
             "--store", "The bank's PostgreSQL database, as for bank --store.", "SERVER", null, Texts.Text);
         Option<bool> json = CommonSettings.Json();
+        Option[] own = suspend is null ? [] : [suspend.Option];
         return Verb.Create(
             verb,
             description,
             $"blockchain {verb} /backups/monday\nblockchain {verb} /backups/alice --name alice",
-            [path, data.Option, name.Option, store.Option, json],
+            [path, data.Option, name.Option, store.Option, .. own, json],
             async context =>
             {
                 SettingsReader settings = context.Settings;
@@ -71,11 +90,17 @@ internal static class BackupVerbs
 
                 Job job = new(
                     Path.GetFullPath(folder), DataFolders.Find(settings.Read(data)), settings.Read(name),
-                    settings.Read(store) is { } server ? LedgerSources.Server(server) : null);
+                    settings.Read(store) is { } server ? LedgerSources.Server(server) : null,
+                    suspend is null ? [] : settings.Read(suspend) ?? []);
                 bool asJson = settings.Read(json);
                 if (job is { Client: not null, Store: not null })
                 {
                     settings.Fault("--store is for a bank and --name for a client. Give only one of them.");
+                }
+
+                if (job is { Client: not null, Suspend: not [] })
+                {
+                    settings.Fault("--suspend is for a bank and --name for a client. Give only one of them.");
                 }
 
                 settings.ThrowIfFaulty();
@@ -86,5 +111,5 @@ internal static class BackupVerbs
             });
     }
 
-    private sealed record Job(string Path, DataFolders Data, string? Client, PostgresAddress? Store);
+    private sealed record Job(string Path, DataFolders Data, string? Client, PostgresAddress? Store, string[] Suspend);
 }

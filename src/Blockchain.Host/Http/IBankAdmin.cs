@@ -77,6 +77,12 @@ public static class AdminRoutes
     /// release every account.</summary>
     public const string ReleaseAccount = "/admin/release-account";
 
+    /// <summary>GET.</summary>
+    public const string Fork = "/admin/fork";
+
+    /// <summary>POST, with <c>?fork=</c>.</summary>
+    public const string Resolve = "/admin/resolve";
+
     /// <summary>POST, with a <see cref="DepositBody"/>.</summary>
     public const string Deposit = "/admin/deposit";
 
@@ -118,6 +124,12 @@ public sealed record BankStatusDto(
 
     /// <summary>What is wrong with the clocks of the bank and its clients; null from a bank before 0.5.0.</summary>
     public string[]? ClockWarnings { get; init; }
+
+    /// <summary>Clients that have proven that the ledger lacks blocks; null from a bank before 0.6.0.</summary>
+    public string[]? MissingFrom { get; init; }
+
+    /// <summary>Suspended names that no account has; null from a bank before 0.6.0.</summary>
+    public string[]? SuspendedUnknown { get; init; }
 }
 
 /// <summary>One account in <see cref="BankStatusDto"/>.</summary>
@@ -146,6 +158,7 @@ public sealed record AccountStatusDto(
 }
 
 /// <summary>The result of a command on one account.</summary>
+/// <param name="Id">0 for a suspended name that no account has.</param>
 /// <param name="Changed">False if the account was already in the requested state.</param>
 public sealed record AccountChangeDto(int Id, string Name, bool Changed)
 {
@@ -184,6 +197,7 @@ public sealed record SnapshotDto(CheckpointDto Checkpoint, string Policy);
 [JsonSerializable(typeof(ReinvitationDto))]
 [JsonSerializable(typeof(AdmissionDto))]
 [JsonSerializable(typeof(ReleaseDto))]
+[JsonSerializable(typeof(ForkDto))]
 [JsonSerializable(typeof(DepositBody))]
 [JsonSerializable(typeof(DepositListBody))]
 [JsonSerializable(typeof(DepositListDto))]

@@ -13,6 +13,14 @@ public interface IBankControl : IBankOperator
     /// <summary>Voids the personal invitation of an unclaimed account, and writes a new one.</summary>
     [Post(AdminRoutes.Reinvite)]
     Task<ReinvitationDto> ReinviteAsync(string account, CancellationToken cancellationToken);
+
+    /// <summary>The fork that has stopped the bank, with what each side has.</summary>
+    [Get(AdminRoutes.Fork)]
+    Task<ForkDto> GetForkAsync(CancellationToken cancellationToken);
+
+    /// <summary>Keeps the bank's history. Fails with 409 unless the fork with this id is stopping the bank.</summary>
+    [Post(AdminRoutes.Resolve)]
+    Task<ForkDto> ResolveForkAsync(string fork, CancellationToken cancellationToken);
 }
 
 /// <summary>The result of a revocation.</summary>

@@ -5,7 +5,7 @@ using Blockchain.IntegrationTests.Support;
 namespace Blockchain.IntegrationTests.Faults;
 
 /// <summary>Loses the bank's disk under load, on three machines with TLS. The operator's commands are read from
-/// docs/operations.md.</summary>
+/// docs/operations.md and docs/restore.md.</summary>
 public sealed class RestoreDrillTests : IAsyncLifetime
 {
     private const string Bank = "drill-bank";
@@ -70,7 +70,7 @@ public sealed class RestoreDrillTests : IAsyncLifetime
         Directory.Delete(_disks[Bank].Sub("bank"), recursive: true);
         await ReplaceDatabaseAsync(postgres);
 
-        string[] restore = Guide("Restore");
+        string[] restore = Guide("Steps", "restore.md");
         await RunAsync(Bank, restore[0] + Store);
         await Start(Bank, restore[1] + Store).WaitForErrorAsync("recovered");
         await MoreTransfersAsync(clients);
@@ -84,9 +84,9 @@ public sealed class RestoreDrillTests : IAsyncLifetime
         await RunAsync("drill-alice", $"scripts/blockchain verify '{invitation}' alice");
     }
 
-    private static string[] Guide(string section) =>
+    private static string[] Guide(string section, string page = "operations.md") =>
     [
-        .. File.ReadLines(Path.Combine(AppContext.BaseDirectory, "operations.md"))
+        .. File.ReadLines(Path.Combine(AppContext.BaseDirectory, page))
             .SkipWhile(line => line != $"## {section}").Skip(1).TakeWhile(line => !line.StartsWith('#'))
             .Select(line => line.Trim()).Where(line => line.StartsWith("scripts/", StringComparison.Ordinal)),
     ];

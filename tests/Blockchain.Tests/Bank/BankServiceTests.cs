@@ -74,6 +74,20 @@ public sealed class BankServiceTests
     }
 
     [Fact]
+    public async Task A_failed_policy_write_stops_the_bank()
+    {
+        using SlowStore store = new(new MemoryLedgerStore());
+        await using BankWorld world = new(store);
+        await world.JoinAsync("alice");
+        store.WritingPolicy = () => throw new StoreFaultException("the disk is full");
+
+        await Assert.ThrowsAnyAsync<Exception>(() => world.Service.ChangeAsync(
+            bank => (new BankInput.SetPolicy(bank.Policy with { IsAdmissionOpen = false }), true), default));
+
+        await Assert.ThrowsAsync<StoreFaultException>(() => world.Running.WaitAsync(BankWorld.Patience));
+    }
+
+    [Fact]
     public async Task What_was_ordered_before_a_stop_is_durable_after_it()
     {
         using SlowStore store = new(new MemoryLedgerStore());

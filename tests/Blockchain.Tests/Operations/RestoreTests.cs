@@ -1,5 +1,9 @@
+using Blockchain.Bank.Admin;
+using Blockchain.Cli.Operations;
 using Blockchain.Client;
+using Blockchain.Client.Files;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Host.Loop;
@@ -140,6 +144,58 @@ public sealed class RestoreTests
         ((ReleaseDto)(await site.AdminAsync("release")).Json).Skipped.Should().Equal("carol");
         await SmallNetwork.PayAsync(alice, 2, 1_00);
         (await site.BalancesAsync()).Should().Be("alice 5.00, carol 15.00");
+    }
+
+    [Theory]
+    [InlineData("release")]
+    [InlineData("release CAROL")]
+    public async Task Proof_of_missing_blocks_outlasts_a_restart_until_its_holder_is_released(string command)
+    {
+        await using Site site = await LoseATransferAsync();
+        site.RestoreByCopying();
+        await site.StartBankAsync();
+        using Host.Keys.KeyPair key = Host.Keys.KeyPair.Create();
+        Checkpoint? proof = CheckpointFile.Read(site.PathOf("clients/alice/checkpoint"))!.Checkpoint;
+        site.Bank.Service.TryReceive(new BankInput.Join(1, new JoinRequest("carol", key.PublicKey, 1, 1, "", proof)));
+        await site.StatusAsync(status => status.State == BankStates.Recovering);
+        await site.StopBankAsync();
+        await site.StartBankAsync();
+        using StringWriter notices = new();
+        AdminConsole declining = new(notices, _ =>
+        {
+            notices.ToString().Should().Contain("can cause a fork");
+            return Task.FromResult<string?>("n");
+        });
+
+        await Assert.ThrowsAsync<Host.CliException>(() => site.AdminAsync(declining, command.Split()));
+        (await site.AdminAsync("status")).Lines.Should().ContainMatch("*held by carol*admin release*");
+        await site.AdminAsync(declining, [.. command.Split(), "--yes"]);
+
+        await site.MemberAsync("bob");
+    }
+
+    [Fact]
+    public async Task An_account_that_the_backup_lacks_can_be_suspended_before_it_is_recovered()
+    {
+        await using Site site = await Site.StartAsync();
+        await Site.QuitAsync(await site.MemberAsync("bob"));
+        await site.BackupAsync();
+        ClientHost carol = await site.MemberAsync("carol");
+        await Site.CheckpointedAsync(carol);
+        await site.LoseBankAsync();
+
+        BackupResult result = await BankBackup.RestoreAsync(site.PathOf("backup"), site.Folder, null, default, "Carol");
+        await site.StartBankAsync();
+        (await site.AdminAsync("suspend", "typo")).Lines.Should().ContainMatch("warning:*no account named typo*");
+        await site.StatusAsync(status => status.Accounts is [_, { Suspended: true }]);
+        await site.MemberAsync("bob");
+
+        result.SuspendedUnknown.Should().Equal("Carol");
+        (await Site.EndOfAsync(carol)).Should().Be(new ClientEvent.JoinRefused(JoinRefusal.Suspended));
+        await site.AdminAsync("resume", "TYPO");
+        await site.AdminAsync("resume", "carol");
+        site.Bank.Service.Policy.Suspended.Should().BeEmpty();
+        await Assert.ThrowsAsync<ApiException>(() => site.AdminAsync("suspend", "typo"));
     }
 
     /// <summary>Everything is stopped, and only alice holds her transfer of 3.00 to bob.</summary>

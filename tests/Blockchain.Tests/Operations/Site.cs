@@ -110,8 +110,11 @@ internal sealed class Site : IAsyncDisposable
     public async Task<JoinRefusal?> RefusalOfAsync(string name) =>
         (await EndOfAsync(await ClientAsync(name)) as ClientEvent.JoinRefused)?.Reason;
 
-    public Task<AdminReply> AdminAsync(params string[] words) => RunningBank.CallAsync(
-        Folder, (bank, _) => AdminCommands.All.Single(one => one.Name == words[0]).Parse(words[1..])(bank, default),
+    public Task<AdminReply> AdminAsync(params string[] words) => AdminAsync(AdminConsole.None, words);
+
+    public Task<AdminReply> AdminAsync(AdminConsole console, params string[] words) => RunningBank.CallAsync(
+        Folder,
+        (bank, _) => AdminCommands.All.Single(one => one.Name == words[0]).Parse(words[1..], console)(bank, default),
         string.Empty);
 
     public async Task<BankStatusDto> StatusAsync(Func<BankStatusDto, bool>? until = null)

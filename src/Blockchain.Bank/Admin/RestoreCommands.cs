@@ -1,0 +1,124 @@
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>The grammar and output of the admin commands that give up blocks: <c>release</c> and <c>resolve</c>.
+/// </summary>
+internal static class RestoreCommands
+{
+    public static IReadOnlyList<AdminCommand> All { get; } =
+    [
+        new("release", "[NAME] [--yes]", "bob", "Stops waiting for one client's blocks, or for all. Can cause a fork.",
+            static (line, console) => Parse(line) is var (name, yes) ? Release(name, yes, console) : null),
+        new("resolve", "[FORK] [--yes]", "", "Shows both sides of a fork, and ends the ALARM by keeping the bank's.",
+            static (line, console) => Parse(line) is var (id, yes) ? Resolve(id, yes, console) : null)
+        {
+            Timeout = TimeSpan.FromMinutes(5),
+        },
+    ];
+
+    private static (string? Subject, bool Yes)? Parse(CommandWords line)
+    {
+        string[] rest = [.. line.Words.Where(word => !word.Equals("--yes", StringComparison.OrdinalIgnoreCase))];
+        return rest is [] or [not ['-', ..]] ? (rest.SingleOrDefault(), rest.Length < line.Words.Count) : null;
+    }
+
+    private static AdminAction Release(string? name, bool yes, AdminConsole console) => async (bank, cancel) =>
+    {
+        string who = name is null ? "an absent client" : Core.Protocol.Wording.Plain(name);
+        await console.Notices.WriteLineAsync(
+            $"warning: this can cause a fork. If {who} holds entries that the bank lacks, they are lost, and that "
+                + "client's return stops the bank until you run 'resolve'.");
+        if (!yes && console.CanAsk && !await console.ConfirmAsync("Stop waiting?"))
+        {
+            throw new CliException(ExitCode.Failed, "nothing was released.");
+        }
+
+        ReleaseDto result = await (name is null ? bank.ReleaseAsync(cancel) : bank.ReleaseAccountAsync(name, cancel));
+        return new(result, result.Skipped.Length > 0
+            ? $"no longer waiting for {string.Join(", ", result.Skipped)}; transfers that only they hold will be lost"
+            : $"the bank is not waiting for {name ?? "any account"}");
+    };
+
+    private static AdminAction Resolve(string? id, bool yes, AdminConsole console) => async (bank, cancel) =>
+    {
+        ForkDto fork = await bank.GetForkAsync(cancel);
+        if (fork.Fork is null)
+        {
+            return new(fork, "there is no fork to resolve");
+        }
+
+        if (id is not null && !id.Equals(fork.Fork, StringComparison.OrdinalIgnoreCase))
+        {
+            throw new CliException(ExitCode.Failed, "another fork is stopping the bank. Run 'resolve' to see it.");
+        }
+
+        string[] lines = [.. Describe(fork)];
+        if (!yes && console.CanAsk)
+        {
+            await console.Notices.WriteLineAsync(string.Join(Environment.NewLine, lines));
+            lines = [];
+        }
+
+        if (!yes && !await console.ConfirmAsync("Keep the bank's history?"))
+        {
+            string hint = $"nothing was changed. To keep the bank's history, run 'resolve {fork.Fork} --yes'.";
+            return new(fork, [.. lines, hint]) { ExitCode = ExitCode.Failed };
+        }
+
+        ForkDto result = await bank.ResolveForkAsync(fork.Fork, cancel);
+        return new(result with { Sides = fork.Sides }, [.. lines, .. NextSteps(result)]);
+    };
+
+    private static IEnumerable<string> Describe(ForkDto fork)
+    {
+        string cause = $"fork {fork.Fork}: {fork.Holder} holds the bank's checkpoint for another block {fork.Block}";
+        if (fork.Sides is not { } sides)
+        {
+            return
+            [
+                cause,
+                "The bank has no report of that history, so it cannot show what would be lost. Clients before 0.6.0",
+                "send none. Upgrade that client and start it again, or compare the two with 'blockchain diff'.",
+                "Without a report, each client with another checkpoint of this fork can stop the bank again.",
+            ];
+        }
+
+        List<string> lines =
+        [
+            cause,
+            $"the histories diverge at block {sides.Common}; the evidence is in {sides.Evidence}",
+            .. Section("only in the bank's history, which is kept:", sides.OnlyBank),
+            .. Section($"only in the history that {sides.Reporter} reported, which is given up:", sides.OnlyClient),
+        ];
+        if (sides.Unconfirmed.Length > 0)
+        {
+            lines.AddRange(Section("also reported, but not covered by the bank's signature:", sides.Unconfirmed));
+        }
+
+        if (sides.Omitted > 0)
+        {
+            lines.Add($"{sides.Omitted} more entries are not shown. 'blockchain diff' lists them all.");
+        }
+
+        return lines;
+    }
+
+    private static IEnumerable<string> Section(string title, ForkEntryDto[] entries) =>
+        entries.Select(entry => $"  block {entry.Block}  {entry.Text}").DefaultIfEmpty("  nothing").Prepend(title);
+
+    private static IEnumerable<string> NextSteps(ForkDto result)
+    {
+        yield return $"fork {result.Fork} is resolved: the bank keeps its history";
+        yield return $"Tell {result.Holder}, and every other member with that history, to run "
+            + "'blockchain client rejoin --name NAME'.";
+        yield return "Other clients that have stopped only need to be started again.";
+        yield return "Repeat the lost deposits, limits and closings. Payers must repeat their lost transfers.";
+        if (result.AnotherFork)
+        {
+            yield return "warning: a different fork was also reported, so the ALARM continues. Run 'resolve' again.";
+        }
+    }
+}
