@@ -44,13 +44,13 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
                 return;
             }
 
-            client = await ProveAsync(socket, FindAdmittedKey, context.UsesTls(), aborted, stop);
+            // The account may get a new key during the handshake, and the link must keep the one that it proved.
+            PublicKey? key = null;
+            client = await ProveAsync(socket, id => key = FindAdmittedKey(id), context.UsesTls(), aborted, stop);
             ConnectionRoom.Keep(context);
-            PublicKey key = service.FindKey(client)
-                ?? throw new LinkFaultException($"client {client} has no account here");
             LogUp(client);
             ClientLink link = new(
-                client, key, new LinkConnection(socket, service.LinkCounters), _cache, service,
+                client, key!.Value, new LinkConnection(socket, service.LinkCounters), _cache, service,
                 context.UsesTls())
             { Version = version };
 
