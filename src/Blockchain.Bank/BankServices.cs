@@ -51,6 +51,7 @@ public static class BankServices
         services.AddSingleton<ForkResolver>();
         services.AddSingleton<BankAdmin>();
         services.AddSingleton<AccountLimit>();
+        services.AddSingleton<UnknownKeyJoins>();
         services.AddSingleton<BankMetrics>();
         services.ConfigureHttpJsonOptions(static json =>
         {

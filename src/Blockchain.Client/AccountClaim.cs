@@ -1,6 +1,7 @@
 using Blockchain.Client.Files;
 using Blockchain.Client.Links;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
@@ -43,7 +44,7 @@ internal sealed class AccountClaim : IDisposable
         bool hasJoined = HasJoined();
         if (ClientFolder.HasNextKeysIn(Folder))
         {
-            await KeyReplacement.RunAsync(_dataDirectory, Name, _bank, cancel).ConfigureAwait(false);
+            // The client finishes the rotation when it starts.
             return null;
         }
 
@@ -244,8 +245,8 @@ internal sealed class AccountClaim : IDisposable
             : throw new CliException(
                 ExitCode.Integrity,
                 $"the bank has lost your claim, probably in a restore, and the treasurer manages {Name} again. This "
-                    + "machine holds blocks that the bank lacks. Send the treasurer chain.log and checkpoint from "
-                    + $"{Folder} (docs/operations.md, \"ALARM\"). Then move both files aside, and claim again.");
+                    + "machine holds blocks that the bank lacks. Tell the treasurer, then run 'blockchain client "
+                    + $"rejoin --name {Name}', which keeps them as evidence. The client then repeats your claim.");
     }
 
     private async Task RotateStoredKeyAsync(CancellationToken cancel)
@@ -262,14 +263,15 @@ internal sealed class AccountClaim : IDisposable
     private async Task SendOwnKeyAsync(CancellationToken cancel)
     {
         using ClientFolder folder = Open();
+        KeyHandover handover = KeyRotation.Sign(_ledger.State.LedgerId, Account.Id, _temporary, folder.Keys.PublicKey);
+        folder.Update(folder.Identity with { Ledger = _ledger.State.LedgerId, BankKey = _ledger.State.BankKey });
+        folder.Update(folder.Identity.KeyHistory.With(handover));
         try
         {
-            await KeyReplacement.SendAsync(
-                Address, _ledger.State.LedgerId, Account.Id, _temporary, folder.Keys.PublicKey, cancel)
-                .ConfigureAwait(false);
+            await KeyRotation.SendAsync(Address, handover, cancel).ConfigureAwait(false);
             Record(folder);
         }
-        catch (Exception fault) when (folder.IsNew && KeyReplacement.IsWithoutEffect(fault))
+        catch (Exception fault) when (folder.IsNew && KeyRotation.IsWithoutEffect(fault))
         {
             folder.Discard();
             throw;

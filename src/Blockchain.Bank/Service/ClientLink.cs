@@ -34,7 +34,7 @@ internal sealed class ClientLink(
     /// <exception cref="LinkFaultException">It did not end cleanly.</exception>
     public async Task RunAsync(CancellationToken cancel)
     {
-        if (!service.TryAttach(client, this))
+        if (!service.TryAttach(client, this, key))
         {
             throw new LinkFaultException("the bank is stopping or overloaded");
         }

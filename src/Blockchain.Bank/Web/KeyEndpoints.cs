@@ -22,7 +22,7 @@ internal static class KeyEndpoints
     public static void MapKeys(this IEndpointRouteBuilder app) =>
         app.MapPost(BankRoutes.Keys, ChangeKeyAsync).WithName("rotateKey")
             .WithSummary("Rotates an account's key.")
-            .ProducesProblem(400).ProducesProblem(403).ProducesProblem(404).ProducesProblem(413)
+            .ProducesProblem(400).ProducesProblem(403).ProducesProblem(404).ProducesProblem(409).ProducesProblem(413)
             .ProducesProblem(503);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ChangeKeyAsync(
@@ -37,6 +37,14 @@ internal static class KeyEndpoints
         catch (FormatFaultException fault)
         {
             return Problems.BadRequest(fault.Message + ".");
+        }
+
+        // Not 503: after that, a client before 0.6.0 would not start until the bank, which waits for it, is serving.
+        if (service.FindKey(key.Account) != key.PublicKey
+            && BankStates.WhyKeysAreFrozen(await service.ReadAsync(BankStates.Of, cancel)) is { } reason)
+        {
+            return Problems.Of(
+                StatusCodes.Status409Conflict, ProblemTypes.Prefix + "not-ready", "The bank is not ready", reason);
         }
 
         if (service.FindKey(key.Account) is not { } before)
@@ -55,7 +63,10 @@ internal static class KeyEndpoints
             return await ConfirmAsync(service, invitations, key.Account, cancel);
         }
 
-        if (await service.ReadAsync(bank => bank.Ledger.HasKey(key.PublicKey), cancel))
+        // An earlier attempt may be on its way to the disk, and a refusal would make the client give up that key.
+        if (await service.ReadAsync(
+            bank => bank.Ledger.HasKey(key.PublicKey) && bank.Ledger.FindOwner(key.PublicKey)?.Id != key.Account,
+            cancel))
         {
             return Problems.BadRequest("the new key has already been used by an account. Generate another one.");
         }
@@ -64,7 +75,8 @@ internal static class KeyEndpoints
         Hash digest = Block.KeyChange.Digest(service.LedgerId, key.Account, key.PublicKey);
         if (!signatures.IsValid(key.PublicKey) || !signatures.Verify(before, digest, key.Signature))
         {
-            return BankProblems.BadSignature("the new key is not signed with the account's key.");
+            return BankProblems.BadSignature(
+                "the new key is not signed with the account's key. If the bank was restored, start the client first.");
         }
 
         if (await service.ReadAsync(bank => bank.ObstructsRecovery(key), cancel))
@@ -72,6 +84,13 @@ internal static class KeyEndpoints
             return Problems.BadRequest("this rotation would obstruct a recovery that guardians are approving.");
         }
 
+        return await RecordAsync(key, before, service, invitations, time, cancel);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> RecordAsync(
+        NewKey key, PublicKey before, BankService service, PersonalInvitations invitations, TimeProvider time,
+        CancellationToken cancel)
+    {
         using CancellationTokenSource patience = new(Patience, time);
         using CancellationTokenSource both = CancellationTokenSource.CreateLinkedTokenSource(cancel, patience.Token);
         try

@@ -33,7 +33,7 @@ internal static class MembershipEndpoints
     }
 
     private static async Task<Results<Ok<JoinAnswerDto>, ProblemHttpResult>> JoinAsync(
-        JoinBody body, BankService service, Invitation invitation, AccountLimit limit, HttpContext context,
+        JoinBody body, BankService service, Invitation invitation, UnknownKeyJoins unknown, HttpContext context,
         TimeProvider time, CancellationToken cancel)
     {
         JoinRequest request;
@@ -54,25 +54,21 @@ internal static class MembershipEndpoints
         }
 
         request = request with { Endpoint = LinkEndpoint.Reachable(request.Endpoint, context.UsesTls()) };
-        if (!service.Knows(request.PublicKey))
-        {
-            if (!await HoldsLostClaimAsync(service, request, cancel)
-                && FaultOfNewcomer(invitation, limit, context) is { } unwanted)
-            {
-                // A replaced key needs no invitation to be told so. It has signed this join.
-                return await service.ReadAsync(
-                    bank => bank.Ledger.HasKey(request.PublicKey) && bank.Ledger.FindOwner(request.PublicKey) is null,
-                    cancel)
-                    ? BankProblems.Refused(JoinRefusal.InvalidKey)
-                    : unwanted;
-            }
-
-            request = request with { Endpoint = OwnAddress(request.Endpoint, context.Connection.RemoteIpAddress) };
-        }
-
         using CancellationTokenSource patience = new(JoinPatience, time);
         using CancellationTokenSource both = CancellationTokenSource.CreateLinkedTokenSource(cancel, patience.Token);
-        JoinResult result = await service.JoinAsync(request, both.Token);
+        IPAddress? caller = context.Connection.RemoteIpAddress;
+
+        // Whoever reaches a bank without TLS is on its machine, and needs no invitation.
+        JoinResult? result = service.Knows(request.PublicKey)
+            ? await service.JoinAsync(request, both.Token)
+            : await unknown.JoinAsync(
+                request with { Endpoint = OwnAddress(request.Endpoint, caller) },
+                isInvited: !context.UsesTls() || invitation.Admits(PartyGuard.RightOf(context)), caller, both.Token);
+        if (result is null)
+        {
+            return BankProblems.TooManyAccounts(context.Response);
+        }
+
         return result.Accepted is { } accepted
             ? TypedResults.Ok(JoinAnswerDto.From(accepted))
             : BankProblems.Refused(result.Refusal!.Value);
@@ -111,29 +107,6 @@ internal static class MembershipEndpoints
         return isVersionSigned && signatures.Verify(request.PublicKey, join, signature)
             ? null
             : BankProblems.BadSignature("the join is not signed with the key that it names.");
-    }
-
-    // A member who claimed an account after the backup has no general invitation, and a restored bank does not know
-    // their key. Their checkpoint shows that they were a party, and the name is taken, so the join opens no account.
-    private static async Task<bool> HoldsLostClaimAsync(
-        BankService service, JoinRequest request, CancellationToken cancel) =>
-        request.Checkpoint?.IsSignedBy(service.BankKey, service.LedgerId, new EcdsaP256()) == true
-        && await service.ReadAsync(
-            bank => bank.Ledger.FindNamed(request.Name) is { } account
-                && (account.IsManaged || account.PublicKey == request.PublicKey),
-            cancel);
-
-    // Whoever reaches a bank without TLS is on its machine, and needs no invitation.
-    private static ProblemHttpResult? FaultOfNewcomer(Invitation invitation, AccountLimit limit, HttpContext context)
-    {
-        if (context.UsesTls() && !invitation.Admits(PartyGuard.RightOf(context)))
-        {
-            return BankProblems.Refused(JoinRefusal.Uninvited);
-        }
-
-        return limit.Allows(context.Connection.RemoteIpAddress)
-            ? null
-            : BankProblems.TooManyAccounts(context.Response);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> LeaveAsync(

@@ -18,9 +18,6 @@ namespace Blockchain.Cli.Member;
 /// the page stays.</summary>
 internal sealed class MemberClient(ClientOptions options, Logs logs, CancellationToken stopping) : IAsyncDisposable
 {
-    private const string AwaitsKeyCause = "key-unconfirmed";
-    private static readonly TimeSpan KeyRetryInterval = TimeSpan.FromSeconds(3);
-
     private readonly SemaphoreSlim _changing = new(1, 1);
     private readonly ConcurrentDictionary<string, Lazy<bool>> _moved = new(StringComparer.OrdinalIgnoreCase);
     private volatile Stage? _stage;
@@ -131,6 +128,12 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
                 return stage?.State ?? new PageState(LocalAccounts.In(options.DataDirectory), options.Bank?.ToString());
             }
 
+            if (host is { IsKeyUnconfirmed: true, KeyWarning: { } warning })
+            {
+                string folder = ClientFolder.PathOf(options.DataDirectory, host.FolderName);
+                return new PageState(Stopped: new(host.FolderName, "key-unconfirmed", warning, folder));
+            }
+
             RunningState running = await DescribeAsync(host.Application, cancel);
             return new PageState(Running: running with
             {
@@ -188,26 +191,10 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
         {
             _ = WatchAsync(host);
         }
-        else if (stage.State.Stopped?.Cause == AwaitsKeyCause)
-        {
-            _ = RetryAsync(stage, name, bank);
-        }
-    }
 
-    private async Task RetryAsync(Stage waiting, string name, Uri? bank)
-    {
-        await Task.Delay(KeyRetryInterval, stopping);
-        await _changing.WaitAsync(stopping);
-        try
+        if (stage.Host?.KeyWarning is { } warning)
         {
-            if (ReferenceEquals(_stage, waiting))
-            {
-                await StartAsync(name, bank);
-            }
-        }
-        finally
-        {
-            _changing.Release();
+            Console.Error.WriteLine($"warning: {warning}");
         }
     }
 
@@ -230,12 +217,6 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
                 options with { Name = name, Bank = bank, Follow = true, Page = Page },
                 (logging, path) => logs.Configure(logging, ClientHost.LogPathOf(path)), stopping);
             return new Stage(new(Running: new RunningState(name)), name, host);
-        }
-        catch (CliException fault) when (ClientFolder.HasNextKeysIn(folder)
-            && fault.InnerException is HttpRequestException or ApiException { Status: >= 500 })
-        {
-            StoppedState waiting = new(name, AwaitsKeyCause, fault.Message, folder);
-            return new Stage(new(Stopped: waiting), name, Exit: fault.ExitCode);
         }
         catch (Exception fault) when (!stopping.IsCancellationRequested)
         {

@@ -113,6 +113,10 @@ public static class ClientVerb
         await using ClientHost host = await ClientHost.StartAsync(
             options, (logging, folder) => logs.Configure(logging, ClientHost.LogPathOf(folder)), context.Stopping);
         await manner.Started(host.Session);
+        if (host.KeyWarning is { } warning)
+        {
+            Console.Error.WriteLine($"warning: {warning}");
+        }
 
         // Whatever the user of the client waits for, the wait ends when the client does.
         using CancellationTokenSource ended = CancellationTokenSource.CreateLinkedTokenSource(context.Stopping);

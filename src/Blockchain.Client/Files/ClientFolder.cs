@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
 using Blockchain.Host;
 using Blockchain.Host.Files;
 using Blockchain.Host.Keys;
@@ -69,6 +70,9 @@ public sealed class ClientFolder : IDisposable
 
     /// <summary>Whether its key was made for the account with its name.</summary>
     internal bool IsNameBound => Identity.NamedKey == Keys.PublicKey;
+
+    /// <summary>The signed key changes that led to <see cref="Keys"/>.</summary>
+    internal IReadOnlyList<KeyHandover> KeyHandovers => Identity.KeyHistory.LeadingTo(Keys.PublicKey);
 
     /// <summary>The folder of a client.</summary>
     public static string PathOf(string dataDirectory, string name) =>
@@ -196,6 +200,14 @@ public sealed class ClientFolder : IDisposable
         }
     }
 
+    /// <summary>Stores the key changes, but not a new address at which no bank has accepted the client yet.</summary>
+    internal void Update(KeyHistory history)
+    {
+        Identity = Identity with { KeyHistory = history };
+        _savedIdentity = _savedIdentity! with { KeyHistory = history };
+        _savedIdentity.Write(File(IdentityName));
+    }
+
     /// <summary>Stores a mark; the chain must have been flushed up to it.</summary>
     /// <exception cref="StoreFaultException">The disk is full or broken.</exception>
     public void WriteMark(StoredMark mark) => CheckpointFile.Write(MarkPath(Path), mark);
@@ -209,17 +221,38 @@ public sealed class ClientFolder : IDisposable
         return System.IO.File.Exists(path) ? ReadKeys(path) : MakeKeys(path);
     }
 
+    /// <summary>Makes the next key the one in <see cref="Keys"/>. Both stay on disk.</summary>
+    internal void UseNextKeys()
+    {
+        bool isNamed = IsNameBound || Ledger.FindNamed(Identity.Name)?.Id == Identity.Id;
+        using KeyPair previous = Keys;
+        Keys = ReadKeys(File(NextKeyName));
+        Identity = isNamed ? Identity with { NamedKey = Keys.PublicKey } : Identity;
+    }
+
+    /// <summary>Ends a rotation without destroying its key, which another copy of the ledger may hold.</summary>
+    internal void SetNextKeysAside()
+    {
+        byte[] key = System.IO.File.ReadAllBytes(File(NextKeyName));
+        DurableFile.Replace(File($"key.refused-{Incarnation}.pem"), key, isPrivate: true);
+        DropNextKeys();
+    }
+
     /// <summary>The bank has taken the next key: from here on it is the client's.</summary>
     /// <exception cref="StoreFaultException">The disk is full or broken.</exception>
     public void AdoptNextKeys()
     {
         string path = File(NextKeyName);
         DurableFile.Replace(File(KeyName), System.IO.File.ReadAllBytes(path), isPrivate: true);
-        System.IO.File.Delete(path);
+        DropNextKeys();
     }
 
     /// <summary>The bank has never heard of the next key: the client keeps the one that it has.</summary>
-    public void DropNextKeys() => System.IO.File.Delete(File(NextKeyName));
+    public void DropNextKeys()
+    {
+        System.IO.File.Delete(File(NextKeyName));
+        HasNextKeys = false;
+    }
 
     /// <summary>Removes the folder of a client that the bank never let join and that accepted nothing.</summary>
     public void Discard()

@@ -22,6 +22,8 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
     /// <summary>The key that the program made for the account with this name; null if none is recorded.</summary>
     internal PublicKey? NamedKey { get; init; }
 
+    internal KeyHistory KeyHistory { get; init; } = KeyHistory.Empty;
+
     /// <summary>Compares only the public members, because other programs cannot set the rest.</summary>
     public bool Equals(ClientIdentity? other) => other is not null
         && (Name, Bank, Id, Ledger, BankKey) == (other.Name, other.Bank, other.Id, other.Ledger, other.BankKey);
@@ -65,7 +67,8 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
             throw StoreFaults.From(fault, path);
         }
         catch (Exception fault) when (
-            fault is FormatException or JsonException or KeyNotFoundException or InvalidOperationException)
+            fault is FormatException or JsonException or KeyNotFoundException or InvalidOperationException
+                or FormatFaultException)
         {
             throw new StoreFaultException(
                 $"{path} is not a valid client identity: {fault.Message.TrimEnd('.')}. Restore it, or start a client "
@@ -88,6 +91,7 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
             writer.WriteString("ledger", Ledger?.ToString());
             writer.WriteString("bankKey", BankKey?.ToString());
             writer.WriteString("namedKey", NamedKey?.ToString());
+            KeyHistory.Write(writer);
             writer.WriteEndObject();
         }
 
@@ -123,6 +127,7 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
             name, bank, id, ledger is null ? null : ledgerHash, bankKey is null ? null : key)
         {
             NamedKey = namedKey is null ? null : named,
+            KeyHistory = KeyHistory.Read(root),
         };
     }
 }

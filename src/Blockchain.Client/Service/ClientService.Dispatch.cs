@@ -104,6 +104,13 @@ internal sealed partial class ClientService
         {
             await _join.Wanted.WaitAsync(stoppingToken).ConfigureAwait(false);
             answer = await calls.JoinAsync(request, folder.Identity.Ledger, stoppingToken).ConfigureAwait(false);
+            if ((answer as ClientInput.JoinFailed)?.Reason
+                    is JoinRefusal.NameTaken or JoinRefusal.Uninvited or JoinRefusal.InvalidKey
+                && await KeyRotation.TryRepeatAsync(folder, stoppingToken).ConfigureAwait(false))
+            {
+                answer = new ClientInput.JoinFailed(JoinRefusal.Repeated);
+            }
+
             _bankTrouble = null;
         }
         catch (Exception fault) when (BankCalls.IsExpected(fault) && fault is not WrongKeyException)

@@ -94,7 +94,8 @@ internal sealed partial class ClientService(
 
     private ClientProcess Create(string endpoint)
     {
-        if (folder.Identity.Id > 0 && _join.Wanted.IsCompleted)
+        // An interrupted claim has no account number yet, but a restored bank waits for its recovery link.
+        if ((folder.Identity.Id > 0 || folder.KeyHandovers.Count > 0) && _join.Wanted.IsCompleted)
         {
             bank.Open();
         }
@@ -103,6 +104,7 @@ internal sealed partial class ClientService(
         {
             Name = folder.Identity.Name,
             PublicKey = folder.Keys.PublicKey,
+            KeyHandovers = folder.KeyHandovers,
             IsNameBound = folder.IsNameBound,
             Witness = new WitnessKeys(new Hash(RandomNumberGenerator.GetBytes(Hash.Size)), folder.Keys.Sign),
             Incarnation = folder.Incarnation,
@@ -235,6 +237,11 @@ internal sealed partial class ClientService(
         // The protocol checks the answer's number. Until the chain has this key, it is all there is to save.
         int id = folder.Ledger.FindOwner(folder.Keys.PublicKey)?.Id ?? answer.Id;
         folder.Update(known with { Id = id, Ledger = answer.Ledger, BankKey = answer.BankKey });
+        if (folder.HasNextKeys)
+        {
+            folder.AdoptNextKeys();
+        }
+
         bank.Open();
         return input;
     }

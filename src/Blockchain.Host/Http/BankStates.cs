@@ -46,6 +46,16 @@ public static class BankStates
     public static string? WhyOutdated(BankProcess bank) =>
         bank.IsOutdated ? $"balances are not current yet: {Reason(bank) ?? Explain(Recovering)}." : null;
 
+    /// <summary>Why a key must not be rotated in this state, and what to do; null if it may be.</summary>
+    public static string? WhyKeysAreFrozen(string? state) => state switch
+    {
+        Awaiting or Recovering => $"the key cannot be replaced now: {Explain(state)}. Start this account's client and "
+            + "keep it running until the bank is serving, then replace the key. If it may be stolen, ask the operator "
+            + "to suspend the account meanwhile.",
+        Alarm => $"the key cannot be replaced now: {Explain(state)}. Try again once the operator has resolved that.",
+        _ => null,
+    };
+
     /// <summary>Why a bank in this state accepts no transfers; null if it does, or for an unknown code.</summary>
     public static string? Explain(string? state) => state switch
     {

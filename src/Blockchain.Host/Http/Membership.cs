@@ -33,6 +33,9 @@ public sealed record JoinBody(
     /// <summary>Whether the client asks only to follow. A bank before 0.5.0 makes it a member instead.</summary>
     public bool? Follows { get; init; }
 
+    /// <summary>The last 16 key changes that led to the key, oldest first. A bank before 0.6.0 ignores them.</summary>
+    public KeyHandoverDto[]? KeyHandovers { get; init; }
+
     /// <summary>Signs a request and the version that it declares.</summary>
     public static JoinBody Signed(Hash ledger, JoinRequest request, Func<Hash, Signature> sign)
     {
@@ -43,6 +46,7 @@ public sealed record JoinBody(
             Version = version,
             UnixMs = request.UnixMs,
             Follows = request.Follows ? true : null,
+            KeyHandovers = request.KeyHandovers is [] ? null : [.. request.KeyHandovers.Select(KeyHandoverDto.Of)],
             VersionSignature = sign(JoinProof.VersionDigest(join, version)).ToString(),
         };
     }
@@ -74,6 +78,7 @@ public sealed record JoinBody(
             Version = VersionText.Read(Version),
             UnixMs = UnixMs is { } time ? Math.Max(0, time) : null,
             Follows = Follows == true,
+            KeyHandovers = KeyHandoverDto.Read(KeyHandovers, Limits.KeyHandovers),
         };
     }
 }

@@ -190,7 +190,7 @@ public sealed class EncryptionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_key_whose_account_is_not_yet_durable_needs_an_invitation_and_is_not_called_replaced()
+    public async Task A_key_whose_account_is_not_yet_durable_is_told_to_retry_and_is_not_called_replaced()
     {
         using TemporaryFolder data = new();
         using KeyPair keys = KeyPair.Create();
@@ -216,7 +216,7 @@ public sealed class EncryptionTests : IAsyncLifetime
             }
 
             (await RefusalAsync(() => uninvited.JoinAsync(body, timeout.Token)))
-                .Should().Be(ProblemTypes.Of(JoinRefusal.Uninvited));
+                .Should().Be(ProblemTypes.Of(JoinRefusal.Repeated));
         }
         finally
         {

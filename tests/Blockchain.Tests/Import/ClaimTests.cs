@@ -2,6 +2,7 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using Blockchain.Client;
 using Blockchain.Client.Files;
+using Blockchain.Client.Links;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
@@ -72,7 +73,8 @@ public sealed class ClaimTests
 
         if (hasReachedBank)
         {
-            await KeyReplacement.SendAsync(invitation.Bank, site.Bank.Service.LedgerId, 2, temporary, own, default);
+            await KeyRotation.SendAsync(
+                invitation.Bank, KeyRotation.Sign(site.Bank.Service.LedgerId, 2, temporary, own), default);
         }
 
         (await Club.ClaimAsync(invitation, site.Data) is null).Should().Be(hasReachedBank);

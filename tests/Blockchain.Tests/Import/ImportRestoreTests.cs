@@ -55,7 +55,7 @@ public sealed class ImportRestoreTests
     }
 
     [Fact]
-    public async Task A_member_whose_claim_was_lost_is_told_and_can_claim_again()
+    public async Task A_member_whose_claim_was_lost_is_told_and_their_client_repeats_it()
     {
         await using Site site = await Site.StartAsync();
         PersonalInvitation invitation = await LoseAClaimAsync(site);
@@ -64,9 +64,8 @@ public sealed class ImportRestoreTests
         await site.AdminAsync("deposit", "bob", "1");
 
         await FluentActions.Awaiting(() => Club.ClaimAsync(invitation, site.Data))
-            .Should().ThrowAsync<CliException>().WithMessage("*has lost your claim*");
+            .Should().ThrowAsync<CliException>().WithMessage("*has lost your claim*client rejoin*");
         site.MoveChainAside("maria");
-        (await Club.ClaimAsync(invitation, site.Data)).Should().NotBeNull();
 
         await Site.QuitAsync(await Club.JoinAsync("maria", site.Data));
         (await site.ManagedAsync()).Should().Equal("club", "bob");
