@@ -69,7 +69,7 @@ internal static class ClientServices
     private static HistoryWriter OpenHistory(string path, ClientFolder folder, TimeProvider time)
     {
         HistoryWriter history = new(path, folder.Identity.Name, time);
-        history.Resolve(folder.Ledger, index => folder.Chain.Read(index, 1)[0]);
+        history.Resolve(folder.Ledger, index => folder.Chain.Read(index, 1)[0], folder.Identity.Id);
         return history;
     }
 

@@ -41,7 +41,7 @@ public sealed record PaymentRequest(string To, string Amount, string? Memo = nul
 
 /// <summary>A payment and what has become of it.</summary>
 /// <param name="Id">32 hexadecimal digits; empty for a transfer that was not submitted, as in a dry run.</param>
-/// <param name="Status">SUCCESS, ABORT, PENDING, CANCELLED, or READY for a dry run that would succeed.</param>
+/// <param name="Status">SUCCESS, ABORT, PENDING, CANCELLED, HELD, or READY for a dry run that would succeed.</param>
 /// <param name="Reason">Why ABORT, else null.</param>
 /// <param name="From">Number of the paying account.</param>
 /// <param name="To">Number of the account paid.</param>

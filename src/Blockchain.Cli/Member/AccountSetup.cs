@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text.Json;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Cli.Operations;
 using Blockchain.Client;
@@ -60,6 +62,42 @@ internal sealed class AccountSetup(MemberClient client)
                 ExitCode.Failed, $"the name {name} is taken. Choose another, or recover the account if it is yours.")
             : (name, bank);
     });
+
+    /// <summary>Opens an account on this machine, or tries the one again that has just failed to open.</summary>
+    public Task OpenAsync(string? typed)
+    {
+        string name = LocalAccounts.Resolve(Data, typed);
+        return LocalAccounts.In(Data).Contains(name) || name == client.StoppedName
+            ? client.SwitchAsync(name, client.Options.Bank)
+            : throw new CliException(ExitCode.Failed, $"this computer has no account named {name}.");
+    }
+
+    /// <summary>Compares the stopped account's history with the bank's, and takes the bank's if the member has
+    /// confirmed exactly these changes.</summary>
+    public async Task<RejoinAnswer> RejoinAsync(RejoinRequest request)
+    {
+        string name = LocalAccounts.Resolve(Data, request.Name);
+        Uri? bank = request.Invitation is null ? client.Options.Bank : General(request.Invitation);
+        RejoinAnswer answer = new(null, null);
+        try
+        {
+            await client.RepairAsync(name, async () =>
+            {
+                using Rejoin rejoin = await Rejoin.InspectAsync(Data, name, bank, client.Stopping);
+                byte[] shown = JsonSerializer.SerializeToUtf8Bytes(rejoin.Plan, MemberJson.Default.RejoinPlan);
+                answer = new RejoinAnswer(rejoin.Plan, Convert.ToHexStringLower(SHA256.HashData(shown)));
+                bool isConfirmed = request.Reviewed == answer.Digest;
+                await (isConfirmed ? rejoin.AcceptAsync(client.Stopping) : Task.CompletedTask);
+                return isConfirmed;
+            });
+        }
+        catch (CliException fault) when (fault.InnerException is { } cause && ReadAccess.IsRefusal(cause))
+        {
+            return new RejoinAnswer(null, null);
+        }
+
+        return answer;
+    }
 
     /// <summary>Makes a new key for the guardians to approve.</summary>
     public Task RecoverAsync(SetupRequest request) => client.SwitchAsync(async () =>

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Blockchain.Client;
-using Blockchain.Client.Application;
 using Blockchain.Client.Files;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Remote;
@@ -21,6 +20,7 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
     private readonly SemaphoreSlim _changing = new(1, 1);
     private readonly ConcurrentDictionary<string, Lazy<bool>> _moved = new(StringComparer.OrdinalIgnoreCase);
     private volatile Stage? _stage;
+    private Uri? _openedAt;
 
     public ClientOptions Options => options;
 
@@ -33,15 +33,19 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
     /// <summary>The exit code of what has stopped the client; null if nothing has.</summary>
     public int? Failure => _stage?.Exit;
 
+    /// <summary>The account that has stopped or failed to open; null if there is none.</summary>
+    public string? StoppedName => _stage?.State.Stopped?.Name;
+
     /// <summary>The running client. Endpoints get it from <see cref="RequestAccount"/>.</summary>
     /// <exception cref="OperationCanceledException">No client is running.</exception>
     public ClientHost Host => _stage?.Host ?? throw new OperationCanceledException("the client has stopped");
 
     /// <summary>Stops the running client, runs a setup step, and opens the account that the step names. Steps never
-    /// overlap.</summary>
+    /// overlap. If one fails, the account that was running is opened again.</summary>
     public async Task SwitchAsync(Func<Task<(string Name, Uri? Bank)?>> step)
     {
         await _changing.WaitAsync(stopping);
+        string? running = _stage?.Host?.FolderName;
         try
         {
             await StopAsync();
@@ -51,6 +55,12 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
                 await StartAsync(name, bank);
             }
         }
+        catch (Exception) when (
+            !stopping.IsCancellationRequested && LocalAccounts.In(options.DataDirectory).Contains(running))
+        {
+            await StartAsync(running!, _openedAt);
+            throw;
+        }
         finally
         {
             _changing.Release();
@@ -59,6 +69,28 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
 
     public Task SwitchAsync(string name, Uri? bank) =>
         SwitchAsync(() => Task.FromResult<(string, Uri?)?>((name, bank)));
+
+    /// <summary>Runs a step on the folder of the stopped account, and opens it if the step returns true.</summary>
+    public async Task RepairAsync(string name, Func<Task<bool>> step)
+    {
+        await _changing.WaitAsync(stopping);
+        try
+        {
+            if (StoppedName != name)
+            {
+                throw new CliException(ExitCode.Failed, "the account was closed or reopened meanwhile. Try again.");
+            }
+
+            if (await Task.Run(step))
+            {
+                await StartAsync(name, null);
+            }
+        }
+        finally
+        {
+            _changing.Release();
+        }
+    }
 
     /// <summary>Stops a client, replaces its key as <c>client new-key</c> does, and starts it again whatever the
     /// outcome. If the bank's answer is lost, the folder keeps both keys, and the start finishes the job.</summary>
@@ -118,7 +150,7 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
         }
     }
 
-    public async Task<PageState> ReadAsync(CancellationToken cancel)
+    public async Task<PageState> ReadAsync(bool isWatched, CancellationToken cancel)
     {
         Stage? stage = _stage;
         try
@@ -134,7 +166,7 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
                 return new PageState(Stopped: new(host.FolderName, "key-unconfirmed", warning, folder));
             }
 
-            RunningState running = await DescribeAsync(host.Application, cancel);
+            RunningState running = await RunningStates.ReadAsync(host.Application, isWatched);
             return new PageState(Running: running with
             {
                 HasPageMoved = HasPageMoved(host.FolderName),
@@ -155,36 +187,14 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
         _changing.Release();
     }
 
-    private static async Task<RunningState> DescribeAsync(ClientApplication app, CancellationToken cancel)
-    {
-        (IClientSession session, ClientStatus status) = (app.Session, await app.Queries.StatusAsync());
-        AccountOverview? account = await app.Accounts.OverviewAsync();
-        bool isWaiting = account is { PendingCount: > 0 };
-        string? trouble = !session.BankReachable ? session.BankTrouble
-            : isWaiting || !status.IsReady ? await AskRefusalAsync(session, cancel)
-            : null;
-        return new RunningState(
-            session.Name, account, status.Settled, status.IsReady, session.BankReachable, trouble,
-            isWaiting ? await app.Queries.WaitingForAsync() : null, session.LacksBackup)
-        {
-            Copy = await CopyStatus.ReadAsync(session),
-        };
-    }
-
-    // A bank that hangs must not freeze the page that is to report it.
-    private static async Task<string?> AskRefusalAsync(IClientSession session, CancellationToken cancel)
-    {
-        using CancellationTokenSource timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        timeout.CancelAfter(TimeSpan.FromSeconds(1));
-        return await session.AskRefusalAsync(timeout.Token);
-    }
-
     // The port is recorded only once a browser asks, so that a restart before then does not lose the warning.
     private bool HasPageMoved(string name) => Page is { } page && _moved
         .GetOrAdd(name, _ => new(() => new PagePorts(options.DataDirectory).Remember(name, page.Port))).Value;
 
     private async Task StartAsync(string name, Uri? bank)
     {
+        _openedAt = bank;
+
         // Opening replays the whole chain before it first yields.
         Stage stage = _stage = await Task.Run(() => OpenAsync(name, bank));
         if (stage.Host is { } host)

@@ -30,6 +30,12 @@ internal sealed record RunningState(
     /// <summary>Whether the account's page was last on another port, where the browser has left its drafts.</summary>
     public bool HasPageMoved { get; init; }
 
+    /// <summary>Whether the bank says that it is being restored.</summary>
+    public bool IsBankRestoring { get; init; }
+
+    /// <summary>Whether the bank says that it is in ALARM.</summary>
+    public bool IsBankAlarmed { get; init; }
+
     /// <summary>Whether other members have the same chain.</summary>
     public CopyStatus? Copy { get; init; }
 
@@ -47,6 +53,13 @@ internal sealed record RunningState(
 internal sealed record StoppedState(string Name, string Cause, string Detail, string Folder, string? Page = null);
 
 internal sealed record SetupRequest(string? Invitation = null, string? Name = null);
+
+/// <param name="Invitation">For a bank that does not know the account's key.</param>
+/// <param name="Reviewed">The digest of the plan that the member has confirmed; null to only compare.</param>
+internal sealed record RejoinRequest(string? Name = null, string? Invitation = null, string? Reviewed = null);
+
+/// <param name="Plan">Null if the bank's history cannot be read without an invitation.</param>
+internal sealed record RejoinAnswer(RejoinPlan? Plan, string? Digest);
 
 /// <summary>What an invitation turned out to be.</summary>
 /// <param name="Terms">Null for a general invitation, and for an account that is already on this machine.</param>
@@ -81,6 +94,8 @@ internal sealed record ListAnswerRow(int Line, Party Party, string Amount, strin
 [JsonSerializable(typeof(PageState))]
 [JsonSerializable(typeof(SetupRequest))]
 [JsonSerializable(typeof(InvitationAnswer))]
+[JsonSerializable(typeof(RejoinRequest))]
+[JsonSerializable(typeof(RejoinAnswer))]
 [JsonSerializable(typeof(ListAnswer))]
 [JsonSerializable(typeof(EntryPage))]
 [JsonSerializable(typeof(Party[]))]

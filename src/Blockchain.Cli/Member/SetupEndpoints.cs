@@ -10,7 +10,8 @@ internal static class SetupEndpoints
 {
     public static void MapSetup(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/page/state", (MemberClient client, CancellationToken cancel) => client.ReadAsync(cancel));
+        routes.MapGet("/page/state", (MemberClient client, bool? hidden, CancellationToken cancel) =>
+            client.ReadAsync(isWatched: hidden != true, cancel));
         routes.MapPost("/page/invitation", (SetupRequest body, AccountSetup setup) =>
             setup.InspectAsync(body.Invitation));
         routes.MapPost("/page/claim", (SetupRequest body, AccountSetup setup) =>
@@ -20,8 +21,8 @@ internal static class SetupEndpoints
         routes.MapPost("/page/recovery", (MemberClient client) => client.CheckRecoveryAsync());
         routes.MapPost("/page/restore", async (HttpRequest request, AccountSetup setup) =>
             await setup.RestoreAsync(await Upload.ReadAsync(request, ClientBackupZip.MaxBytes)));
-        routes.MapPost("/page/open", (SetupRequest body, MemberClient client) =>
-            client.SwitchAsync(LocalAccounts.Resolve(client.Options.DataDirectory, body.Name), client.Options.Bank));
+        routes.MapPost("/page/open", (SetupRequest body, AccountSetup setup) => setup.OpenAsync(body.Name));
+        routes.MapPost("/page/rejoin", (RejoinRequest body, AccountSetup setup) => setup.RejoinAsync(body));
         routes.MapPost("/page/close", (MemberClient client) =>
             client.SwitchAsync(() => Task.FromResult<(string, Uri?)?>(null)));
     }

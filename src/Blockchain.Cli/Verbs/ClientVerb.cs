@@ -42,6 +42,7 @@ public static class ClientVerb
             context => RunAsync(context with { IsLogJson = context.Settings.Read(jsonLog) }, settings, claim, web));
         client.Subcommands.Add(NewKeyVerb.Create());
         client.Subcommands.Add(RecoverVerb.Create());
+        client.Subcommands.Add(RejoinVerb.Create());
         return client;
     }
 
@@ -240,7 +241,7 @@ public static class ClientVerb
             case ClientEvent.Installed or ClientEvent.Following:
                 Console.Out.WriteLine((await session.NamesAsync()).Of(happened));
                 break;
-            case ClientEvent.BankUnreachable:
+            case ClientEvent.BankUnreachable or ClientEvent.Held:
                 Console.Error.WriteLine(Wording.Numbers.Of(happened));
                 break;
         }

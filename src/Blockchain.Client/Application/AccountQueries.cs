@@ -17,12 +17,13 @@ internal sealed record Party(string Name, string Reference, string DisplayName, 
 /// <summary>The own account in the client's verified chain.</summary>
 /// <param name="Ledger">The ledger's id.</param>
 /// <param name="Pending">The earliest of the <paramref name="PendingCount"/> pending transfers.</param>
+/// <param name="Held">The earliest of the <paramref name="HeldCount"/> held transfers.</param>
 /// <param name="HasApprovals">Whether a guardian has approved a new key or a correction for this account.</param>
 /// <param name="ApprovalsDue">How many open approvals this account could join or complete as a guardian.</param>
 internal sealed record AccountOverview(
     string Ledger, Party Owner, string Balance, string CreditLimit, string Available,
     IReadOnlyList<AccountEntry> Pending, int PendingCount, bool IsRecoverable, bool HasApprovals, int ApprovalsDue,
-    string PublicKey);
+    string PublicKey, IReadOnlyList<AccountEntry> Held, int HeldCount);
 
 /// <summary>Snapshots of the accounts, for people.</summary>
 internal sealed class AccountQueries(IClientSession session)
@@ -38,9 +39,15 @@ internal sealed class AccountQueries(IClientSession session)
         process.Ledger is var ledger && ledger.Find(process.Id) is { } own
             ? new AccountOverview(
                 $"{ledger.LedgerId}", Party.Of(own), $"{own.Balance}", $"{own.CreditLimit}", $"{own.Available}",
-                [.. process.Pending.Take(MaxPendingShown).Select(transfer => Describe(transfer, process))],
+                [.. process.Pending.Take(MaxPendingShown).Select(transfer =>
+                    ForeignTransfer.OfPending(transfer, process, session)?.ToEntry() ?? Describe(transfer, process))],
                 process.Pending.Count, ledger.IsRecoverable(own), !own.Mandate.Approvals.IsEmpty,
-                ledger.Accounts.Sum(ward => CountDue(ward.Mandate, own.Id)), $"{own.PublicKey}")
+                ledger.Accounts.Sum(ward => CountDue(ward.Mandate, own.Id)), $"{own.PublicKey}",
+                [
+                    .. ForeignTransfer.All(process, session).Where(each => each.IsHeld).Take(MaxPendingShown)
+                        .Select(each => each.ToEntry()),
+                ],
+                process.Held.Count)
             : null);
 
     private static AccountEntry Describe(Transfer pending, ClientProcess process) =>

@@ -1,3 +1,4 @@
+using Blockchain.Client.Links;
 using Blockchain.Client.Service;
 using Blockchain.Core.Protocol;
 
@@ -27,13 +28,14 @@ internal sealed class BankWait(
     private static readonly TimeSpan Doubt = TimeSpan.FromSeconds(1);
     private readonly ClientQueries _queries = new(session);
     private bool _isNoticed;
+    private bool _isRestoring;
     private long? _answeredSince;
     private long? _waitingSince;
 
     /// <summary>Says once that the bank is waited for, when that has taken a while.</summary>
     public void Notice(TimeSpan waited)
     {
-        if (!_isNoticed && waited > NoticeAfter)
+        if (!_isNoticed && !_isRestoring && waited > NoticeAfter)
         {
             _isNoticed = true;
             notice?.Invoke($"waiting for the bank at {session.BankAddress}, {Patience.TotalSeconds:0} s in all");
@@ -44,15 +46,23 @@ internal sealed class BankWait(
     /// To be asked again and again.</summary>
     public bool IsInVain()
     {
-        _answeredSince = session.IsAnswered ? _answeredSince ?? time.GetTimestamp() : null;
+        _answeredSince = session.IsAnswered && !_isRestoring ? _answeredSince ?? time.GetTimestamp() : null;
         return _answeredSince is { } since && time.GetElapsedTime(since) > Doubt;
     }
 
     /// <summary>That the bank was out of reach for too long, and why where that is known.</summary>
-    public string Describe() => (session.IsAnswered
+    public string Describe()
+    {
+        if (_isRestoring)
+        {
+            return BankRefusal.Restoring;
+        }
+
+        string cause = session.IsAnswered
             ? "the bank cannot be used"
-            : $"the bank has not been reachable for {Patience.TotalSeconds:0} s")
-        + (session.BankTrouble is { } trouble ? $": {trouble}" : string.Empty);
+            : $"the bank has not been reachable for {Patience.TotalSeconds:0} s";
+        return session.BankTrouble is { } trouble ? $"{cause}: {trouble}" : cause;
+    }
 
     /// <summary>Waits until an operation can run. One that works without the bank waits only briefly.</summary>
     /// <returns>Null to go ahead; otherwise why not.</returns>
@@ -77,13 +87,14 @@ internal sealed class BankWait(
                 return needsBank ? throw new OperationCanceledException("the client has stopped") : null;
             }
 
+            await CheckRestoreAsync(waited);
             if (IsInVain() || waited > (needsBank ? Patience : CatchUpTimeout))
             {
                 return needsBank ? Unreachable(needs, refusal, (await _queries.PendingAsync()).Count) : null;
             }
 
             Notice(needsBank ? waited : TimeSpan.Zero);
-            if (waited > askAt && session.BankTrouble is null)
+            if (waited > askAt && !_isRestoring && session.BankTrouble is null)
             {
                 askAt += StallAfter;
                 string? reason = await session.AskRefusalAsync(cancellationToken);
@@ -98,6 +109,13 @@ internal sealed class BankWait(
         await (needs == Needs.Chain ? session.SyncAsync() : Task.CompletedTask);
         return null;
     }
+
+    /// <summary>Waits until the client knows which of its stored transfers are held.</summary>
+    /// <returns>Null to go ahead; otherwise why not.</returns>
+    public async Task<Rejection?> UntilCheckedAsync(CancellationToken cancellationToken) =>
+        (await _queries.ForeignAsync()).All(each => each.IsHeld)
+            ? null
+            : await ReadyAsync(Needs.Membership, cancellationToken);
 
     /// <summary>Waits for something that needs the bank, for as long as it can be reached.</summary>
     /// <param name="progress">Describes the progress of a long operation; reported whenever it changes.</param>
@@ -116,6 +134,7 @@ internal sealed class BankWait(
             bool isReachable = session.BankReachable;
             reachedAt = isReachable ? time.GetTimestamp() : reachedAt;
             TimeSpan away = time.GetElapsedTime(reachedAt);
+            await CheckRestoreAsync(away);
             if (time.GetElapsedTime(_waitingSince.Value) > limit
                 || (!isReachable && (away > Patience || IsInVain())))
             {
@@ -163,6 +182,17 @@ internal sealed class BankWait(
         return isReady ? null : status.Phase;
     }
 
+    // A restored bank gives no link to a client whose account it has lost, which looks like a connection problem.
+    private async Task CheckRestoreAsync(TimeSpan waited)
+    {
+        bool wasRestoring = _isRestoring;
+        _isRestoring = waited >= Doubt && await session.IsBankRestoringAsync();
+        if (_isRestoring && !wasRestoring)
+        {
+            notice?.Invoke(BankRefusal.Restoring);
+        }
+    }
+
     private string? Report(string? line, string? previous)
     {
         if (line is not null && line != previous)
@@ -176,6 +206,7 @@ internal sealed class BankWait(
     private Rejection Unreachable(Needs needs, string? refusal, int pending)
     {
         string trouble = session.BankTrouble is { } known ? $": {known}" : string.Empty;
+        refusal = _isRestoring ? BankRefusal.Restoring : refusal;
         string cause = refusal ?? $"the bank at {session.BankAddress} " + (session.IsAnswered
             ? $"cannot be used{trouble}. Check the address in --bank, and any proxy"
             : needs == Needs.Membership && session.BankReachable

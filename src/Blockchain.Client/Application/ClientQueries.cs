@@ -50,6 +50,14 @@ internal sealed class ClientQueries(IClientSession session)
 
     public Task<IReadOnlyCollection<Transfer>> PendingAsync() => session.ReadAsync(process => process.Pending);
 
+    public Task<ForeignTransfer[]> ForeignAsync() =>
+        session.ReadAsync(process => ForeignTransfer.All(process, session));
+
+    /// <summary>The pending transfers that belong to the chain, and the stored ones that do not.</summary>
+    public Task<(Transfer[] Pending, ForeignTransfer[] Foreign)> UnsettledAsync() => session.ReadAsync(process => (
+        process.Pending.Where(each => ForeignTransfer.OfPending(each, process, session) is null).ToArray(),
+        ForeignTransfer.All(process, session)));
+
     public Task<BookingTimes> BookingTimesAsync() => session.ReadAsync(process => process.Ledger.Bookings.Times());
 
     /// <summary>Whether guardians have approved something for the own account, and whether they could recover it; null
@@ -85,7 +93,7 @@ internal sealed class ClientQueries(IClientSession session)
     public Task<Dictionary<TransferId, long>> BlocksOfAsync(IReadOnlyList<Transfer> transfers) =>
         session.ReadAsync(process => transfers
             .Select(each => (each.Id, Index: process.Ledger.TryFind(each.Id, out long at, out _) ? at : -1))
-            .Where(each => each.Index >= 0).ToDictionary());
+            .Where(each => each.Index >= 0 && !session.IsCopied(each.Id)).ToDictionary());
 
     /// <summary>The transfer in a block that is known to hold one.</summary>
     public async Task<TransferResult.Recorded> RecordedAsync(long index)

@@ -13,19 +13,20 @@ internal sealed class IdempotencyResolver
     private static readonly ConditionalWeakTable<IClientSession, IdempotencyResolver> BySession = [];
     private readonly Dictionary<string, Entry> _paid = [];
     private readonly Dictionary<string, Transfer> _aborted = [];
+    private readonly IClientSession _session;
+    private ILookup<string, ForeignTransfer>? _foreign;
     private ILookup<string, Transfer>? _pending;
     private int _indexed;
 
-    private IdempotencyResolver()
-    {
-    }
+    private IdempotencyResolver(IClientSession session) => _session = session;
 
     /// <summary>Hold a key from resolving it until its transfer is submitted, or two retries both find it new.
     /// </summary>
     public KeyLocks Locks { get; } = new();
 
     /// <summary>The session's only resolver, which its prompt, scripts and HTTP API share.</summary>
-    public static IdempotencyResolver Of(IClientSession session) => BySession.GetValue(session, static _ => new());
+    public static IdempotencyResolver Of(IClientSession session) =>
+        BySession.GetValue(session, static owner => new(owner));
 
     /// <summary>Adds the transfers that have settled since the last call.</summary>
     public void Refresh(ClientProcess process)
@@ -48,7 +49,10 @@ internal sealed class IdempotencyResolver
             }
         }
 
+        _foreign = ForeignTransfer.All(process, _session).Where(each => each.Transfer.PaymentKey.Length > 0)
+            .ToLookup(each => each.Transfer.PaymentKey);
         _pending = process.Pending.Where(transfer => transfer.PaymentKey.Length > 0)
+            .Where(transfer => ForeignTransfer.OfPending(transfer, process, _session) is null)
             .ToLookup(transfer => KeyForms.Similar(transfer.PaymentKey));
     }
 
@@ -58,8 +62,12 @@ internal sealed class IdempotencyResolver
     /// <summary>The transfer that was paid under exactly this key, else the earliest pending one.</summary>
     public Transfer? FindFirst(string key) => Matching(key).FirstOrDefault(each => each.PaymentKey == key);
 
-    /// <summary>The same, or else the latest transfer with this key that aborted.</summary>
-    public Transfer? FindLatest(string key) => FindFirst(key) ?? _aborted.GetValueOrDefault(key);
+    /// <summary>The same, or else a held transfer with this key, or the latest that aborted.</summary>
+    public Transfer? FindLatest(string key) =>
+        FindFirst(key) ?? FindForeign(key)?.Transfer ?? _aborted.GetValueOrDefault(key);
+
+    /// <summary>A transfer of another history with this key. It cannot be compared with an order.</summary>
+    public ForeignTransfer? FindForeign(string key) => _foreign?[key].FirstOrDefault();
 
     /// <summary>Paid transfers, then pending ones, whose key is or resembles this one.</summary>
     public IEnumerable<Transfer> Matching(string key)

@@ -41,6 +41,11 @@ internal sealed record OrderCheck(Transfer Transfer)
         LedgerState ledger = process.Ledger;
         int? to = TransferOrder.Resolve(order.To, ledger);
         OrderCheck check = new(order.ToTransfer(process.Id, to ?? 0));
+        if (keys.FindForeign(order.Key) is { } foreign && keys.FindFirst(order.Key) is null)
+        {
+            return check with { Rejection = foreign.Rejection };
+        }
+
         if (to is null)
         {
             return check with { Rejection = Rejection.NoSuchAccount(order.To, process.Id != 0) };

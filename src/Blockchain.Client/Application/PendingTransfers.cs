@@ -8,7 +8,7 @@ namespace Blockchain.Client.Application;
 /// <summary>Waits for transfers that an earlier request has submitted.</summary>
 internal static class PendingTransfers
 {
-    /// <summary>Waits until each of them has settled or been cancelled.</summary>
+    /// <summary>Waits until each of them has settled, been cancelled or been held.</summary>
     /// <returns>False if the wait ended first.</returns>
     public static async Task<bool> AwaitAsync(
         IClientSession session, IEnumerable<TransferId> ids, BankWait wait, CancellationToken cancellation)
@@ -20,7 +20,7 @@ internal static class PendingTransfers
         }
 
         using Broadcast<ClientEvent>.Listener ends = session.Events.Follow(
-            each => SubmitResult.EndOf(each) is { } id && all.Contains(id));
+            each => EndOf(each) is { } id && all.Contains(id));
         HashSet<TransferId> open = await session.ReadAsync(
             process => process.Pending.Select(each => each.Id).Where(all.Contains).ToHashSet());
         Task<bool> ended = ReadAsync();
@@ -33,11 +33,14 @@ internal static class PendingTransfers
             {
                 while (ends.Reader.TryRead(out ClientEvent? end))
                 {
-                    open.Remove(SubmitResult.EndOf(end)!.Value);
+                    open.Remove(EndOf(end)!.Value);
                 }
             }
 
             return open.Count == 0;
         }
     }
+
+    private static TransferId? EndOf(ClientEvent happened) =>
+        happened is ClientEvent.Held held ? held.Transfer.Id : SubmitResult.EndOf(happened);
 }

@@ -32,6 +32,9 @@ internal enum RejectionCode
 
     /// <summary>The operation needs a newer ledger format, and only the operator can move the ledger to it.</summary>
     UpgradeRequired,
+
+    /// <summary>The idempotency key belongs to a held transfer.</summary>
+    Held,
 }
 
 /// <summary>An operation that changed nothing: a code for programs and a message for people.</summary>
@@ -48,6 +51,7 @@ internal sealed record Rejection(RejectionCode Code, string Message)
         RejectionCode.TooLate => "too-late",
         RejectionCode.Unreachable => "unreachable",
         RejectionCode.UpgradeRequired => "upgrade-required",
+        RejectionCode.Held => "held",
         _ => "refused",
     };
 

@@ -67,19 +67,27 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
 
     /// <summary>What has become of a transfer that was accepted. One that has disappeared was cancelled, or refused
     /// because its payer is suspended.</summary>
-    public async Task<TransferResult> StateOfAsync(Transfer transfer) => await FindAsync(transfer.Id)
-        ?? await RefuseIfSuspendedAsync(transfer) ?? new TransferResult.Cancelled(transfer);
+    public async Task<TransferResult> StateOfAsync(Transfer transfer) => await FindAsync(transfer.Id) switch
+    {
+        null => await RefuseIfSuspendedAsync(transfer) ?? new TransferResult.Cancelled(transfer),
+        TransferResult.Foreign foreign => new TransferResult.Rejected(foreign.Stored.Rejection),
+        var found => found,
+    };
 
-    /// <summary>A settled or pending transfer; null if this client does not know it.</summary>
+    /// <summary>A settled, pending or held transfer, or the rejection of one whose id was copied;
+    /// null if this client does not know it.</summary>
     public async Task<TransferResult?> FindAsync(TransferId id)
     {
-        (long? index, Transfer? pending) = await session.ReadAsync(process =>
-            process.Ledger.TryFind(id, out long at, out _)
+        (long? index, TransferResult? found) = await session.ReadAsync<(long?, TransferResult?)>(process =>
+            process.Ledger.TryFind(id, out long at, out _) && !session.IsCopied(id)
                 ? (at, null)
-                : ((long?)null, process.Pending.FirstOrDefault(transfer => transfer.Id == id)));
-        return index is { } block ? await queries.RecordedAsync(block)
-            : pending is null ? null
-            : new TransferResult.Pending(pending, await queries.WaitingForAsync());
+                : (null, FindUnrecorded(id, process)));
+        if (found is TransferResult.Pending pending)
+        {
+            return pending with { WaitingFor = await queries.WaitingForAsync() };
+        }
+
+        return index is { } block ? await queries.RecordedAsync(block) : found;
     }
 
     /// <summary>The transfer that was paid under a key, else the pending one, else the latest that aborted.</summary>
@@ -89,22 +97,27 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         return keys.FindLatest(key)?.Id;
     });
 
-    /// <summary>Cancels a pending transfer if it can never be paid, even after a crash.</summary>
+    /// <summary>Cancels a pending or held transfer if it can never be paid, even after a crash.</summary>
     public async Task<TransferResult> CancelAsync(TransferId id)
     {
         TransferResult? found = await FindAsync(id);
         await (found is null ? session.SyncAsync() : Task.CompletedTask);
-        if (found is TransferResult.Pending pending && await session.CancelAsync(id))
+        ForeignTransfer? foreign = (found as TransferResult.Foreign)?.Stored;
+        if ((foreign?.Transfer ?? (found as TransferResult.Pending)?.Transfer) is { } transfer
+            && await session.CancelAsync(id))
         {
-            return new TransferResult.Cancelled(pending.Transfer)
+            return new TransferResult.Cancelled(transfer)
             {
-                Warnings = pending.Transfer.Terms is TransferTerms.Atomic ? ["its whole batch is cancelled."] : [],
+                Names = foreign?.Names,
+                Warnings = transfer.Terms is TransferTerms.Atomic ? ["its whole batch is cancelled."] : [],
             };
         }
 
         return new TransferResult.Rejected(await FindAsync(id) switch
         {
             null => new(RejectionCode.NotFound, $"this client has no record of transfer {id}."),
+            TransferResult.Foreign waiting => (waiting.Stored with { IsHeld = false }).Rejection,
+            TransferResult.Rejected copied => copied.Reason with { Code = RejectionCode.NotFound },
             TransferResult.Recorded recorded => new(
                 RejectionCode.TooLate, $"it is too late to cancel {id}: it settled in block {recorded.Index}."),
             _ => new(RejectionCode.TooLate, $"it is too late to cancel {id}: the bank may already have received it."),
@@ -113,6 +126,23 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
 
     private static string[] Warnings(OrderCheck check) =>
         [.. new[] { check.Warning, check.PayeeWarning }.OfType<string>()];
+
+    private TransferResult? FindUnrecorded(TransferId id, ClientProcess process)
+    {
+        if (session.IsCopied(id))
+        {
+            return new TransferResult.Rejected(Rejection.Of(SubmitFault.DuplicateId));
+        }
+
+        if (Array.Find(ForeignTransfer.All(process, session), each => each.Transfer.Id == id) is { } foreign)
+        {
+            return new TransferResult.Foreign(foreign);
+        }
+
+        return process.Pending.FirstOrDefault(each => each.Id == id) is { } pending
+            ? new TransferResult.Pending(pending, [])
+            : null;
+    }
 
     private async Task<TransferResult?> RefuseIfSuspendedAsync(Transfer transfer) =>
         transfer.Terms is TransferTerms.Collection && await session.ReadAsync(own => own.HasSuspendedPayer(transfer))

@@ -33,6 +33,9 @@ internal abstract record TransferResult
     /// <param name="WaitingFor">The clients that it waits for, or "the bank".</param>
     public sealed record Pending(Transfer Transfer, IReadOnlyList<string> WaitingFor) : TransferResult;
 
+    /// <summary>It was entered on another history, and is held or not checked yet.</summary>
+    public sealed record Foreign(ForeignTransfer Stored) : TransferResult;
+
     /// <summary>A dry run: the outcome that it would have now. The transfer has no id.</summary>
     public sealed record Preview(Transfer Transfer, Outcome Outcome) : TransferResult;
 
@@ -41,7 +44,11 @@ internal abstract record TransferResult
     public sealed record Unrecorded(Transfer Transfer, Outcome Outcome) : TransferResult;
 
     /// <summary>It was cancelled and will never be paid.</summary>
-    public sealed record Cancelled(Transfer Transfer) : TransferResult;
+    public sealed record Cancelled(Transfer Transfer) : TransferResult
+    {
+        /// <summary>The names of its accounts, if it was held.</summary>
+        public Wording? Names { get; init; }
+    }
 
     /// <summary>Nothing was changed.</summary>
     public sealed record Rejected(Rejection Reason) : TransferResult;

@@ -65,6 +65,9 @@ public sealed class ClientFolder : IDisposable
     /// <summary>The accepted transfers that were not noted as settled at the start.</summary>
     public IReadOnlyList<Transfer> OpenIntents { get; private set; } = [];
 
+    /// <summary>The origin of each of <see cref="OpenIntents"/>.</summary>
+    internal IReadOnlyDictionary<TransferId, IntentOrigin> IntentOrigins { get; private set; } = null!;
+
     /// <summary>What was known at the start to be on disk; null for nothing.</summary>
     public StoredMark? Mark { get; private set; }
 
@@ -319,8 +322,9 @@ public sealed class ClientFolder : IDisposable
                 $"block 0 of {ChainPath(Path)} belongs to a different ledger from the one this client joined");
         }
 
-        Intents = IntentLog.Open(File("intents.log"), out IReadOnlyList<Transfer> open);
+        Intents = IntentLog.Open(File("intents.log"), ledger, out IReadOnlyList<Transfer> open);
         OpenIntents = open;
+        IntentOrigins = Intents.Origins.ToDictionary();
     }
 
     private KeyPair LoadKeys(bool isKnown)

@@ -13,10 +13,13 @@ namespace Blockchain.Client.Files;
 /// </summary>
 public sealed class IntentLog : IDisposable
 {
-    private const int Version = 3;
+    private const int Version = 4;
     private const byte Header = 0;
     private const byte Accepted = 1;
     private const byte Settled = 2;
+    private const byte Anchored = 3;
+    private const byte Named = 4;
+    private const int MaxNameCharacters = 64;
     private const int PrefixBytes = 2;
     private const int ChecksumBytes = 4;
     private const int MaxRecordBytes = PrefixBytes + 1 + Transfer.FixedBytes + TransferTerms.MaxBytes
@@ -29,45 +32,79 @@ public sealed class IntentLog : IDisposable
     private readonly CanonicalWriter _record = new();
     private readonly Dictionary<TransferId, Transfer> _open = [];
     private readonly List<TransferId> _order = [];
+    private readonly Dictionary<TransferId, IntentOrigin> _origins = [];
+
+    // The last anchor in the file, which applies to the transfers after it.
+    private IntentOrigin? _origin;
     private DurableFile _file;
     private bool _disposed;
 
-    private IntentLog(string path, IEnumerable<Transfer> open)
+    private IntentLog(string path, IEnumerable<Transfer> open, Func<Transfer, IntentOrigin?> originOf)
     {
         _path = path;
         foreach (Transfer transfer in open)
         {
-            _open.Add(transfer.Id, transfer);
-            _order.Add(transfer.Id);
+            Add(transfer, originOf(transfer));
         }
 
         _file = Compact();
     }
 
+    /// <summary>The origin of each open transfer that has one.</summary>
+    internal IReadOnlyDictionary<TransferId, IntentOrigin> Origins => _origins;
+
     /// <summary>Opens the log, cuts a torn tail and forgets what is settled.</summary>
     /// <param name="open">The transfers accepted and not noted as settled, in the order of acceptance.</param>
     /// <exception cref="IntegrityException">A record before the last one is damaged.</exception>
     /// <exception cref="StoreFaultException">It cannot be read or written.</exception>
-    public static IntentLog Open(string path, out IReadOnlyList<Transfer> open)
+    public static IntentLog Open(string path, out IReadOnlyList<Transfer> open) => Open(path, null, out open);
+
+    /// <summary>The same, and binds the transfers of earlier releases to the stored chain.</summary>
+    internal static IntentLog Open(string path, LedgerState? ledger, out IReadOnlyList<Transfer> open)
     {
+        Contents contents = new();
         try
         {
-            open = File.Exists(path) ? AtomicBatch.WithoutFragments(Read(File.ReadAllBytes(path), path)) : [];
+            open = AtomicBatch.WithoutFragments(Read(File.Exists(path) ? File.ReadAllBytes(path) : [], contents, path));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             throw StoreFaults.From(fault, path);
         }
 
-        return new IntentLog(path, open);
+        if (ledger is not null)
+        {
+            // An atomic batch is held as a whole or not at all.
+            foreach (IGrouping<TransferId, Transfer> batch in open.Where(each => contents.Origins[each.Id] is null)
+                .GroupBy(each => (each.Terms as TransferTerms.Atomic)?.Batch ?? each.Id))
+            {
+                IntentOrigin origin = IntentOrigin.Assume(batch, ledger);
+                batch.ToList().ForEach(row => contents.Origins[row.Id] = origin);
+            }
+        }
+
+        return new IntentLog(path, open, transfer => contents.Origins[transfer.Id]);
     }
 
     /// <summary>Notes an accepted transfer; it is safe after <see cref="Flush"/>.</summary>
-    public void Accept(Transfer transfer)
+    public void Accept(Transfer transfer) => Accept(transfer, null);
+
+    /// <param name="anchor">Null for the same as the previous transfer's.</param>
+    internal void Accept(Transfer transfer, BlockRef? anchor)
     {
-        _open.Add(transfer.Id, transfer);
-        _order.Add(transfer.Id);
+        Add(transfer, anchor is { } block && block != _origin?.Anchor ? new IntentOrigin(block) : _origin);
         WriteAccepted(_pending, transfer);
+    }
+
+    /// <summary>Durably detaches every open transfer from a chain that the client gives up.</summary>
+    internal void HoldAll(LedgerState ledger)
+    {
+        foreach (Transfer transfer in _open.Values)
+        {
+            _origins[transfer.Id] = _origins[transfer.Id].Abandon(transfer, ledger);
+        }
+
+        Rewrite();
     }
 
     /// <summary>Notes a settled transfer.</summary>
@@ -75,6 +112,7 @@ public sealed class IntentLog : IDisposable
     {
         if (_open.Remove(id))
         {
+            _origins.Remove(id);
             _content.U8(Settled);
             _content.U128(id.Value);
             WriteRecord(_pending);
@@ -87,9 +125,7 @@ public sealed class IntentLog : IDisposable
     {
         if (_file.Length > CompactAboveBytes && _open.Count * 2L * Transfer.FixedBytes < _file.Length / 2)
         {
-            _pending.Clear();
-            _file.Dispose();
-            _file = Compact();
+            Rewrite();
             return;
         }
 
@@ -127,10 +163,8 @@ public sealed class IntentLog : IDisposable
         _file.Dispose();
     }
 
-    private static IReadOnlyList<Transfer> Read(ReadOnlySpan<byte> bytes, string path)
+    private static IReadOnlyList<Transfer> Read(ReadOnlySpan<byte> bytes, Contents contents, string path)
     {
-        Dictionary<TransferId, Transfer> open = [];
-        List<TransferId> order = [];
         int at = 0;
         while (at < bytes.Length)
         {
@@ -143,17 +177,16 @@ public sealed class IntentLog : IDisposable
                 break;
             }
 
-            Apply(rest.Slice(PrefixBytes, length), open, order, path);
+            Apply(rest.Slice(PrefixBytes, length), contents, path);
             at += size;
         }
 
         // A transfer that was settled and accepted again stands in the order twice.
-        return [.. order.Distinct().Where(open.ContainsKey).Select(id => open[id])];
+        return [.. contents.Order.Distinct().Where(contents.Open.ContainsKey).Select(id => contents.Open[id])];
     }
 
     // The checksum matches, so this is not a torn write: a record that is not understood must not be dropped.
-    private static void Apply(
-        ReadOnlySpan<byte> content, Dictionary<TransferId, Transfer> open, List<TransferId> order, string path)
+    private static void Apply(ReadOnlySpan<byte> content, Contents contents, string path)
     {
         try
         {
@@ -168,16 +201,16 @@ public sealed class IntentLog : IDisposable
 
                     break;
                 case Accepted:
-                    Transfer transfer = ReadAccepted(ref reader);
-                    if (!open.TryAdd(transfer.Id, transfer))
-                    {
-                        throw new FormatFaultException($"transfer {transfer.Id} is accepted twice");
-                    }
-
-                    order.Add(transfer.Id);
+                    contents.Add(ReadAccepted(ref reader));
+                    break;
+                case Anchored:
+                    contents.Origin = new IntentOrigin(new BlockRef(reader.U64(), reader.Hash()));
+                    break;
+                case Named:
+                    contents.Name(new TransferId(reader.U128()), reader.U32(), reader.Text(MaxNameCharacters));
                     break;
                 case Settled:
-                    open.Remove(new TransferId(reader.U128()));
+                    contents.Open.Remove(new TransferId(reader.U128()));
                     break;
                 case var kind:
                     throw StoreFaults.Newer(path, $"record kind {kind}");
@@ -234,11 +267,38 @@ public sealed class IntentLog : IDisposable
         return end <= bytes.Length && ChainFormat.ChecksumHolds(bytes[at..end]);
     }
 
+    private void Add(Transfer transfer, IntentOrigin? origin)
+    {
+        _open.Add(transfer.Id, transfer);
+        _order.Add(transfer.Id);
+        if (origin is not null)
+        {
+            _origins.Add(transfer.Id, origin);
+        }
+    }
+
     private void WriteAccepted(CanonicalWriter target, Transfer transfer)
     {
+        if (_origins.TryGetValue(transfer.Id, out IntentOrigin? origin) && origin.Anchor != _origin?.Anchor)
+        {
+            _origin = new IntentOrigin(origin.Anchor);
+            _content.U8(Anchored);
+            _content.U64(origin.Anchor.Index);
+            _content.Hash(origin.Anchor.Hash);
+            WriteRecord(target);
+        }
+
         _content.U8(Accepted);
         transfer.Write(_content);
         WriteRecord(target);
+        foreach ((int account, string name) in origin?.Names ?? [])
+        {
+            _content.U8(Named);
+            _content.U128(transfer.Id.Value);
+            _content.U32(account);
+            _content.Text(name);
+            WriteRecord(target);
+        }
     }
 
     private void WriteRecord(CanonicalWriter target)
@@ -251,8 +311,16 @@ public sealed class IntentLog : IDisposable
         _record.Clear();
     }
 
+    private void Rewrite()
+    {
+        _pending.Clear();
+        _file.Dispose();
+        _file = Compact();
+    }
+
     private DurableFile Compact()
     {
+        _origin = null;
         CanonicalWriter writer = new();
         _content.U8(Header);
         _content.U32(Version);
@@ -267,5 +335,35 @@ public sealed class IntentLog : IDisposable
         _order.AddRange(open);
         DurableFile.Replace(_path, writer.Written);
         return DurableFile.Open(_path);
+    }
+
+    /// <summary>What the records that have been read so far amount to.</summary>
+    private sealed class Contents
+    {
+        public Dictionary<TransferId, Transfer> Open { get; } = [];
+
+        public List<TransferId> Order { get; } = [];
+
+        public Dictionary<TransferId, IntentOrigin?> Origins { get; } = [];
+
+        public IntentOrigin? Origin { get; set; }
+
+        public void Add(Transfer transfer)
+        {
+            if (!Open.TryAdd(transfer.Id, transfer))
+            {
+                throw new FormatFaultException($"transfer {transfer.Id} is accepted twice");
+            }
+
+            Order.Add(transfer.Id);
+            Origins[transfer.Id] = Origin;
+        }
+
+        public void Name(TransferId id, int account, string name)
+        {
+            IntentOrigin origin = Origins.GetValueOrDefault(id)
+                ?? throw new FormatFaultException($"transfer {id} has a name but no anchor");
+            Origins[id] = origin with { Names = origin.Names.SetItem(account, name) };
+        }
     }
 }

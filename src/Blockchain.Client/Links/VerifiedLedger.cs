@@ -18,6 +18,12 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
 
     public LedgerState State => _audit.Ledger.Ledger;
 
+    /// <summary>The bank's signature for the last block; null before the first update.</summary>
+    public Checkpoint? Checkpoint { get; private set; }
+
+    /// <summary>Receives each page of blocks, with the index of its first.</summary>
+    public Action<long, IReadOnlyList<Block>>? Downloaded { get; init; }
+
     /// <summary>Downloads the blocks that it lacks.</summary>
     /// <param name="reader">An account's key, which a bank with TLS requires.</param>
     /// <exception cref="IntegrityException">The ledger is invalid.</exception>
@@ -32,6 +38,7 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
             page = await api.GetBlocksAsync(from, Limits.FetchBlocks, cancel).ConfigureAwait(false);
             _audit.Run(page.Select((block, i) => new RawBlock(from + i, block.Canonical, null)), cancel);
             ThrowIf(_audit.Ledger.Fault);
+            Downloaded?.Invoke(from, page);
         }
         while (page.Count == Limits.FetchBlocks);
 
@@ -42,7 +49,8 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
         }
 
         LedgerCheckpointDto end = await api.GetCheckpointAtAsync(State.Count - 1, cancel).ConfigureAwait(false);
-        ThrowIf(_audit.Ledger.Finish(WireConvert.ToCheckpoint(end).Checkpoint).Fault);
+        Checkpoint = WireConvert.ToCheckpoint(end).Checkpoint;
+        ThrowIf(_audit.Ledger.Finish(Checkpoint).Fault);
     }
 
     private static void ThrowIf(AuditFault? fault)

@@ -13,20 +13,21 @@ internal static class CancelCommand
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "cancel", [], "[TXID|KEY]", "cancel a pending transfer", Read,
-        "This works only until the transfer is sent to the bank.");
+        "This works only until the transfer is sent to the bank. A held transfer can always be cancelled.");
 
     public static async Task<Reply> RunAsync(Command.Cancel command, ClientApplication app)
     {
         Wording wording = await app.Session.NamesAsync();
-        IReadOnlyCollection<Transfer> pending = await app.Queries.PendingAsync();
+        (Transfer[] own, ForeignTransfer[] foreign) = await app.Queries.UnsettledAsync();
+        List<Transfer> pending = [.. own, .. foreign.Select(each => each.Transfer)];
         TransferId? id = command.Which is { } which
             ? await app.Transfers.FindIdAsync(which) ?? (TransferId.TryParse(which, out TransferId txid) ? txid : null)
-            : pending.Count == 1 ? pending.First().Id : null;
+            : pending.Count == 1 ? pending[0].Id : null;
         if (id is not null)
         {
             TransferResult result = await app.Transfers.CancelAsync(id.Value);
             Reply reply = result is TransferResult.Cancelled cancelled
-                ? TransferCommand.RenderCancelled(cancelled.Transfer, wording)
+                ? TransferCommand.RenderCancelled(cancelled.Transfer, cancelled.Names ?? wording)
                 : TransferCommand.Render(result, wording);
             return reply with { Lines = [.. reply.Lines, .. result.Warnings] };
         }
@@ -36,7 +37,10 @@ internal static class CancelCommand
             : $"{pending.Count} transfers are pending. Name one by its id or key:";
         return Replies.Error(
             ExitCode.Failed, "not-found",
-            [cause, .. pending.Take(MaxListed).Select(one => $"{one.Id}  {wording.Of(one)}{Replies.Details(one)}")]);
+            [
+                cause, .. own.Take(MaxListed).Select(one => $"{one.Id}  {wording.Of(one)}{Replies.Details(one)}"),
+                .. HeldText.Lines(foreign),
+            ]);
     }
 
     private static ReadResult Read(CommandWords words)

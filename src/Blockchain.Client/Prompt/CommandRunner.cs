@@ -1,4 +1,5 @@
 using Blockchain.Client.Application;
+using Blockchain.Client.Links;
 using Blockchain.Client.Service;
 using Blockchain.Host;
 using Blockchain.Host.Files;
@@ -55,7 +56,7 @@ public sealed class CommandRunner
         catch (Exception e) when (
             e is HttpRequestException or TaskCanceledException { InnerException: TimeoutException })
         {
-            return Reply.Error(
+            return await UnlessRestoringAsync(
                 ExitCode.Unreachable, "unreachable",
                 $"the bank at {_app.Session.BankAddress} cannot be reached. Is it running? The client keeps trying.");
         }
@@ -81,7 +82,7 @@ public sealed class CommandRunner
         }
         catch (ApiException e)
         {
-            return Reply.Error(ExitCode.Failed, "refused", $"the bank refuses: {e.Message}");
+            return await UnlessRestoringAsync(ExitCode.Failed, "refused", $"the bank refuses: {e.Message}");
         }
     }
 
@@ -144,6 +145,9 @@ public sealed class CommandRunner
         Command.Help help => Replies.Help(help.Topic),
         _ => new Reply(ExitCode.Done, [], new LinesAnswer(command.GetType().Name.ToLowerInvariant(), [])),
     };
+
+    private async Task<Reply> UnlessRestoringAsync(int exit, string kind, string message) =>
+        Reply.Error(exit, kind, await _app.Session.IsBankRestoringAsync() ? $"{BankRefusal.Restoring}." : message);
 
     private Task<int?> FindAsync(AccountWord account) => _app.Queries.ResolveAsync(account.ToString());
 

@@ -3,6 +3,7 @@ using Blockchain.Client.Application;
 using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
 
 namespace Blockchain.Client.Prompt;
 
@@ -36,8 +37,28 @@ internal sealed class EarlierPayments(IClientSession session)
         return blocks;
     }
 
-    /// <summary>The collections that the bank has refused since this was asked last. Nothing else removes a transfer
-    /// that an earlier run may have sent.</summary>
+    /// <summary>Lines about those that have been held, or have lost their id, since this was asked last.</summary>
+    public async Task<string[]> TakeNoticesAsync()
+    {
+        if (session.Unfinished.All(each => _told.ContainsKey(each.Id)))
+        {
+            return [];
+        }
+
+        ForeignTransfer[] held =
+            Array.FindAll(await _queries.ForeignAsync(), each => each.IsHeld && TryTell(each.Transfer.Id));
+        List<Transfer> copied = [.. session.Unfinished.Where(each => session.IsCopied(each.Id) && TryTell(each.Id))];
+        copied.ForEach(each => session.Told(each.Id));
+        return
+        [
+            .. HeldText.Lines(held),
+            .. copied.Select(each => $"from before: transfer {each.Id} of {each.Amount}{Replies.Details(each)}: "
+                + Rejection.Of(SubmitFault.DuplicateId).Message),
+        ];
+    }
+
+    /// <summary>The collections that the bank has refused since this was asked last. Call it after
+    /// <see cref="TakeNoticesAsync"/>, which covers the other ways in which a stored transfer ends unpaid.</summary>
     public async Task<Transfer[]> TakeRefusedAsync()
     {
         Transfer[] collections = [.. session.Unfinished.Where(each => each.Terms is TransferTerms.Collection)];
@@ -46,7 +67,8 @@ internal sealed class EarlierPayments(IClientSession session)
             return [];
         }
 
-        Transfer[] ended = [.. collections.Except(await _queries.PendingAsync())];
+        (Transfer[] pending, ForeignTransfer[] foreign) = await _queries.UnsettledAsync();
+        Transfer[] ended = [.. collections.Except(pending).Except(foreign.Select(each => each.Transfer))];
         Dictionary<TransferId, long> settled = await _queries.BlocksOfAsync(ended);
         return Array.FindAll(ended, each => !settled.ContainsKey(each.Id) && TryTell(each.Id));
     }

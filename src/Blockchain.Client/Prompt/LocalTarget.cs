@@ -40,6 +40,11 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
 
     public async Task<Reply> RunAsync(Command command, string source, CancellationToken cancellation)
     {
+        if (command is Command.Cancel && await _wait.UntilCheckedAsync(cancellation) is { } unreachable)
+        {
+            return Replies.Of(unreachable);
+        }
+
         if (await _runner.WaitForMembershipAsync(command, cancellation) is { } problem)
         {
             return problem;
@@ -87,6 +92,7 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
             Printed(reply);
         }
 
+        Array.ForEach(await _earlier.TakeNoticesAsync(), script.Notice);
         foreach (Transfer refused in await _earlier.TakeRefusedAsync())
         {
             Rejection reason = Rejection.Of(SubmitFault.PayerSuspended);

@@ -1,4 +1,5 @@
 using Blockchain.Client.Application;
+using Blockchain.Client.Links;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
@@ -28,6 +29,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     private int _shownEpoch;
     private long _seenBlocks;
     private bool _bankWasReachable;
+    private bool _isRestoring;
     private string? _trouble;
     private string? _stall;
     private string? _disputedBy;
@@ -65,6 +67,11 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         long since = time.GetTimestamp();
         while (time.GetElapsedTime(since) < Patience && session.BankTrouble is null && !await IsSettledInAsync())
         {
+            if (time.GetElapsedTime(since) > BankProbe.Fresh && await session.IsBankRestoringAsync())
+            {
+                break;
+            }
+
             await Task.Delay(LookAgain, time, cancellationToken);
         }
 
@@ -183,6 +190,9 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 return $"the bank removed this client from view {evicted.Epoch}; rejoining";
             case ClientEvent.Reordered late:
                 return Notices.Resorted(late, Wording);
+            case ClientEvent.Rejected { Reason: SubmitFault.DuplicateId, Id: var id } when _accepted.Remove(id):
+                return Wording.Of(happened);
+            case ClientEvent.Held:
             case ClientEvent.ReplyHeard { Word: "REPLY" } when session.Trace is { IsOn: true }:
 
             // The command itself says why it is refused, and the link to the bank is looked at now and then.
@@ -237,6 +247,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
             {
                 string before = Prompt();
                 await LookAsync();
+                await LookAtRestoreAsync();
                 LookAtBank();
                 LookAtWitnesses();
                 TellReceived();
@@ -247,6 +258,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                     session.Told(block.Transfer.Id);
                 }
 
+                Array.ForEach(await _earlier.TakeNoticesAsync(), Notice);
                 if (Prompt() != before)
                 {
                     editor.Refresh();
@@ -259,8 +271,27 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         }
     }
 
+    // A restore begins with a restart, so a client that has joined and kept its link has no need to ask.
+    private async Task LookAtRestoreAsync()
+    {
+        bool wasRestoring = _isRestoring;
+        bool isUnsure = wasRestoring || !_bankWasReachable || !session.BankReachable
+            || (await _queries.StatusAsync()).Phase == ClientPhase.Joining;
+        _isRestoring = isUnsure && ExitCode == Host.ExitCode.Done && await session.IsBankRestoringAsync();
+        if (_isRestoring && !wasRestoring)
+        {
+            Notice(BankRefusal.Restoring);
+        }
+    }
+
     private void LookAtBank()
     {
+        if (_isRestoring)
+        {
+            _bankWasReachable = false;
+            return;
+        }
+
         if (ExitCode != Host.ExitCode.Done)
         {
             // A client that has stopped closes its link itself, and has said why.

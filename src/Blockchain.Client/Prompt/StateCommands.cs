@@ -63,12 +63,17 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
     {
         QueueStatus queue = await queries.QueueAsync();
         (int id, _, IReadOnlyList<QueueEntry> entries) = queue;
-        Transfer[] waiting = [.. (await queries.PendingAsync()).Except(entries.SelectMany(entry => entry.Transfers))];
+        (Transfer[] pending, ForeignTransfer[] foreign) = await queries.UnsettledAsync();
+        Transfer[] waiting = [.. pending.Except(entries.SelectMany(entry => entry.Transfers))];
         Wording wording = await session.NamesAsync();
-        return new Reply(
-            ExitCode.Done,
-            entries.Count + waiting.Length == 0 ? ["the queue is empty"] : QueueTable(id, entries, waiting, wording),
-            new QueueAnswer("queue", queue.ToDtos(), waiting.Length));
+        string[] table =
+            entries.Count + waiting.Length == 0 ? ["the queue is empty"] : QueueTable(id, entries, waiting, wording);
+        string[] held = [.. foreign.Where(each => each.IsHeld).Select(each => $"{each.Transfer.Id}")];
+        QueueAnswer answer = new("queue", queue.ToDtos(), waiting.Length + foreign.Length - held.Length)
+        {
+            Held = held is [] ? null : held,
+        };
+        return new Reply(ExitCode.Done, [.. table, .. HeldText.Lines(foreign)], answer);
     }
 
     public async Task<Reply> WhyAsync()

@@ -41,6 +41,7 @@ internal static class ClientLog
         ClientEvent.Reordered => (2016, "ChainReordered", LogLevel.Information),
         ClientEvent.Following => (2017, "Following", LogLevel.Information),
         ClientEvent.Affected => (2018, "AccountAffected", LogLevel.Information),
+        ClientEvent.Held => (2019, "TransferHeld", LogLevel.Warning),
         _ => throw new InvariantException("the events of a client are closed"),
     };
 
@@ -48,6 +49,7 @@ internal static class ClientLog
     {
         ClientEvent.Accepted e => Properties(e.Transfer),
         ClientEvent.Rejected e => [new("Txid", e.Id), new("Reason", e.Reason)],
+        ClientEvent.Held e => [new("Txid", e.Transfer.Id), new("Amount", e.Transfer.Amount)],
         ClientEvent.Requested e => [new("Token", e.Token), new("Count", e.Transfers.Count)],
         ClientEvent.Entered e => [new("Token", e.Token)],
         ClientEvent.Reordered e => [new("Token", e.Token), new("Index", e.Index)],

@@ -41,7 +41,7 @@ internal sealed partial class ClientService
                 calls.Renew();
                 break;
             case ClientOutput.Store store:
-                history?.Settled(store.Blocks, store.From);
+                history?.Settled(store.Blocks, store.From, folder.Identity.Id);
                 await chain.AppendAsync(store, stoppingToken).ConfigureAwait(false);
                 break;
             case ClientOutput.StoreCheckpoint keep:
@@ -49,14 +49,13 @@ internal sealed partial class ClientService
                 break;
             case ClientOutput.PersistIntent persist:
                 _untold.Accept(persist.Transfer);
-                intents.Accept(persist.Number, persist.Transfer);
+                intents.Accept(persist.Number, persist.Transfer, persist.Anchor);
                 break;
             case ClientOutput.ForgetIntent forget:
                 _untold.Settle(forget.Id);
                 break;
             case ClientOutput.EraseIntents erase:
-                erase.Ids.ToList().ForEach(_untold.Tell);
-                intents.Erase(erase.Ids);
+                Erase(erase.Ids);
                 break;
             case ClientOutput.Sign sign:
                 _unsigned = sign;
@@ -81,6 +80,17 @@ internal sealed partial class ClientService
             default:
                 throw new InvariantException("the outputs of a client are closed");
         }
+    }
+
+    private void Erase(IReadOnlyList<TransferId> ids)
+    {
+        if (ids.Any(id => _process.Ledger.TryFind(id, out _, out _)))
+        {
+            _copied.Add(ids);
+        }
+
+        ids.ToList().ForEach(_untold.Tell);
+        intents.Erase(ids);
     }
 
     /// <summary>Makes a call beside the loop. The process has one join and one fetch under way at most. What a call

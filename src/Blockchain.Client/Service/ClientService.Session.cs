@@ -1,4 +1,3 @@
-using System.Net;
 using Blockchain.Client.Links;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
@@ -61,6 +60,15 @@ internal sealed partial class ClientService
 
     /// <inheritdoc/>
     public void Told(TransferId id) => _untold.Tell(id);
+
+    /// <inheritdoc/>
+    public Files.IntentOrigin? OriginOf(TransferId id) => folder.IntentOrigins.GetValueOrDefault(id);
+
+    /// <inheritdoc/>
+    public bool IsCopied(TransferId id) => _copied.Contains(id);
+
+    /// <inheritdoc/>
+    public Task<BankRefusal?> ProbeBankAsync(TimeSpan maxAge) => _probe.ReadAsync(maxAge);
 
     /// <inheritdoc/>
     public Task<T> ReadAsync<T>(Func<ClientProcess, T> read) => inbox.AskAsync(read);
@@ -201,16 +209,7 @@ internal sealed partial class ClientService
     {
         try
         {
-            using HttpResponseMessage answer =
-                await calls.Bank.GetReadyAsync(cancellationToken).ConfigureAwait(false);
-
-            // Banks before 0.4.0 send no code, so their own message is passed on.
-            return answer.Headers.TryGetValues(BankStates.Header, out IEnumerable<string>? state)
-                ? BankStates.Explain(state.First())
-                : answer.StatusCode == HttpStatusCode.ServiceUnavailable
-                    && answer.Content.Headers.ContentType?.MediaType is null or "text/plain"
-                    ? Wording.Plain(await answer.Content.ReadAsStringAsync(cancellationToken).ConfigureAwait(false))
-                    : null;
+            return (await BankRefusal.AskAsync(calls.Bank, cancellationToken).ConfigureAwait(false))?.Reason;
         }
         catch (Exception fault) when (BankCalls.IsExpected(fault))
         {

@@ -36,6 +36,8 @@ internal sealed partial class ClientService(
     private readonly TaskCompletionSource<string> _endpoint = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly HeldRequest _held = new(options.Value.Hold, inbox, bank, time);
     private readonly UntoldPayments _untold = new(intents, folder.OpenIntents);
+    private readonly CopiedIds _copied = new(folder);
+    private readonly BankProbe _probe = new(calls, time);
     private readonly OwnSignatures _signatures = new(folder.Keys.PublicKey);
     private readonly DeferredJoin _join = new(
         options.Value.JoinOnDemand && folder.OpenIntents.Count == 0
@@ -111,7 +113,8 @@ internal sealed partial class ClientService(
             Endpoint = endpoint,
             Ledger = folder.Ledger,
             Checkpoint = folder.Mark?.Checkpoint,
-            Intents = folder.OpenIntents,
+            Intents = [.. folder.OpenIntents.Where(each => !_copied.Contains(each.Id))],
+            IntentAnchors = folder.IntentOrigins.ToDictionary(each => each.Key, each => each.Value.Anchor),
             MaxBatch = options.Value.MaxBatch,
             AlwaysReplies = options.Value.AlwaysReplies,
             Follows = options.Value.Follow,

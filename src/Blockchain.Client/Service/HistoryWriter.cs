@@ -66,24 +66,26 @@ internal sealed class HistoryWriter : IDisposable
     }
 
     /// <summary>Resolves what an earlier life left open and the stored chain answers.</summary>
-    public void Resolve(LedgerState ledger, Func<long, Block> read)
+    public void Resolve(LedgerState ledger, Func<long, Block> read, int account)
     {
         foreach (TransferId id in _open.Keys.ToArray())
         {
             if (ledger.TryFind(id, out long index, out _) && read(index) is Block.Payment payment)
             {
-                Settled([payment], index);
+                Settled([payment], index, account);
             }
         }
     }
 
     /// <summary>Blocks have settled: among them may be what an earlier life had asked for and can no longer
     /// tell.</summary>
-    public void Settled(IReadOnlyList<Block> blocks, long from)
+    /// <param name="account">The own account, if known. Another may have copied an id.</param>
+    public void Settled(IReadOnlyList<Block> blocks, long from, int? account = null)
     {
         for (int i = 0; i < blocks.Count; i++)
         {
-            if (blocks[i] is Block.Payment { Transfer: var transfer } payment)
+            if (blocks[i] is Block.Payment { Transfer: var transfer } payment
+                && (account is null || transfer.Signer == account))
             {
                 Answer(transfer.Id, payment.Outcome.Status(), from + i, transfer.From);
             }
@@ -108,7 +110,7 @@ internal sealed class HistoryWriter : IDisposable
                 }
             }
 
-            Settled([settled.Block], settled.Index);
+            Settled([settled.Block], settled.Index, transfer.Signer);
         }
     }
 

@@ -1,3 +1,4 @@
+using Blockchain.Client.Files;
 using Blockchain.Client.Links;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
@@ -54,6 +55,18 @@ public interface IClientSession
 
     /// <summary>What other clients have said about this one's chain; null if this session has none.</summary>
     internal WitnessLog? Witnesses => null;
+
+    /// <summary>The history on which one of <see cref="Unfinished"/> was entered; null for any other.</summary>
+    internal IntentOrigin? OriginOf(TransferId id) => null;
+
+    /// <summary>Whether an accepted transfer is one of the <see cref="CopiedIds"/>.</summary>
+    internal bool IsCopied(TransferId id) => false;
+
+    /// <summary>Why the bank accepts no transfers, from the <see cref="BankProbe"/>.</summary>
+    internal Task<BankRefusal?> ProbeBankAsync(TimeSpan maxAge) => Task.FromResult<BankRefusal?>(null);
+
+    /// <summary>Whether the bank says that it is being restored.</summary>
+    internal async Task<bool> IsBankRestoringAsync() => await ProbeBankAsync(BankProbe.Fresh) is { IsRestoring: true };
 
     /// <summary>There is a user: each transfer that is accepted from now on is kept until <see cref="Told"/>, also over
     /// a crash.</summary>

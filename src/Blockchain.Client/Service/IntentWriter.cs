@@ -17,8 +17,8 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
         new UnboundedChannelOptions { SingleReader = true });
 
     /// <summary>Takes an accepted transfer, to be written and flushed.</summary>
-    public void Accept(long number, Transfer transfer) =>
-        _notes.Writer.TryWrite(new Note(number, transfer, transfer.Id));
+    public void Accept(long number, Transfer transfer, BlockRef? anchor = null) =>
+        _notes.Writer.TryWrite(new Note(number, transfer, transfer.Id, Anchor: anchor));
 
     /// <summary>Takes a settled transfer, to be noted. A crash may lose the note: the ledger says it, too.</summary>
     public void Settle(TransferId id) => _notes.Writer.TryWrite(new Note(0, null, id));
@@ -61,7 +61,7 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
     {
         if (note.Transfer is { } transfer)
         {
-            folder.Intents.Accept(transfer);
+            folder.Intents.Accept(transfer, note.Anchor);
         }
         else if (note.Erased is null)
         {
@@ -72,5 +72,6 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
     }
 
     private readonly record struct Note(
-        long Number, Transfer? Transfer, TransferId Id, IReadOnlyList<TransferId>? Erased = null);
+        long Number, Transfer? Transfer, TransferId Id, IReadOnlyList<TransferId>? Erased = null,
+        BlockRef? Anchor = null);
 }

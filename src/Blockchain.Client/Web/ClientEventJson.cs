@@ -25,6 +25,7 @@ internal static class ClientEventJson
             ("memo", transfer.Memo)),
         ClientEvent.Rejected rejected => Item(
             "rejected", ("txid", rejected.Id.ToString()), ("reason", rejected.Reason.ToString())),
+        ClientEvent.Held held => Item("held", ("txid", held.Transfer.Id.ToString())),
         ClientEvent.Requested requested => OfToken(
             "requested", requested.Token, ("txids", requested.Transfers.Select(transfer => transfer.Id.ToString()))),
         ClientEvent.ReplyHeard heard => Item(

@@ -34,10 +34,13 @@ internal static partial class TransferEndpoints
         routes.MapMandates();
         group.MapGet(string.Empty, FindByKeyAsync).WithName("findTransferByKey")
             .WithSummary("The transfer with an idempotency key.").Produces<Payment>().ProducesProblem(404);
+        group.MapGet("/held", HeldAsync).WithName("getHeldTransfers")
+            .WithSummary("The transfers that were entered on an earlier history and will not be sent.")
+            .Produces<PaymentPage>().ProducesProblem(503);
         group.MapGet("/{txid}", FindAsync).WithName("getTransfer").WithSummary("A transfer and its status.")
             .Produces<Payment>().ProducesProblem(404);
         group.MapDelete("/{txid}", CancelAsync).WithName("cancelTransfer")
-            .WithSummary("Cancels a pending transfer that has not been sent to the bank.")
+            .WithSummary("Cancels a held transfer, or a pending one that has not been sent to the bank.")
             .Produces<Payment>().ProducesProblem(404).ProducesProblem(409);
     }
 
@@ -158,7 +161,8 @@ internal static partial class TransferEndpoints
             return unreachable.ToProblem();
         }
 
-        return await app.Transfers.FindIdAsync(key) is { } id && await app.Transfers.FindAsync(id) is { } found
+        return await app.Transfers.FindIdAsync(key) is { } id
+            && await app.Transfers.FindAsync(id) is { } found and not TransferResult.Rejected
             ? TypedResults.Ok(found.ToPayment())
             : Problems.NotFound($"this account has no transfer with the key {Rejection.Excerpt(key)}.");
     }
@@ -177,9 +181,24 @@ internal static partial class TransferEndpoints
             found = await app.Transfers.FindAsync(id);
         }
 
-        return found is null
-            ? Problems.NotFound($"this client has no record of transfer {id}.")
-            : TypedResults.Ok(found.ToPayment());
+        return found switch
+        {
+            null => Problems.NotFound($"this client has no record of transfer {id}."),
+            TransferResult.Rejected copied => Problems.NotFound(copied.Reason.Message),
+            _ => TypedResults.Ok(found.ToPayment()),
+        };
+    }
+
+    private static async Task<IResult> HeldAsync(ClientApplication app, CancellationToken cancellation)
+    {
+        if (await app.Wait().UntilCheckedAsync(cancellation) is { } unreachable)
+        {
+            return unreachable.ToProblem();
+        }
+
+        ForeignTransfer[] held = await app.Queries.ForeignAsync();
+        return TypedResults.Ok(
+            new PaymentPage([.. held.Select(each => new TransferResult.Foreign(each).ToPayment())], null));
     }
 
     private static async Task<IResult> CancelAsync(string txid, ClientApplication app) =>

@@ -11,7 +11,7 @@ namespace Blockchain.Client.Web;
 /// <summary>Renders the results of transfer operations for HTTP.</summary>
 internal static partial class TransferResponses
 {
-    public static readonly string[] Statuses = ["SUCCESS", "ABORT", "PENDING", "READY", "CANCELLED"];
+    public static readonly string[] Statuses = ["SUCCESS", "ABORT", "PENDING", "READY", "CANCELLED", "HELD"];
 
     public static Payment ToPayment(this TransferResult result)
     {
@@ -20,6 +20,8 @@ internal static partial class TransferResponses
             TransferResult.Settled settled => Of(settled.Event.Block, settled.Event.Index),
             TransferResult.Recorded recorded => Of(recorded.Block, recorded.Index),
             TransferResult.Pending pending => Of(pending.Transfer, "PENDING") with { WaitingFor = pending.WaitingFor },
+            TransferResult.Foreign { Stored: var stored } =>
+                Of(stored.Transfer, stored.IsHeld ? "HELD" : "PENDING") with { Note = stored.Explanation },
             TransferResult.Cancelled cancelled => Of(cancelled.Transfer, "CANCELLED"),
             TransferResult.Preview { Outcome: Outcome.Success } preview => Of(preview.Transfer, "READY"),
             TransferResult.Preview preview => Of(preview.Transfer, "ABORT") with { Reason = preview.Outcome.Reason() },
@@ -30,7 +32,7 @@ internal static partial class TransferResponses
         {
             Replayed = result.IsReplay,
             Warnings = result.Warnings is [] ? null : result.Warnings,
-            Note = result.Note,
+            Note = result.Note ?? payment.Note,
         };
     }
 

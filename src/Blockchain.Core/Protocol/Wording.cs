@@ -96,8 +96,9 @@ public sealed partial class Wording(Func<int, string?> nameOf)
                 + (late.Rehashed.Count > 1 ? $" and {late.Rehashed.Count - 1} more" : string.Empty),
         ClientEvent.PeerFault fault => $"{Client(fault.Peer)} breaks the protocol: {fault.Explanation}",
         ClientEvent.Alarm { Evidence: var evidence } =>
-            $"ALARM at block {evidence.Index}: {evidence.Explanation}. The client has stopped. Run verify on the bank "
-                + "and on this client's folder to find where they diverge.",
+            $"ALARM at block {evidence.Index}: {evidence.Explanation}. The client has stopped. Tell the bank's "
+                + "operator. If the bank keeps its history ('admin resolve'), 'blockchain client rejoin' shows what "
+                + "that means for this account.",
         _ => throw new InvariantException("the events of a client are closed"),
     };
 
@@ -161,7 +162,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
                 + $"{Limits.PaymentKeyCharacters}.",
         SubmitFault.TooManyPending =>
             $"{Limits.PendingTransfers} transfers are already pending. Wait until some have settled.",
-        SubmitFault.DuplicateId => "the id of the transfer was used before. Try again.",
+        SubmitFault.DuplicateId => "the id of the transfer was used before, so it was not paid. Try again.",
         SubmitFault.OldFormat => "the ledger has not moved to the format that this operation needs.",
         SubmitFault.InvalidSetting =>
             $"an account has at most {Limits.Guardians} guardians, and its display name is plain text of at most "
@@ -193,8 +194,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         JoinRefusal.Repeated => "this join request is a duplicate. Join again.",
         JoinRefusal.Recovering => "the bank is recovering missing blocks. Try again in a moment.",
         JoinRefusal.Forked =>
-            "a client holds a checkpoint that contradicts the bank's ledger, so the bank has stopped. Its prompt says "
-                + "what to do.",
+            "a client holds a checkpoint that contradicts the bank's ledger, and the operator must decide with "
+                + "'admin resolve'. If this client is still refused after that, run 'blockchain client rejoin'.",
         JoinRefusal.OtherLedger => "the client belongs to another ledger. Give the address of its own bank.",
         JoinRefusal.UpgradeRequired =>
             "this ledger has blocks that the client cannot read. Upgrade the client to version "

@@ -120,7 +120,12 @@ public sealed record ChainAnswer(
 /// <param name="Command">"queue".</param>
 /// <param name="Entries">The requests, earliest first.</param>
 /// <param name="Waiting">Own transfers that wait for the next request.</param>
-public sealed record QueueAnswer(string Command, QueueEntryDto[] Entries, int Waiting);
+public sealed record QueueAnswer(string Command, QueueEntryDto[] Entries, int Waiting)
+{
+    /// <summary>The ids of the held transfers; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string[]? Held { get; init; }
+}
 
 /// <summary>Why the own request waits.</summary>
 /// <param name="Command">"why".</param>

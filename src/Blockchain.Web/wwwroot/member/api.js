@@ -17,6 +17,14 @@ export const bind = account => (owner ??= ownerOf(account)) === ownerOf(account)
 
 export const isBound = () => owner !== null;
 
+/** Why the bank is unavailable, if it has said so. @type {string | undefined} */
+let outage;
+
+/** @param {string} [cause] */
+export function explainOutage(cause) {
+    outage = cause;
+}
+
 /** A request that failed. */
 export class Failure extends Error {
     /** @param {string} message @param {number} status 0 if there was no response. */
@@ -68,7 +76,8 @@ export async function send(path, options = {}) {
     }
     const problem = await new Response(content).json().catch(() => ({}));
     throw new Failure(
-        response.status === 503 ? "the bank is busy or cannot be reached. Check your internet connection, and try again."
+        response.status === 503
+            ? outage ?? "the bank is busy or cannot be reached. Check your internet connection, and try again."
             : problem.detail ?? `the request failed with status ${response.status}.`,
         response.status);
 }

@@ -1,7 +1,7 @@
 // The account page: follows the client's state, and chooses the screen.
 import { $, h, show, tellStatus } from "../dom.js";
 import { allowancesScreen } from "./allowances.js";
-import { Failure, bind, get, isBound, post, signIn } from "./api.js";
+import { Failure, bind, explainOutage, get, isBound, post, signIn } from "./api.js";
 import { correctScreen, wardScreen } from "./approvals.js";
 import { entryScreen } from "./entry.js";
 import { guardiansScreen } from "./guardians.js";
@@ -71,8 +71,28 @@ function unusable({ name, account, isReplacingKey }) {
 /** @param {string} [title] @param {string} [advice] */
 const banner = (title, advice) => show($("#lost"), title && [h("b", {}, title), " ", advice]);
 
+/** The banner for a bank that answers but has stopped. @param {import("./types.js").Running | null} running */
+function outageOf(running) {
+    if (running?.isBankRestoring) {
+        return ["The bank is being restored.", "Keep this program open: the bank may need the records on this computer. "
+            + "Until it has finished, your balance may be out of date, and payments have to wait."];
+    }
+
+    return running?.isBankAlarmed ? ["ALARM: the bank has stopped.", "A member holds records that its ledger "
+        + "contradicts. Your balance may be wrong, and payments have to wait. Tell your treasurer."] : null;
+}
+
 /** @param {import("./types.js").Running | null} running */
 function tellBank(running) {
+    const outage = outageOf(running);
+    explainOutage(outage?.join(" "));
+    if (outage) {
+        reachableMs = performance.now();
+        banner(outage[0], outage[1]);
+        tellStatus(`This computer has verified ${running?.verified.toLocaleString()} records, and is waiting for the bank.`, "bad");
+        return;
+    }
+
     reachableMs = !running || running.isBankReachable ? performance.now() : reachableMs;
     const isDown = performance.now() - reachableMs > CONNECTING_MS;
     const cause = running?.trouble ? ` Details: ${sentence(running.trouble)}` : "";
@@ -156,8 +176,9 @@ function tellLost(error) {
 
 async function refresh() {
     const own = ++polls;
+    const path = document.hidden ? "/page/state?hidden=true" : "/page/state";
     /** @type {State | Error} */
-    const answer = await get("/page/state", AbortSignal.timeout(TIMEOUT_MS)).catch(error => error);
+    const answer = await get(path, AbortSignal.timeout(TIMEOUT_MS)).catch(error => error);
     if (own !== polls) {
         return;
     }

@@ -5,7 +5,7 @@ import { cancel } from "./api.js";
 import { unanswered } from "./drafts.js";
 import { entryParts, historyList } from "./history.js";
 import { action, actions, hint, link, note, page, section } from "./parts.js";
-import { amount, named, waiting, when } from "./words.js";
+import { HELD, amount, named, waiting, when } from "./words.js";
 
 /** @typedef {import("./types.js").Open} Open */
 
@@ -58,19 +58,29 @@ const confirmation = ({ copy, verified }) => copy && [
         ". If another member sees the same number before the colon but another code, tell your treasurer."),
 ];
 
-/** @param {Open} open @param {HTMLElement} outcome Outlives the row of a payment, and says how its cancellation went. */
-function pending(open, outcome) {
+/** @param {import("./types.js").Entry[]} entries The first of `total`. @param {number} total
+ * @param {HTMLElement} outcome Outlives the row of a payment, and says how its cancellation went. */
+function unsettled(entries, total, outcome) {
     /** @param {string} id */
     const withdraw = id => cancel(id).then(
         () => show(outcome, note("good", "It was canceled. No money has moved.")),
         () => show(outcome, note("bad", "It could not be canceled. If it is no longer pending, see the history.")));
-    const { pending: entries, pendingCount } = open.account;
-    return pendingCount > 0 && section("Pending", hint(waiting(open)),
+    return [
         h("ol", { class: "items" }, entries.map(entry => h("li", { "data-id": entry.id }, h("div", {},
             entryParts(entry, entry.canCancel
                 ? action("Cancel", () => withdraw(entry.id ?? ""))
                 : h("span", { class: "soft" }, "It is too late to cancel this.")))))),
-        pendingCount > entries.length && hint(`And ${pendingCount - entries.length} more.`));
+        total > entries.length && hint(`And ${total - entries.length} more.`),
+    ];
+}
+
+/** @param {Open} open @param {HTMLElement} outcome */
+function pending(open, outcome) {
+    const { pending: entries, pendingCount, held, heldCount } = open.account;
+    return [
+        heldCount > 0 && section("Held for review", note("bad", HELD), unsettled(held, heldCount, outcome)),
+        pendingCount > 0 && section("Pending", hint(waiting(open)), unsettled(entries, pendingCount, outcome)),
+    ];
 }
 
 /** @returns {import("./types.js").Screen} */

@@ -3,7 +3,7 @@ import { h, show } from "../dom.js";
 import { Failure, address, cancel, get, post } from "./api.js";
 import { draftFor, find, isSending, lookUp, save, submit } from "./drafts.js";
 import { action, actions, facts, failure, form, hint, link, note, page, replace } from "./parts.js";
-import { amount, namedList, plain, quoted, reason, sentence, waiting, when } from "./words.js";
+import { HELD, amount, namedList, plain, quoted, reason, sentence, waiting, when } from "./words.js";
 
 /**
  * @typedef {import("./types.js").Open} Open
@@ -106,6 +106,11 @@ export async function reviewScreen(open, key) {
             // A guardian's correction is a transfer of its own, without the draft's key.
             const isOwnTransfer = draft.route === "/approvals/correction" && payment.kind === "CORRECTION";
             save(draft, { status: payment.status, id: isOwnTransfer ? payment.id : draft.id });
+            if (payment.status === "HELD") {
+                return enter(page("Held for review", note("bad", HELD), summary(draft),
+                    action("Cancel it", async () => result(await cancel(payment.id), false)), home()));
+            }
+
             return payment.status === "PENDING" ? pending(payment) : enter(finished(draft, payment, isEarlier));
         }
     }
@@ -213,6 +218,11 @@ export async function reviewScreen(open, key) {
         }
         const known = draft.sentMs === undefined && !draft.status ? null : await check();
         if (!known && (draft.status === "SUCCESS" || draft.status === "ABORT")) {
+            if (open.isCurrent) {
+                return enter(page("No longer in the ledger", note("bad", "The bank's records have changed, and no "
+                    + "longer include this. Ask your treasurer before you repeat it."), summary(draft), home()));
+            }
+
             // This copy of the ledger is still being fetched.
             throw new Error("the result is not available yet.");
         }

@@ -2,6 +2,7 @@
 import { h, list, show } from "../dom.js";
 import { post } from "./api.js";
 import { action, actions, facts, field, failure, hint, link, note, page, section } from "./parts.js";
+import { rejoinSection } from "./rejoin.js";
 import { checkCode } from "./words.js";
 
 const CHECK_MS = 3000;
@@ -12,7 +13,7 @@ const KEY_GONE = "If it is your account, choose \"Start over\". Then paste your 
 const CAUSES = {
     "alarm": ["ALARM: the records disagree", "This computer holds verified records that the bank's ledger contradicts. "
         + "Payments may be missing at the bank. Do not pay anyone, and do not delete anything. Tell your treasurer now."],
-    "forked": ["ALARM: the bank has stopped", "You or another member hold verified records that the bank's ledger "
+    "forked": ["ALARM: the records disagree", "You or another member hold verified records that the bank's ledger "
         + "contradicts. Do not delete anything. Tell your treasurer, and try again when they say so."],
     "damaged": ["The records on this computer are damaged",
         "Your money is not affected. Show this page to your treasurer."],
@@ -47,6 +48,7 @@ export function stoppedScreen({ name, cause, detail, folder, page: other }) {
     const element = page(title, h("div", { role: "alert" }, note("bad", advice)),
         actions(other ? link(other, "Go to it", true) : action("Try again", () => post("/page/open", { name })),
             startOver(), action("Quit the program", () => post("/page/quit"))),
+        isAlarm && rejoinSection(name),
         !other && section("For your treasurer", facts([
             ["Account", name], ["Message", detail],
             [isAlarm ? "Evidence" : "Folder", isAlarm

@@ -8,10 +8,14 @@
  * @typedef {{ entries: Entry[], next: number | null, end: number }} EntryPage
  * @typedef {{ ledger: string, owner: Party, balance: string, creditLimit: string, available: string, pending: Entry[],
  *     pendingCount: number, isRecoverable: boolean, hasApprovals: boolean, approvalsDue: number,
- *     publicKey: string }} Account
+ *     publicKey: string, held: Entry[], heldCount: number }} Account
  * @typedef {{ name: string, account: Account | null, verified: number, isCurrent: boolean, isBankReachable: boolean,
  *     trouble: string | null, waitingFor: string[] | null, lacksBackup: boolean, hasPageMoved: boolean,
- *     copy: Copy | null, publicKey: string | null, isReplacingKey: boolean }} Running
+ *     copy: Copy | null, publicKey: string | null, isReplacingKey: boolean, isBankRestoring: boolean,
+ *     isBankAlarmed: boolean }} Running
+ * @typedef {{ unixMs: number, text: string, memo: string }} RejoinEntry
+ * @typedef {{ name: string, balanceBefore: string, balanceAfter: string | null, lost: RejoinEntry[],
+ *     gained: RejoinEntry[], held: RejoinEntry[], warnings: string[], evidence: string }} RejoinPlan
  * @typedef {{ by: string, block: number, at: string }} Witnessed
  * @typedef {{ code: string, confirmed: Witnessed | null, disputed: Witnessed | null }} Copy
  * @typedef {Running & { account: Account, publicKey: string }} Open

@@ -31,6 +31,9 @@ const KINDS = {
     APPROVE_CORRECTION: "Approval of a correction",
 };
 
+export const HELD = "Entered before the bank's records changed, so this will not be sent. Cancel it, and enter it again "
+    + "if it is still due.";
+
 const DATE = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
 
 /** The client's messages are also those of its prompt. These phrases mean nothing on a page. @type {[RegExp, string][]} */
@@ -40,6 +43,7 @@ const PROMPT_PHRASES = [
     [/there is no client /, "there is no account named "],
     [/a client name or number/, "an account name"],
     [/\bblock (\d+)/g, "ledger record $1"],
+    [/ Start \S+ as usual,/, " Choose \"Try again\","],
     [/add --allow-similar/, "allow similar keys above"],
     [/ Paste the whole line that 'client recover' printed\./, " Ask for the request again."],
     [/ Run 'client recover' again in an empty folder to make another\./, ""],

@@ -1,0 +1,37 @@
+using Blockchain.Client.Application;
+using Blockchain.Client.Links;
+using Blockchain.Client.Service;
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Cli.Member;
+
+/// <summary>Describes a running client and its bank for the page.</summary>
+internal static class RunningStates
+{
+    // The bank does not announce an ALARM to its followers, so a page that someone is looking at has to ask.
+    private static readonly TimeSpan AlarmCheckInterval = TimeSpan.FromSeconds(10);
+
+    /// <param name="isWatched">Whether the tab is visible.</param>
+    public static async Task<RunningState> ReadAsync(ClientApplication app, bool isWatched)
+    {
+        (IClientSession session, ClientStatus status) = (app.Session, await app.Queries.StatusAsync());
+        TimeSpan idleAge = isWatched ? AlarmCheckInterval : TimeSpan.MaxValue;
+        BankRefusal? refusal = await session.ProbeBankAsync(
+            status is { Phase: ClientPhase.Following, IsReady: true } ? idleAge : BankProbe.Fresh);
+        AccountOverview? account = await app.Accounts.OverviewAsync();
+        bool isWaiting = account is { PendingCount: > 0 };
+        string? reason = isWaiting || !status.IsReady ? refusal?.Reason : null;
+
+        // A restored bank gives a link at once, but answers no join until it has all its blocks.
+        bool isCurrent = status.IsReady && refusal is null && (isWaiting || status.Phase != ClientPhase.Joining);
+        return new RunningState(
+            session.Name, account, status.Settled, isCurrent, session.BankReachable,
+            session.BankReachable ? reason : session.BankTrouble,
+            isWaiting ? await app.Queries.WaitingForAsync() : null, session.LacksBackup)
+        {
+            Copy = await CopyStatus.ReadAsync(session),
+            IsBankRestoring = refusal is { IsRestoring: true },
+            IsBankAlarmed = refusal is { IsAlarm: true },
+        };
+    }
+}

@@ -1,0 +1,37 @@
+using System.Net;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Client.Links;
+
+/// <summary>Why a bank accepts no transfers.</summary>
+/// <param name="State">One of <see cref="BankStates"/>; null from a bank before 0.4.0.</param>
+/// <param name="Reason">As a clause.</param>
+internal sealed record BankRefusal(string? State, string Reason)
+{
+    public const string Restoring =
+        "the bank is being restored from a backup. Keep this program open, because the bank may need its blocks";
+
+    public bool IsRestoring => State is BankStates.Awaiting or BankStates.Recovering;
+
+    public bool IsAlarm => State == BankStates.Alarm;
+
+    /// <summary>Needs neither an account nor a link.</summary>
+    /// <returns>Null if the bank accepts transfers, or does not say.</returns>
+    public static async Task<BankRefusal?> AskAsync(IBankApi bank, CancellationToken cancel)
+    {
+        using HttpResponseMessage answer = await bank.GetReadyAsync(cancel);
+        if (answer.Headers.TryGetValues(BankStates.Header, out IEnumerable<string>? states))
+        {
+            string state = states.First();
+            BankRefusal? refusal = BankStates.Explain(state) is { } reason ? new(state, reason) : null;
+            return refusal is { IsRestoring: true } ? refusal with { Reason = Restoring } : refusal;
+        }
+
+        // Banks before 0.4.0 send no code, so their own message is passed on.
+        return answer.StatusCode == HttpStatusCode.ServiceUnavailable
+            && answer.Content.Headers.ContentType?.MediaType is null or "text/plain"
+                ? new BankRefusal(null, Wording.Plain(await answer.Content.ReadAsStringAsync(cancel)))
+                : null;
+    }
+}

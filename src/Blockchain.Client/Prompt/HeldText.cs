@@ -1,0 +1,29 @@
+using Blockchain.Client.Application;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary>Lists the stored transfers that belong to another history.</summary>
+internal static class HeldText
+{
+    private const int MaxListed = 20;
+
+    public static IEnumerable<string> Lines(IReadOnlyCollection<ForeignTransfer> transfers)
+    {
+        foreach (ForeignTransfer each in transfers.Take(MaxListed))
+        {
+            string state = each.IsHeld ? "HELD" : "PENDING, not checked yet";
+            yield return $"{each.Transfer.Id}  {each.Names.Of(each.Transfer)}: {state}{Replies.Details(each.Transfer)}";
+        }
+
+        if (transfers.Count > MaxListed)
+        {
+            yield return $"and {transfers.Count - MaxListed} more";
+        }
+
+        if (transfers.Any(each => each.IsHeld))
+        {
+            yield return "A held transfer was entered on an earlier history and will not be sent. Remove it with "
+                + "'cancel TXID', and enter it again if it is still due.";
+        }
+    }
+}

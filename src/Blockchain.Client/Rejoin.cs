@@ -1,0 +1,160 @@
+using Blockchain.Client.Application;
+using Blockchain.Client.Files;
+using Blockchain.Client.Links;
+using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
+using Blockchain.Host;
+using Blockchain.Host.Files;
+using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
+
+namespace Blockchain.Client;
+
+/// <summary>Moves a stopped client from a fork to the bank's history, in two steps with its user's consent between
+/// them. The folder is locked meanwhile.</summary>
+internal sealed class Rejoin : IDisposable
+{
+    private static readonly TimeSpan StartingInterval = TimeSpan.FromMilliseconds(250);
+
+    private readonly ClientFolder _folder;
+    private readonly List<Block> _branch = [];
+    private Uri _bank = null!;
+    private VerifiedLedger _ledger = null!;
+
+    private Rejoin(ClientFolder folder) => _folder = folder;
+
+    public RejoinPlan Plan { get; private set; } = null!;
+
+    private string Name => _folder.Identity.Name;
+
+    /// <summary>Verifies the bank's history and compares it with the client's. Neither changes.</summary>
+    /// <param name="bank">Null for the address that the client knows.</param>
+    /// <exception cref="CliException">The client has no need to rejoin, or cannot do so now.</exception>
+    public static async Task<Rejoin> InspectAsync(string data, string name, Uri? bank, CancellationToken cancel)
+    {
+        if (ClientFolder.FindIdentity(ClientFolder.PathOf(data, name)) is not { BankKey: not null })
+        {
+            throw Refuse($"no client {name} has joined a bank from here. Check --name and --data.");
+        }
+
+        Rejoin rejoin = new(ClientFolder.Open(data, name, bank?.ToString()));
+        try
+        {
+            await rejoin.FindBankAsync(cancel);
+            await rejoin.DownloadAsync(cancel);
+            rejoin.RequireFork();
+            rejoin.Plan = RejoinPlan.Of(rejoin._folder, rejoin._ledger.State, rejoin._branch);
+            return rejoin;
+        }
+        catch
+        {
+            rejoin.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Takes the history that <see cref="Plan"/> describes.</summary>
+    public async Task AcceptAsync(CancellationToken cancel)
+    {
+        // A fork that the operator has not seen raises the ALARM, and the decision may go the other way.
+        await ForkReporter.SendAsync(_folder, _folder.Mark?.Checkpoint, _bank, cancel);
+        await RequireServingAsync(cancel);
+        _folder.Update(_folder.Identity);
+        ChainSwap.Run(_folder, _ledger.State, _branch, _ledger.Checkpoint!);
+        _folder.Update(_folder.Identity with { Id = Plan.Account });
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private static CliException Refuse(string message, Exception? cause = null) =>
+        new(ExitCode.Failed, message, cause);
+
+    // After a failover, the active bank is not at the first address.
+    private async Task FindBankAsync(CancellationToken cancel)
+    {
+        Queue<Uri> addresses = new(new BankAddresses(new Uri(_folder.Identity.Bank)).All);
+        while (true)
+        {
+            try
+            {
+                _bank = addresses.Dequeue();
+                await RequireServingAsync(cancel);
+                return;
+            }
+            catch (HttpRequestException) when (addresses.Count > 0)
+            {
+                // Try the next one.
+            }
+        }
+    }
+
+    private async Task RequireServingAsync(CancellationToken cancel)
+    {
+        using IBankApi api = Rest.Bank(_bank, _folder.Keys);
+        long since = TimeProvider.System.GetTimestamp();
+        while (await BankRefusal.AskAsync(api, cancel) is { } refusal)
+        {
+            if (refusal.State != BankStates.Starting || TimeProvider.System.GetElapsedTime(since) > BankWait.Patience)
+            {
+                throw Refuse(refusal switch
+                {
+                    { IsAlarm: true } => "the bank is in ALARM. Its operator must first decide which history to keep, "
+                        + "with 'admin resolve'. Try again after that.",
+                    { IsRestoring: true } => "the bank is being restored, and may need this computer's copy of the "
+                        + $"ledger. Start {Name} as usual, and keep it open.",
+                    _ => $"the bank is not ready: {refusal.Reason.TrimEnd('.')}. Try again later.",
+                });
+            }
+
+            await Task.Delay(StartingInterval, cancel);
+        }
+    }
+
+    private async Task DownloadAsync(CancellationToken cancel)
+    {
+        _ledger = new VerifiedLedger(_bank, Pin.Of(_folder.Identity.BankKey!.Value)) { Downloaded = KeepBranch };
+        try
+        {
+            await _ledger.UpdateAsync(_folder.Keys, cancel);
+        }
+        catch (ApiException refused) when (ReadAccess.IsRefusal(refused))
+        {
+            throw Refuse(
+                $"the bank does not let the key of {Name} read the ledger, so the histories cannot be compared. It may "
+                    + "have lost the account or its latest key. Ask the operator for the output of "
+                    + "'blockchain invite', and give it with --bank.",
+                refused);
+        }
+
+        if (_ledger.Checkpoint!.Index != _ledger.State.Count - 1)
+        {
+            throw new IntegrityException(_ledger.State.Count - 1, "the bank did not sign the end of its history");
+        }
+    }
+
+    private void KeepBranch(long from, IReadOnlyList<Block> page)
+    {
+        if (page.Count > 0 && _ledger.State.LedgerId != _folder.Identity.Ledger)
+        {
+            throw ClientFolder.OtherLedger(_folder.Path, _bank.Authority);
+        }
+
+        _branch.AddRange(
+            page.Where((_, i) => !_folder.Ledger.Holds(new BlockRef(from + i, _ledger.State.HashAt(from + i)))));
+    }
+
+    private void RequireFork()
+    {
+        if (_ledger.State.Count - _branch.Count == _folder.Ledger.Count)
+        {
+            throw Refuse($"the history of {Name} agrees with the bank's, so there is no need to rejoin.");
+        }
+
+        if (_branch.Count == 0)
+        {
+            throw Refuse(
+                $"the history of {Name} is ahead of the bank's, but has not diverged. Start {Name} as usual, so that "
+                    + "the bank can recover what it lacks.");
+        }
+    }
+}
