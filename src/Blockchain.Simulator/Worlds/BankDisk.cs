@@ -1,5 +1,5 @@
-using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
 
 namespace Blockchain.Simulator.Worlds;
 
@@ -9,6 +9,7 @@ internal sealed class BankDisk
 {
     private readonly List<Block> _blocks = [];
     private readonly List<int> _commits = [];
+    private readonly Dictionary<int, BankPolicy> _policies = [];
 
     /// <summary>Which bank has the database: each that takes it counts one up.</summary>
     public int Term { get; private set; }
@@ -25,8 +26,7 @@ internal sealed class BankDisk
     /// <summary>Whether it is an old copy whose bank has not yet heard the members.</summary>
     public bool MayBeBackup { get; set; }
 
-    /// <summary>Whether it was put in place by <c>restore</c> and recovery has not finished.</summary>
-    public bool AwaitsAllAccounts { get; set; }
+    public BankPolicy Policy { get; private set; } = BankPolicy.Default;
 
     /// <summary>One block.</summary>
     public Block this[long index] => _blocks[(int)index];
@@ -55,18 +55,20 @@ internal sealed class BankDisk
     /// either.</summary>
     public IReadOnlyList<int> CommitsWithoutMembers() => [.. _commits.Skip(1).Where(end => MembersAt(end).Count == 0)];
 
-    /// <summary>Whether the first blocks have an account of somebody, who can then come back to a bank that has no
-    /// more.</summary>
-    public bool KnowsAt(int count, PublicKey key) =>
-        _blocks.Take(count).Any(block => block is Block.Open open && open.PublicKey == key);
-
     /// <summary>One transaction.</summary>
     public void Commit(IReadOnlyList<Block> blocks, bool flushLies)
     {
         _blocks.AddRange(blocks);
         _commits.Add(_blocks.Count);
+        _policies[Count] = Policy;
         Safe = flushLies ? Safe : _blocks.Count;
     }
+
+    /// <summary>Replaces the policy. Its flush also covers the blocks before it.</summary>
+    public void Store(BankPolicy policy) => (Policy, Safe) = (policy, Count);
+
+    /// <summary>The policy in a copy that was taken at a commit.</summary>
+    public BankPolicy PolicyAt(int count) => _policies[count];
 
     /// <summary>Puts an old copy in place of the database.</summary>
     public void FallBackTo(int count)

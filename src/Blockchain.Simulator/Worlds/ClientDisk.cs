@@ -1,3 +1,4 @@
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 
 namespace Blockchain.Simulator.Worlds;
@@ -29,6 +30,31 @@ internal sealed class ClientDisk
 
     /// <summary>Records in the log of intents, flushed or not.</summary>
     public int IntentRecords => _intents.Count;
+
+    /// <summary>The anchor that was written with each intent.</summary>
+    public Dictionary<TransferId, BlockRef> Anchors { get; } = [];
+
+    /// <summary>The intents that the client gave up. A crash may come before it has told its user.</summary>
+    public HashSet<TransferId> Erased { get; } = [];
+
+    /// <summary>The hash of each stored block.</summary>
+    public IEnumerable<Hash> Hashes
+    {
+        get
+        {
+            Hash hash = Hash.Empty;
+            foreach (Block block in _chain)
+            {
+                yield return hash = block.HashAfter(hash);
+            }
+        }
+    }
+
+    public void DropChain()
+    {
+        _chain.Clear();
+        (_flushedBlocks, Checkpoint, _flushedCheckpoint) = (0, null, null);
+    }
 
     /// <summary>Reads stored blocks.</summary>
     public IReadOnlyList<Block> Read(long from, int count) =>
@@ -161,10 +187,7 @@ internal sealed class ClientDisk
         if (Checkpoint?.Index >= _chain.Count)
         {
             coverage.Count(Happening.ShortenedChain);
-            _chain.Clear();
-            _flushedBlocks = 0;
-            Checkpoint = null;
-            _flushedCheckpoint = null;
+            DropChain();
         }
     }
 

@@ -30,6 +30,7 @@ internal sealed class ClientStore(World world, SimulatedClient host)
         {
             case ClientOutput.PersistIntent intent:
                 host.Disk.Accept(intent.Number, intent.Transfer);
+                host.Disk.Anchors[intent.Transfer.Id] = intent.Anchor;
                 _intentsWaiting = true;
                 break;
             case ClientOutput.ForgetIntent forget:
@@ -37,6 +38,7 @@ internal sealed class ClientStore(World world, SimulatedClient host)
                 return;
             case ClientOutput.EraseIntents erase:
                 erase.Ids.ToList().ForEach(host.Disk.Forget);
+                host.Disk.Erased.UnionWith(erase.Ids);
                 _erased.AddRange(erase.Ids);
                 _intentsWaiting = true;
                 break;

@@ -51,7 +51,7 @@ public enum Fault
     /// <summary>Clients leave, and come back later.</summary>
     Leave = 1 << 13,
 
-    /// <summary>The operator evicts members that are alive and well.</summary>
+    /// <summary>The operator evicts and suspends healthy members, and closes admission.</summary>
     Evict = 1 << 14,
 
     /// <summary>The bank comes back from an old backup (rule 14).</summary>

@@ -32,11 +32,7 @@ internal sealed class FaultEvents(FaultPlan plan, Prng random, Schedule schedule
             return;
         }
 
-        if (!plan.Calm)
-        {
-            random.Pick(_faults)();
-        }
-
+        random.Pick(_faults)();
         Next();
     });
 }

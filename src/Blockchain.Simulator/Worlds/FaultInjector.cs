@@ -30,7 +30,7 @@ internal sealed class FaultInjector
         _events.Allow(Fault.Liar, Lie);
         _events.Allow(Fault.LyingFlush, rollbacks.LosePower);
         _events.Allow(Fault.Restore, rollbacks.Restore);
-        _events.Allow(Fault.Rotate, new Maintenance(world).RotateKey);
+        _events.Allow(Fault.Rotate, world.Maintenance.RotateKey);
     }
 
     private Prng Random => _world.Random;
@@ -89,6 +89,7 @@ internal sealed class FaultInjector
     private void CutOneWay(int from, int to, long forMs)
     {
         _world.Network.Block(from, to);
+        _world.Network.Disturb(Math.Max(from, to), forMs);
         _world.Schedule.After(forMs, () => _world.Network.Unblock(from, to));
     }
 
@@ -194,7 +195,11 @@ internal sealed class FaultInjector
 
     private void Evict()
     {
-        if (PickAlive() is { Id: not 0 } client && _world.Bank.Process is not null)
+        if (Random.PerMille(400))
+        {
+            _world.Operator.Restrict();
+        }
+        else if (PickAlive() is { Id: not 0 } client && _world.Bank.Process is not null)
         {
             _world.Coverage.Count(Happening.WrongEviction);
             _world.Note(client, "is evicted by the operator");

@@ -45,10 +45,6 @@ internal sealed class FaultPlan
     /// <summary>The fault phase is over: nothing goes wrong any more.</summary>
     public bool Over { get; set; }
 
-    /// <summary>Nothing goes wrong for a while: a bank that comes back from a backup must be able to hear its
-    /// members.</summary>
-    public bool Calm { get; set; }
-
     /// <summary>How many messages of a thousand vanish.</summary>
     public int LossPerMille { get; }
 
@@ -77,5 +73,5 @@ internal sealed class FaultPlan
     public int LyingPerMille { get; }
 
     /// <summary>Whether the fault is there, now.</summary>
-    public bool Has(Fault fault) => !Over && !Calm && (_faults & fault) != 0;
+    public bool Has(Fault fault) => !Over && (_faults & fault) != 0;
 }

@@ -8,26 +8,12 @@ namespace Blockchain.Simulator.Worlds;
 internal static class FinalCheck
 {
     /// <summary>Whether everything has come to rest where it should.</summary>
-    public static bool IsDone(World world) => world.Checks.Fork is { } fork
-        ? fork.Undetected is null && world.Bank.Process?.Ledger.Count == world.Bank.Disk.Count
-        : Obstacle(world) is null;
+    public static bool IsDone(World world) => Obstacle(world) is null;
 
     /// <summary>Checks the end.</summary>
     /// <exception cref="ViolationException">Something is unfinished, unequal or out of order.</exception>
     public static void Run(World world)
     {
-        if (world.Checks.Fork is { } fork)
-        {
-            world.Coverage.Count(Happening.DetectedFork, fork.IsDetected ? 1 : 0);
-            if (fork.Undetected is { } client)
-            {
-                throw new ViolationException(
-                    "detection", $"the chain of client {client.Id} contradicts the bank's, and there was no alarm");
-            }
-
-            return;
-        }
-
         if (Obstacle(world) is { } obstacle)
         {
             SimulatedClient? outsider = world.Clients.FirstOrDefault(
@@ -43,7 +29,9 @@ internal static class FinalCheck
         CheckTransfers(world);
         world.Checks.Durable.CheckAccounts(world.Bank.Process!.Ledger.Accounts);
         CheckSignatures(world.Bank.Disk);
-        HistoryCheck.Check(world.Users.Transfers.Values.Where(one => one.Client.Liar is null), world.Users.Reads);
+        HistoryCheck.Check(
+            Surviving(world).Select(each => each.Value).Where(one => one.Client.Liar is null),
+            world.Users.Reads.Where(read => !world.Checks.History.WasLost(read)));
     }
 
     /// <summary>What is not yet as it must be in the end, null for nothing.</summary>
@@ -53,6 +41,11 @@ internal static class FinalCheck
         if (bank is null || bank.DurableCount != bank.Ledger.Count || bank.Ledger.Count == 0)
         {
             return "the bank has blocks that are not durable";
+        }
+
+        if (!bank.IsReady || bank.Policy is not { IsAdmissionOpen: true, Suspended: [] })
+        {
+            return $"the bank is in the state {bank.Gate}, or still restricted";
         }
 
         if (world.Checks.Durable.AwaitingRecovery is { } account)
@@ -73,7 +66,7 @@ internal static class FinalCheck
 
     private static string? Obstacle(SimulatedClient host, BankProcess bank)
     {
-        if (host.IsSuperseded)
+        if (host.IsSuperseded || host.Retired)
         {
             return host.Process is null ? null : "still runs with a key that was replaced";
         }
@@ -98,6 +91,9 @@ internal static class FinalCheck
             ? $"has {client.Chain.Provisional.Count} blocks that never settle" : null;
     }
 
+    private static IEnumerable<KeyValuePair<TransferId, TransferOperation>> Surviving(World world) =>
+        world.Users.Transfers.Where(each => !world.Checks.History.WasLost(each.Key));
+
     private static ClientPhase RestingPhase(SimulatedClient client) =>
         client.Follows ? ClientPhase.Following : ClientPhase.Member;
 
@@ -105,20 +101,36 @@ internal static class FinalCheck
     {
         BankDisk disk = world.Bank.Disk;
         Dictionary<TransferId, long> places = [];
+        HashSet<TransferId> copied = [];
         for (int i = 0; i < disk.Count; i++)
         {
-            if (disk[i] is Block.Payment payment)
+            if (disk[i] is not Block.Payment payment)
+            {
+                continue;
+            }
+
+            if (WasAskedFor(world, payment.Transfer))
             {
                 places.Add(payment.Transfer.Id, i);
-                CheckPayment(world, payment, i);
+            }
+            else if (world.Checks.History.Accounts[payment.Transfer.Signer - 1].Name == world.Liar?.Name)
+            {
+                copied.Add(payment.Transfer.Id);
+            }
+            else
+            {
+                throw new ViolationException("authority", $"nobody asked for block {i}, {Wording.Numbers.Of(payment)}");
             }
         }
 
-        foreach ((TransferId id, TransferOperation operation) in world.Users.Transfers)
+        foreach ((TransferId id, TransferOperation operation) in Surviving(world))
         {
             bool there = places.TryGetValue(id, out long index);
             bool forgotten = operation.Batch.Append(id).Any(operation.Client.Disk.HasForgotten);
-            if (operation is { Client: { Liar: null, IsSuperseded: false }, Accepted: true } && !there && !forgotten)
+            bool isGivenUp = operation.Held || operation.Batch.Append(id).Any(copied.Contains)
+                || (operation.Terms is TransferTerms.Collection && operation.Client.Disk.Erased.Contains(id));
+            if (operation is { Client: { Liar: null, IsSuperseded: false, Retired: false }, Accepted: true }
+                && !there && !forgotten && !isGivenUp)
             {
                 throw new ViolationException("nothing lost",
                     $"{id} of {operation.Client.Name} was accepted and has no block");
@@ -133,18 +145,17 @@ internal static class FinalCheck
         }
     }
 
-    private static void CheckPayment(World world, Block.Payment payment, long index)
+    private static bool WasAskedFor(World world, Transfer transfer)
     {
-        Transfer transfer = payment.Transfer;
-        bool known = world.Users.Transfers.TryGetValue(transfer.Id, out TransferOperation? operation);
-        int signer = payment.Key.Token.Client;
-        bool asked = known && !operation!.Rejected && operation.Client.Id == signer
-            && (operation.From ?? signer) == transfer.From
-            && operation.To == transfer.To && operation.Amount == transfer.Amount && operation.Terms == transfer.Terms;
-        if (!asked && world.FindClient(signer)?.Liar is null)
-        {
-            throw new ViolationException("authority", $"nobody asked for block {index}, {Wording.Numbers.Of(payment)}");
-        }
+        var accounts = world.Checks.History.Accounts;
+        int[] named = [transfer.From, transfer.To, .. (transfer.Terms as Setting)?.Accounts ?? []];
+        return world.Users.Transfers.TryGetValue(transfer.Id, out TransferOperation? asked)
+            && (!asked.Rejected || world.Checks.History.WasLost(transfer.Id))
+            && asked.Client.Name == accounts[transfer.Signer - 1].Name
+            && (asked.From ?? transfer.Signer, asked.To, asked.Amount, asked.Terms)
+                == (transfer.From, transfer.To, transfer.Amount, transfer.Terms)
+            && named.All(id => asked.Names.ElementAtOrDefault(id - 1) is not { } meant
+                || meant == accounts.ElementAtOrDefault(id - 1).Name);
     }
 
     private static void CheckSignatures(BankDisk disk)

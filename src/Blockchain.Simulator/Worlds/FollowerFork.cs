@@ -52,7 +52,7 @@ internal static class FollowerFork
 
     public static void Check(World world)
     {
-        if (!world.Checks.Fork!.IsDetected)
+        if (!world.Checks.IsBankExposed)
         {
             throw new ViolationException("detection", "the bank showed a follower a fork, and there was no alarm");
         }

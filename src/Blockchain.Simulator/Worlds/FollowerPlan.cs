@@ -1,3 +1,5 @@
+using Blockchain.Core;
+
 namespace Blockchain.Simulator.Worlds;
 
 /// <summary>Which clients of a world are followers, and how they behave.</summary>
@@ -14,7 +16,12 @@ internal sealed class FollowerPlan
         _onlyReads = _follows & random.Bits() & random.Bits();
         LingerMs = random.Pick([50, 500, 2_000, 10_000]);
         EndsWithFork = random.PerMille(250);
+
+        // Only followers take turns in a full view.
+        MaxMembers = _follows == ulong.MaxValue && random.PerMille(500) ? 2 : Limits.Members;
     }
+
+    public int MaxMembers { get; }
 
     public int LingerMs { get; }
 

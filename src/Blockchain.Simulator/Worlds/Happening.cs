@@ -179,7 +179,7 @@ public enum Happening
     /// <summary>Times a follower left the lock group after paying.</summary>
     Retirement,
 
-    /// <summary>Losses of blocks that only idle followers could make good.</summary>
+    /// <summary>Times the bank recovered blocks from an idle follower.</summary>
     RestoreFromFollower,
 
     /// <summary>Forks that the bank showed only to a follower, which ended in an alarm.</summary>
@@ -268,6 +268,30 @@ public enum Happening
 
     /// <summary>Times a client of a dishonest bank had its chain confirmed by another.</summary>
     Confirmation,
+
+    /// <summary>Rollbacks to a copy of a running bank.</summary>
+    SnapshotRollback,
+
+    /// <summary>Times the operator stopped waiting for one account or for all.</summary>
+    Release,
+
+    /// <summary>Forks that the operator resolved.</summary>
+    ResolvedFork,
+
+    /// <summary>Times a client gave up its chain for the bank's.</summary>
+    Rejoin,
+
+    /// <summary>Pending transfers that were held after a fork.</summary>
+    HeldTransfer,
+
+    /// <summary>Accounts suspended.</summary>
+    Suspension,
+
+    /// <summary>Joins refused because the view was full.</summary>
+    FullView,
+
+    /// <summary>Payments completed during a list of deposits.</summary>
+    PaymentUnderLoad,
 }
 
 /// <summary>Counts of what happened.</summary>

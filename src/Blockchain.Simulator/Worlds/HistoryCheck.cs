@@ -24,6 +24,12 @@ internal sealed class TransferOperation(SimulatedClient client, int to, Money am
     /// <summary>The transfers that are lost with it if a disk forgets one of them.</summary>
     public IReadOnlyList<TransferId> Batch { get; init; } = [];
 
+    /// <summary>The names of the accounts, by number, as the user saw them.</summary>
+    public IReadOnlyList<string> Names { get; init; } = [];
+
+    /// <summary>The user saw that it is held.</summary>
+    public bool Held { get; set; }
+
     /// <summary>When the user asked.</summary>
     public long Invoked { get; } = invoked;
 

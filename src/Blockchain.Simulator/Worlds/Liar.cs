@@ -141,8 +141,9 @@ internal sealed class Liar(World world, SimulatedClient host)
         }
 
         Token token = new(Near(client.Clock, 5), Random.PerMille(900) ? host.Id : 1);
+        TransferId? copied = client.Queue.LastOrDefault(entry => entry.Token.Client != host.Id)?.Transfers[0].Id;
         Transfer made = new(
-            new TransferId(Random.Bits()), Random.PerMille(800) ? host.Id : 1, Random.Between(0, 9),
+            copied ?? new TransferId(Random.Bits()), Random.PerMille(800) ? host.Id : 1, Random.Between(0, 9),
             new Money(Random.Between(0L, 500)), string.Empty, 0);
         bool collects = client.Ledger.Format >= Block.MandateFormat && Random.PerMille(500);
         Transfer[] transfers =

@@ -1,48 +1,112 @@
+using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
 
 namespace Blockchain.Simulator.Worlds;
 
-/// <summary>The procedures of the operations guide, carried out while other faults happen.</summary>
+/// <summary>What members do by the manual while faults continue. They know only what their own machine holds and what
+/// the bank answers.</summary>
 internal sealed class Maintenance(World world)
 {
-    private const int PollMs = 200;
+    private Prng Random => world.Random;
 
-    private BankDisk Disk => world.Bank.Disk;
-
-    /// <summary>A client stops, asks for a new key until the ledger has it, and starts again.</summary>
+    /// <summary>A client stops, signs its account over to a new key, and starts again whether or not the bank has
+    /// answered.</summary>
     public void RotateKey()
     {
-        SimulatedClient client = world.Random.Pick(world.Clients);
-        if (client is not { Id: > 0, Liar: null, Away: false, IsSuperseded: false })
+        SimulatedClient client = Random.Pick(world.Clients);
+        if (client is not { Id: > 0, Liar: null, Away: false, Disk.Blocks: > 0 }
+            || client.Handovers.Count == Limits.KeyHandovers)
         {
             return;
         }
 
-        PublicKey next = SimulatedSignatures.KeyOf($"{client.Name} at {world.Schedule.Now}");
-        Hash digest = Block.KeyChange.Digest(Disk[0].HashAfter(Hash.Empty), client.Id, next);
-        NewKey change = new(client.Id, next, SimulatedSignatures.Sign(client.Key, digest));
+        Hash ledger = client.Disk.Hashes.First();
         client.SwitchOff("its key is being rotated");
-        Ask();
+        NewKey change =
+            client.SignOver(ledger, client.Id, SimulatedSignatures.KeyOf($"{client.Name} at {world.Schedule.Now}"));
+        world.Coverage.Count(Happening.KeyRotation);
+        CallBank(client, _ => world.Bank.ChangeKey(change), client.SwitchOn);
+    }
 
-        void Ask()
+    /// <summary>The client exits, and its user tries again later.</summary>
+    public void OnRefused(SimulatedClient client) => Exit(client, () => StartLater(client));
+
+    /// <summary>The client reports its history and exits. Later its user runs <c>client rejoin</c>.</summary>
+    public void OnAlarm(SimulatedClient client)
+    {
+        Hash[] hashes = [.. client.Process!.Ledger.Hashes];
+        Checkpoint? checkpoint = client.Process.Checkpoint;
+        Exit(client, () => CallBank(
+            client, bank => Report(client, hashes, checkpoint, bank),
+            () => world.Schedule.After(Random.Between(100, 3_000), () => Rejoin(client))));
+    }
+
+    public void OnHeld(SimulatedClient client, Transfer transfer)
+    {
+        world.Coverage.Count(Happening.HeldTransfer);
+        client.AfterInThisLife(Random.Between(1, 1_000), () => client.Step(new ClientInput.Cancel(transfer.Id)));
+    }
+
+    private static int? FindDivergence(IEnumerable<Hash> hashes, BankProcess bank) => hashes
+        .Take((int)bank.DurableCount).Index()
+        .Where(each => each.Item != bank.Ledger.HashAt(each.Index)).Select(each => (int?)each.Index).FirstOrDefault();
+
+    private void Exit(SimulatedClient client, Action then)
+    {
+        if (!world.Checks.IsBankDishonest && world.Player is null)
         {
-            if (Disk.Read(0, Disk.Count).Any(block => block is Block.KeyChange done && done.PublicKey == next))
+            client.AfterInThisLife(0, () =>
             {
-                world.Coverage.Count(Happening.KeyRotation);
-                client.Key = next;
-                client.SwitchOn();
-                return;
-            }
-
-            if (client.IsSuperseded)
-            {
-                client.SwitchOn();
-                return;
-            }
-
-            world.Bank.ChangeKey(change);
-            world.Schedule.After(PollMs, Ask);
+                client.Kill("it has stopped");
+                then();
+            });
         }
     }
+
+    private void StartLater(SimulatedClient client) => world.Schedule.After(Random.Between(200, 2_500), client.Start);
+
+    private void Rejoin(SimulatedClient client) => CallBank(
+        client,
+        bank =>
+        {
+            // Some members only restart their client at first.
+            if (client.Process is null && bank.IsReady && FindDivergence(client.Disk.Hashes, bank) is not null
+                && Random.PerMille(700))
+            {
+                Report(client, [.. client.Disk.Hashes], client.Disk.Checkpoint, bank);
+                world.Note(client, "rejoins");
+                world.Coverage.Count(Happening.Rejoin);
+
+                // Moving the files aside by hand leaves the pending transfers as they are.
+                client.DropChain(holdsAll: Random.PerMille(500));
+            }
+        },
+        client.Start);
+
+    private void Report(SimulatedClient client, Hash[] hashes, Checkpoint? checkpoint, BankProcess bank)
+    {
+        if (FindDivergence(hashes, bank) is { } from && checkpoint?.Index >= from && checkpoint.Index < hashes.Length)
+        {
+            world.Bank.Report(new(client.Name, checkpoint, from, hashes[from..((int)checkpoint.Index + 1)]));
+        }
+    }
+
+    /// <param name="then">Runs after the answer or the timeout.</param>
+    private void CallBank(SimulatedClient client, Action<BankProcess> serve, Action then) => world.Network.Call(
+        client.Place,
+        Limits.Bank,
+        answer =>
+        {
+            if (world.Bank is not { Process: { } bank, Paused: false })
+            {
+                return false;
+            }
+
+            serve(bank);
+            answer(then);
+            return true;
+        },
+        then);
 }

@@ -9,12 +9,21 @@ internal sealed class Network(Schedule schedule, Prng random, FaultPlan plan, Co
 {
     private const int CallTimeoutMs = 1_500;
     private readonly HashSet<(int From, int To)> _blocked = [];
+    private readonly Dictionary<int, long> _disturbedUntilMs = [];
 
     /// <summary>Says how long messages take; null when chance does.</summary>
     public ScriptPlayer? Player { get; init; }
 
     /// <summary>Whether nothing stands between two places, in this direction.</summary>
     public bool Reaches(int from, int to) => !_blocked.Contains((from, to));
+
+    /// <summary>Notes that a fault keeps a client, or with place 0 everyone, from talking to the bank in time.
+    /// </summary>
+    public void Disturb(int place, long forMs = 0) =>
+        _disturbedUntilMs[place] = Math.Max(_disturbedUntilMs.GetValueOrDefault(place), schedule.Now + forMs);
+
+    public bool IsUndisturbedSince(int place, long sinceMs) =>
+        !_disturbedUntilMs.Any(each => (each.Key == 0 || each.Key == place) && each.Value >= sinceMs);
 
     /// <summary>Cuts one direction.</summary>
     public void Block(int from, int to) => _blocked.Add((from, to));
@@ -36,6 +45,7 @@ internal sealed class Network(Schedule schedule, Prng random, FaultPlan plan, Co
         if (plan.Has(Fault.Delay) && random.PerMille(plan.SlowPerMille))
         {
             coverage.Count(Happening.SlowMessage);
+            Disturb(0, 3_000);
             return random.Between(200, 3_000);
         }
 
@@ -150,6 +160,7 @@ internal sealed class Network(Schedule schedule, Prng random, FaultPlan plan, Co
         if (plan.Has(Fault.Loss) && random.PerMille(plan.LossPerMille))
         {
             coverage.Count(Happening.LostMessage);
+            Disturb(Math.Max(from, to));
             return true;
         }
 

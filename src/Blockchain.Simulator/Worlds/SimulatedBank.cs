@@ -83,7 +83,8 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         BankState state = new(
             ledger, _key, world.Deposit, world.LeaseMs, index => Disk[index], Disk.MayBeBackup)
         {
-            Policy = BankPolicy.Default with { AwaitsAllAccounts = Disk.AwaitsAllAccounts },
+            Policy = Disk.Policy,
+            MaxMembers = world.Followers.MaxMembers,
             SignOrder = digest => SimulatedSignatures.Sign(_key, digest),
         };
         Process = new BankProcess(state, SimulatedSignatures.Instance, world.Options.Rules);
@@ -140,6 +141,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     public void Pause(long ms)
     {
         Paused = true;
+        world.Network.Disturb(Limits.Bank, ms);
         world.Note(null, $"stands still for {ms} ms");
         AfterInThisLife(ms, Resume);
         if (ms > StoreLeaseMs && world.HasStandby())
@@ -263,6 +265,12 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     public void Book(OperatorOrder? order, byte format = Block.BookkeepingFormat) =>
         Step(new BankInput.Book(order) { Format = format });
 
+    public void BookDeposits(OperatorOrder.Deposit[] deposits) => Step(new BankInput.BookDeposits(deposits));
+
+    public void SetPolicy(BankPolicy policy) => Step(new BankInput.SetPolicy(policy));
+
+    public void Report(BankInput.ForkReported fork) => Step(fork);
+
     /// <summary>The operator imports accounts.</summary>
     public void Import(IReadOnlyList<ImportedAccount> accounts) => Step(new BankInput.Import(accounts));
 
@@ -361,6 +369,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
             world.Checks.BeforeBankStep(Process.Ledger, input);
         }
 
+        BankPolicy before = Process.Policy;
         IReadOnlyList<BankOutput> outputs;
         try
         {
@@ -378,11 +387,19 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
             throw new ViolationException("bank stops", $"{fault.GetType().Name}: {fault.Message}", fault);
         }
 
-        Disk.MayBeBackup &= !Process.IsComplete;
-        Disk.AwaitsAllAccounts &= IsReplaced || !Process.IsComplete;
+        Disk.MayBeBackup &= IsReplaced || !Process.IsComplete;
+        if (!IsReplaced && !ReferenceEquals(before, Process.Policy))
+        {
+            Disk.Store(Process.Policy);
+        }
+
         world.Coverage.Count(Happening.Step);
         Record(input, outputs);
         Dispatch(outputs);
+        if (Process is { IsComplete: true, Policy.AwaitsAllAccounts: true })
+        {
+            SetPolicy(Process.Policy.WithRestore(isAwaiting: false));
+        }
     }
 
     // What a bank that was replaced does shows in its messages and in the database, if it comes there.
@@ -516,7 +533,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         SimulatedClient? client = world.Clients.FirstOrDefault(
             one => one.Key == key && (_links.ContainsKey(one.Id) || Process!.MayRecoverFrom(key)))
             ?? world.FindEndpoint(endpoint);
-        if (client is null)
+        if (client?.Key != key)
         {
             AfterInThisLife(1, () => Step(new BankInput.FetchFailed()));
             return;

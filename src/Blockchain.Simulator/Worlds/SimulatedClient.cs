@@ -18,7 +18,6 @@ internal sealed class SimulatedClient
     private readonly List<ClientInput> _held = [];
     private readonly ClientLinks _links;
     private readonly ClientStore _store;
-    private long _startedMs;
     private long _clockOffsetMs;
     private int _clockPerMille = 1_000;
     private bool _tickHeld;
@@ -71,8 +70,14 @@ internal sealed class SimulatedClient
     /// <summary>It does not start again before others have come.</summary>
     public bool Away { get; private set; }
 
-    /// <summary>Whether guardians have given its account to another machine.</summary>
-    public bool IsSuperseded { get; set; }
+    /// <summary>Whether the current history gives its account to another machine. Only checks may use this.</summary>
+    public bool IsSuperseded => _world.Checks.History.Accounts.Any(each => each.Name == Name && !HasHad(each.Key));
+
+    /// <summary>The key changes that led to its key.</summary>
+    public List<KeyHandover> Handovers { get; } = [];
+
+    /// <summary>When it last started.</summary>
+    public long StartedMs { get; private set; }
 
     /// <summary>Whether it got its account from guardians.</summary>
     public bool IsRecovered { get; set; }
@@ -95,6 +100,27 @@ internal sealed class SimulatedClient
     /// <summary>Its own clock, which may run wrong but never back.</summary>
     private long LocalMs => _clockOffsetMs + (_world.Schedule.Now * _clockPerMille / 1_000);
 
+    public bool HasHad(PublicKey key) => key == Key || Handovers.Exists(each => each.From == key);
+
+    /// <summary>Signs the account over to another key, and uses that from now on.</summary>
+    public NewKey SignOver(Hash ledger, int account, PublicKey next)
+    {
+        NewKey change = new(account, next, SignNow(Block.KeyChange.Digest(ledger, account, next)));
+        Handovers.Add(new KeyHandover(Key, change));
+        Key = next;
+        return change;
+    }
+
+    /// <param name="holdsAll">Whether every pending transfer is held for review.</param>
+    public void DropChain(bool holdsAll)
+    {
+        Disk.DropChain();
+        if (holdsAll)
+        {
+            Array.ForEach([.. Disk.Anchors.Keys], id => Disk.Anchors[id] = default);
+        }
+    }
+
     /// <summary>Lets its clock run at another speed from now on, without a step back.</summary>
     public void Skew(int perMille)
     {
@@ -116,13 +142,13 @@ internal sealed class SimulatedClient
         Life++;
         Leaving = false;
         (LedgerState ledger, IReadOnlyList<Transfer> intents) = Disk.Open(LocalMs, _world.FlushLies(), _world.Coverage);
-        _startedMs = _world.Schedule.Now;
+        StartedMs = _world.Schedule.Now;
         ClientState state = new()
         {
             Name = Name,
             PublicKey = Key,
             IsNameBound = true,
-            Witness = _world.Plan.Chosen.HasFlag(Fault.Follow)
+            Witness = _world.Plan.Chosen != Fault.None
                 ? new WitnessKeys(Hash.Of([(byte)Place, .. BitConverter.GetBytes(Life)]), SignNow)
                 : null,
             Incarnation = Disk.Incarnation,
@@ -130,6 +156,8 @@ internal sealed class SimulatedClient
             Ledger = ledger,
             Checkpoint = Disk.Checkpoint,
             Intents = intents,
+            IntentAnchors = Disk.Anchors,
+            KeyHandovers = [.. Handovers],
             MaxBatch = _world.MaxBatch,
             AlwaysReplies = _world.Options.Script?.AlwaysReplies ?? (_world.HasMixedReplies && Place % 2 == 1),
             DelayMs = _world.DelayMs,
@@ -159,7 +187,7 @@ internal sealed class SimulatedClient
         _tickHeld = false;
         _links.Drop();
         // A machine takes longer to come back than the clock needs to move on.
-        bool clockMoved = _world.Schedule.Now > _startedMs;
+        bool clockMoved = _world.Schedule.Now > StartedMs;
         Disk.LoseUnflushed(_world.Random, _world.Plan.Has(Fault.Torn), clockMoved, _world.Coverage);
 
         _world.Note(this, $"dies: {why}");
@@ -182,6 +210,7 @@ internal sealed class SimulatedClient
     public void Pause(long ms)
     {
         Paused = true;
+        _world.Network.Disturb(Place, ms);
         _world.Note(this, $"stands still for {ms} ms");
         AfterInThisLife(ms, Resume);
     }

@@ -1,5 +1,6 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
 
 namespace Blockchain.Simulator.Worlds;
 
@@ -10,7 +11,8 @@ internal sealed class Succession(World world)
     private const int PollMs = 200;
     private const int MaxRecoveries = 3;
     private readonly List<(string Name, PublicKey Key)> _wanted = [];
-    private readonly Dictionary<PublicKey, string> _claims = [];
+    private readonly Dictionary<PublicKey, (string Name, NewKey Change)> _claims = [];
+    private readonly HashSet<string> _contested = [];
     private int _recoveries;
     private int _imported;
 
@@ -21,7 +23,7 @@ internal sealed class Succession(World world)
         [.. _wanted.Where(each => each.Name == name).Select(each => each.Key)];
 
     /// <summary>Whether guardians have been asked to take the account from this client.</summary>
-    public bool IsContested(SimulatedClient client) => client.IsSuperseded || WantedKeys(client.Name).Length > 0;
+    public bool IsContested(SimulatedClient client) => _contested.Contains(client.Name);
 
     /// <summary>An owner makes a new key. The old machine is either stolen and keeps running, or mislaid until the
     /// account is recovered or the machine is found again.</summary>
@@ -38,9 +40,8 @@ internal sealed class Succession(World world)
         _wanted.Add((name, SimulatedSignatures.KeyOf(FormattableString.Invariant($"recovery {++_recoveries}"))));
         world.Note(null, $"(the owner of {name} asks for a new key)");
 
-        // Switching a machine off is a crash, and like other faults it pauses while the bank recovers lost blocks.
-        if (Random.PerMille(300) && world.Plan.Has(Fault.Books)
-            && world.Clients.LastOrDefault(one => one.Name == name) is { Away: false } old)
+        _contested.Add(name);
+        if (Random.PerMille(300) && world.Clients.LastOrDefault(one => one.Name == name) is { Away: false } old)
         {
             old.SwitchOff("its machine is mislaid");
             world.Schedule.After(Random.Between(1_000, 5_000), () =>
@@ -90,25 +91,14 @@ internal sealed class Succession(World world)
         {
             string? recovered = _wanted.Find(each => each.Key == key).Name;
             _wanted.RemoveAll(each => each.Key == key);
-            if ((recovered ?? _claims.GetValueOrDefault(key)) is { } name)
+            if ((recovered ?? _claims.GetValueOrDefault(key).Name) is { } name
+                && !world.Clients.Any(client => client.HasHad(key)))
             {
                 world.Coverage.Count(recovered is null ? Happening.ClaimedAccount : Happening.RecoveredAccount);
                 Start(name, key, isRecovered: recovered is not null);
             }
         }
     }
-
-    /// <summary>A client exits when the bank refuses its key. The bank may still lose that key change in a crash, so
-    /// the user tries again until it is durable.</summary>
-    public void OnKeyRefused(SimulatedClient client) => client.AfterInThisLife(0, () =>
-    {
-        world.Coverage.Count(Happening.RefusedOldKey);
-        client.Kill("the bank refuses its key");
-        if (!client.IsSuperseded)
-        {
-            world.Schedule.After(PollMs, client.Start);
-        }
-    });
 
     private void Claim(int account)
     {
@@ -117,12 +107,13 @@ internal sealed class Succession(World world)
             return;
         }
 
-        if (world.Bank.Process?.Ledger is { } ledger && ledger.Find(account) is { IsManaged: true, Name: var name })
+        if (world.Bank.Process?.Ledger is { } ledger && ledger.Find(account) is { IsManaged: true, Name: var name }
+            && !world.Clients.Any(client => client.Name == name))
         {
             PublicKey key = SimulatedSignatures.KeyOf($"{name} at home");
             Hash digest = Block.KeyChange.Digest(ledger.LedgerId, account, key);
-            _claims[key] = name;
-            world.Bank.ChangeKey(new(account, key, SimulatedSignatures.Sign(SimulatedSignatures.KeyOf(name), digest)));
+            _claims[key] = (name, new(account, key, SimulatedSignatures.Sign(SimulatedSignatures.KeyOf(name), digest)));
+            world.Bank.ChangeKey(_claims[key].Change);
         }
 
         world.Schedule.After(PollMs, () => Claim(account));
@@ -130,12 +121,12 @@ internal sealed class Succession(World world)
 
     private void Start(string name, PublicKey key, bool isRecovered)
     {
-        foreach (SimulatedClient old in world.Clients.Where(one => one.Name == name))
+        SimulatedClient client = world.AddClient(name);
+        if (!isRecovered)
         {
-            old.IsSuperseded = true;
+            client.Handovers.Add(new KeyHandover(client.Key, _claims[key].Change));
         }
 
-        SimulatedClient client = world.AddClient(name);
         (client.Key, client.IsRecovered) = (key, isRecovered);
         world.Schedule.After(Random.Between(1, PollMs), client.Start);
     }

@@ -65,6 +65,11 @@ internal sealed class Treasurer(World world)
         if (order is OperatorOrder.Deposit deposit)
         {
             _deposits.Add(deposit);
+            if (Random.PerMille(300))
+            {
+                world.Bank.BookDeposits([deposit, deposit with { Id = NextId(), Key = "" }, Random.Pick(_deposits)]);
+                return;
+            }
         }
 
         world.Bank.Book(order);

@@ -56,10 +56,18 @@ internal sealed class Users(World world)
                 Find(client, rejected.Id).Rejected = true;
                 world.Coverage.Count(Happening.RejectedTransfer);
                 break;
-            case ClientEvent.JoinRefused { Reason: JoinRefusal.InvalidKey }:
-                world.Succession.OnKeyRefused(client);
+            case ClientEvent.Held held:
+                Find(client, held.Transfer.Id).Held = true;
+                world.Maintenance.OnHeld(client, held.Transfer);
                 break;
-            case ClientEvent.Settled settled when world.Checks.Fork is null:
+            case ClientEvent.Alarm or ClientEvent.JoinRefused { Reason: JoinRefusal.Forked }:
+                world.Maintenance.OnAlarm(client);
+                break;
+            case ClientEvent.JoinRefused refused:
+                world.Coverage.Count(Happening.RefusedOldKey, refused.Reason == JoinRefusal.InvalidKey ? 1 : 0);
+                world.Maintenance.OnRefused(client);
+                break;
+            case ClientEvent.Settled settled when !world.Checks.IsBankDishonest:
                 Settled(client, settled);
                 break;
         }
@@ -92,6 +100,7 @@ internal sealed class Users(World world)
         {
             _transfers.Add(row.Id, new TransferOperation(client, row.To, row.Amount, world.Schedule.Now)
             {
+                Names = NamesAt(client),
                 From = row.From,
                 Terms = row.Terms,
                 Batch = [.. rows.Select(each => each.Id)],
@@ -118,6 +127,9 @@ internal sealed class Users(World world)
             },
             () => world.Say(client.Id, "asks the bank, and hears no answer."));
     }
+
+    private static string[] NamesAt(SimulatedClient client) =>
+        [.. client.Process?.Ledger.Accounts.Select(account => account.Name) ?? []];
 
     private void Act(SimulatedClient client)
     {
@@ -180,7 +192,7 @@ internal sealed class Users(World world)
     private void Pay(SimulatedClient client, TransferId id, int to, Money amount, string paymentKey = "")
     {
         long now = world.Schedule.Now;
-        _transfers.Add(id, new TransferOperation(client, to, amount, now));
+        _transfers.Add(id, new TransferOperation(client, to, amount, now) { Names = NamesAt(client) });
         client.Step(new ClientInput.Submit(id, to, amount, string.Empty, world.UnixMs, paymentKey));
     }
 
@@ -221,8 +233,13 @@ internal sealed class Users(World world)
     private void Settled(SimulatedClient client, ClientEvent.Settled settled)
     {
         TransferOperation operation = Find(client, settled.Block.Transfer.Id);
-        bool agreed = world.Bank.FaceOf(client.Id) != world.Bank || (settled.Index < world.Checks.Agreed.Count
-            && world.Checks.Agreed[(int)settled.Index] == settled.Hash);
+        if (world.Checks.History.WasLost(settled.Block.Transfer.Id))
+        {
+            return;
+        }
+
+        bool agreed = world.Bank.FaceOf(client.Id) != world.Bank
+            || world.Checks.History.IsCurrent(settled.Index, settled.Hash);
         if (!agreed || operation.Rejected || (operation.Index is { } index && index != settled.Index))
         {
             throw new ViolationException(

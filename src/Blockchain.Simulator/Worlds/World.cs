@@ -45,6 +45,8 @@ internal sealed class World
         Bank = new SimulatedBank(this, new BankDisk());
         Users = new Users(this);
         Succession = new Succession(this);
+        Operator = new Operator(this);
+        Maintenance = new Maintenance(this);
         _injector = new FaultInjector(this);
         Dishonesty = new DishonestBank(this, seed);
         trace?.Begin(this, seed);
@@ -113,6 +115,10 @@ internal sealed class World
     /// <summary>Imports, claims and recoveries.</summary>
     public Succession Succession { get; }
 
+    public Operator Operator { get; }
+
+    public Maintenance Maintenance { get; }
+
     /// <summary>The clients, by place.</summary>
     public IReadOnlyList<SimulatedClient> Clients => _clients;
 
@@ -161,16 +167,30 @@ internal sealed class World
         }
 
         _injector.Begin();
-        RunUntil(Random.Between(6_000L, 14_000L), () => Checks.Fork is not null);
+        Operator.Begin();
+        RunUntil(Random.Between(6_000L, 14_000L), () => false);
         Heal();
         Settle();
         FinalCheck.Run(this);
-        if (Followers.EndsWithFork && Checks.Fork is null && FollowerFork.TryBegin(this))
+        RunEpilogue();
+    }
+
+    private void RunEpilogue()
+    {
+        _clients.ForEach(client => client.Retired |= client.IsSuperseded);
+        if (Plan.Chosen.HasFlag(Fault.Books) && Random.PerMille(200))
         {
-            RunUntil(Schedule.Now + FollowerFork.DetectionMs, () => Checks.Fork!.IsDetected);
+            LoadCheck load = new(this);
+            load.Begin();
+            RunUntil(Schedule.Now + LoadCheck.TimeoutMs, () => load.IsDone);
+            load.Finish();
+        }
+        else if (Followers.EndsWithFork && FollowerFork.TryBegin(this))
+        {
+            RunUntil(Schedule.Now + FollowerFork.DetectionMs, () => Checks.IsBankExposed);
             FollowerFork.Check(this);
         }
-        else if (Checks.Fork is null && Dishonesty.TryBegin() is { } deception)
+        else if (Dishonesty.TryBegin() is { } deception)
         {
             RunUntil(Schedule.Now + DishonestBank.DurationMs, () => false);
             deception.Finish();
@@ -280,10 +300,9 @@ internal sealed class World
     /// <param name="process">A client's number, 0 for the bank.</param>
     public void Say(int process, string what) => Trace?.Say(process, what);
 
-    /// <summary>Nothing goes wrong for a while, and what did is mended.</summary>
-    public void BeCalm()
+    private void EndFaults()
     {
-        Plan.Calm = true;
+        Plan.Over = true;
         Network.Heal();
         _fullDisks.Clear();
         Bank.Resume();
@@ -304,6 +323,7 @@ internal sealed class World
     private void Settle()
     {
         RunUntil(Schedule.Now + HealingMs, () => !_clients.Exists(client => client.Away));
+        RunUntil(Schedule.Now + HealingMs, () => Bank.Process is { IsOutdated: false });
         int before;
         do
         {
@@ -319,8 +339,7 @@ internal sealed class World
     {
         Note(null, "(all faults end, everything heals)");
         Users.GoHome();
-        BeCalm();
-        Plan.Over = true;
+        EndFaults();
         foreach (SimulatedClient client in _clients)
         {
             if (client.Liar is not null)

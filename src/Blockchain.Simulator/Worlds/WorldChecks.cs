@@ -11,39 +11,40 @@ namespace Blockchain.Simulator.Worlds;
 internal sealed class WorldChecks(World world)
 {
     private readonly ExclusionCheck _exclusion = new();
-    private readonly List<Hash> _agreed = [];
     private ReplayCheck _ordered = new();
     private ReplayCheck _durable = new();
     private bool _isIdle;
 
-    /// <summary>Hashes of the ledger that was ever durable: what every settled chain is a prefix of.</summary>
-    public IReadOnlyList<Hash> Agreed => _agreed;
+    public Histories History { get; } = new();
+
+    public RecoveryCheck Recovery => field ??= new(world, History);
 
     /// <summary>The replay of the durable ledger.</summary>
     public ReplayCheck Durable => _durable;
 
-    /// <summary>The loss that the bank has not recovered from yet; null if it has every block.</summary>
-    private LedgerLoss? Loss { get; set; }
+    /// <summary>Whether the bank forks or lies on purpose. The checks of that epilogue replace all others.</summary>
+    public bool IsBankDishonest { get; private set; }
 
-    /// <summary>Set once the bank has forked after a loss that it could not recover. It replaces all other checks.
-    /// </summary>
-    public ForkCheck? Fork { get; private set; }
+    /// <summary>Whether anyone has raised an alarm since then.</summary>
+    public bool IsBankExposed { get; private set; }
 
-    /// <summary>Set, beside <see cref="Fork"/>, once the bank has begun to lie.</summary>
+    /// <summary>Set once the bank has begun to lie.</summary>
     public DeceptionCheck? Deception { get; set; }
+
+    private int? LiarId => world.Liar is { } liar ? world.Bank.Process?.Ledger.FindNamed(liar.Name)?.Id : null;
 
     /// <summary>The bank is about to start with what its disk has.</summary>
     public void BankStarts(BankDisk disk)
     {
-        if (Fork is not null)
+        if (IsBankDishonest)
         {
             return;
         }
 
-        if (Loss is null && disk.Count < _agreed.Count)
+        if (!Recovery.IsBehind && disk.Count < History.Count)
         {
             throw new ViolationException(
-                "durability", $"{_agreed.Count} blocks were durable, {disk.Count} are there after the restart");
+                "durability", $"{History.Count} blocks were durable, {disk.Count} are there after the restart");
         }
 
         _ordered = new ReplayCheck();
@@ -55,39 +56,38 @@ internal sealed class WorldChecks(World world)
         _durable = new ReplayCheck();
         _isIdle = disk.Count > 0 && disk.MembersAt(disk.Count).Count == 0;
         _exclusion.NewView(0);
+        Recovery.OnBankStarted();
         BankCommitted(disk);
     }
 
-    /// <summary>The bank's ledger is about to be replaced by a backup.</summary>
-    public void BankFallsBack(LedgerLoss loss) => Loss = Loss is { MayFork: true } ? Loss : loss;
-
     /// <summary>The bank is about to fork on purpose.</summary>
-    public void ExpectFork() => Fork = new ForkCheck(world);
+    public void ExpectFork() => IsBankDishonest = true;
 
     /// <summary>The bank's disk has more.</summary>
     public void BankCommitted(BankDisk disk)
     {
-        for (int i = _durable.Hashes.Count; i < disk.Count && Fork is null; i++)
+        for (int i = _durable.Hashes.Count; i < disk.Count && !IsBankDishonest; i++)
         {
             _durable.Append(disk[i], i, null);
-            if (i < _agreed.Count && _durable.Hashes[i] != _agreed[i])
+            if (i < History.Count && !History.IsCurrent(i, _durable.Hashes[i]))
             {
-                throw new ViolationException("durability", $"block {i} was durable and is another one now");
+                if (!Recovery.HasForked)
+                {
+                    throw new ViolationException("durability", $"block {i} was durable and is another one now");
+                }
+
+                History.Fork(i, world.Schedule.Now);
             }
 
-            if (i == _agreed.Count)
+            if (i == History.Count)
             {
-                _agreed.Add(_durable.Hashes[i]);
+                History.Append(disk[i], _durable.Hashes[i]);
                 world.Succession.OnDurable(disk[i]);
             }
         }
 
         _durable.CheckConservation();
-        if (Loss is not null && disk.Count >= _agreed.Count)
-        {
-            world.Coverage.Count(Happening.RestoreFromFollower, Loss.IsHeldOnlyByFollowers && Fork is null ? 1 : 0);
-            Loss = null;
-        }
+        Recovery.OnCommitted(disk);
     }
 
     /// <summary>The bank is about to make a step. An order that the ledger refuses gives it no reason to write.
@@ -98,13 +98,14 @@ internal sealed class WorldChecks(World world)
         {
             BankInput.Book { Order: { } order } => ledger.Check(order) == LedgerFault.None,
             BankInput.Book book => ledger.Format < book.Format,
+            BankInput.BookDeposits list => ledger.Check(list.Deposits[0]) == LedgerFault.None,
             BankInput.Import import => ledger.CanImport(import.Accounts),
             _ => input is BankInput.Join or BankInput.ChangeKey or BankInput.Received { Message: ToBank.Hello },
         };
-        if (isCall)
+        _isIdle &= !isCall;
+        if (input is BankInput.Received { Message: ToBank.Hello hello, Client: var client })
         {
-            _isIdle = false;
-            Loss?.Called(input);
+            Recovery.OnHello(ledger.Find(client)!, hello);
         }
     }
 
@@ -116,14 +117,9 @@ internal sealed class WorldChecks(World world)
             throw new ViolationException("write gate", "the bank wrote although no client or valid order had arrived");
         }
 
-        if (Fork is null && Loss is { MayFork: true } && outputs.Any(GivesUpLostBlocks))
+        if (IsBankDishonest)
         {
-            Fork = new ForkCheck(world);
-        }
-
-        if (Fork is not null)
-        {
-            Fork.AfterBankStep(outputs);
+            IsBankExposed |= outputs.Any(output => output is BankOutput.Tell { Event: BankEvent.Alarm });
             return;
         }
 
@@ -141,6 +137,10 @@ internal sealed class WorldChecks(World world)
             {
                 Answered(receipt);
             }
+            else if (output is BankOutput.RefuseJoin { Reason: JoinRefusal.Full })
+            {
+                world.Coverage.Count(Happening.FullView);
+            }
         }
 
         BankProcess bank = host.Process!;
@@ -156,9 +156,9 @@ internal sealed class WorldChecks(World world)
     /// <summary>A client has made a step.</summary>
     public void AfterClientStep(SimulatedClient host, IReadOnlyList<ClientOutput> outputs)
     {
-        if (Fork is not null)
+        if (IsBankDishonest)
         {
-            Fork.AfterClientStep(host, outputs);
+            IsBankExposed |= outputs.Any(output => output is ClientOutput.Tell { Event: ClientEvent.Alarm });
             Deception?.AfterClientStep(host, outputs);
             return;
         }
@@ -182,11 +182,6 @@ internal sealed class WorldChecks(World world)
                 Told(host, client, tell.Event);
             }
         }
-
-        if (client.Phase == ClientPhase.Stopped && !world.Succession.IsContested(host))
-        {
-            Suspicious(host, "it stopped");
-        }
     }
 
     /// <summary>Checks a balance that the bank gave out.</summary>
@@ -194,7 +189,8 @@ internal sealed class WorldChecks(World world)
     /// </returns>
     public bool BalanceRead(int account, long? seen, long blocks)
     {
-        if (Fork is not null || Loss is { IsExplicit: false } or { MayFork: true })
+        bool isRestoring = world.Bank.Process is { Policy.AwaitsAllAccounts: true, IsReady: false };
+        if (IsBankDishonest || (Recovery.IsBehind && !isRestoring))
         {
             return false;
         }
@@ -208,11 +204,6 @@ internal sealed class WorldChecks(World world)
         return true;
     }
 
-    // Refusing a name means that the bank has lost the key rotation of its owner.
-    private bool GivesUpLostBlocks(BankOutput output) => output is BankOutput.Persist persist
-        ? persist.Hashes.Zip(_agreed.Skip((int)persist.From)).Any(pair => pair.First != pair.Second)
-        : output is BankOutput.RefuseJoin { Reason: JoinRefusal.NameTaken };
-
     /// <summary>What is settled was compared with what is durable at the bank before.</summary>
     private static void Accepted(SimulatedClient host, ClientProcess client, Transfer transfer)
     {
@@ -224,7 +215,7 @@ internal sealed class WorldChecks(World world)
     }
 
     /// <summary>Whether a liar has a say in the bank's current view.</summary>
-    private bool LiarInView() => world.Liar is { Id: not 0 } liar && _ordered.Members.Contains(liar.Id);
+    private bool LiarInView() => LiarId is { } liar && _ordered.Members.Contains(liar);
 
     private void Answered(FromBank.Receipt receipt)
     {
@@ -246,11 +237,33 @@ internal sealed class WorldChecks(World world)
                 throw new ViolationException("booking time", $"block {persist.From + i} is dated years ahead");
             }
 
+            CheckOverwrite((int)persist.From + i);
+            CheckSuspension(block);
             OperationCounts.Count(block, world);
             if (block is Block.View view)
             {
                 _exclusion.NewView(view.Epoch);
             }
+        }
+    }
+
+    private void CheckOverwrite(int index)
+    {
+        if (index > 0 && index < History.Count && History.IsCurrent(index - 1, _ordered.Hashes[index - 1])
+            && !History.IsCurrent(index, _ordered.Hashes[index]))
+        {
+            Recovery.OnOverwritten(index);
+        }
+    }
+
+    private void CheckSuspension(Block block)
+    {
+        if (world.Bank.Process is { Phase: BankPhase.Serving } bank
+            && block is Block.Payment { Outcome: Outcome.Success, Transfer: var paid }
+            && bank.Ledger.Find(paid.Terms is TransferTerms.Collection ? paid.From : paid.Signer) is { } payer
+            && world.Bank.Disk.Policy.Suspended.Contains(payer.Name))
+        {
+            throw new ViolationException("suspension", $"{payer.Name} paid {paid.Id} while suspended");
         }
     }
 
@@ -273,12 +286,14 @@ internal sealed class WorldChecks(World world)
                 world.Coverage.Count(Happening.View);
                 world.Users.ViewMade(made.View);
                 break;
-            case BankEvent.Restored:
+            case BankEvent.Restored restored:
                 world.Coverage.Count(Happening.RollbackRepaired);
+                world.Coverage.Count(
+                    Happening.RestoreFromFollower, world.Bank.Process!.IsFollowing(restored.Client) ? 1 : 0);
                 break;
-            case BankEvent.Alarm alarm when world.FindClient(alarm.Client)?.Liar is null:
-                throw new ViolationException("alarm",
-                    $"the bank accuses client {alarm.Client}: {alarm.Evidence.Explanation}");
+            case BankEvent.Alarm alarm:
+                Recovery.OnAlarm(alarm);
+                break;
         }
     }
 
@@ -297,7 +312,8 @@ internal sealed class WorldChecks(World world)
             world.Coverage.Count(Happening.Fence);
         }
 
-        bool lied = world.Liar is not null && (refused.Client == world.Liar.Id || LiarInView());
+        bool lied = refused.Client == LiarId || LiarInView()
+            || (world.Liar is not null && refused.Reason == Refusal.Conflict);
         if (!lied && refused.Reason is Refusal.Stale or Refusal.BadSignature or Refusal.Conflict or Refusal.Malformed)
         {
             throw new ViolationException(
@@ -316,7 +332,7 @@ internal sealed class WorldChecks(World world)
         {
             case ClientEvent.Entered entered:
                 world.Coverage.Count(Happening.Entered);
-                if (!LiarInView())
+                if (!LiarInView() && _ordered.Hashes.ElementAtOrDefault((int)client.View!.Index) == client.View.Hash)
                 {
                     _exclusion.Entered(client.View!.Epoch, entered.Token);
                 }
@@ -330,16 +346,26 @@ internal sealed class WorldChecks(World world)
                 throw new ViolationException(
                     "catch-up",
                     $"client {host.Id} installed {installed.View} with {client.Ledger.Count} blocks settled");
-            case ClientEvent.JoinRefused { Reason: not JoinRefusal.InvalidKey and var reason }:
+            case ClientEvent.JoinRefused { Reason: var reason } when !IsJustified(reason, host):
                 Suspicious(host, $"it stopped, because its join was refused: {reason}");
                 break;
-            case ClientEvent.Alarm alarm:
+            case ClientEvent.Held when !Recovery.HasForked:
+                Suspicious(host, "it holds a transfer although there is one history");
+                break;
+            case ClientEvent.Alarm alarm when !Recovery.HasForked:
                 Suspicious(host, alarm.Evidence.Explanation);
                 break;
         }
     }
 
-    /// <summary>Nobody has a reason for an alarm: the bank is honest here, and a liar cannot sign for it.</summary>
+    private bool IsJustified(JoinRefusal reason, SimulatedClient host) => reason switch
+    {
+        JoinRefusal.InvalidKey or JoinRefusal.NameTaken => world.Succession.IsContested(host),
+        JoinRefusal.Suspended or JoinRefusal.AdmissionClosed => world.Operator.HasRestricted,
+        _ => reason == JoinRefusal.Forked && Recovery.HasForked,
+    };
+
+    /// <summary>Only a fork is a reason for an alarm: the bank is honest here, and a liar cannot sign for it.</summary>
     private void Suspicious(SimulatedClient host, string why)
     {
         if (host.Liar is null)
@@ -351,12 +377,10 @@ internal sealed class WorldChecks(World world)
     private void Settled(SimulatedClient host, long count, Hash head)
     {
         bool isDeceived = world.Bank.FaceOf(host.Id) != world.Bank;
-        if (!isDeceived && (count > _agreed.Count || head != _agreed[(int)count - 1]))
+        if (!isDeceived && !History.WasDurable(head))
         {
             throw new ViolationException(
-                "agreement",
-                $"client {host.Id} has settled {count} blocks with head {head.Short}; durable are {_agreed.Count}"
-                + (count > _agreed.Count ? string.Empty : $" with {_agreed[(int)count - 1].Short} there"));
+                "agreement", $"client {host.Id} has settled {count} blocks with head {head.Short}, never durable");
         }
     }
 }

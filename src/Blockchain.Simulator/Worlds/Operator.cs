@@ -1,0 +1,116 @@
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Simulator.Worlds;
+
+/// <summary>The bank's operator, who sees only what <c>admin status</c> shows. They suspend accounts, close admission,
+/// release a restore that takes too long, and resolve forks.</summary>
+internal sealed class Operator(World world)
+{
+    private const int PollMs = 500;
+    private const int StalledMs = 25_000;
+
+    private readonly List<string> _suspended = [];
+    private bool _isAdmissionOpen = true;
+    private int _releasePerMille;
+    private (long Blocks, long SinceMs) _progress;
+
+    /// <summary>Whether a client may have been refused by the operator's order.</summary>
+    public bool HasRestricted { get; private set; }
+
+    private Prng Random => world.Random;
+
+    public void Begin()
+    {
+        if (world.Plan.Chosen != Fault.None)
+        {
+            _releasePerMille = Random.Pick([0, 50, 500]);
+            Poll();
+        }
+    }
+
+    /// <summary>A policy with the suspensions and admission that the operator now wants.</summary>
+    public BankPolicy WithOrders(BankPolicy policy) =>
+        policy with { Suspended = [.. _suspended], IsAdmissionOpen = _isAdmissionOpen };
+
+    /// <summary>Suspends an account or closes admission for a while.</summary>
+    public void Restrict()
+    {
+        HasRestricted = true;
+        int forMs = Random.Between(500, 5_000);
+        if (Random.PerMille(300))
+        {
+            _isAdmissionOpen = false;
+            world.Schedule.After(forMs, () => _isAdmissionOpen = true);
+            return;
+        }
+
+        SimulatedClient client = Random.Pick(world.Clients);
+        world.Coverage.Count(Happening.Suspension);
+        _suspended.Add(client.Name);
+        world.Schedule.After(forMs, () => _suspended.Remove(client.Name));
+    }
+
+    private void Poll() => world.Schedule.After(Random.Between(1, PollMs), () =>
+    {
+        if (world.Bank is { Process: { } bank, Paused: false } && !world.Checks.IsBankDishonest)
+        {
+            Attend(bank);
+        }
+
+        Poll();
+    });
+
+    private void Attend(BankProcess bank)
+    {
+        BankPolicy policy = bank.Policy;
+        if (!bank.IsOutdated || !world.Plan.Over || world.Clients.Any(client => client.Away)
+            || bank.Ledger.Count != _progress.Blocks)
+        {
+            _progress = (bank.Ledger.Count, world.Schedule.Now);
+        }
+
+        if (policy.IsAdmissionOpen != _isAdmissionOpen || !policy.Suspended.SequenceEqual(_suspended))
+        {
+            world.Bank.SetPolicy(WithOrders(policy));
+        }
+        else if (policy.Fork is { } fork && Random.PerMille(300))
+        {
+            world.Note(null, "(the operator resolves the fork)");
+            world.Coverage.Count(Happening.ResolvedFork);
+            world.Checks.Recovery.OnResolved(fork);
+            world.Bank.SetPolicy(policy.WithForkResolved());
+        }
+        else if (bank.IsOutdated && policy.Fork is null)
+        {
+            AttendRestore(bank);
+        }
+    }
+
+    private void AttendRestore(BankProcess bank)
+    {
+        if (world.Schedule.Now - _progress.SinceMs > StalledMs)
+        {
+            world.Checks.Recovery.OnStalled();
+            _progress.SinceMs = world.Schedule.Now;
+            Release(bank, account: null);
+        }
+        else if (world.Plan.Over)
+        {
+            // A clock that is behind makes the bank refuse recent blocks.
+            world.Bank.WallClockErrorMs = Math.Max(0, world.Bank.WallClockErrorMs);
+        }
+        else if (Random.PerMille(_releasePerMille))
+        {
+            Release(bank, bank.Awaited.Count > 0 && Random.PerMille(600) ? Random.Pick(bank.Awaited) : null);
+        }
+    }
+
+    private void Release(BankProcess bank, int? account)
+    {
+        string? name = bank.Ledger.Find(account ?? 0)?.Name;
+        world.Note(null, $"(the operator releases {name ?? "everyone"})");
+        world.Coverage.Count(Happening.Release);
+        world.Checks.Recovery.OnReleased(name);
+        world.Bank.SetPolicy(name is null ? bank.Policy.WithAllReleased() : bank.Policy.WithReleased(name, account));
+    }
+}

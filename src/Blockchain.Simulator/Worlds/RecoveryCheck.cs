@@ -1,0 +1,158 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Simulator.Worlds;
+
+/// <summary>What rule 14 guarantees after a rollback. The bank may write over a lost block only if it has seen no proof
+/// of it, and no client that it had to hear holds it. The guarantee is then detection: users rejoin only after an
+/// alarm, and <see cref="FinalCheck"/> requires every chain to equal the bank's.</summary>
+internal sealed class RecoveryCheck(World world, Histories history)
+{
+    // A call that a fault disturbed before the bank started may still be waiting for its timeout.
+    private const int CallTimeoutMs = 1_500;
+
+    private readonly Dictionary<string, Checkpoint> _proofs = [];
+    private readonly HashSet<(int Account, long Incarnation)> _heard = [];
+    private readonly HashSet<Hash> _resolved = [];
+    private long _startedMs;
+
+    /// <summary>Whether the bank's disk may lack blocks of the current history.</summary>
+    public bool IsBehind { get; private set; }
+
+    /// <summary>Whether the bank has ever written over a lost block.</summary>
+    public bool HasForked { get; private set; }
+
+    private BankProcess Bank => world.Bank.Process!;
+
+    private IEnumerable<SimulatedClient> Honest =>
+        world.Clients.Where(client => client is { Liar: null, IsSuperseded: false, Retired: false });
+
+    public void OnRollback()
+    {
+        IsBehind = true;
+        _proofs.Clear();
+        _resolved.Clear();
+    }
+
+    public void OnBankStarted()
+    {
+        _startedMs = world.Schedule.Now;
+        _heard.Clear();
+    }
+
+    public void OnCommitted(BankDisk disk) => IsBehind &= disk.Count < history.Count;
+
+    public void OnHello(Account account, ToBank.Hello hello)
+    {
+        _heard.Add((account.Id, hello.Incarnation));
+        if (hello.Checkpoint is { } proof && account.Name != world.Liar?.Name
+            && Bank.Phase is BankPhase.Gathering or BankPhase.Restoring)
+        {
+            _proofs[account.Name] = proof;
+        }
+    }
+
+    /// <param name="name">Null for everyone.</param>
+    public void OnReleased(string? name)
+    {
+        foreach (string holder in _proofs.Keys.Where(holder => name is null || holder == name))
+        {
+            _proofs.Remove(holder);
+        }
+    }
+
+    public void OnResolved(HeldCheckpoint fork) => _resolved.Add((fork.Divergence ?? fork.Block).Hash);
+
+    public void OnAlarm(BankEvent.Alarm alarm)
+    {
+        Require(HasForked, "alarm", $"the bank accuses client {alarm.Client}: {alarm.Evidence.Explanation}");
+        Require(
+            !history.Ancestry(alarm.Evidence.Other).Any(_resolved.Contains), "resolution",
+            "a fork that the operator had resolved stopped the bank again");
+        world.Coverage.Count(Happening.DetectedFork);
+    }
+
+    /// <summary>The bank has appended another block in place of the one at an index.</summary>
+    public void OnOverwritten(long index)
+    {
+        Require(IsBehind, "durability", $"block {index} was durable and is another one now");
+        if (Bank.Phase != BankPhase.Serving)
+        {
+            // A backup from before a fork fits both of its sides.
+            Require(HasForked || world.Liar is not null, "recovery", $"the bank recovered a false block {index}");
+        }
+        else
+        {
+            Require(
+                !_proofs.Values.Any(proof => proof.Index >= index && history.IsCurrent(proof.Index, proof.Hash)
+                    && !IsAbandoned(proof)),
+                "recovery", $"the bank wrote over block {index} although it had seen a checkpoint for it");
+            SimulatedClient? holder = Honest.FirstOrDefault(client => Holds(client, index)
+                && (IsAwaited(client) || (WasAvailable(client) && CanProve(client, index, isExplicit: false))));
+            Require(holder is null, "recovery", $"the bank wrote over block {index}, which {holder?.Name} holds");
+        }
+
+        HasForked = true;
+    }
+
+    /// <summary>Long after the last fault, the bank still waits. It must be for something that no client can give it.
+    /// </summary>
+    public void OnStalled()
+    {
+        bool isProofOrphaned = Bank.Policy.Missing.Any(proof => !Honest.Any(
+            client => CanIdentify(client) && client.Disk.Hashes.Contains(proof.Block.Hash)));
+        bool isAccountMute = Bank.Awaited.Select(id => Bank.Ledger.Find(id)!.Name).Any(name =>
+            !Honest.Any(client => client.Name == name && CanIdentify(client))
+            || world.Clients.Any(client => client.Name == name && HoldsUnprovable(client)));
+        Require(
+            isProofOrphaned || isAccountMute, "progress",
+            $"the bank is stuck in {Bank.Gate}, although every client that it waits for is there");
+    }
+
+    private static void Require(bool holds, string rule, string explanation)
+    {
+        if (!holds)
+        {
+            throw new ViolationException(rule, explanation);
+        }
+    }
+
+    private bool IsAbandoned(Checkpoint? proof) => proof is not null
+        && history.Ancestry(proof.Hash).Intersect(Bank.Policy.Abandoned.Select(block => block.Hash)).Any();
+
+    private bool Holds(SimulatedClient client, long index) => client.Disk.Blocks > index
+        && history.IsCurrent(client.Disk.Blocks - 1, client.Disk.Hashes.Last()) && !IsAbandoned(client.Disk.Checkpoint);
+
+    private bool HoldsUnprovable(SimulatedClient client) => client.Disk.Blocks > Bank.Ledger.Count
+        && !(client.Disk.Hashes.Contains(Bank.Ledger.Head) && CanProve(client, Bank.Ledger.Count, isExplicit: true));
+
+    // Only guardians can repeat the recovery of a key.
+    private bool CanIdentify(SimulatedClient client) =>
+        Bank.Ledger.FindNamed(client.Name) is not { } account || client.HasHad(account.PublicKey);
+
+    // A restore does not wait for an unused imported account, and a machine with an earlier key can report instead.
+    private bool IsAwaited(SimulatedClient client) => Bank.Policy.AwaitsAllAccounts
+        && world.Bank.Disk.Open().FindNamed(client.Name) is { } account && client.HasHad(account.PublicKey)
+        && account is not { IsManaged: true, HasBeenMember: false } && !Bank.Ledger.Find(account.Id)!.IsClosed
+        && !Bank.Policy.ReleasedAccounts.Contains(account.Id);
+
+    private bool WasAvailable(SimulatedClient client) => client is { Process.Phase: not ClientPhase.Stopped, Id: > 0 }
+        && world.Bank.Disk.Open().FindOwner(client.Key) is { IsClosed: false } account && account.Id == client.Id
+        && (client.StartedMs <= _startedMs || _heard.Contains((client.Id, client.Disk.Incarnation)))
+        && world.Network.IsUndisturbedSince(client.Place, _startedMs - CallTimeoutMs);
+
+    private bool CanProve(SimulatedClient client, long index, bool isExplicit)
+    {
+        if (client.Disk.Checkpoint?.Index >= index)
+        {
+            return true;
+        }
+
+        IReadOnlyList<Block> rest = client.Disk.Read(index, int.MaxValue);
+        Block[] group = [.. rest.TakeWhile(block => block.Key.Token == rest[0].Key.Token)];
+        return group[0] is Block.Payment
+            || (isExplicit && group[^1] is Block.View && !group.Any(block => block is Block.Open));
+    }
+}
