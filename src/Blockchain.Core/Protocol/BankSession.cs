@@ -8,6 +8,7 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
 {
     private ProgramVersion _bank = ProgramVersion.Current;
     private ToBank.Follow? _declared;
+    private bool _mustRepeatRequest;
 
     public bool IsUp => monitor.IsUp;
 
@@ -25,7 +26,17 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
         context.SendToBank(new ToBank.Hello(
             context.State.Incarnation, context.State.Endpoint, replica.Chain.SettledCount, replica.Checkpoint));
         SendHeartbeat();
-        enrollment.Session?.AskBank();
+        _mustRepeatRequest = true;
+    }
+
+    /// <summary>Repeats the own request on a new link, as soon as that is safe.</summary>
+    public void TryRepeatRequest()
+    {
+        if (_mustRepeatRequest && replica.SharesAccountsWithBank)
+        {
+            _mustRepeatRequest = false;
+            enrollment.Session?.AskBank();
+        }
     }
 
     /// <summary>Tells the bank at once when a follower no longer wants the lock.</summary>

@@ -19,6 +19,7 @@ public sealed class CatchUp(int patienceMs)
     private long _notBeforeMs;
     private int _turn;
     private bool _urgent;
+    private long _bankIndex = -1;
 
     /// <summary>The highest block that is known to be on the bank's disk; index -1 for none.</summary>
     public (long Index, Hash Hash) Durable => _marks.Count > 0 ? _marks[^1] : (-1, default);
@@ -32,6 +33,18 @@ public sealed class CatchUp(int patienceMs)
 
     /// <summary>The bank's disk holds this block.</summary>
     public void Learn(long index, Hash hash)
+    {
+        if (index > _bankIndex)
+        {
+            // A peer's checkpoint may be from another history, and must not hide the bank's progress on this one.
+            _marks.RemoveAll(mark => mark.Index > _bankIndex);
+            _bankIndex = index;
+            Add(index, hash);
+        }
+    }
+
+    /// <summary>Notes a durable block. One from a peer's checkpoint counts until the bank reports more.</summary>
+    internal void Add(long index, Hash hash)
     {
         if (index <= Durable.Index)
         {
@@ -47,7 +60,11 @@ public sealed class CatchUp(int patienceMs)
     }
 
     /// <summary>Drops what an earlier link reported: the bank may have been restored from a backup since.</summary>
-    public void Forget() => _marks.Clear();
+    public void Forget()
+    {
+        _marks.Clear();
+        _bankIndex = -1;
+    }
 
     /// <summary>The highest durable block among the first <paramref name="count"/> of the ledger; index -1 for
     /// none.</summary>

@@ -44,6 +44,13 @@ internal sealed class FrameRouter(
         }
     }
 
+    /// <summary>A restored bank may use a view's number again. Frames that are still valid are retransmitted.</summary>
+    public void OnBankReconnected()
+    {
+        _early.Clear();
+        (_earlyBytes, _askedEpoch) = (0, 0);
+    }
+
     private void HoldBack(Frame frame)
     {
         int weight = frame.Message.Weight;

@@ -19,7 +19,8 @@ internal static class JoinClaim
 
         // The block that gave the account this key comes before the answer's view.
         Account? own = ledger.FindOwnerEver(client.PublicKey);
-        if (own is null ? ledger.Count > answer.View.Index : own.Id != answer.Id)
+        bool isOthers = ledger.Find(answer.Id) is { } assigned && !client.AcceptsNameOf(assigned);
+        if (own is null ? ledger.Count > answer.View.Index || isOthers : own.Id != answer.Id)
         {
             return Because($"the bank assigned account {answer.Id} to this client, but that account has another key");
         }

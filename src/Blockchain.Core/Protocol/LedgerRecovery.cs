@@ -39,7 +39,7 @@ internal sealed class LedgerRecovery(
     private readonly Dictionary<(int Client, bool IsSuccessor), Source> _sources = [];
 
     // Kept apart from the sources, so that repeating a claim does not reset the count.
-    private readonly Dictionary<int, int> _failures = [];
+    private readonly Dictionary<(int Client, bool IsSuccessor), int> _failures = [];
     private readonly List<Block> _fetched = [];
     private Source? _source;
 
@@ -96,7 +96,7 @@ internal sealed class LedgerRecovery(
     {
         if (FindSuccessor(account) is not { } known || (known.Key, known.Checkpoint) != (key, checkpoint))
         {
-            _sources[(account, true)] = new Source(account, key, endpoint, checkpoint);
+            _sources[(account, true)] = new Source(account, key, endpoint, checkpoint) { IsSuccessor = true };
         }
     }
 
@@ -144,7 +144,7 @@ internal sealed class LedgerRecovery(
     {
         if (_source is { } source)
         {
-            _failures[source.Client] = FailuresOf(source) + failures;
+            _failures[source.Slot] = FailuresOf(source) + failures;
             source.HasFailed = true;
             _source = null;
             RetryAtMs = nowMs + RetryMs;
@@ -175,7 +175,12 @@ internal sealed class LedgerRecovery(
 
     private long Holds(Source source) => source.Settled ?? Math.Max(ledger.Count, source.Checkpoint?.Index ?? 0) + 1;
 
-    private long SurplusOf(Source? source) => source is null ? 0 : Math.Max(0, Holds(source) - ledger.Count);
+    private long SurplusOf(Source? source) =>
+        source is null || HasMovedOn(source) ? 0 : Math.Max(0, Holds(source) - ledger.Count);
+
+    // A client that has rotated its key since it reported no longer answers to the old one.
+    private bool HasMovedOn(Source source) =>
+        source is { IsSuccessor: false, HasFailed: true, IsExhausted: false } && HasSuccessor(source.Client);
 
     // Its own checkpoint comes first, because another client's may belong to another history.
     private HeldCheckpoint? FindTarget(Source source) => Ahead.Where(each => each.Block.Index < Holds(source))
@@ -186,7 +191,7 @@ internal sealed class LedgerRecovery(
         : SurplusOf(source) > 0
             && (FailuresOf(source) < MaxFailures || (InsistsOn(source.Client) && !source.IsExhausted));
 
-    private int FailuresOf(Source source) => _failures.GetValueOrDefault(source.Client);
+    private int FailuresOf(Source source) => _failures.GetValueOrDefault(source.Slot);
 
     private RecoveryProgress FetchNext()
     {
@@ -294,6 +299,10 @@ internal sealed class LedgerRecovery(
     {
         /// <summary>The length of its chain; null until a fetch has found the end.</summary>
         public long? Settled { get; set; }
+
+        public bool IsSuccessor { get; init; }
+
+        public (int, bool) Slot => (Client, IsSuccessor);
 
         public bool HasFailed { get; set; }
 

@@ -33,6 +33,9 @@ internal sealed class Presence
     /// <summary>The view that its last heartbeat or request showed it to be in.</summary>
     public int InstalledEpoch { get; set; }
 
+    /// <summary>By when its current link should have said hello; null once it has.</summary>
+    public long? HelloDueMs { get; set; }
+
     public InstallProgress Progress { get; } = new();
 
     /// <summary>Lets a client with any incarnation join next.</summary>

@@ -24,7 +24,7 @@ internal sealed class Reception(
         }
 
         Presence presence = roster[client];
-        presence.Version = version;
+        (presence.Version, presence.HelloDueMs) = (version, context.NowMs + FailureDetector.ReconnectMs);
         if (!rules.CanReplay(version))
         {
             membership.Remove(client, "needs an upgrade");
@@ -125,7 +125,7 @@ internal sealed class Reception(
             presence.ForgetIncarnations();
         }
 
-        presence.IsSoleNewLink = false;
+        (presence.IsSoleNewLink, presence.HelloDueMs) = (false, null);
         presence.Incarnation = Math.Max(presence.Incarnation, hello.Incarnation);
         if (presence.Endpoint != hello.Endpoint && hello.Incarnation == presence.Incarnation)
         {
@@ -133,11 +133,7 @@ internal sealed class Reception(
             views.OnAddressChanged(client);
         }
 
-        if (account is not null)
-        {
-            reconciliation.OnHello(account, hello);
-        }
-
+        reconciliation.OnHello(client, hello);
         membership.OpenGateIfDue();
     }
 
@@ -187,6 +183,11 @@ internal sealed class Reception(
         }
 
         CheckProgress(client, heartbeat);
+        if (Gate.CanRecover && context.NowMs > roster[client].HelloDueMs)
+        {
+            // Its hello was lost, and only a new link repeats it.
+            Dismiss(client);
+        }
     }
 
     public void OnRelay(int client, Frame frame)

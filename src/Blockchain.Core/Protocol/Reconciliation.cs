@@ -41,7 +41,8 @@ internal sealed class Reconciliation
 
     /// <summary>Whether the durable ledger is known to lack blocks.</summary>
     public bool IsOutdated =>
-        Gate.State is GateState.ExplicitRestore or GateState.Recovering || _log.DurableCount < RecoveredCount;
+        Gate.State is GateState.ExplicitRestore or GateState.Recovering || _log.DurableCount < RecoveredCount
+        || (Gate is { State: GateState.Alarm, HasServed: false } && Gate.Policy.AwaitsAllAccounts);
 
     private LedgerState Ledger => _context.Ledger;
 
@@ -54,7 +55,21 @@ internal sealed class Reconciliation
     };
 
     /// <summary>Whether an authenticated join comes from another history, which may raise the alarm.</summary>
-    public bool DetectFork(JoinRequest request) => HeldBy(request) is { } held && Forks.Detect(held, request.Version);
+    public bool DetectFork(JoinRequest request)
+    {
+        if (HeldBy(request) is not { } held || !Forks.Detect(held, request.Version))
+        {
+            return false;
+        }
+
+        // It stops before it can say hello, and has nothing that a restore could use.
+        if ((Ledger.FindOwner(request.PublicKey)?.Id ?? KeyHandover.FindMissing(request, Ledger)?.Account) is { } id)
+        {
+            Gate.Reports.Add(id, isFollower: false);
+        }
+
+        return true;
+    }
 
     /// <summary>Notes the blocks that an authenticated join can supply.</summary>
     public void OnJoin(int client, JoinRequest request)
@@ -77,16 +92,17 @@ internal sealed class Reconciliation
         Recover(held);
     }
 
-    public void OnHello(Account account, ToBank.Hello hello)
+    public void OnHello(int client, ToBank.Hello hello)
     {
-        HeldCheckpoint? held = IsAuthentic(hello.Checkpoint) ? new(account.Name, hello.Checkpoint!) : null;
-        if (held is not null && Forks.Detect(held, _roster.VersionOf(account.Id) ?? ProgramVersion.Undeclared))
+        Account? account = Ledger.Find(client);
+        HeldCheckpoint? held = IsAuthentic(hello.Checkpoint) ? new(account?.Name ?? "", hello.Checkpoint!) : null;
+        if (held is not null && Forks.Detect(held, _roster.VersionOf(client) ?? ProgramVersion.Undeclared))
         {
             Recovery.Withdraw(held.Block.Equals);
         }
         else if (!Gate.HasServed)
         {
-            Recovery.Offer(account.Id, account.PublicKey, hello.Endpoint, hello.Settled, held?.Block);
+            Recovery.Offer(client, account?.PublicKey ?? default, hello.Endpoint, hello.Settled, held?.Block);
             Recover(held);
         }
     }

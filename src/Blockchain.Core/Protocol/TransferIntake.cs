@@ -47,8 +47,8 @@ internal sealed class TransferIntake
         }
     }
 
-    /// <summary>Holds the stored transfers whose anchors the chain lacks. Call it when a view is installed: only then
-    /// does the chain have every block from before this start, and no earlier request can still be applied.</summary>
+    /// <summary>Holds the stored transfers whose anchor or format the chain lacks. Call it when a view is installed:
+    /// only then does the chain have every block from before this start, and every earlier request is void.</summary>
     public void CheckAnchors()
     {
         if (_hasCheckedAnchors || _context.State.IntentAnchors is not { } anchors)
@@ -57,8 +57,8 @@ internal sealed class TransferIntake
         }
 
         _hasCheckedAnchors = true;
-        foreach (Transfer transfer in Intents.Transfers.Where(
-            each => anchors.TryGetValue(each.Id, out BlockRef anchor) && !Ledger.Holds(anchor)))
+        foreach (Transfer transfer in Intents.Transfers.Where(each => each.Terms?.Format > Ledger.Format
+            || (anchors.TryGetValue(each.Id, out BlockRef anchor) && !Ledger.Holds(anchor))))
         {
             Intents.Settle(transfer.Id, out _);
             _held.Add(transfer.Id, transfer);

@@ -187,6 +187,7 @@ internal sealed class DishonestBank(World world, ulong seed)
         FromBank.Contact contact => new FromBank.Contact(contact.Peer with { Id = AnyAccount() }),
         FromBank.Challenged asked =>
             asked with { Question = asked.Question with { Index = Near(asked.Question.Index) } },
+        FromBank.Suspended => new FromBank.Suspended([AnyAccount()]),
         FromBank.Attested attested => Falsify(attested, client),
         _ => throw new ViolationException("simulator", $"the bank cannot lie in {message.GetType().Name}"),
     };

@@ -16,6 +16,8 @@ internal sealed class RecoveryCheck(World world, Histories history)
     private readonly Dictionary<string, Checkpoint> _proofs = [];
     private readonly HashSet<(int Account, long Incarnation)> _heard = [];
     private readonly HashSet<Hash> _resolved = [];
+    private readonly HashSet<string> _suspended = [];
+    private bool _wasClockBehind;
     private long _startedMs;
 
     /// <summary>Whether the bank's disk may lack blocks of the current history.</summary>
@@ -40,6 +42,16 @@ internal sealed class RecoveryCheck(World world, Histories history)
     {
         _startedMs = world.Schedule.Now;
         _heard.Clear();
+        _suspended.Clear();
+        _wasClockBehind = false;
+    }
+
+    /// <summary>Notes the bank's reasons to distrust blocks that no checkpoint covers.</summary>
+    public void OnFetched(IReadOnlyList<Block> blocks)
+    {
+        long latestMs = world.UnixMs + world.Bank.WallClockErrorMs + FaultInjector.DayMs;
+        _wasClockBehind |= blocks.Any(block => block.BookedMs > latestMs);
+        _suspended.UnionWith(Bank.Policy.Suspended);
     }
 
     public void OnCommitted(BankDisk disk) => IsBehind &= disk.Count < history.Count;
@@ -75,10 +87,10 @@ internal sealed class RecoveryCheck(World world, Histories history)
     }
 
     /// <summary>The bank has appended another block in place of the one at an index.</summary>
-    public void OnOverwritten(long index)
+    public void OnOverwritten(long index, bool isRecovered)
     {
         Require(IsBehind, "durability", $"block {index} was durable and is another one now");
-        if (Bank.Phase != BankPhase.Serving)
+        if (isRecovered)
         {
             // A backup from before a fork fits both of its sides.
             Require(HasForked || world.Liar is not null, "recovery", $"the bank recovered a false block {index}");
@@ -130,11 +142,12 @@ internal sealed class RecoveryCheck(World world, Histories history)
 
     // Only guardians can repeat the recovery of a key.
     private bool CanIdentify(SimulatedClient client) =>
-        Bank.Ledger.FindNamed(client.Name) is not { } account || client.HasHad(account.PublicKey);
+        Bank.Ledger.FindNamed(client.Name) is not { } account || client.Controls(account.Id, account.PublicKey);
 
     // A restore does not wait for an unused imported account, and a machine with an earlier key can report instead.
     private bool IsAwaited(SimulatedClient client) => Bank.Policy.AwaitsAllAccounts
-        && world.Bank.Disk.Open().FindNamed(client.Name) is { } account && client.HasHad(account.PublicKey)
+        && world.Bank.Disk.Open().FindNamed(client.Name) is { } account
+        && client.Controls(account.Id, account.PublicKey)
         && account is not { IsManaged: true, HasBeenMember: false } && !Bank.Ledger.Find(account.Id)!.IsClosed
         && !Bank.Policy.ReleasedAccounts.Contains(account.Id);
 
@@ -152,7 +165,8 @@ internal sealed class RecoveryCheck(World world, Histories history)
 
         IReadOnlyList<Block> rest = client.Disk.Read(index, int.MaxValue);
         Block[] group = [.. rest.TakeWhile(block => block.Key.Token == rest[0].Key.Token)];
-        return group[0] is Block.Payment
+        bool isDistrusted = _suspended.Contains(client.Name) || _wasClockBehind;
+        return (group[0] is Block.Payment && (isExplicit || !isDistrusted))
             || (isExplicit && group[^1] is Block.View && !group.Any(block => block is Block.Open));
     }
 }

@@ -71,7 +71,8 @@ internal sealed class SimulatedClient
     public bool Away { get; private set; }
 
     /// <summary>Whether the current history gives its account to another machine. Only checks may use this.</summary>
-    public bool IsSuperseded => _world.Checks.History.Accounts.Any(each => each.Name == Name && !HasHad(each.Key));
+    public bool IsSuperseded => _world.Checks.History.Accounts.Index().Any(
+        each => each.Item.Name == Name && !Controls(each.Index + 1, each.Item.Key));
 
     /// <summary>The key changes that led to its key.</summary>
     public List<KeyHandover> Handovers { get; } = [];
@@ -101,6 +102,11 @@ internal sealed class SimulatedClient
     private long LocalMs => _clockOffsetMs + (_world.Schedule.Now * _clockPerMille / 1_000);
 
     public bool HasHad(PublicKey key) => key == Key || Handovers.Exists(each => each.From == key);
+
+    /// <summary>A key change names its account by number, so it is void in a history that numbers it differently.
+    /// </summary>
+    public bool Controls(int account, PublicKey key) =>
+        HasHad(key) && Handovers.SkipWhile(each => each.From != key).All(each => each.To.Account == account);
 
     /// <summary>Signs the account over to another key, and uses that from now on.</summary>
     public NewKey SignOver(Hash ledger, int account, PublicKey next)

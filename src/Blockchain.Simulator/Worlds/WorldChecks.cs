@@ -107,6 +107,10 @@ internal sealed class WorldChecks(World world)
         {
             Recovery.OnHello(ledger.Find(client)!, hello);
         }
+        else if (input is BankInput.Fetched fetched)
+        {
+            Recovery.OnFetched(fetched.Blocks);
+        }
     }
 
     /// <summary>The bank has made a step.</summary>
@@ -127,7 +131,8 @@ internal sealed class WorldChecks(World world)
         {
             if (output is BankOutput.Persist persist)
             {
-                Ordered(persist);
+                Ordered(persist, isRecovered: outputs.Any(
+                    each => each is BankOutput.Tell { Event: BankEvent.Restored from } && from.From == persist.From));
             }
             else if (output is BankOutput.Tell tell)
             {
@@ -226,7 +231,7 @@ internal sealed class WorldChecks(World world)
         }
     }
 
-    private void Ordered(BankOutput.Persist persist)
+    private void Ordered(BankOutput.Persist persist, bool isRecovered)
     {
         for (int i = 0; i < persist.Blocks.Count; i++)
         {
@@ -237,8 +242,12 @@ internal sealed class WorldChecks(World world)
                 throw new ViolationException("booking time", $"block {persist.From + i} is dated years ahead");
             }
 
-            CheckOverwrite((int)persist.From + i);
-            CheckSuspension(block);
+            CheckOverwrite((int)persist.From + i, isRecovered);
+            if (!isRecovered)
+            {
+                CheckSuspension(block);
+            }
+
             OperationCounts.Count(block, world);
             if (block is Block.View view)
             {
@@ -247,18 +256,18 @@ internal sealed class WorldChecks(World world)
         }
     }
 
-    private void CheckOverwrite(int index)
+    private void CheckOverwrite(int index, bool isRecovered)
     {
         if (index > 0 && index < History.Count && History.IsCurrent(index - 1, _ordered.Hashes[index - 1])
             && !History.IsCurrent(index, _ordered.Hashes[index]))
         {
-            Recovery.OnOverwritten(index);
+            Recovery.OnOverwritten(index, isRecovered);
         }
     }
 
     private void CheckSuspension(Block block)
     {
-        if (world.Bank.Process is { Phase: BankPhase.Serving } bank
+        if (world.Bank.Process is { } bank
             && block is Block.Payment { Outcome: Outcome.Success, Transfer: var paid }
             && bank.Ledger.Find(paid.Terms is TransferTerms.Collection ? paid.From : paid.Signer) is { } payer
             && world.Bank.Disk.Policy.Suspended.Contains(payer.Name))
@@ -360,7 +369,7 @@ internal sealed class WorldChecks(World world)
 
     private bool IsJustified(JoinRefusal reason, SimulatedClient host) => reason switch
     {
-        JoinRefusal.InvalidKey or JoinRefusal.NameTaken => world.Succession.IsContested(host),
+        JoinRefusal.InvalidKey or JoinRefusal.NameTaken => world.Succession.IsContested(host) || host.IsSuperseded,
         JoinRefusal.Suspended or JoinRefusal.AdmissionClosed => world.Operator.HasRestricted,
         _ => reason == JoinRefusal.Forked && Recovery.HasForked,
     };

@@ -1,3 +1,4 @@
+using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
@@ -12,6 +13,7 @@ internal sealed class StoredBank
     public const long StoredMs = 1_700_000_000_000;
 
     private static readonly PublicKey Key = TestSignatures.KeyOf("bank");
+    private BankState _state = null!;
     private long _nowMs;
 
     public BankProcess Process { get; private set; } = null!;
@@ -31,7 +33,7 @@ internal sealed class StoredBank
     /// <param name="others">Further accounts, named c3, c4 and so on.</param>
     public void Start(
         bool isEmpty = false, bool isCopy = true, bool isRestore = false, int closed = 0, long? paidMs = null,
-        int others = 0)
+        int others = 0, int maxMembers = Limits.Members)
     {
         LedgerState ledger = new();
         BankLedger rules = new(ledger, _ => null!) { UnixMs = StoredMs };
@@ -57,7 +59,17 @@ internal sealed class StoredBank
         {
             Policy = BankPolicy.Default with { AwaitsAllAccounts = isRestore },
             SignOrder = Sign,
+            MaxMembers = maxMembers,
         };
+        Start(state);
+    }
+
+    /// <summary>Crashes and starts again with what is stored.</summary>
+    public void Restart() => Start(_state with { Policy = Process.Policy });
+
+    private void Start(BankState state)
+    {
+        _state = state;
         Process = new BankProcess(state, new TestSignatures());
         Step(new BankInput.Tick(_nowMs, WallMs));
     }
@@ -97,8 +109,10 @@ internal sealed class StoredBank
     }
 
     /// <summary>The bank's signature on a hash that this ledger does not have.</summary>
-    public Checkpoint Checkpoint(long index) =>
-        new(index, Hash.Empty, Sign(Core.Ledger.Checkpoint.Digest(Process.Ledger.LedgerId, index, Hash.Empty)));
+    public Checkpoint Checkpoint(long index) => Checkpoint(index, Hash.Empty);
+
+    public Checkpoint Checkpoint(long index, Hash hash) =>
+        new(index, hash, Sign(Core.Ledger.Checkpoint.Digest(Process.Ledger.LedgerId, index, hash)));
 
     private static Signature Sign(Hash digest) => TestSignatures.Sign(Key, digest);
 }

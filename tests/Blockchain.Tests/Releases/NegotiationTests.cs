@@ -72,6 +72,7 @@ public sealed class NegotiationTests
             Version = isCurrent ? ProgramVersion.Current : ProgramVersion.Undeclared,
         });
         bank.Step(new BankInput.Received(1, new ToBank.Hello(1, "", old.Blocks.Count, null)));
+        bank.Step(new BankInput.Tick(FailureDetector.ReconnectMs, 0));
 
         (bank.Ledger.Epoch, bank.Ledger.IsMember(1)).Should().Be((3, isCurrent));
     }
