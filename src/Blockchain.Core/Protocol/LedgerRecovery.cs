@@ -44,7 +44,7 @@ internal sealed class LedgerRecovery(
     private Source? _source;
 
     // The checkpoint that the current fetch must reach; null for the blocks after the last checkpoint.
-    private HeldCheckpoint? _target;
+    private BlockRef? _target;
 
     public Func<BankPolicy> Policy { get; init; } = static () => BankPolicy.Default;
 
@@ -163,9 +163,9 @@ internal sealed class LedgerRecovery(
 
         _fetched.AddRange(page.Blocks);
         bool isEnd = page.Blocks.Count == 0;
-        if (_target is not null)
+        if (_target is { } target)
         {
-            return AppendUpTo(_target, isEnd, nowMs);
+            return AppendUpTo(target, isEnd, nowMs);
         }
 
         return IsBehindCheckpoint ? Fail(nowMs, failures: 0) : AppendSigned(isEnd, nowMs);
@@ -183,8 +183,9 @@ internal sealed class LedgerRecovery(
         source is { IsSuccessor: false, HasFailed: true, IsExhausted: false } && HasSuccessor(source.Client);
 
     // Its own checkpoint comes first, because another client's may belong to another history.
-    private HeldCheckpoint? FindTarget(Source source) => Ahead.Where(each => each.Block.Index < Holds(source))
-        .MaxBy(each => (each.Block == source.Checkpoint, each.Block.Index));
+    private BlockRef? FindTarget(Source source) => Ahead.Select(each => (BlockRef?)each.Block)
+        .OrderByDescending(block => block?.Index).Prepend(source.Checkpoint)
+        .FirstOrDefault(block => block?.Index >= ledger.Count && block?.Index < Holds(source));
 
     private bool IsUseful(Source source) => IsBehindCheckpoint
         ? FindTarget(source) is not null
@@ -200,9 +201,8 @@ internal sealed class LedgerRecovery(
         return RecoveryProgress.Pending;
     }
 
-    private RecoveryProgress AppendUpTo(HeldCheckpoint held, bool isEnd, long nowMs)
+    private RecoveryProgress AppendUpTo(BlockRef target, bool isEnd, long nowMs)
     {
-        BlockRef target = held.Block;
         int count = (int)(target.Index - ledger.Count + 1);
         if (_fetched.Count < count)
         {

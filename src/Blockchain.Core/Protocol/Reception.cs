@@ -141,6 +141,12 @@ internal sealed class Reception(
     {
         JoinRequest request = reconciliation.Authenticate(join.Request);
         join = join with { Request = request };
+        foreach (KeyHandover earlier in request.KeyHandovers.Where(each => !Ledger.HasKey(each.From)))
+        {
+            // A join from before that key change must not open an account with the old key.
+            joins.Refuse(earlier.From, JoinRefusal.Repeated);
+        }
+
         int client = Ledger.FindOwner(request.PublicKey)?.Id ?? LedgerRecovery.UnknownClient;
         if (Screen(request, client) is { } reason)
         {

@@ -137,8 +137,9 @@ internal sealed class RecoveryCheck(World world, Histories history)
     private bool Holds(SimulatedClient client, long index) => client.Disk.Blocks > index
         && history.IsCurrent(client.Disk.Blocks - 1, client.Disk.Hashes.Last()) && !IsAbandoned(client.Disk.Checkpoint);
 
-    private bool HoldsUnprovable(SimulatedClient client) => client.Disk.Blocks > Bank.Ledger.Count
-        && !(client.Disk.Hashes.Contains(Bank.Ledger.Head) && CanProve(client, Bank.Ledger.Count, isExplicit: true));
+    private bool HoldsUnprovable(SimulatedClient client) =>
+        client.Disk.Hashes.Zip(Bank.Ledger.Hashes).Any(pair => pair.First != pair.Second)
+        || (client.Disk.Blocks > Bank.Ledger.Count && !CanProve(client, Bank.Ledger.Count, isExplicit: true));
 
     // Only guardians can repeat the recovery of a key.
     private bool CanIdentify(SimulatedClient client) =>
@@ -154,7 +155,7 @@ internal sealed class RecoveryCheck(World world, Histories history)
     private bool WasAvailable(SimulatedClient client) => client is { Process.Phase: not ClientPhase.Stopped, Id: > 0 }
         && world.Bank.Disk.Open().FindOwner(client.Key) is { IsClosed: false } account && account.Id == client.Id
         && (client.StartedMs <= _startedMs || _heard.Contains((client.Id, client.Disk.Incarnation)))
-        && world.Network.IsUndisturbedSince(client.Place, _startedMs - CallTimeoutMs);
+        && client.StoppedMs <= _startedMs && world.Network.IsUndisturbedSince(client.Place, _startedMs - CallTimeoutMs);
 
     private bool CanProve(SimulatedClient client, long index, bool isExplicit)
     {

@@ -80,6 +80,9 @@ internal sealed class SimulatedClient
     /// <summary>When it last started.</summary>
     public long StartedMs { get; private set; }
 
+    /// <summary>When it last stopped.</summary>
+    public long StoppedMs { get; private set; }
+
     /// <summary>Whether it got its account from guardians.</summary>
     public bool IsRecovered { get; set; }
 
@@ -191,6 +194,7 @@ internal sealed class SimulatedClient
         Paused = false;
         _held.Clear();
         _tickHeld = false;
+        StoppedMs = _world.Schedule.Now;
         _links.Drop();
         // A machine takes longer to come back than the clock needs to move on.
         bool clockMoved = _world.Schedule.Now > StartedMs;

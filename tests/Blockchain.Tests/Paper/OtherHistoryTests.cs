@@ -12,7 +12,7 @@ public sealed class OtherHistoryTests
     private readonly TestNetwork _network = new(clients: 2);
 
     [Fact]
-    public void A_request_is_not_repeated_to_a_bank_that_has_not_shown_the_same_accounts()
+    public void A_request_is_not_repeated_to_a_bank_that_has_not_shown_the_same_view()
     {
         _network.Pay(1, 2, "1");
         _network.RunUntil<ToBank.Apply>(1, 0);
