@@ -46,8 +46,8 @@ internal static class BackupVerbs
         [
             string.Empty,
             "Suspensions, revocations and closed admission since the backup are lost. Repeat them first, while the",
-            "bank waits. If all clients are running, it waits only a second: unless you named those accounts with",
-            "--suspend, start it on another port until you are done (docs/restore.md).",
+            "bank waits. If all clients are running, it waits only a second, so start it on another port for that.",
+            "Accounts named with --suspend are already suspended. See docs/restore.md.",
             "Start the bank and every client. 'blockchain admin status' shows whom the bank is waiting for.",
             .. (result.SuspendedUnknown ?? []).Select(name => $"warning: {BankAdmin.DescribeUnknown(name)}"),
         ]));
