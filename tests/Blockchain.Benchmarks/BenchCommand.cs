@@ -87,6 +87,10 @@ internal static class BenchCommand
         "--import", "Measure 'admin import' and 'report' for this many members, and ten times as many.", "N", null,
         Texts.Number(3, Limits.ImportedAccounts / ImportRun.Growth));
 
+    private static readonly Setting<int> Deposits = new(
+        "--deposits", "Measure how much a list of this many deposits delays a payer.", "N", null,
+        Texts.Number(1, 10_000));
+
     private static readonly Setting<int> Page = new(
         "--page", "Measure how long the account page takes to open with this many entries, against 100.", "N", null,
         Texts.Number(PageRun.FewEntries, 100_000));
@@ -146,13 +150,14 @@ internal static class BenchCommand
             scripts/bench --recovery
             scripts/bench --backup 1000000
             scripts/bench --import 250
+            scripts/bench --deposits 1500
             scripts/bench --page 100000
             scripts/bench --micro --filter '*HashLink*' --job short   (microbenchmarks, with BenchmarkDotNet)
             """,
             [
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
-                Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging, Native, Json,
+                Deposits.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging, Native, Json,
             ],
             RunAsync);
         command.Options.Add(new HelpOption());
@@ -181,12 +186,14 @@ internal static class BenchCommand
         bool asJson = settings.Read(Json);
         (bool isPow, bool isRecovery) = (settings.Read(Pow), settings.Read(Recovery));
         (int backup, int imported, int entries) = (settings.Read(Backup), settings.Read(Import), settings.Read(Page));
+        int deposits = settings.Read(Deposits);
         (int members, int slowdown, bool follow) = ReadClass(settings);
         (bool IsGiven, string Name)[] kinds =
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
             (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
             (options.Logging, "--logging"), (imported > 0, "--import"), (entries > 0, "--page"),
+            (deposits > 0, "--deposits"),
             members > 0 ? (true, "--class") : (settings.IsGiven(Against), "--against"),
         ];
         if (kinds.Where(kind => kind.IsGiven).ToArray() is [var first, var second, ..])
@@ -219,6 +226,7 @@ internal static class BenchCommand
                 : isStranger ? await BotherAsync(options, connections, asJson, context.Stopping)
                 : backup > 0 ? await BackUpAsync(options, backup, asJson, context.Stopping)
                 : imported > 0 ? await ImportRun.RunAsync(options, imported, asJson, context.Stopping)
+                : deposits > 0 ? await DepositRun.RunAsync(options, deposits, asJson, context.Stopping)
                 : entries > 0 ? await PageRun.RunAsync(options, entries, asJson, context.Stopping)
                 : isRecovery ? await RecoverAsync(options, asJson, context.Stopping)
                 : other is null ? await RunAsync(options, clients, asJson, context.Stopping)

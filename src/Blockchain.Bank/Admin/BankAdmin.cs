@@ -127,6 +127,10 @@ internal sealed class BankAdmin(
         _books.DepositAsync(deposit, cancellationToken);
 
     /// <inheritdoc/>
+    public Task<DepositBatchDto> DepositBatchAsync(DepositBatchBody batch, CancellationToken cancellationToken) =>
+        _books.DepositAsync(batch, cancellationToken);
+
+    /// <inheritdoc/>
     public Task<DepositListDto> CheckDepositsAsync(DepositListBody list, CancellationToken cancellationToken) =>
         DepositPlanner.PlanAsync(service, list, cancellationToken);
 

@@ -16,6 +16,7 @@ namespace Blockchain.Bank.Admin;
 internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, Account> find)
 {
     private readonly OrderRunner _orders = new(service);
+    private readonly DepositBatcher _batcher = new();
 
     public static TransferId NewId() =>
         new(BinaryPrimitives.ReadUInt128BigEndian(Guid.CreateVersion7().ToByteArray(bigEndian: true)));
@@ -31,33 +32,25 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
 
     public Task<BookingDto> DepositAsync(DepositBody body, CancellationToken cancel)
     {
-        string memo = body.Memo ?? string.Empty;
-        ThrowIfInvalid(FieldText.ParseAmount(body.Amount, out Money amount)
-            ?? FieldText.CheckMemo(memo) ?? FieldText.CheckKey(body.Key));
-        (TransferId id, DateOnly? date, string key) = (NewId(), ReadDate(body.Date), body.Key ?? string.Empty);
-        return _orders.RunAsync(Deposit, cancel);
+        DepositRequest request = Read(body);
+        return _orders.RunAsync(bank => Deposit(bank, request), cancel);
+    }
 
-        BookingDto? Deposit(BankProcess bank)
+    /// <summary>A deposit that is repeated or refused ends a batch, and is answered alone once it comes first.
+    /// </summary>
+    public Task<DepositBatchDto> DepositAsync(DepositBatchBody batch, CancellationToken cancel)
+    {
+        DepositRequest[] requests = [.. batch.Deposits.Select(Read)];
+        return _orders.RunAsync(DepositFirst, cancel);
+
+        DepositBatchDto? DepositFirst(BankProcess bank)
         {
-            Account account = find(bank, body.Account);
-            OperatorOrder.Deposit order = new(account.Id, amount, id, memo, key) { ValueDate = date };
-            DepositCheck check = DepositCheck.Of(
-                bank, order, bank.Ledger.KeyedDeposits,
-                earlier => !body.AllowSimilar && KeyForms.Retyped(earlier) == KeyForms.Retyped(key));
-            ThrowIfRefused(check.Refusal);
-            if (check.Repeats is var (first, index))
+            if (_batcher.Take(bank, requests) is [_, ..] orders)
             {
-                return Unchanged(account) with { Block = index, Txid = first.ToString(), DryRun = body.DryRun };
+                return BookTogether(bank, orders);
             }
 
-            if (body.DryRun)
-            {
-                FormatGuard.RequireConfirmation(bank, order.Format, body.Confirm);
-                Money after = new(account.Balance.Minor + amount.Minor);
-                return Unchanged(account) with { Balance = after.ToString(), DryRun = true };
-            }
-
-            return Book(bank, order, body.Confirm) is { } booked ? booked with { Txid = id.ToString() } : null;
+            return Deposit(bank, requests[0]) is { } result ? new([result]) : null;
         }
     }
 
@@ -94,6 +87,13 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             cancel);
     }
 
+    private static DepositRequest Read(DepositBody body)
+    {
+        ThrowIfInvalid(FieldText.ParseAmount(body.Amount, out Money amount)
+            ?? FieldText.CheckMemo(body.Memo ?? string.Empty) ?? FieldText.CheckKey(body.Key));
+        return new DepositRequest(body, NewId(), amount, ReadDate(body.Date));
+    }
+
     private static string[]? FindUnguarded(LedgerState ledger, int closed) => ledger.Accounts
         .Where(ward => !ward.IsClosed && ward.Mandate.Guardians.Members.Contains(closed) && !ledger.IsRecoverable(ward))
         .Select(ward => ward.Name).ToArray() is [_, ..] names ? names : null;
@@ -118,6 +118,41 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         }
     }
 
+    private BookingDto? Deposit(BankProcess bank, DepositRequest request)
+    {
+        DepositBody body = request.Body;
+        Account account = find(bank, body.Account);
+        DepositCheck check = request.Check(bank, account, bank.Ledger.KeyedDeposits);
+        ThrowIfRefused(check.Refusal);
+        if (check.Repeats is var (first, index))
+        {
+            return Unchanged(account) with { Block = index, Txid = first.ToString(), DryRun = body.DryRun };
+        }
+
+        OperatorOrder.Deposit order = request.To(account);
+        if (body.DryRun)
+        {
+            FormatGuard.RequireConfirmation(bank, order.Format, body.Confirm);
+            Money after = new(account.Balance.Minor + order.Amount.Minor);
+            return Unchanged(account) with { Balance = after.ToString(), DryRun = true };
+        }
+
+        return Book(bank, order, body.Confirm);
+    }
+
+    private DepositBatchDto? BookTogether(BankProcess bank, List<OperatorOrder.Deposit> orders)
+    {
+        long first = bank.Ledger.Count;
+        if (!_orders.TryAppend(bank, new BankInput.BookDeposits(orders)))
+        {
+            return null;
+        }
+
+        // The bank stops before a deposit that would take the total past its limit.
+        IEnumerable<OperatorOrder> booked = orders.TakeWhile(order => bank.Ledger.TryFind(order.Id, out _, out _));
+        return new DepositBatchDto([.. booked.Select((order, place) => Report(bank, order, first + place))]);
+    }
+
     // Unlike a closing or a deposit, a limit may have been changed again in blocks that an idle copy lacks.
     // Reporting it as unchanged is true only once the bank has stopped accepting those, as for any valid order.
     private BookingDto? KeepLimit(BankProcess bank, Account account)
@@ -133,17 +168,22 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
 
     private BookingDto? Book(BankProcess bank, OperatorOrder order, bool isConfirmed)
     {
-        Account account = bank.Ledger.Find(order.Account)!;
         ThrowIfRefused(DepositCheck.FindFault(bank.Ledger, order));
         FormatGuard.RequireConfirmation(bank, order.Format, isConfirmed);
         long index = bank.Ledger.Count;
-        if (!_orders.TryAppend(bank, new BankInput.Book(order)))
-        {
-            return null;
-        }
+        return _orders.TryAppend(bank, new BankInput.Book(order)) ? Report(bank, order, index) : null;
+    }
 
+    private BookingDto Report(BankProcess bank, OperatorOrder order, long index)
+    {
         service.Log.AdminCommand("book", Wording.With(bank.Ledger).Of(order));
         string? warning = string.Join(' ', bank.ClockWarnings) is { Length: > 0 } text ? text : null;
-        return Unchanged(account) with { Changed = true, Block = index, ClockWarning = warning };
+        return Unchanged(bank.Ledger.Find(order.Account)!) with
+        {
+            Changed = true,
+            Block = index,
+            Txid = (order as OperatorOrder.Deposit)?.Id.ToString(),
+            ClockWarning = warning,
+        };
     }
 }

@@ -12,8 +12,8 @@ namespace Blockchain.Bank.Admin;
 /// </summary>
 internal sealed class DepositPlanner
 {
-    // Work on the event loop is split, because it must keep answering heartbeats.
-    private const int RowsPerTurn = 2_048;
+    // Work on the event loop is split, because payers wait for it.
+    private const int RowsPerTurn = 64;
 
     private readonly Dictionary<string, ListRow> _visible = [];
     private readonly Dictionary<string, ListRow> _similar = [];

@@ -47,7 +47,7 @@ internal static class ListCommands
         ]);
     };
 
-    /// <summary>Has the bank check the whole list, then deposits its rows one by one.</summary>
+    /// <summary>Has the bank check the whole list, then deposits its rows in batches.</summary>
     /// <param name="date">The value date of rows that have none.</param>
     public static AdminAction Deposit(
         string file, string? date, bool allowSimilar, bool isDryRun, bool isConfirmed) => async (bank, cancel) =>
@@ -56,7 +56,7 @@ internal static class ListCommands
             new DepositListBody(await ReadAsync(file, cancel), date, allowSimilar), cancel);
         if (!isDryRun)
         {
-            list = await DepositAsync(bank, list, isConfirmed, cancel);
+            list = await new DepositSender(bank, isConfirmed).SendAsync(list, cancel);
         }
 
         TextTable table = new(
@@ -78,57 +78,6 @@ internal static class ListCommands
             .. isDryRun ? ["dry run: nothing was deposited"] : (string[])[],
         ]);
     };
-
-    private static async Task<DepositListDto> DepositAsync(
-        IBankOperator bank, DepositListDto plan, bool isConfirmed, CancellationToken cancel)
-    {
-        if (plan.Rows.Any(row => row.Status == RowStates.Ready))
-        {
-            DepositPlanner.Errors.ThrowIfUnconfirmed(plan.Warnings, isConfirmed);
-        }
-
-        List<DepositRowDto> rows = [];
-        string? clockWarning = null;
-        foreach (DepositRowDto row in plan.Rows)
-        {
-            BookingDto? booked = row.Status == RowStates.Ready ? await SendAsync(bank, row, isConfirmed, cancel) : null;
-            clockWarning ??= booked?.ClockWarning;
-            rows.Add(booked is null
-                ? row
-                : row with
-                {
-                    Status = booked.Changed ? RowStates.Success : RowStates.DepositedBefore,
-                    Block = booked.Block,
-                });
-        }
-
-        return plan with
-        {
-            DryRun = false,
-            Rows = [.. rows],
-            Warnings = clockWarning is null ? plan.Warnings : [.. plan.Warnings, clockWarning],
-        };
-    }
-
-    private static async Task<BookingDto> SendAsync(
-        IBankOperator bank, DepositRowDto row, bool isConfirmed, CancellationToken cancel)
-    {
-        try
-        {
-            // The check of the list has dealt with similar keys.
-            return await bank.DepositAsync(
-                new(row.Name, row.Amount, row.Memo, row.Key, isConfirmed) { AllowSimilar = true, Date = row.Date },
-                cancel);
-        }
-        catch (Exception error) when (error is ApiException or HttpRequestException)
-        {
-            throw new CliException(
-                error is ApiException { Status: < 500 } ? ExitCode.Failed : ExitCode.Unreachable,
-                $"the list stopped at line {row.Line}: {error.Message.TrimEnd('.')}. The rows above it are deposited. "
-                    + "Repeat the command; the keys prevent a second deposit.",
-                error);
-        }
-    }
 
     private static async Task<byte[]> ReadAsync(string file, CancellationToken cancel)
     {

@@ -53,6 +53,13 @@ internal sealed class OrderRunner(BankService service)
 
         T? TryChange(BankProcess bank)
         {
+            if (bank.CanDecideOrders && !bank.IsOrderDue)
+            {
+                // The members are having their turn. The protocol bounds that wait, and it is no failure.
+                started = service.Time.GetTimestamp();
+                return null;
+            }
+
             if (bank.CanDecideOrders && !cancel.IsCancellationRequested)
             {
                 T? changed = change(bank);

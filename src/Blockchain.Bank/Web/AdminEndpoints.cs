@@ -59,6 +59,9 @@ internal static class AdminEndpoints
         routes.MapPost(AdminRoutes.Deposit, (DepositBody body, HttpRequest request, CancellationToken cancel) =>
             admin.DepositAsync(WithKeyInBody(body, request), cancel)).WithName("createDeposit")
             .WithSummary("Credits an account.");
+        routes.MapPost(AdminRoutes.Deposits, (DepositBatchBody body, HttpRequest request, CancellationToken cancel) =>
+            admin.DepositBatchAsync(WithKeyInBody(body, request), cancel)).WithName("createDeposits")
+            .WithSummary("Books the first deposits of a batch together.").WithMetadata(ListSize);
         routes.MapPost(AdminRoutes.CheckDeposits, admin.CheckDepositsAsync).WithName("checkDeposits")
             .WithSummary("Checks a CSV list of deposits, and books nothing.").WithMetadata(ListSize);
         routes.MapPost(AdminRoutes.Import, (ImportBody body, HttpRequest request, CancellationToken cancel) =>
@@ -81,7 +84,7 @@ internal static class AdminEndpoints
     }
 
     // A key that was ignored would let a retry count twice.
-    private static DepositBody WithKeyInBody(DepositBody body, HttpRequest request) => request.Query.Count == 0
+    private static T WithKeyInBody<T>(T body, HttpRequest request) => request.Query.Count == 0
         && !request.Headers.Keys.Any(name => name.Contains("idempoten", StringComparison.OrdinalIgnoreCase))
         ? body
         : throw new ApiException(
@@ -141,6 +144,9 @@ internal static class AdminEndpoints
         DepositBody { Account: null } or LimitBody { Account: null } or CloseBody { Account: null } => "account",
         DepositBody { Amount: null } or LimitBody { Amount: null } => "amount",
         ImportBody { File: null } or DepositListBody { File: null } => "file",
+        DepositBatchBody { Deposits: null or [] } => "deposits",
+        DepositBatchBody batch => batch.Deposits.Select(each => each is null ? "account" : MissingField(each))
+            .FirstOrDefault(field => field is not null),
         _ => null,
     };
 

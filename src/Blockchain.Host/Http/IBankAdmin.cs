@@ -86,6 +86,9 @@ public static class AdminRoutes
     /// <summary>POST, with a <see cref="DepositBody"/>.</summary>
     public const string Deposit = "/admin/deposit";
 
+    /// <summary>POST, with a <see cref="DepositBatchBody"/>.</summary>
+    public const string Deposits = "/admin/deposits";
+
     /// <summary>POST, with a <see cref="DepositListBody"/>.</summary>
     public const string CheckDeposits = "/admin/check-deposits";
 
@@ -199,6 +202,8 @@ public sealed record SnapshotDto(CheckpointDto Checkpoint, string Policy);
 [JsonSerializable(typeof(ReleaseDto))]
 [JsonSerializable(typeof(ForkDto))]
 [JsonSerializable(typeof(DepositBody))]
+[JsonSerializable(typeof(DepositBatchBody))]
+[JsonSerializable(typeof(DepositBatchDto))]
 [JsonSerializable(typeof(DepositListBody))]
 [JsonSerializable(typeof(DepositListDto))]
 [JsonSerializable(typeof(ImportBody))]

@@ -10,6 +10,10 @@ public interface IBankControl : IBankOperator
     [Post(AdminRoutes.Revoke)]
     Task<RevocationDto> RevokeAsync(string account, CancellationToken cancellationToken);
 
+    /// <summary>Books the first deposits of a batch in one view change. A refusal concerns the very first.</summary>
+    [Post(AdminRoutes.Deposits)]
+    Task<DepositBatchDto> DepositBatchAsync([Body] DepositBatchBody batch, CancellationToken cancellationToken);
+
     /// <summary>Voids the personal invitation of an unclaimed account, and writes a new one.</summary>
     [Post(AdminRoutes.Reinvite)]
     Task<ReinvitationDto> ReinviteAsync(string account, CancellationToken cancellationToken);

@@ -40,6 +40,14 @@ public sealed record DepositListDto(bool DryRun, DepositRowDto[] Rows, string To
 public sealed record DepositRowDto(
     int Line, int Id, string Name, string Amount, string Key, string Memo, string? Date, string Status, long? Block);
 
+/// <summary>Deposits to book in order.</summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record DepositBatchBody(DepositBody[] Deposits);
+
+/// <summary>The results of the first deposits of a batch, at least one. The others must be sent again.</summary>
+/// <param name="Results">Each has its account's balance after all of them.</param>
+public sealed record DepositBatchDto(BookingDto[] Results);
+
 /// <summary>The states of the rows of an operator's list.</summary>
 public static class RowStates
 {

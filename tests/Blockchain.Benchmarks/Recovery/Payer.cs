@@ -59,6 +59,16 @@ internal sealed class Payer(Func<ChildProcess> start, string to) : IAsyncDisposa
         }
     }
 
+    /// <summary>The latencies, in ticks, of the settled payments that were under way between two moments.</summary>
+    public long[] Latencies(long from, long to = long.MaxValue)
+    {
+        lock (_paid)
+        {
+            return [.. _paid.Where(paid => paid.Settled > from && paid.Began < to)
+                .Select(paid => paid.Settled - paid.Began)];
+        }
+    }
+
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {

@@ -80,7 +80,8 @@ public sealed class OutputReferenceTests
         [
             .. typeof(IBankAdmin).GetMethods().Concat(typeof(IBankOperator).GetMethods())
                 .Concat(typeof(IBankControl).GetMethods())
-                .Select(method => method.ReturnType.GenericTypeArguments[0]).Except([typeof(SnapshotDto)]),
+                .Select(method => method.ReturnType.GenericTypeArguments[0])
+                .Except([typeof(SnapshotDto), typeof(DepositBatchDto)]),
             .. typeof(CommandLine).Assembly.GetTypes().Where(type => type.Name is "BackupResult" or "LedgerDifference"),
         ];
 

@@ -1,0 +1,68 @@
+using Blockchain.Host;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>Sends the rows of a checked deposit list to the bank, in order.</summary>
+internal sealed class DepositSender(IBankControl bank, bool isConfirmed)
+{
+    private bool _takesBatches = true;
+
+    public async Task<DepositListDto> SendAsync(DepositListDto plan, CancellationToken cancel)
+    {
+        DepositRowDto[] rows = [.. plan.Rows];
+        Queue<int> ready = new(Enumerable.Range(0, rows.Length).Where(at => rows[at].Status == RowStates.Ready));
+        if (ready.Count > 0)
+        {
+            DepositPlanner.Errors.ThrowIfUnconfirmed(plan.Warnings, isConfirmed);
+        }
+
+        string? clockWarning = null;
+        while (ready.Count > 0)
+        {
+            DepositRowDto[] batch = [.. ready.Take(DepositBatcher.Size).Select(at => rows[at])];
+            foreach ((DepositRowDto row, BookingDto booked) in batch.Zip(await SendAsync(batch, cancel)))
+            {
+                clockWarning ??= booked.ClockWarning;
+                string status = booked.Changed ? RowStates.Success : RowStates.DepositedBefore;
+                rows[ready.Dequeue()] = row with { Status = status, Block = booked.Block };
+            }
+        }
+
+        return plan with
+        {
+            DryRun = false,
+            Rows = rows,
+            Warnings = clockWarning is null ? plan.Warnings : [.. plan.Warnings, clockWarning],
+        };
+    }
+
+    /// <returns>The results of the first rows, at least one.</returns>
+    private async Task<BookingDto[]> SendAsync(DepositRowDto[] rows, CancellationToken cancel)
+    {
+        try
+        {
+            return _takesBatches
+                ? (await bank.DepositBatchAsync(new([.. rows.Select(BodyOf)]), cancel)).Results
+                : [await bank.DepositAsync(BodyOf(rows[0]), cancel)];
+        }
+        catch (ApiException missing) when (missing.Status == 404 && _takesBatches)
+        {
+            // A bank before 0.6.0 lacks the route.
+            _takesBatches = false;
+            return await SendAsync(rows, cancel);
+        }
+        catch (Exception error) when (error is ApiException or HttpRequestException)
+        {
+            throw new CliException(
+                error is ApiException { Status: < 500 } ? ExitCode.Failed : ExitCode.Unreachable,
+                $"the list stopped at line {rows[0].Line}: {error.Message.TrimEnd('.')}. The rows above it are "
+                    + "deposited. Repeat the command; the keys prevent a second deposit.",
+                error);
+        }
+    }
+
+    // The check of the list has dealt with similar keys.
+    private DepositBody BodyOf(DepositRowDto row) =>
+        new(row.Name, row.Amount, row.Memo, row.Key, isConfirmed) { AllowSimilar = true, Date = row.Date };
+}

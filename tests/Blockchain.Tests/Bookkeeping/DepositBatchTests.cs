@@ -1,0 +1,125 @@
+using System.Net;
+using System.Text;
+using Blockchain.Bank.Admin;
+using Blockchain.Bank.Store;
+using Blockchain.Cli;
+using Blockchain.Client;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Tests.Client;
+using Blockchain.Tests.Format;
+using Blockchain.Tests.Import;
+using Blockchain.Tests.Operations;
+
+namespace Blockchain.Tests.Bookkeeping;
+
+public sealed class DepositBatchTests
+{
+    [Theory]
+    [InlineData("")]
+    [InlineData("2025-12-31")]
+    public async Task A_list_shares_view_changes_and_every_verifier_accepts_them(string date)
+    {
+        await using Site site = await Site.StartAsync();
+        ClientHost ann = await site.MemberAsync("ann");
+        int epoch = (await site.StatusAsync()).Epoch;
+
+        DepositListDto list = await site.RunListAsync<DepositListDto>(
+            "deposit", $"to,amount,key,date\nann,1,first,\n{Rows(DepositBatcher.Size, $",{date}")}");
+
+        (await site.StatusAsync()).Epoch.Should().Be(epoch + 2);
+        await SmallNetwork.UntilAsync(ann, process => process.Ledger.Epoch == epoch + 2);
+        using IBankApi api = Rest.Bank(site.Invitation!);
+        List<Block> blocks = [.. await api.GetBlocksAsync(0, 100, default)];
+        list.Rows.Should().AllSatisfy(row => (row.Status, row.Key).Should()
+            .Be(("SUCCESS", blocks[(int)row.Block!].Movement!.Value.Transfer.PaymentKey)));
+        IndependentLedger independent = new();
+        blocks.ForEach(block => independent.Add(block.Canonical.ToArray()));
+        independent.Finish();
+        independent.Balances.Values.Should().Equal((11 + DepositBatcher.Size) * 100);
+        string export = site.PathOf("export.jsonl");
+        (await CommandLine.RunAsync(["export", $"{site.Invitation}", "--output", export, "--data", site.Data]))
+            .Should().Be(0);
+        Verifiers.ExpectFromPython(await File.ReadAllTextAsync(export), 0, $"{blocks.Count} blocks");
+    }
+
+    [Fact]
+    public async Task A_member_that_is_waiting_has_its_turn_between_two_batches()
+    {
+        await using Site site = await Site.StartAsync();
+        await Site.QuitAsync(await site.MemberAsync("ann"));
+        ClientHost bob = await site.MemberAsync("bob", hold: TimeSpan.FromSeconds(1));
+        Task<ClientEvent.Settled> paying = SmallNetwork.PayAsync(bob, 1, 1_00);
+        await SmallNetwork.UntilAsync(bob, process => process.InCriticalSection || paying.IsCompleted);
+
+        DepositListDto list =
+            await site.RunListAsync<DepositListDto>("deposit", $"to,amount,key\n{Rows(2 * DepositBatcher.Size)}");
+
+        (await paying).Index.Should().BeLessThan(list.Rows[^1].Block!.Value);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_list_skips_a_row_that_was_deposited_meanwhile_and_stops_at_a_refused_one(bool hasRoute)
+    {
+        await using Site site = await Site.StartAsync();
+        await site.ImportAsync("name\nann\ngone\n");
+        DepositListDto plan = await site.RunListAsync<DepositListDto>(
+            "deposit", $"to,amount,key\n{Rows(4)}gone,1,x\nann,1,y\n", "--dry-run");
+        await site.AdminAsync("deposit", "ann", "1", "--key", "row1");
+        await site.AdminAsync("close", "gone");
+        using HttpClient http = Connect(site, hasRoute);
+        DepositSender sender = new(Rest.Over<IBankControl>(http, AdminJson.Default), isConfirmed: false);
+
+        (await sender.SendAsync(plan with { Rows = plan.Rows[..3] }, default)).Rows.Select(row => row.Status)
+            .Should().Equal("SUCCESS", "DEPOSITED_BEFORE", "SUCCESS");
+        CliException stopped = await Assert.ThrowsAsync<CliException>(() => sender.SendAsync(plan, default));
+
+        stopped.Message.Should().Match("*stopped at line 6: the account of gone is closed*");
+        (stopped.ExitCode, await site.BalancesAsync()).Should().Be((ExitCode.Failed, "ann 4.00, gone 0.00"));
+    }
+
+    [Fact]
+    public async Task A_batch_books_nothing_that_a_single_deposit_would_not()
+    {
+        await using Site site = await Site.StartAsync();
+        await site.ImportAsync("name\nann\n");
+        using HttpClient http = Connect(site, hasRoute: true);
+        IBankControl bank = Rest.Over<IBankControl>(http, AdminJson.Default);
+        DepositBody plain = new("ann", "1"), similar = plain with { Key = "K" };
+
+        (await SendAsync(plain with { Key = "k" }, similar)).Results.Should().ContainSingle();
+        (await Assert.ThrowsAsync<ApiException>(() => SendAsync(similar, plain))).Type.Should().EndWith("lookalike");
+        (await SendAsync(plain, plain, plain with { DryRun = true })).Results.Should().HaveCount(2);
+        foreach (string deposits in new[] { "null", "[]", "[null]", """[{"account":"ann"}]""" })
+        {
+            using StringContent body = new($$"""{"deposits":{{deposits}}}""", Encoding.UTF8, "application/json");
+            (await http.PostAsync(AdminRoutes.Deposits, body)).StatusCode.Should().Be(HttpStatusCode.BadRequest);
+        }
+
+        (await site.BalancesAsync()).Should().Be("ann 3.00");
+
+        Task<DepositBatchDto> SendAsync(params DepositBody[] batch) => bank.DepositBatchAsync(new(batch), default);
+    }
+
+    private static string Rows(int count, string more = "") =>
+        string.Concat(Enumerable.Range(0, count).Select(i => $"ann,1,row{i}{more}\n"));
+
+    private static HttpClient Connect(Site site, bool hasRoute)
+    {
+        DirectHandler direct = new(AdminCredential.Find(site.Folder)!, null);
+        return new(hasRoute ? direct : new OlderBank { InnerHandler = direct }) { BaseAddress = site.Bank.Address };
+    }
+
+    private sealed class OlderBank : DelegatingHandler
+    {
+        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancel)
+        {
+            request.RequestUri = new Uri($"{request.RequestUri}".Replace(AdminRoutes.Deposits, "/admin/unknown"));
+            return base.SendAsync(request, cancel);
+        }
+    }
+}
