@@ -132,8 +132,8 @@ internal static class KeyRotation
         using KeyPair next = folder.PrepareNextKeys();
         KeyHandover handover = Sign(folder.Identity.Ledger!.Value, folder.Identity.Id, folder.Keys, next.PublicKey);
 
-        // A crash during the adoption leaves the same key in both files, and its real handover must stay.
-        if (next.PublicKey != folder.Keys.PublicKey)
+        // The stored handover stays if a crash left the same key in both files, or a rejoin found no account.
+        if (next.PublicKey != folder.Keys.PublicKey && folder.Identity.Id > 0)
         {
             folder.Update(folder.Identity.KeyHistory.With(handover));
         }

@@ -65,7 +65,13 @@ public sealed class ImportRestoreTests
 
         await FluentActions.Awaiting(() => Club.ClaimAsync(invitation, site.Data))
             .Should().ThrowAsync<CliException>().WithMessage("*has lost your claim*client rejoin*");
-        site.MoveChainAside("maria");
+        using (Rejoin rejoin = await Rejoin.InspectAsync(site.Data, "maria", site.Invitation, default))
+        {
+            await rejoin.Awaiting(each => each.AcceptAsync(default))
+                .Should().ThrowAsync<CliException>().WithMessage("*admin resolve*");
+            await site.AdminAsync("resolve", "--yes");
+            await rejoin.AcceptAsync(default);
+        }
 
         await Site.QuitAsync(await Club.JoinAsync("maria", site.Data));
         (await site.ManagedAsync()).Should().Equal("club", "bob");
