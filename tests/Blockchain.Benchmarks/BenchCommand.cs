@@ -196,11 +196,7 @@ internal static class BenchCommand
             (deposits > 0, "--deposits"),
             members > 0 ? (true, "--class") : (settings.IsGiven(Against), "--against"),
         ];
-        if (kinds.Where(kind => kind.IsGiven).ToArray() is [var first, var second, ..])
-        {
-            settings.Fault($"{first.Name}: cannot be combined with {second.Name}");
-        }
-
+        RefuseCombination(settings, kinds);
         if (settings.Read(Native) && (isPow || isGrowth || slowdown > 0 || Checkout.Native is null))
         {
             settings.Fault("--native: needs scripts/bench, and cannot take --pow, --growth or --simulate");
@@ -348,6 +344,14 @@ internal static class BenchCommand
         }
 
         return (members, settings.Read(Simulate), follow);
+    }
+
+    private static void RefuseCombination(SettingsReader settings, (bool IsGiven, string Name)[] kinds)
+    {
+        if (kinds.Where(kind => kind.IsGiven).ToArray() is [var first, var second, ..])
+        {
+            settings.Fault($"{first.Name}: cannot be combined with {second.Name}");
+        }
     }
 
     private static int RunPow(BenchOptions options, bool asJson, CancellationToken cancellation)
