@@ -48,7 +48,10 @@ public sealed record BankPolicy(Money Deposit)
     internal IReadOnlyList<BlockRef> Abandoned { get; init; } = [];
 
     /// <summary>Whether an account is suspended.</summary>
-    public bool IsSuspended(Account account) => Suspended.Contains(account.Name, StringComparer.OrdinalIgnoreCase);
+    public bool IsSuspended(Account account) => IsSuspendedName(account.Name);
+
+    /// <summary>A restore can suspend a name that the backup lacks.</summary>
+    internal bool IsSuspendedName(string name) => Suspended.Contains(name, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Whether an account's access is revoked.</summary>
     public bool IsRevoked(Account account) => account.IsClosed && Revoked.Contains(account.Name);

@@ -60,6 +60,7 @@ internal sealed class JoinRules(
         _ when KeyHandover.FindMissing(request, ledger) is { } lost => MayRotate(lost) ? null : JoinRefusal.InvalidKey,
         _ when request.KeyHandovers.Any(each => ledger.HasKey(each.From)) => JoinRefusal.InvalidKey,
         _ when ledger.HasName(request.Name) => JoinRefusal.NameTaken,
+        _ when gate.Policy.IsSuspendedName(request.Name) => JoinRefusal.Suspended,
         _ when request.IsUninvited => JoinRefusal.Uninvited,
         _ => gate.Policy.IsAdmissionOpen && CanFund(accounts: 1) ? null : JoinRefusal.AdmissionClosed,
     };

@@ -253,7 +253,9 @@ internal sealed class ClientLinks(World world, SimulatedClient host)
         }
 
         _diallingBank = true;
-        host.AfterInThisLife(world.Random.Between(1, 60), () =>
+
+        // Followers dial as seldom as a real client at its longest backoff, so that members overtake them.
+        host.AfterInThisLife(world.Random.Between(1, host.Follows ? 400 : 60), () =>
         {
             _diallingBank = false;
             if (_bank is null)

@@ -163,7 +163,10 @@ internal sealed class WorldChecks(World world)
     {
         if (IsBankDishonest)
         {
-            IsBankExposed |= outputs.Any(output => output is ClientOutput.Tell { Event: ClientEvent.Alarm });
+            IsBankExposed |= outputs.Any(output => output is ClientOutput.Tell
+            {
+                Event: ClientEvent.Alarm or ClientEvent.JoinRefused { Reason: JoinRefusal.Forked },
+            });
             Deception?.AfterClientStep(host, outputs);
             return;
         }
