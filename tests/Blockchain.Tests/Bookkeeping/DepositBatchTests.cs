@@ -51,13 +51,16 @@ public sealed class DepositBatchTests
         await using Site site = await Site.StartAsync();
         await Site.QuitAsync(await site.MemberAsync("ann"));
         ClientHost bob = await site.MemberAsync("bob", hold: TimeSpan.FromSeconds(1));
+        BankAdmin admin = new(site.Bank.Service);
+        DepositBatchBody batch = new([new("ann", "1"), new("ann", "1")]);
+        await admin.DepositBatchAsync(batch, default);
         Task<ClientEvent.Settled> paying = SmallNetwork.PayAsync(bob, 1, 1_00);
         await SmallNetwork.UntilAsync(bob, process => process.InCriticalSection || paying.IsCompleted);
 
-        DepositListDto list =
-            await site.RunListAsync<DepositListDto>("deposit", $"to,amount,key\n{Rows(2 * DepositBatcher.Size)}");
+        await admin.DepositBatchAsync(batch, default);
+        DepositBatchDto second = await admin.DepositBatchAsync(batch, default);
 
-        (await paying).Index.Should().BeLessThan(list.Rows[^1].Block!.Value);
+        (await paying).Index.Should().BeLessThan(second.Results[0].Block!.Value);
     }
 
     [Theory]
