@@ -97,6 +97,7 @@ public sealed class KeyRestoreTests
     }
 
     [Theory]
+    [Slow]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_member_who_claimed_and_rotated_after_the_backup_needs_no_invitation(bool hasImport)
