@@ -90,9 +90,9 @@ internal sealed record RejoinPlan(
 
         if (after.PublicKey != folder.Keys.PublicKey)
         {
-            yield return "the bank's history has another key for this account. If you replaced that key on this "
-                + "computer, the next start sends the change again. If the bank refuses it, the account has to be "
-                + "claimed or recovered again.";
+            yield return "the bank's history has another key for this account. If you claimed the account or replaced "
+                + "its key on this computer, the next start sends that change again. If the bank refuses it, the "
+                + "account has to be claimed or recovered again.";
         }
     }
 

@@ -71,6 +71,12 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
         if (kept.Count > 0)
         {
             (string what, string them) = kept.Count == 1 ? ("This transfer is", "it") : ("These transfers are", "them");
+            if (StopReason.Find(session) is { Exit: Host.ExitCode.Integrity })
+            {
+                tell($"{what} still pending and saved. 'client rejoin' would hold {them} for review.");
+                return;
+            }
+
             tell(
                 $"{what} still pending and saved: the next start of {wording.Client(kept[0].From)} finishes {them} and "
                     + $"reports on {them}.");

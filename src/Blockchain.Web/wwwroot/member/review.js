@@ -99,7 +99,7 @@ export async function reviewScreen(open, key) {
         replace(element, content);
     }
 
-    /** @param {Payment} payment @param {boolean} isEarlier */
+    /** @param {Payment} payment @param {boolean} isEarlier @returns {void} */
     function result(payment, isEarlier) {
         // A result counts as seen only if this screen is still open.
         if (location.hash === `#/review/${key}`) {
