@@ -218,11 +218,6 @@ export async function reviewScreen(open, key) {
         }
         const known = draft.sentMs === undefined && !draft.status ? null : await check();
         if (!known && (draft.status === "SUCCESS" || draft.status === "ABORT")) {
-            if (open.isCurrent) {
-                return enter(page("No longer in the ledger", note("bad", "The bank's records have changed, and no "
-                    + "longer include this. Ask your treasurer before you repeat it."), summary(draft), home()));
-            }
-
             // This copy of the ledger is still being fetched.
             throw new Error("the result is not available yet.");
         }
