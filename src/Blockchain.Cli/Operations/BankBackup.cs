@@ -49,7 +49,8 @@ internal static class BankBackup
     /// <param name="store">PostgreSQL for the ledger; null for the folder.</param>
     /// <param name="suspend">Names to suspend, besides those that the backup has suspended.</param>
     public static async Task<BackupResult> RestoreAsync(
-        string path, LedgerFolder bank, PostgresAddress? store, CancellationToken cancel, params string[] suspend)
+        string path, LedgerFolder bank, PostgresAddress? store, CancellationToken cancel, string[]? suspend = null,
+        bool closesAdmission = false)
     {
         LedgerFolder backup = new(path);
         AuditReport report = await new BackupSource(path, path).EnsureUsableAsync(client: null, cancel);
@@ -59,7 +60,11 @@ internal static class BankBackup
 
         // The wait is stored before the blocks and the key after them, so an interrupted restore cannot fork.
         BankPolicy policy = StoredPolicy.Parse(source.ReadPolicy()).WithRestore(isAwaiting: true);
-        policy = policy with { Suspended = [.. policy.Suspended.Union(suspend, StringComparer.OrdinalIgnoreCase)] };
+        policy = policy with
+        {
+            Suspended = [.. policy.Suspended.Union(suspend ?? [], StringComparer.OrdinalIgnoreCase)],
+            IsAdmissionOpen = policy.IsAdmissionOpen && !closesAdmission,
+        };
         LedgerState ledger = Copy(source, target, policy, cancel);
         target.Close();
         CopySecrets(backup, bank);

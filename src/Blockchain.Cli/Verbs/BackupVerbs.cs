@@ -29,12 +29,14 @@ internal static class BackupVerbs
         "Restores a backup of a bank or a client. It never overwrites data.",
         static (job, cancel) => job.Client is { } name
             ? ClientBackup.RestoreAsync(job.Path, job.Data.Root, name, cancel)
-            : BankBackup.RestoreAsync(job.Path, new LedgerFolder(job.Data.Bank), job.Store, cancel, job.Suspend),
+            : BankBackup.RestoreAsync(
+                job.Path, new LedgerFolder(job.Data.Bank), job.Store, cancel, job.Suspend, job.ClosesAdmission),
         static result => $"restored {Contents(result)} to {result.Path}"
             + (result.Client is null ? NextSteps(result) : string.Empty) + Unclaimed(result.Unclaimed),
         new Setting<string[]>(
             "--suspend", "Accounts to suspend before the bank starts, separated by commas.", "NAMES", null,
-            static text => [.. text.Split(',', StringSplitOptions.TrimEntries).Select(AccountName)]));
+            static text => [.. text.Split(',', StringSplitOptions.TrimEntries).Select(AccountName)]),
+        new Option<bool>("--close-admission") { Description = "Refuse new accounts from the bank's first start on." });
 
     // A number given out after the backup may come to mean another account.
     private static string AccountName(string text) => Texts.Name(text).All(char.IsAsciiDigit)
@@ -45,9 +47,9 @@ internal static class BackupVerbs
         Environment.NewLine,
         [
             string.Empty,
-            "Suspensions, revocations and closed admission since the backup are lost. Repeat them first, while the",
-            "bank waits. If all clients are running, it waits only a second, so start it on another port for that.",
-            "Accounts named with --suspend are already suspended. See docs/restore.md.",
+            "The backup lacks later suspensions, revocations and closed admission. Repeat them first: a suspended",
+            "key can pay as soon as the bank serves. --suspend and --close-admission apply them before it starts,",
+            "and 'admin suspend' works while it waits. See docs/restore.md.",
             "Start the bank and every client. 'blockchain admin status' shows whom the bank is waiting for.",
             .. (result.SuspendedUnknown ?? []).Select(name => $"warning: {BankAdmin.DescribeUnknown(name)}"),
         ]));
@@ -65,7 +67,7 @@ internal static class BackupVerbs
 
     private static Command Create(
         string verb, string description, Func<Job, CancellationToken, Task<BackupResult>> run,
-        Func<BackupResult, string> describe, Setting<string[]>? suspend = null)
+        Func<BackupResult, string> describe, Setting<string[]>? suspend = null, Option<bool>? close = null)
     {
         Argument<string> path = new("DEST") { Description = "The folder of the backup." };
         Setting<string> data = CommonSettings.Data();
@@ -73,7 +75,7 @@ internal static class BackupVerbs
         Setting<string> store = new(
             "--store", "The bank's PostgreSQL database, as for bank --store.", "SERVER", null, Texts.Text);
         Option<bool> json = CommonSettings.Json();
-        Option[] own = suspend is null ? [] : [suspend.Option];
+        Option[] own = [.. new[] { suspend?.Option, (Option?)close }.OfType<Option>()];
         return Verb.Create(
             verb,
             description,
@@ -91,16 +93,16 @@ internal static class BackupVerbs
                 Job job = new(
                     Path.GetFullPath(folder), DataFolders.Find(settings.Read(data)), settings.Read(name),
                     settings.Read(store) is { } server ? LedgerSources.Server(server) : null,
-                    suspend is null ? [] : settings.Read(suspend) ?? []);
+                    suspend is null ? [] : settings.Read(suspend) ?? [], close is not null && settings.Read(close));
                 bool asJson = settings.Read(json);
                 if (job is { Client: not null, Store: not null })
                 {
                     settings.Fault("--store is for a bank and --name for a client. Give only one of them.");
                 }
 
-                if (job is { Client: not null, Suspend: not [] })
+                if (job.Client is not null && (job.Suspend.Length > 0 || job.ClosesAdmission))
                 {
-                    settings.Fault("--suspend is for a bank and --name for a client. Give only one of them.");
+                    settings.Fault("--suspend and --close-admission are for a bank, and cannot be used with --name.");
                 }
 
                 settings.ThrowIfFaulty();
@@ -111,5 +113,6 @@ internal static class BackupVerbs
             });
     }
 
-    private sealed record Job(string Path, DataFolders Data, string? Client, PostgresAddress? Store, string[] Suspend);
+    private sealed record Job(
+        string Path, DataFolders Data, string? Client, PostgresAddress? Store, string[] Suspend, bool ClosesAdmission);
 }

@@ -184,7 +184,8 @@ public sealed class RestoreTests
         await Site.CheckpointedAsync(carol);
         await site.LoseBankAsync();
 
-        BackupResult result = await BankBackup.RestoreAsync(site.PathOf("backup"), site.Folder, null, default, "Carol");
+        BackupResult result = await BankBackup.RestoreAsync(
+            site.PathOf("backup"), site.Folder, null, default, ["Carol"], closesAdmission: true);
         await site.StartBankAsync();
         (await site.AdminAsync("suspend", "typo")).Lines.Should().ContainMatch("warning:*no account named typo*");
         await site.StatusAsync(status => status.Accounts is [_, { Suspended: true }]);
