@@ -32,18 +32,22 @@ internal sealed record RejoinPlan(
             ?? (before?.Id <= sharedAccounts ? bank.Find(before.Id) : null);
         (RejoinEntry[] here, RejoinEntry[] there) = (Entries(abandoned, old, before), Entries(branch, bank, after));
         HashSet<RejoinEntry> both = [.. here.Intersect(there)];
+        RejoinEntry[] held = [.. folder.OpenIntents.Where(each => !bank.TryFind(each.Id, out _, out _)).Select(Hold)];
+
+        // A transfer that settled before its user was told is still stored. Listed twice, it might be repeated twice.
+        HashSet<string?> heldIds = [.. held.Select(each => each.Id)];
         return new RejoinPlan(
             folder.Identity.Name, fork, after?.Id ?? 0, $"{before?.Balance ?? Money.Zero}", after?.Balance.ToString(),
-            [.. here.Where(each => !both.Contains(each))], [.. there.Where(each => !both.Contains(each))],
-            [.. folder.OpenIntents.Where(each => !bank.TryFind(each.Id, out _, out _)).Select(HeldEntry)],
+            [.. here.Where(each => !both.Contains(each) && !heldIds.Contains(each.Id))],
+            [.. there.Where(each => !both.Contains(each))], held,
             [.. FindWarnings(folder, bank, before, after), .. CheckEvidence(folder, fork)],
             ChainSwap.EvidencePath(folder));
 
-        RejoinEntry HeldEntry(Transfer transfer)
+        RejoinEntry Hold(Transfer transfer)
         {
             IntentOrigin origin = folder.IntentOrigins[transfer.Id].Abandon(transfer, old);
-            ForeignTransfer held = new(transfer, origin, folder.Identity.Name, IsHeld: true);
-            return new($"{transfer.Id}", transfer.UnixMs, held.Names.Of(transfer), transfer.Memo);
+            ForeignTransfer foreign = new(transfer, origin, folder.Identity.Name, IsHeld: true);
+            return new($"{transfer.Id}", transfer.UnixMs, foreign.Names.Of(transfer), transfer.Memo);
         }
     }
 

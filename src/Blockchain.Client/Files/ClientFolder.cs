@@ -241,6 +241,9 @@ public sealed class ClientFolder : IDisposable
         DropNextKeys();
     }
 
+    internal void KeepPreviousKeys() => DurableFile.Replace(
+        File($"key.previous-{Incarnation}.pem"), System.IO.File.ReadAllBytes(File(KeyName)), isPrivate: true);
+
     /// <summary>The bank has taken the next key: from here on it is the client's.</summary>
     /// <exception cref="StoreFaultException">The disk is full or broken.</exception>
     public void AdoptNextKeys()

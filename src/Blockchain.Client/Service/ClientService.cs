@@ -237,6 +237,12 @@ internal sealed partial class ClientService(
                 $"ALARM: the bank at {BankAddress} signs its ledger with another key than its invitation names.");
         }
 
+        if (folder.HasNextKeys && known.Id != answer.Id)
+        {
+            // A bank before 0.6.0 may have opened a new account for the next key. The old one needs the old key.
+            folder.KeepPreviousKeys();
+        }
+
         // The protocol checks the answer's number. Until the chain has this key, it is all there is to save.
         int id = folder.Ledger.FindOwner(folder.Keys.PublicKey)?.Id ?? answer.Id;
         folder.Update(known with { Id = id, Ledger = answer.Ledger, BankKey = answer.BankKey });

@@ -13,14 +13,10 @@ internal static class ForkReporter
     private const int AttemptsPerAddress = 3;
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Reports the stored chain of a client that is not running. It sends no blocks unless the checkpoint is
+    /// <summary>Reports the stored chain of a client that has stopped. It sends no blocks unless the checkpoint is
     /// on another history, and ignores a bank before 0.6.0.</summary>
     /// <exception cref="HttpRequestException">The bank cannot be reached.</exception>
     /// <exception cref="ApiException">The bank did not take the report.</exception>
-    public static Task SendAsync(ClientFolder folder, CancellationToken cancel) =>
-        SendAsync(folder, folder.Mark?.Checkpoint, lastAddress: null, cancel);
-
-    /// <summary>The same for a client that has just stopped, whose checkpoint may not be stored yet.</summary>
     /// <param name="lastAddress">Where the bank last answered; null if that is not known.</param>
     public static async Task SendAsync(
         ClientFolder folder, Checkpoint? checkpoint, Uri? lastAddress, CancellationToken cancel)

@@ -84,6 +84,20 @@ internal sealed class ForkWatch(BankContext context, WriteGate gate, LedgerRecov
         }
     }
 
+    /// <summary>A client's blocks do not lead from the ledger to its checkpoint. The refusal makes it report its fork.
+    /// If it is too old for that, the operator must decide.</summary>
+    public void OnDiverged(PublicKey key, BlockRef checkpoint, ProgramVersion? version)
+    {
+        joins.Refuse(key, JoinRefusal.Forked);
+        if (version?.Protocol < BankInput.ForkReported.SinceProtocol
+            && Policy.Missing.FirstOrDefault(each => each.Block == checkpoint) is { } held)
+        {
+            SetMissing(Policy.Missing.Where(each => each.Block != checkpoint));
+            recovery.Withdraw(checkpoint.Equals);
+            RaiseAlarm(held);
+        }
+    }
+
     public void OnReport(BankInput.ForkReported report)
     {
         BlockRef first = new(report.From, report.Hashes[0]);

@@ -1,5 +1,6 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Messages;
 
 namespace Blockchain.Core.Protocol;
 
@@ -46,11 +47,14 @@ internal sealed class LedgerRecovery(
     // The checkpoint that the current fetch must reach; null for the blocks after the last checkpoint.
     private BlockRef? _target;
 
+    // No hash ties those later blocks to the ledger, so their first page repeats its last block.
+    private bool _overlaps;
+
     public Func<BankPolicy> Policy { get; init; } = static () => BankPolicy.Default;
 
     /// <summary>Called with the key of a client whose blocks do not lead from the ledger to its own checkpoint.
     /// </summary>
-    public Action<PublicKey> Diverged { get; init; } = static _ => { };
+    public Action<PublicKey, BlockRef> Diverged { get; init; } = static (_, _) => { };
 
     /// <summary>Whether the operator is waiting for a client's blocks, so it is not given up on.</summary>
     public Func<int, bool> InsistsOn { get; init; } = static _ => false;
@@ -65,6 +69,8 @@ internal sealed class LedgerRecovery(
     public long RetryAtMs { get; private set; } = long.MaxValue;
 
     private IEnumerable<HeldCheckpoint> Ahead => Policy().Missing.Where(each => each.Block.Index >= ledger.Count);
+
+    private long NextIndex => ledger.Count + _fetched.Count - (_overlaps ? 1 : 0);
 
     private bool IsBehindCheckpoint => Ahead.Any();
 
@@ -92,11 +98,11 @@ internal sealed class LedgerRecovery(
 
     /// <summary>Records a client that has proven a key change that the ledger lacks. It counts as holding more blocks
     /// until a fetch shows otherwise.</summary>
-    public void OfferSuccessor(int account, PublicKey key, string endpoint, BlockRef? checkpoint)
+    public void OfferSuccessor(int account, JoinRequest join, BlockRef? checkpoint)
     {
-        if (FindSuccessor(account) is not { } known || (known.Key, known.Checkpoint) != (key, checkpoint))
+        if (FindSuccessor(account) is not { } known || (known.Key, known.Checkpoint) != (join.PublicKey, checkpoint))
         {
-            _sources[(account, true)] = new Source(account, key, endpoint, checkpoint) { IsSuccessor = true };
+            _sources[(account, true)] = new Source(account, join.PublicKey, join.Endpoint, checkpoint) { Join = join };
         }
     }
 
@@ -133,6 +139,7 @@ internal sealed class LedgerRecovery(
         if (_source is not null)
         {
             _target = FindTarget(_source);
+            _overlaps = _target is null;
             FetchNext();
         }
 
@@ -156,12 +163,21 @@ internal sealed class LedgerRecovery(
     /// <summary>Takes a page of blocks; an empty page ends the source's chain.</summary>
     public RecoveryProgress Receive(BankInput.Fetched page, long nowMs)
     {
-        if (_source is null || page.From != ledger.Count + _fetched.Count)
+        if (_source is null || page.From != NextIndex)
         {
             return RecoveryProgress.Pending;
         }
 
-        _fetched.AddRange(page.Blocks);
+        if (_overlaps && page.Blocks is [var shared, ..] && !IsLastBlock(shared))
+        {
+            // Its requests may name other accounts by this ledger's numbers.
+            _source.Settled = 0;
+            Fail(nowMs);
+            return RecoveryProgress.SourceExhausted;
+        }
+
+        _fetched.AddRange(page.Blocks.Skip(_overlaps ? 1 : 0));
+        _overlaps = false;
         bool isEnd = page.Blocks.Count == 0;
         if (_target is { } target)
         {
@@ -190,14 +206,18 @@ internal sealed class LedgerRecovery(
     private bool IsUseful(Source source) => IsBehindCheckpoint
         ? FindTarget(source) is not null
         : SurplusOf(source) > 0
-            && (FailuresOf(source) < MaxFailures || (InsistsOn(source.Client) && !source.IsExhausted));
+            && (FailuresOf(source) < MaxFailures || (source is { Client: not UnknownClient, IsExhausted: false }
+                && InsistsOn(source.Client)));
+
+    private bool IsLastBlock(Block block) =>
+        block.HashAfter(ledger.Count > 1 ? ledger.HashAt(ledger.Count - 2) : Hash.Empty) == ledger.Head;
 
     private int FailuresOf(Source source) => _failures.GetValueOrDefault(source.Slot);
 
     private RecoveryProgress FetchNext()
     {
         RetryAtMs = long.MaxValue;
-        emit(new BankOutput.Fetch(_source!.Endpoint, _source.Key, ledger.Count + _fetched.Count));
+        emit(new BankOutput.Fetch(_source!.Endpoint, _source.Key, NextIndex));
         return RecoveryProgress.Pending;
     }
 
@@ -213,7 +233,7 @@ internal sealed class LedgerRecovery(
         {
             if (_source!.Checkpoint == target)
             {
-                Diverged(_source.Key);
+                Diverged(_source.Key, target);
             }
 
             return Fail(nowMs);
@@ -264,9 +284,9 @@ internal sealed class LedgerRecovery(
     private bool IsSigned(List<Block> group) => UncoveredBlocks.IsRequest(group, ledger, signatures)
         || (AcceptsViews && UncoveredBlocks.IsViewChange(group, ledger, signatures));
 
-    // A suspended key may be stolen, and its holder could have signed this request just now.
+    // A suspended key may be stolen, and its holder could have made up its own request or a view just now.
     private bool IsFromSuspended(List<Block> group) => IsSuspended(_source!.Client)
-        && IsSuspended(group[0].Key.Token.Client);
+        && (group[0] is not Block.Payment || IsSuspended(group[0].Key.Token.Client));
 
     private bool IsSuspended(int client) => ledger.Find(client) is { } account && Policy().IsSuspended(account);
 
@@ -281,17 +301,18 @@ internal sealed class LedgerRecovery(
             Hash[] hashes = [.. Enumerable.Range(0, count).Select(offset => ledger.HashAt(from + offset))];
             persist(from, _fetched.GetRange(0, count), hashes);
             _fetched.RemoveRange(0, count);
-            ForgetKnownSuccessors();
+            ReviewSuccessors();
             emit(new BankOutput.Tell(new BankEvent.Restored(_source!.Client, from, count)));
         }
     }
 
-    // They now open a link and report like any other client.
-    private void ForgetKnownSuccessors()
+    // The ledger now has their keys, so they report on a link, or it has given their accounts to other keys.
+    private void ReviewSuccessors()
     {
-        foreach (var slot in _sources.Keys.Where(each => each.IsSuccessor && ledger.HasKey(_sources[each].Key)))
+        foreach (Source source in _sources.Values.Where(
+            each => each.Join is { } join && KeyHandover.FindMissing(join, ledger) is null))
         {
-            _sources.Remove(slot);
+            _sources.Remove(source.Slot);
         }
     }
 
@@ -300,7 +321,10 @@ internal sealed class LedgerRecovery(
         /// <summary>The length of its chain; null until a fetch has found the end.</summary>
         public long? Settled { get; set; }
 
-        public bool IsSuccessor { get; init; }
+        /// <summary>The join that proves its missing key changes; null for a client without any.</summary>
+        public JoinRequest? Join { get; init; }
+
+        public bool IsSuccessor => Join is not null;
 
         public (int, bool) Slot => (Client, IsSuccessor);
 

@@ -13,15 +13,17 @@ internal sealed class Reconciliation
     private readonly ISignatureScheme _signatures;
     private readonly Roster _roster;
     private readonly CommitLog _log;
+    private readonly JoinQueue _joins;
 
     public Reconciliation(
         BankContext context, ISignatureScheme signatures, Roster roster, CommitLog log, JoinQueue joins)
     {
-        (_context, _signatures, _roster, _log) = (context, signatures, roster, log);
+        (_context, _signatures, _roster, _log, _joins) = (context, signatures, roster, log, joins);
         Recovery = new LedgerRecovery(context.Ledger, signatures, context.Emit, OnRecovered)
         {
             Policy = () => Gate!.Policy,
-            Diverged = key => joins.Refuse(key, JoinRefusal.Forked),
+            Diverged = (key, checkpoint) => Forks!.OnDiverged(
+                key, checkpoint, joins.Find(key)?.Request.Version ?? roster.VersionOf(Ledger.FindOwner(key)?.Id ?? 0)),
             InsistsOn = client => Gate!.InsistsOn(client),
             AcceptsViews = context.State.Policy.AwaitsAllAccounts,
         };
@@ -80,11 +82,7 @@ internal sealed class Reconciliation
         }
 
         HeldCheckpoint? held = HeldBy(request);
-        if (KeyHandover.FindMissing(request, Ledger) is { } lost)
-        {
-            Recovery.OfferSuccessor(lost.Account, request.PublicKey, request.Endpoint, held?.Block);
-        }
-        else
+        if (!TryOfferSuccessor(request))
         {
             Recovery.Offer(client, request.PublicKey, request.Endpoint, settled: null, held?.Block);
         }
@@ -145,6 +143,17 @@ internal sealed class Reconciliation
         ? new(Ledger.FindOwner(request.PublicKey)?.Name ?? request.Name, checkpoint)
         : null;
 
+    private bool TryOfferSuccessor(JoinRequest request)
+    {
+        if (KeyHandover.FindMissing(request, Ledger) is not { } lost)
+        {
+            return false;
+        }
+
+        Recovery.OfferSuccessor(lost.Account, request, HeldBy(request)?.Block);
+        return true;
+    }
+
     private void Recover(HeldCheckpoint? held)
     {
         if (held is not null)
@@ -166,6 +175,12 @@ internal sealed class Reconciliation
             Gate.Reports.Forget(change.Account);
             _roster[change.Account].ForgetIncarnations();
             _context.Emit(new BankOutput.Disconnect(change.Account));
+        }
+
+        // These blocks may hold the key from which a waiting client's key changes start.
+        foreach (BankInput.Join join in _joins.Waiting)
+        {
+            TryOfferSuccessor(join.Request);
         }
     }
 }

@@ -36,7 +36,8 @@ internal sealed class DeceptionCheck(World world)
                         "settled a forged block");
                     break;
                 case ClientOutput.ToBank { Message: ToBank.Attest attest }:
-                    _attested.Add((client.Id, attest.Attestation.Nonce, attest.Attestation.Hash));
+                    int witness = client.Ledger.FindOwner(host.Key)?.Id ?? 0;
+                    _attested.Add((witness, attest.Attestation.Nonce, attest.Attestation.Hash));
                     break;
                 case ClientOutput.ToBank { Message: ToBank.Challenge challenge }:
                     _nonces[host] = challenge.Question.Nonce;

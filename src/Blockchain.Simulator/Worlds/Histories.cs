@@ -24,6 +24,8 @@ internal sealed class Histories
 
     public bool WasDurable(Hash hash) => _parents.ContainsKey(hash);
 
+    public bool WasDropped(Hash hash) => WasDurable(hash) && !_current.Exists(each => each.Hash == hash);
+
     /// <summary>Whether a fork has dropped a block with this transfer.</summary>
     public bool WasLost(TransferId id) => _lost.Contains(id);
 

@@ -92,7 +92,7 @@ internal sealed class Operator(World world)
         {
             world.Checks.Recovery.OnStalled();
             _progress.SinceMs = world.Schedule.Now;
-            Release(bank, account: null);
+            Release(bank, name: null);
         }
         else if (world.Plan.Over)
         {
@@ -101,13 +101,18 @@ internal sealed class Operator(World world)
         }
         else if (Random.PerMille(_releasePerMille))
         {
-            Release(bank, bank.Awaited.Count > 0 && Random.PerMille(600) ? Random.Pick(bank.Awaited) : null);
+            string[] named =
+            [
+                .. bank.Awaited.Select(id => bank.Ledger.Find(id)!.Name),
+                .. bank.Policy.Missing.Select(each => each.Holder),
+            ];
+            Release(bank, named.Length > 0 && Random.PerMille(600) ? Random.Pick<string>(named) : null);
         }
     }
 
-    private void Release(BankProcess bank, int? account)
+    private void Release(BankProcess bank, string? name)
     {
-        string? name = bank.Ledger.Find(account ?? 0)?.Name;
+        int? account = bank.Ledger.FindNamed(name ?? string.Empty)?.Id;
         world.Note(null, $"(the operator releases {name ?? "everyone"})");
         world.Coverage.Count(Happening.Release);
         world.Checks.Recovery.OnReleased(name);

@@ -87,13 +87,13 @@ internal sealed class RecoveryCheck(World world, Histories history)
     }
 
     /// <summary>The bank has appended another block in place of the one at an index.</summary>
-    public void OnOverwritten(long index, bool isRecovered)
+    public void OnOverwritten(long index, Hash hash, bool isRecovered)
     {
         Require(IsBehind, "durability", $"block {index} was durable and is another one now");
         if (isRecovered)
         {
             // A backup from before a fork fits both of its sides.
-            Require(HasForked || world.Liar is not null, "recovery", $"the bank recovered a false block {index}");
+            Require(history.WasDurable(hash), "recovery", $"the bank recovered a false block {index}");
         }
         else
         {

@@ -324,16 +324,16 @@ internal sealed class World
     {
         RunUntil(Schedule.Now + HealingMs, () => !_clients.Exists(client => client.Away));
         RunUntil(Schedule.Now + HealingMs, () => Bank.Process is { IsOutdated: false });
-        int before;
+        long before;
         do
         {
-            before = Pending();
+            before = Recorded();
             RunUntil(Schedule.Now + HealingMs, () => FinalCheck.IsDone(this));
         }
-        while (!FinalCheck.IsDone(this) && Pending() < before);
+        while (!FinalCheck.IsDone(this) && Recorded() > before);
     }
 
-    private int Pending() => _clients.Sum(client => client.Process?.Pending.Count ?? 0);
+    private long Recorded() => Coverage[Happening.Success] + Coverage[Happening.Abort];
 
     private void Heal()
     {

@@ -264,7 +264,7 @@ internal sealed class WorldChecks(World world)
         if (index > 0 && index < History.Count && History.IsCurrent(index - 1, _ordered.Hashes[index - 1])
             && !History.IsCurrent(index, _ordered.Hashes[index]))
         {
-            Recovery.OnOverwritten(index, isRecovered);
+            Recovery.OnOverwritten(index, _ordered.Hashes[index], isRecovered);
         }
     }
 
@@ -361,14 +361,19 @@ internal sealed class WorldChecks(World world)
             case ClientEvent.JoinRefused { Reason: var reason } when !IsJustified(reason, host):
                 Suspicious(host, $"it stopped, because its join was refused: {reason}");
                 break;
+            case ClientEvent.Held { Transfer: var held }
+                when client.Ledger.Holds(host.Disk.Anchors[held.Id]) && !(held.Terms?.Format > client.Ledger.Format):
             case ClientEvent.Held when !Recovery.HasForked:
-                Suspicious(host, "it holds a transfer although there is one history");
+                Suspicious(host, "it holds a transfer that belongs to its history");
                 break;
-            case ClientEvent.Alarm alarm when !Recovery.HasForked:
+            case ClientEvent.Alarm alarm when !HasSeenFork(client, alarm.Evidence):
                 Suspicious(host, alarm.Evidence.Explanation);
                 break;
         }
     }
+
+    private bool HasSeenFork(ClientProcess client, Evidence evidence) => Recovery.HasForked
+        && (Recovery.IsBehind || !History.IsCurrent(client.Ledger) || History.WasDropped(evidence.Other));
 
     private bool IsJustified(JoinRefusal reason, SimulatedClient host) => reason switch
     {

@@ -58,7 +58,7 @@ public sealed class BookkeepingRecoveryTests
         {
             recovery.UnixMs = clock;
             recovery.TryStart(haveClientsReported: true).Should().BeTrue();
-            recovery.Receive(new BankInput.Fetched(from, blocks), 0);
+            recovery.Receive(new BankInput.Fetched(from - 1, [_books.Blocks[^1], .. blocks]), 0);
             recovery.Receive(new BankInput.Fetched(from + 1, []), 0);
             _books.State.Count.Should().Be(from + recovered);
         }
@@ -86,7 +86,7 @@ public sealed class BookkeepingRecoveryTests
         };
         recovery.Offer(1, default, "", from + blocks.Length, null);
         recovery.TryStart(haveClientsReported: true);
-        recovery.Receive(new BankInput.Fetched(from, blocks), 0);
+        recovery.Receive(new BankInput.Fetched(from - 1, [_books.Blocks[^1], .. blocks]), 0);
         recovery.Receive(new BankInput.Fetched(from + blocks.Length, []), 0);
         return _books.State.Count - from;
     }

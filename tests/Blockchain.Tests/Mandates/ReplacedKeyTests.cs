@@ -84,8 +84,7 @@ public sealed class ReplacedKeyTests
             { Format = 3 },
             new Block.View(Ledger.Epoch + 1, new(token, 1), StoredBank.StoredMs, [1], Ledger.BankKey) { Format = 3 },
         ];
-        _bank.Step(new BankInput.Fetched(from, lost));
-        _bank.Step(new BankInput.Fetched(from + 2, []));
+        _bank.Supply([_bank.LastView, .. lost]);
         Ledger.Count.Should().BeGreaterThanOrEqualTo(from + 2);
     }
 }

@@ -18,6 +18,9 @@ internal sealed class StoredBank
 
     public BankProcess Process { get; private set; } = null!;
 
+    /// <summary>The last view that was stored before the start.</summary>
+    public Block LastView { get; private set; } = null!;
+
     public List<BankEvent> Events { get; } = [];
 
     public List<JoinAccepted> Answers { get; } = [];
@@ -47,7 +50,7 @@ internal sealed class StoredBank
         }
 
         OperatorBlock? order = closed == 0 ? null : rules.Sign(new OperatorOrder.Close(closed), Sign);
-        rules.ChangeView(isEmpty ? [] : [1, 2], [], [], Key, StoredMs, order);
+        LastView = rules.ChangeView(isEmpty ? [] : [1, 2], [], [], Key, StoredMs, order).Blocks[^1];
         if (paidMs is { } time)
         {
             Transfer transfer = new(new TransferId(1), 1, 2, new Money(1), "", time);
@@ -85,6 +88,15 @@ internal sealed class StoredBank
         {
             Step(new BankInput.Persisted(Process.Ledger.Count - 1));
         }
+    }
+
+    /// <summary>Answers a fetch of the blocks after the last checkpoint, which starts at the ledger's last block.
+    /// </summary>
+    public void Supply(params Block[] blocks)
+    {
+        long from = Process.Ledger.Count - 1;
+        Step(new BankInput.Fetched(from, blocks));
+        Step(new BankInput.Fetched(from + blocks.Length, []));
     }
 
     public void Wait(long ms)

@@ -24,7 +24,7 @@ public sealed class ForkReportTests
         await AlarmTests.ContinueFromBackupAsync(site, "dave", payee: 1);
 
         using ClientFolder folder = ClientFolder.Open(site.Data, "carol", WithoutInvitation(site).ToString());
-        await ForkReporter.SendAsync(folder, default);
+        await ForkReporter.SendAsync(folder, folder.Mark?.Checkpoint, null, default);
 
         ForkSidesDto sides = (await AlarmTests.ResolveAsync(site)).Sides!;
         (sides.OnlyClient.Length, sides.Omitted).Should().Be((5_000, 101));

@@ -192,6 +192,7 @@ public sealed class RestoreTests
         await site.MemberAsync("bob");
 
         result.SuspendedUnknown.Should().Equal("Carol");
+        site.Bank.Service.Policy.IsAdmissionOpen.Should().BeFalse();
         (await Site.EndOfAsync(carol)).Should().Be(new ClientEvent.JoinRefused(JoinRefusal.Suspended));
         await site.AdminAsync("resume", "TYPO");
         await site.AdminAsync("resume", "carol");

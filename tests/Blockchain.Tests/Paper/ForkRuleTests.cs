@@ -69,6 +69,18 @@ public sealed class ForkRuleTests
         _bank.Process.Gate.Should().Be(GateState.Serving);
     }
 
+    [Fact]
+    public void The_longer_fork_of_an_older_client_raises_an_alarm_that_can_be_resolved()
+    {
+        long count = _bank.Process.Ledger.Count;
+        _bank.Step(new BankInput.Connected(2) { Version = new("0.5.0", 4, 1, 4) });
+        _bank.Step(new BankInput.Received(2, new ToBank.Hello(1, "", count + 1, _bank.Checkpoint(count))));
+
+        _bank.Step(new BankInput.Fetched(count, [_bank.LastView]));
+
+        Resolve();
+    }
+
     private void Resolve()
     {
         _bank.Process.Gate.Should().Be(GateState.Alarm);

@@ -26,7 +26,7 @@ public sealed class RecoveredChangeTests
         _bank.Step(new BankInput.Join(1, join));
         _bank.Wait(2_000);
         _bank.Process.Awaited.Should().Equal([2], "it has not shown the end of its chain");
-        _bank.Step(new BankInput.Fetched(Ledger.Count, []));
+        _bank.Supply(_bank.LastView);
         _bank.Step(new BankInput.Join(2, join with { Attempt = 2 }));
 
         Ledger.Accounts.Select(account => account.PublicKey).Should().Equal(Key("alice"), Key("third"));
@@ -47,19 +47,61 @@ public sealed class RecoveredChangeTests
         _bank.Refusals.Should().Equal(JoinRefusal.NameTaken);
     }
 
-    [Fact]
-    public void A_view_change_with_a_bad_last_block_is_not_recovered_in_part()
+    [Theory]
+    [InlineData("nothing", true)]
+    [InlineData("its last block is invalid", false)]
+    [InlineData("it follows another history", false)]
+    [InlineData("its source is suspended", false)]
+    public void A_view_change_without_a_checkpoint_is_recovered_whole_or_not_at_all(string flaw, bool isRecovered)
     {
         _bank.Start(isRestore: true);
-        long count = Ledger.Count;
-        _bank.Hello(1, extraBlocks: 2);
-        _bank.Hello(2);
+        string[] suspended = flaw == "its source is suspended" ? ["bob"] : [];
+        _bank.Step(new BankInput.SetPolicy(_bank.Process.Policy with { Suspended = suspended }));
+        _bank.Hello(1);
+        _bank.Hello(2, extraBlocks: 2);
         _bank.Wait(2_000);
+        Block other = new Block.View(Ledger.Epoch, Ledger.LastKey, 1, Ledger.Members, Ledger.BankKey) { Format = 3 };
 
-        _bank.Step(new BankInput.Fetched(count, Rotation("bob", "second", members: [99])));
-        _bank.Step(new BankInput.Fetched(count + 2, []));
+        _bank.Supply(
+        [
+            flaw == "it follows another history" ? other : _bank.LastView,
+            .. Rotation("bob", "second", members: flaw == "its last block is invalid" ? [99] : []),
+        ]);
 
-        Ledger.Count.Should().Be(count);
+        Ledger.HasKey(Key("second")).Should().Be(isRecovered);
+    }
+
+    [Fact]
+    public void A_key_change_that_recovered_blocks_overtake_does_not_report_for_the_account()
+    {
+        _bank.Start(isRestore: true);
+        _bank.Step(new BankInput.Join(1, Join("bob", "thief") with { KeyHandovers = [Handover("bob", "thief")] }));
+        Block[] real = Rotation("bob", "second", members: []);
+        RecoverWithoutFlush(real);
+        _bank.Step(new BankInput.Persisted(Ledger.Count - 1));
+
+        _bank.Wait(2_000);
+        _bank.Supply(real[^1]);
+
+        _bank.Process.Gate.Should().Be(GateState.ExplicitRestore);
+    }
+
+    [Fact]
+    public void A_client_whose_account_the_backup_lacks_can_be_released_by_name()
+    {
+        _bank.Start(isRestore: true);
+        _bank.Hello(1);
+        _bank.Hello(2);
+        _bank.Step(new BankInput.Join(1, Join("dave", "dave") with { Checkpoint = _bank.Checkpoint(9) }));
+
+        _bank.Step(new BankInput.SetPolicy(_bank.Process.Policy.WithReleased("dave", null)));
+        for (int attempt = 0; attempt < 10; attempt++)
+        {
+            _bank.Step(new BankInput.FetchFailed());
+            _bank.Wait(600);
+        }
+
+        _bank.Process.Gate.Should().Be(GateState.Serving);
     }
 
     [Fact]
