@@ -19,14 +19,13 @@ internal static class JoinClaim
 
         // The block that gave the account this key comes before the answer's view.
         Account? own = ledger.FindOwnerEver(client.PublicKey);
-        bool isOthers = ledger.Find(answer.Id) is { } assigned && !client.AcceptsNameOf(assigned);
-        if (own is null ? ledger.Count > answer.View.Index || isOthers : own.Id != answer.Id)
+        if (own is null ? ledger.Count > answer.View.Index : own.Id != answer.Id)
         {
             return Because($"the bank assigned account {answer.Id} to this client, but that account has another key");
         }
 
-        return own is not null && !client.AcceptsNameOf(own)
-            ? Because($"the bank gave this client's key to the account {own.Name} instead of {client.Name}")
+        return ledger.Find(answer.Id) is { } assigned && !client.AcceptsNameOf(assigned)
+            ? Because($"the bank gave this client's key to the account {assigned.Name} instead of {client.Name}")
             : null;
 
         Evidence Because(string explanation) => new(ledger.Count - 1, ledger.Head, answer.View.Hash, null, explanation);
