@@ -98,10 +98,12 @@ internal sealed class Rejoin : IDisposable
             {
                 throw Refuse(refusal switch
                 {
-                    { IsAlarm: true } => "the bank is in ALARM. Its operator must first decide which history to keep, "
+                    { IsAlarm: true } => "the bank is in ALARM, because this or another client has shown it a fork. "
+                        + "Tell its operator, who must decide which history to keep "
                         + "with 'admin resolve'. Try again after that.",
                     { IsRestoring: true } => "the bank is being restored, and may need this computer's copy of the "
-                        + $"ledger. Start {Name} as usual, and keep it open.",
+                        + $"ledger. Start {Name} as usual, and keep it open. If it stops with an ALARM, rejoin once "
+                        + "the bank is serving.",
                     _ => $"the bank is not ready: {refusal.Reason.TrimEnd('.')}. Try again later.",
                 });
             }

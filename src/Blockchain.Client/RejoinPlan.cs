@@ -7,7 +7,11 @@ namespace Blockchain.Client;
 
 /// <summary>An entry that only one of two histories has, in the names of that history.</summary>
 /// <param name="Id">The transfer id; null for any other block.</param>
-internal sealed record RejoinEntry(string? Id, long UnixMs, string Text, string Memo);
+internal sealed record RejoinEntry(string? Id, long UnixMs, string Text, string Memo, string Key)
+{
+    /// <summary>Equal for an entry and its repetition under the same idempotency key.</summary>
+    public RejoinEntry Identify() => Key is "" ? this : this with { Id = null, UnixMs = 0, Memo = string.Empty };
+}
 
 /// <summary>What taking the bank's history means for an account.</summary>
 /// <param name="Divergence">The index of the first block that differs.</param>
@@ -31,15 +35,16 @@ internal sealed record RejoinPlan(
         Account? after = bank.FindOwnerEver(folder.Keys.PublicKey)
             ?? (before?.Id <= sharedAccounts ? bank.Find(before.Id) : null);
         (RejoinEntry[] here, RejoinEntry[] there) = (Entries(abandoned, old, before), Entries(branch, bank, after));
-        HashSet<RejoinEntry> both = [.. here.Intersect(there)];
+        HashSet<RejoinEntry> both =
+            [.. here.Select(each => each.Identify()).Intersect(there.Select(each => each.Identify()))];
         RejoinEntry[] held = [.. folder.OpenIntents.Where(each => !bank.TryFind(each.Id, out _, out _)).Select(Hold)];
 
         // A transfer that settled before its user was told is still stored. Listed twice, it might be repeated twice.
         HashSet<string?> heldIds = [.. held.Select(each => each.Id)];
         return new RejoinPlan(
             folder.Identity.Name, fork, after?.Id ?? 0, $"{before?.Balance ?? Money.Zero}", after?.Balance.ToString(),
-            [.. here.Where(each => !both.Contains(each) && !heldIds.Contains(each.Id))],
-            [.. there.Where(each => !both.Contains(each))], held,
+            [.. here.Where(each => !both.Contains(each.Identify()) && !heldIds.Contains(each.Id))],
+            [.. there.Where(each => !both.Contains(each.Identify()))], held,
             [.. FindWarnings(folder, bank, before, after), .. CheckEvidence(folder, fork)],
             ChainSwap.EvidencePath(folder));
 
@@ -47,7 +52,8 @@ internal sealed record RejoinPlan(
         {
             IntentOrigin origin = folder.IntentOrigins[transfer.Id].Abandon(transfer, old);
             ForeignTransfer foreign = new(transfer, origin, folder.Identity.Name, IsHeld: true);
-            return new($"{transfer.Id}", transfer.UnixMs, foreign.Names.Of(transfer), transfer.Memo);
+            return new(
+                $"{transfer.Id}", transfer.UnixMs, foreign.Names.Of(transfer), transfer.Memo, transfer.PaymentKey);
         }
     }
 
@@ -60,7 +66,8 @@ internal sealed record RejoinPlan(
                where account is not null && block.AffectedAccounts.Contains(account.Id)
                where block.Movement is null or (_, Outcome.Success)
                select new RejoinEntry(
-                   block.Movement?.Transfer.Id.ToString(), block.UnixMs, Describe(block, names), block.Memo),
+                   block.Movement?.Transfer.Id.ToString(), block.UnixMs, Describe(block, names), block.Memo,
+                   block.Movement?.Transfer.PaymentKey ?? string.Empty),
         ];
     }
 

@@ -52,7 +52,7 @@ internal static class RestoreCommands
 
         if (id is not null && !id.Equals(fork.Fork, StringComparison.OrdinalIgnoreCase))
         {
-            throw new CliException(ExitCode.Failed, "another fork is stopping the bank. Run 'resolve' to see it.");
+            throw new CliException(ExitCode.Failed, "that is not the current fork's id. Run 'resolve' to see it.");
         }
 
         string[] lines = [.. Describe(fork)];
@@ -65,7 +65,10 @@ internal static class RestoreCommands
         if (!yes && !await console.ConfirmAsync("Keep the bank's history?"))
         {
             string hint = $"nothing was changed. To keep the bank's history, run 'resolve {fork.Fork} --yes'.";
-            return new(fork, [.. lines, hint]) { ExitCode = ExitCode.Failed };
+            return new(fork, [.. lines, hint, "To keep the client's, see docs/restore.md."])
+            {
+                ExitCode = ExitCode.Failed,
+            };
         }
 
         ForkDto result = await bank.ResolveForkAsync(fork.Fork, cancel);
@@ -74,7 +77,8 @@ internal static class RestoreCommands
 
     private static IEnumerable<string> Describe(ForkDto fork)
     {
-        string cause = $"fork {fork.Fork}: {fork.Holder} holds the bank's checkpoint for another block {fork.Block}";
+        string cause =
+            $"fork {fork.Fork}: {fork.Holder} holds the bank's checkpoint for a different block {fork.Block}";
         if (fork.Sides is not { } sides)
         {
             return
@@ -90,8 +94,8 @@ internal static class RestoreCommands
         [
             cause,
             $"the histories diverge at block {sides.Common}; the evidence is in {sides.Evidence}",
-            .. Section("only in the bank's history, which is kept:", sides.OnlyBank),
-            .. Section($"only in the history that {sides.Reporter} reported, which is given up:", sides.OnlyClient),
+            .. Section("only in the bank's history, to be kept:", sides.OnlyBank),
+            .. Section($"only in the history that {sides.Reporter} reported, to be given up:", sides.OnlyClient),
         ];
         if (sides.Unconfirmed.Length > 0)
         {
@@ -113,7 +117,7 @@ internal static class RestoreCommands
     {
         yield return $"fork {result.Fork} is resolved: the bank keeps its history";
         yield return $"Tell {result.Holder}, and every other member with that history, to run "
-            + "'blockchain client rejoin --name NAME'.";
+            + "'blockchain client rejoin --name NAME' once the bank is serving.";
         yield return "Other clients that have stopped only need to be started again.";
         yield return "Repeat the lost deposits, limits and closings. Payers must repeat their lost transfers.";
         if (result.AnotherFork)

@@ -4,7 +4,8 @@ using Blockchain.Host.Http;
 
 namespace Blockchain.Bank.Forks;
 
-/// <summary>Lists what only one side of a fork has, as <c>diff</c> does.</summary>
+/// <summary>Lists what only one side of a fork has. A transfer that was repeated under its idempotency key is on both.
+/// </summary>
 internal static class ForkComparison
 {
     private const int MaxEntries = 5_000;
@@ -27,8 +28,8 @@ internal static class ForkComparison
 
         ForkEntryDto[] Except(IEnumerable<Entry> side, IEnumerable<Entry> other)
         {
-            HashSet<string> shared = [.. other.Where(entry => entry.IsTransfer).Select(entry => entry.Text)];
-            Entry[] only = [.. side.Where(entry => !shared.Contains(entry.Text))];
+            HashSet<string?> shared = [.. other.Select(entry => entry.Identity).OfType<string>()];
+            Entry[] only = [.. side.Where(entry => !shared.Contains(entry.Identity))];
             omitted += Math.Max(0, only.Length - MaxEntries);
             return [.. only.Take(MaxEntries).Select(entry => new ForkEntryDto(entry.Index, entry.Text))];
         }
@@ -48,11 +49,16 @@ internal static class ForkComparison
             }
 
             string owner = block is Block.KeyChange change ? $" ({wording.Client(change.Account)})" : string.Empty;
-            entries.Add(new Entry(from + offset, EntryText.Of(block, wording) + owner, block.Movement is not null));
+            entries.Add(new Entry(from + offset, EntryText.Of(block, wording) + owner, Identify(block, wording)));
         }
 
         return entries;
     }
 
-    private readonly record struct Entry(long Index, string Text, bool IsTransfer);
+    private static string? Identify(Block block, Wording names) => block.Movement is var (transfer, outcome)
+        ? $"{(transfer.PaymentKey is "" ? transfer.Id : transfer.PaymentKey)}\n{names.Of(transfer)}\n{outcome}"
+        : null;
+
+    /// <param name="Identity">Equal for the same transfer on both sides; null for any other block.</param>
+    private readonly record struct Entry(long Index, string Text, string? Identity);
 }

@@ -68,7 +68,8 @@ internal static class RejoinVerb
         foreach (RejoinEntry entry in entries)
         {
             string memo = entry.Memo.Length == 0 ? string.Empty : $"   memo \"{Wording.Plain(entry.Memo)}\"";
-            Console.Out.WriteLine($"  {entry.Text}{memo}   {entry.Id}".TrimEnd());
+            string key = entry.Key.Length == 0 ? string.Empty : $"   key {Wording.Plain(entry.Key)}";
+            Console.Out.WriteLine($"  {entry.Text}{memo}{key}   {entry.Id}".TrimEnd());
         }
     }
 

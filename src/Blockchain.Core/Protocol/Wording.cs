@@ -194,8 +194,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         JoinRefusal.Repeated => "this join request is a duplicate. Join again.",
         JoinRefusal.Recovering => "the bank is recovering missing blocks. Try again in a moment.",
         JoinRefusal.Forked =>
-            "a client holds a checkpoint that contradicts the bank's ledger, and the operator must decide with "
-                + "'admin resolve'. If this client is still refused after that, run 'blockchain client rejoin'.",
+            "a client holds a checkpoint that contradicts the bank's ledger. Run 'blockchain client rejoin': it "
+                + "says whether the operator has resolved that, and asks before it changes anything.",
         JoinRefusal.OtherLedger => "the client belongs to another ledger. Give the address of its own bank.",
         JoinRefusal.UpgradeRequired =>
             "this ledger has blocks that the client cannot read. Upgrade the client to version "

@@ -58,7 +58,7 @@ internal sealed class WriteGate
     public bool IsReady => State is GateState.Serving or GateState.Idle;
 
     /// <inheritdoc cref="GateWait.Awaited"/>
-    public IReadOnlyList<int> Awaited => CanRecover ? [.. _wait.Awaited] : [];
+    public IReadOnlyList<int> Awaited => HasServed ? [] : [.. _wait.Awaited];
 
     private bool IsWaiting => IsWait(_state);
 

@@ -66,7 +66,7 @@ public sealed class ForkDrillTests : IAsyncLifetime
         (await OfficeAsync(Guide("admin status"))).Output.Should().Match("state      alarm*admin resolve*");
         RunResult shown = await ProcessRunner.RunAsync(_office, Guide("admin resolve"));
         shown.ExitCode.Should().Be(1, shown.ToString());
-        shown.Output.Should().Match("*is kept:*erin pays bob 4.00*given up:*carol pays alice 3.00*dave pays carol 1*");
+        shown.Output.Should().Match("*be kept:*erin pays bob 4.00*given up:*carol pays alice 3.00*dave pays carol 1*");
         string fork = Regex.Match(shown.Output, @"resolve (\w+) --yes").Groups[1].Value;
         (await OfficeAsync([.. Guide("admin resolve"), fork, "--yes"])).Output.Should().Contain("client rejoin");
 

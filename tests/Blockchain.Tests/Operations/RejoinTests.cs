@@ -63,6 +63,31 @@ public sealed class RejoinTests
     }
 
     [Fact]
+    public async Task A_deposit_that_was_repeated_under_its_key_is_not_listed_as_lost()
+    {
+        await using Site site = await Site.StartAsync();
+        await Site.QuitAsync(await site.MemberAsync("alice"));
+        await site.BackupAsync();
+        await site.AdminAsync("deposit", "alice", "5", "--key", "repeated");
+        await site.AdminAsync("deposit", "alice", "5", "--key", "forgotten");
+        ClientHost alice = await site.MemberAsync("alice");
+        await Site.CheckpointedAsync(alice);
+        await Site.QuitAsync(alice);
+        await site.LoseBankAsync();
+        await site.RestoreAsync();
+        await site.StartBankAsync();
+        await site.AdminAsync("release");
+        await site.AdminAsync("deposit", "alice", "5", "--key", "repeated");
+        await FluentActions.Awaiting(() => RejoinAsync(site, "alice")).Should().ThrowAsync<CliException>();
+
+        string[] shown = (await site.AdminAsync("resolve", "--yes")).Lines;
+        RejoinPlan plan = await RejoinAsync(site, "alice");
+
+        shown.Should().ContainMatch("*key forgotten").And.NotContainMatch("*key repeated");
+        plan.Lost.Concat(plan.Gained).Select(each => each.Key).Should().Equal("forgotten");
+    }
+
+    [Fact]
     [Slow]
     public async Task An_interrupted_rejoin_can_be_repeated()
     {

@@ -37,7 +37,7 @@ const CAUSES = {
     "elsewhere": ["This account is already open", "Another window of the program is using it."],
 };
 
-const startOver = () => action("Start over", () => post("/page/close"));
+const startOver = (label = "Start over") => action(label, () => post("/page/close"));
 
 /** @param {import("./types.js").Stopped} stopped @returns {HTMLElement} */
 export function stoppedScreen({ name, cause, detail, folder, page: other }) {
@@ -47,7 +47,7 @@ export function stoppedScreen({ name, cause, detail, folder, page: other }) {
     const isAlarm = cause === "alarm" || cause === "forked";
     const element = page(title, h("div", { role: "alert" }, note("bad", advice)),
         actions(other ? link(other, "Go to it", true) : action("Try again", () => post("/page/open", { name })),
-            startOver(), action("Quit the program", () => post("/page/quit"))),
+            startOver(isAlarm ? "Use another account" : undefined), action("Quit the program", () => post("/page/quit"))),
         isAlarm && rejoinSection(name),
         !other && section("For your treasurer", facts([
             ["Account", name], ["Message", detail],
