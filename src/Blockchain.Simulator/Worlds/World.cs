@@ -175,28 +175,6 @@ internal sealed class World
         RunEpilogue();
     }
 
-    private void RunEpilogue()
-    {
-        _clients.ForEach(client => client.Retired |= client.IsSuperseded);
-        if (Plan.Chosen.HasFlag(Fault.Books) && Random.PerMille(200))
-        {
-            LoadCheck load = new(this);
-            load.Begin();
-            RunUntil(Schedule.Now + LoadCheck.TimeoutMs, () => load.IsDone);
-            load.Finish();
-        }
-        else if (Followers.EndsWithFork && FollowerFork.TryBegin(this))
-        {
-            RunUntil(Schedule.Now + FollowerFork.DetectionMs, () => Checks.IsBankExposed);
-            FollowerFork.Check(this);
-        }
-        else if (Dishonesty.TryBegin() is { } deception)
-        {
-            RunUntil(Schedule.Now + DishonestBank.DurationMs, () => false);
-            deception.Finish();
-        }
-    }
-
     /// <summary>One more client, that has never run.</summary>
     /// <param name="name">Null for a new name.</param>
     public SimulatedClient AddClient(string? name = null)
@@ -299,6 +277,28 @@ internal sealed class World
     /// <summary>Tells those who watch what somebody sees or finds out.</summary>
     /// <param name="process">A client's number, 0 for the bank.</param>
     public void Say(int process, string what) => Trace?.Say(process, what);
+
+    private void RunEpilogue()
+    {
+        _clients.ForEach(client => client.Retired |= client.IsSuperseded);
+        if (Plan.Chosen.HasFlag(Fault.Books) && Random.PerMille(200))
+        {
+            LoadCheck load = new(this);
+            load.Begin();
+            RunUntil(Schedule.Now + LoadCheck.TimeoutMs, () => load.IsDone);
+            load.Finish();
+        }
+        else if (Followers.EndsWithFork && FollowerFork.TryBegin(this))
+        {
+            RunUntil(Schedule.Now + FollowerFork.DetectionMs, () => Checks.IsBankExposed);
+            FollowerFork.Check(this);
+        }
+        else if (Dishonesty.TryBegin() is { } deception)
+        {
+            RunUntil(Schedule.Now + DishonestBank.DurationMs, () => false);
+            deception.Finish();
+        }
+    }
 
     private void EndFaults()
     {

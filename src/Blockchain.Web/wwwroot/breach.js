@@ -13,6 +13,9 @@ const MEANINGS = {
     "nothing-lost": "An accepted transfer is missing from the ledger.",
     order: "Two banks wrote to the same ledger.",
     progress: "The system has stopped making progress.",
+    recovery: "A restored bank lost a block that it could have recovered.",
+    resolution: "A resolved fork stopped the bank again.",
+    suspension: "A suspended account paid.",
 };
 
 const EXPLANATIONS = {
