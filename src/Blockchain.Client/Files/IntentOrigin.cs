@@ -13,7 +13,7 @@ internal sealed record IntentOrigin(BlockRef Anchor)
 
     /// <summary>For a transfer or an atomic batch that an earlier release stored without an anchor.</summary>
     public static IntentOrigin Assume(IEnumerable<Transfer> rows, LedgerState ledger) =>
-        new(rows.SelectMany(AccountsOf).All(id => ledger.Find(id) is not null) ? ledger.LastOpening : default);
+        new(rows.SelectMany(AccountsOf).All(id => ledger.Find(id) is not null) ? ledger.Anchor : default);
 
     /// <summary>An origin that no ledger has, so that the transfer is held.</summary>
     /// <param name="ledger">The chain that the client gives up.</param>

@@ -103,9 +103,9 @@ public sealed class LedgerState
     /// <summary>Names the ledger: the hash of its first block.</summary>
     public Hash LedgerId => Count > 0 ? _hashes[0] : default;
 
-    /// <summary>The latest OPEN block. Ledgers that hold it give the same meaning to every account number up to it.
-    /// </summary>
-    internal BlockRef LastOpening { get; private set; }
+    /// <summary>The latest block that opened an account or raised the format. A transfer that is entered now means the
+    /// same in every ledger that holds it.</summary>
+    internal BlockRef Anchor { get; private set; }
 
     /// <summary>Whether the last view change included an operator's order.</summary>
     internal bool ViewHasOrders => _orderedView == Epoch;
@@ -530,7 +530,6 @@ public sealed class LedgerState
                 {
                     ImportableAt = open.Key.Token,
                 });
-                LastOpening = new BlockRef(Count, hash);
                 _names.Add(open.Name, open.Account);
                 _owners.Add(open.PublicKey, open.Account);
                 _issued += open.Deposit.Minor;
@@ -561,6 +560,7 @@ public sealed class LedgerState
             Total = new Money(checked(Total.Minor + posting.Amount.Minor));
         }
 
+        Anchor = block is Block.Open || block.Format > Format ? new BlockRef(Count, hash) : Anchor;
         FirstFormat = Count == 0 ? block.Format : FirstFormat;
         Format = block.Format;
         LastKey = block.Key;

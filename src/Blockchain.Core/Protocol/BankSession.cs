@@ -32,7 +32,7 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
     /// <summary>Repeats the own request on a new link, as soon as that is safe.</summary>
     public void TryRepeatRequest()
     {
-        if (_mustRepeatRequest && replica.SharesViewWithBank)
+        if (_mustRepeatRequest && replica.IsConfirmedByBank)
         {
             _mustRepeatRequest = false;
             enrollment.Session?.AskBank();

@@ -1,3 +1,4 @@
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Exclusion;
 using Blockchain.Core.Messages;
 
@@ -11,6 +12,8 @@ internal sealed class FrameRouter(
     private readonly Queue<Frame> _early = new();
     private long _earlyBytes;
     private int _askedEpoch;
+    private bool _mayHoldLostFrames;
+    private Hash _announced;
 
     /// <summary>The frames that reached the algorithm in the current step, for traces.</summary>
     public List<(Frame Frame, long ClockBefore, long Clock)> Delivered { get; } = [];
@@ -36,6 +39,7 @@ internal sealed class FrameRouter(
     /// <summary>Routes the held frames again, after a view has been installed.</summary>
     public void Replay()
     {
+        _mayHoldLostFrames = false;
         for (int i = _early.Count; i > 0; i--)
         {
             Frame frame = _early.Dequeue();
@@ -44,11 +48,17 @@ internal sealed class FrameRouter(
         }
     }
 
-    /// <summary>A restored bank may use a view's number again. Frames that are still valid are retransmitted.</summary>
-    public void OnBankReconnected()
+    public void OnBankConnected() => (_mayHoldLostFrames, _askedEpoch) = (true, 0);
+
+    /// <summary>A restored bank may reuse a view's number, so until a view has been installed on a new link, frames
+    /// from before its announcement are dropped. Those that are valid are retransmitted.</summary>
+    public void TrackView()
     {
-        _early.Clear();
-        (_earlyBytes, _askedEpoch) = (0, 0);
+        if (_mayHoldLostFrames && enrollment.Target is { } view && view.Hash != _announced)
+        {
+            _early.Clear();
+            (_earlyBytes, _announced) = (0, view.Hash);
+        }
     }
 
     private void HoldBack(Frame frame)

@@ -131,7 +131,7 @@ internal sealed class LockSession(
         {
             Abandon(own);
         }
-        else if (bank.IsUp && replica.SharesViewWithBank)
+        else if (bank.IsUp && replica.IsConfirmedByBank)
         {
             intents.MarkSent(own.Transfers);
             context.SendToBank(new ToBank.Apply(own.Signed()));

@@ -20,7 +20,7 @@ internal sealed class Replica(
     private long _checkpointStored = context.State.Checkpoint?.Index ?? -1;
     private long _nextCheckpointMs;
     private long? _firstHead;
-    private BlockRef? _headInView;
+    private BlockRef? _coveringHead;
     private int _links;
 
     public LedgerChain Chain { get; } = new(context.Ledger, signatures);
@@ -39,9 +39,9 @@ internal sealed class Replica(
     /// <summary>Whether it knows of a durable block that it has not settled.</summary>
     public bool IsBehind => CatchUp.Durable.Index >= Chain.SettledCount;
 
-    /// <summary>Whether the bank's history has this chain's view. After a reconnect the bank must show that again,
+    /// <summary>Whether the bank's history includes this chain. After a reconnect the bank must show that again,
     /// because a restored one may have reused the numbers of views and accounts.</summary>
-    public bool SharesViewWithBank => _links <= 1 || (_headInView is { } head && Ledger.Holds(head));
+    public bool IsConfirmedByBank => _links <= 1 || (_coveringHead is { } head && Ledger.Holds(head));
 
     private LedgerState Ledger => context.Ledger;
 
@@ -65,14 +65,14 @@ internal sealed class Replica(
     public void OnBankConnected()
     {
         CatchUp.Forget();
-        (_firstHead, _headInView) = (null, null);
+        (_firstHead, _coveringHead) = (null, null);
         _links++;
     }
 
     public void OnDurable(long index, Hash hash)
     {
         _firstHead ??= index;
-        _headInView ??= index >= Ledger.ViewIndex ? new BlockRef(index, hash) : null;
+        _coveringHead ??= index >= Ledger.Count - 1 ? new BlockRef(index, hash) : null;
         CatchUp.Learn(index, hash);
         if (Verify(index, hash, Checkpoint, "the bank's ledger differs from what it had on disk before"))
         {

@@ -47,7 +47,7 @@ internal sealed class TransferIntake
         }
     }
 
-    /// <summary>Holds the stored transfers whose anchor or format the chain lacks. Call it when a view is installed:
+    /// <summary>Holds the stored transfers whose anchor the chain lacks. Call it when a view is installed:
     /// only then does the chain have every block from before this start, and every earlier request is void.</summary>
     public void CheckAnchors()
     {
@@ -57,8 +57,8 @@ internal sealed class TransferIntake
         }
 
         _hasCheckedAnchors = true;
-        foreach (Transfer transfer in Intents.Transfers.Where(each => each.Terms?.Format > Ledger.Format
-            || (anchors.TryGetValue(each.Id, out BlockRef anchor) && !Ledger.Holds(anchor))))
+        foreach (Transfer transfer in Intents.Transfers.Where(
+            each => anchors.TryGetValue(each.Id, out BlockRef anchor) && !Ledger.Holds(anchor)))
         {
             Intents.Settle(transfer.Id, out _);
             _held.Add(transfer.Id, transfer);
@@ -211,7 +211,7 @@ internal sealed class TransferIntake
     }
 
     private void Accept(Transfer transfer) => _context.Emit(
-        new ClientOutput.PersistIntent(Intents.Accept(transfer), transfer) { Anchor = Ledger.LastOpening });
+        new ClientOutput.PersistIntent(Intents.Accept(transfer), transfer) { Anchor = Ledger.Anchor });
 
     private void Reject(TransferId id, SubmitFault fault) => _context.Tell(new ClientEvent.Rejected(id, fault));
 

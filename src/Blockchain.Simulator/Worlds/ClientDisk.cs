@@ -37,6 +37,9 @@ internal sealed class ClientDisk
     /// <summary>The intents that the client gave up. A crash may come before it has told its user.</summary>
     public HashSet<TransferId> Erased { get; } = [];
 
+    /// <summary>Those of them that came back, because a crash or a lying flush lost their removal.</summary>
+    public HashSet<TransferId> Revived { get; } = [];
+
     /// <summary>The hash of each stored block.</summary>
     public IEnumerable<Hash> Hashes
     {
@@ -172,6 +175,7 @@ internal sealed class ClientDisk
         }
 
         Transfer[] intents = [.. order.Where(open.ContainsKey).Select(id => open[id])];
+        Revived.UnionWith(open.Keys.Where(Erased.Contains));
         _intents.Clear();
         _intents.AddRange(intents.Select(transfer => new IntentRecord(0, transfer, transfer.Id)));
         _flushedIntents = _intents.Count;

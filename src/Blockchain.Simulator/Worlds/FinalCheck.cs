@@ -26,6 +26,12 @@ internal static class FinalCheck
             };
         }
 
+        if (world.Checks.Recovery.IsBehind)
+        {
+            // No chain has the missing blocks, and the bank has had no reason to write others.
+            world.Checks.History.Fork(world.Bank.Disk.Count, world.Schedule.Now);
+        }
+
         CheckTransfers(world);
         world.Checks.Durable.CheckAccounts(world.Bank.Process!.Ledger.Accounts);
         CheckSignatures(world.Bank.Disk);
@@ -128,6 +134,7 @@ internal static class FinalCheck
             bool there = places.TryGetValue(id, out long index);
             bool forgotten = operation.Batch.Append(id).Any(operation.Client.Disk.HasForgotten);
             bool isGivenUp = operation.Held || operation.Batch.Append(id).Any(copied.Contains)
+                || operation.Batch.Any(world.Checks.History.WasLost)
                 || (operation.Terms is TransferTerms.Collection && operation.Client.Disk.Erased.Contains(id));
             if (operation is { Client: { Liar: null, IsSuperseded: false, Retired: false }, Accepted: true }
                 && !there && !forgotten && !isGivenUp)

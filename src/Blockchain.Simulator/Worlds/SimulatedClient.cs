@@ -323,7 +323,7 @@ internal sealed class SimulatedClient
                 fault);
         }
 
-        Id = Process.Id == 0 ? Id : Process.Id;
+        Id = Process.Id > 0 ? Process.Id : (input as ClientInput.Joined)?.Answer.Id ?? Id;
         _links.DialBank();
 
         _world.Coverage.Count(Happening.Step);

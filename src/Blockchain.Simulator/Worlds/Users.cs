@@ -238,6 +238,8 @@ internal sealed class Users(World world)
             return;
         }
 
+        operation.Rejected &= !(client.Disk.Revived.Contains(settled.Block.Transfer.Id)
+            && world.Plan.Chosen.HasFlag(Fault.LyingFlush));
         bool agreed = world.Bank.FaceOf(client.Id) != world.Bank
             || world.Checks.History.IsCurrent(settled.Index, settled.Hash);
         if (!agreed || operation.Rejected || (operation.Index is { } index && index != settled.Index))

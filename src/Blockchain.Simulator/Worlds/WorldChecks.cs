@@ -15,6 +15,9 @@ internal sealed class WorldChecks(World world)
     private ReplayCheck _durable = new();
     private bool _isIdle;
 
+    // That of the bank's last step, also while the bank is down.
+    private LedgerState? _ledger;
+
     public Histories History { get; } = new();
 
     public RecoveryCheck Recovery => field ??= new(world, History);
@@ -31,7 +34,7 @@ internal sealed class WorldChecks(World world)
     /// <summary>Set once the bank has begun to lie.</summary>
     public DeceptionCheck? Deception { get; set; }
 
-    private int? LiarId => world.Liar is { } liar ? world.Bank.Process?.Ledger.FindNamed(liar.Name)?.Id : null;
+    private int? LiarId => world.Liar is { } liar ? _ledger?.FindNamed(liar.Name)?.Id : null;
 
     /// <summary>The bank is about to start with what its disk has.</summary>
     public void BankStarts(BankDisk disk)
@@ -103,6 +106,7 @@ internal sealed class WorldChecks(World world)
             _ => input is BankInput.Join or BankInput.ChangeKey or BankInput.Received { Message: ToBank.Hello },
         };
         _isIdle &= !isCall;
+        _ledger = ledger;
         if (input is BankInput.Received { Message: ToBank.Hello hello, Client: var client })
         {
             Recovery.OnHello(ledger.Find(client)!, hello);
@@ -361,8 +365,7 @@ internal sealed class WorldChecks(World world)
             case ClientEvent.JoinRefused { Reason: var reason } when !IsJustified(reason, host):
                 Suspicious(host, $"it stopped, because its join was refused: {reason}");
                 break;
-            case ClientEvent.Held { Transfer: var held }
-                when client.Ledger.Holds(host.Disk.Anchors[held.Id]) && !(held.Terms?.Format > client.Ledger.Format):
+            case ClientEvent.Held { Transfer: var held } when client.Ledger.Holds(host.Disk.Anchors[held.Id]):
             case ClientEvent.Held when !Recovery.HasForked:
                 Suspicious(host, "it holds a transfer that belongs to its history");
                 break;

@@ -12,7 +12,7 @@ public sealed class OtherHistoryTests
     private readonly TestNetwork _network = new(clients: 2);
 
     [Fact]
-    public void A_request_is_not_repeated_to_a_bank_that_has_not_shown_the_same_view()
+    public void A_request_is_not_repeated_to_a_bank_that_has_not_shown_the_same_chain()
     {
         _network.Pay(1, 2, "1");
         _network.RunUntil<ToBank.Apply>(1, 0);
@@ -27,6 +27,23 @@ public sealed class OtherHistoryTests
 
         bool Sends(ClientInput input) =>
             client.Step(input).Any(output => output is ClientOutput.ToBank { Message: ToBank.Apply });
+    }
+
+    [Fact]
+    public void A_held_transfer_stays_held_when_the_other_history_reaches_the_same_format()
+    {
+        LedgerState lost = Upgraded(unixMs: long.MaxValue / 2), kept = Upgraded(unixMs: 0);
+
+        kept.Holds(lost.Anchor).Should().BeFalse();
+
+        LedgerState Upgraded(long unixMs)
+        {
+            LedgerState ledger = TestNetwork.Replay(_network.BankStored);
+            BankLedger bank = new(ledger, _ => null!);
+            bank.Upgrade();
+            bank.ChangeView([], [], [], ledger.BankKey, unixMs);
+            return ledger;
+        }
     }
 
     [Fact]
