@@ -12,8 +12,12 @@ internal sealed record IntentOrigin(BlockRef Anchor)
     public ImmutableDictionary<int, string> Names { get; init; } = [];
 
     /// <summary>For a transfer or an atomic batch that an earlier release stored without an anchor.</summary>
-    public static IntentOrigin Assume(IEnumerable<Transfer> rows, LedgerState ledger) =>
-        new(rows.SelectMany(AccountsOf).All(id => ledger.Find(id) is not null) ? ledger.Anchor : default);
+    public static IntentOrigin Assume(IEnumerable<Transfer> rows, LedgerState ledger)
+    {
+        bool fits = rows.All(
+            row => !(row.Terms?.Format > ledger.Format) && AccountsOf(row).All(id => ledger.Find(id) is not null));
+        return new(fits ? ledger.Anchor : default);
+    }
 
     /// <summary>An origin that no ledger has, so that the transfer is held.</summary>
     /// <param name="ledger">The chain that the client gives up.</param>

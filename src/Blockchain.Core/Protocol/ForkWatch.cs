@@ -85,14 +85,16 @@ internal sealed class ForkWatch(BankContext context, WriteGate gate, LedgerRecov
     }
 
     /// <summary>A client's blocks do not lead from the ledger to its checkpoint. The refusal makes it report its fork.
-    /// If it is too old for that, the operator must decide.</summary>
+    /// One that is too old for that would block every restart after a resolved fork, so the operator must decide. Its
+    /// blocks may just be false, so that is only done if nobody else is expected to have any.</summary>
     public void OnDiverged(PublicKey key, BlockRef checkpoint, ProgramVersion? version)
     {
         joins.Refuse(key, JoinRefusal.Forked);
         if (version?.Protocol < BankInput.ForkReported.SinceProtocol
-            && Policy.Missing.FirstOrDefault(each => each.Block == checkpoint) is { } held)
+            && Policy is { AwaitsAllAccounts: false, Abandoned: not [], Missing: [var held] }
+            && held.Block == checkpoint)
         {
-            SetMissing(Policy.Missing.Where(each => each.Block != checkpoint));
+            SetMissing([]);
             recovery.Withdraw(checkpoint.Equals);
             RaiseAlarm(held);
         }

@@ -48,7 +48,7 @@ internal sealed class FrameRouter(
         }
     }
 
-    public void OnBankConnected() => (_mayHoldLostFrames, _askedEpoch) = (true, 0);
+    public void OnBankConnected() => (_mayHoldLostFrames, _askedEpoch, _announced) = (true, 0, default);
 
     /// <summary>A restored bank may reuse a view's number, so until a view has been installed on a new link, frames
     /// from before its announcement are dropped. Those that are valid are retransmitted.</summary>

@@ -135,8 +135,11 @@ export async function reviewScreen(open, key) {
 
     const sending = () => page("Sending", note("plain", "This can take half a minute if the bank is busy."), summary(draft));
 
-    const unknown = () => enter(page("Checking what happened", note("bad", "There was no answer, so this may or may not "
-        + "have gone through. Do not enter it again: this page will show the result as soon as it can."), summary(draft)),
+    const unknown = () => enter(page("Checking what happened", note("bad", draft.status === "SUCCESS"
+        ? "This went through, but this computer cannot find it in the ledger now. If that lasts, it may have been lost "
+            + "when the bank was restored. Ask your treasurer before you enter it again."
+        : "There was no answer, so this may or may not have gone through. Do not enter it again: this page will show "
+            + "the result as soon as it can."), summary(draft)),
     () => poll(load));
 
     /** @param {unknown} error */
