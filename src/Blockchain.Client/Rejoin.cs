@@ -99,7 +99,7 @@ internal sealed class Rejoin : IDisposable
                 throw Refuse(refusal switch
                 {
                     { IsAlarm: true } => "the bank is in ALARM, because this or another client has shown it a fork. "
-                        + "Tell its operator, who must decide which history to keep "
+                        + "Tell its operator, who must first decide which history to keep "
                         + "with 'admin resolve'. Try again after that.",
                     { IsRestoring: true } => "the bank is being restored, and may need this computer's copy of the "
                         + $"ledger. Start {Name} as usual, and keep it open. If it stops with an ALARM, rejoin once "
