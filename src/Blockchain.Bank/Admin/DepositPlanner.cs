@@ -15,11 +15,8 @@ internal sealed class DepositPlanner
     // Work on the event loop is split, because payers wait for it.
     private const int RowsPerTurn = 64;
 
-    private readonly Dictionary<string, ListRow> _visible = [];
-    private readonly Dictionary<string, ListRow> _similar = [];
     private readonly List<DepositRowDto> _rows = [];
-    private readonly List<(int Line, string Text)> _errors = [];
-    private readonly List<(int Line, string Text)> _warnings = [];
+    private readonly ListChecker _checker;
     private readonly ILookup<string, Transfer> _earlier;
     private readonly DateOnly? _date;
     private readonly bool _allowSimilar;
@@ -29,6 +26,7 @@ internal sealed class DepositPlanner
     private DepositPlanner(Transfer[] earlier, DateOnly? date, bool allowSimilar)
     {
         (_date, _allowSimilar) = (date, allowSimilar);
+        _checker = new ListChecker(KeyForms.Similar, allowSimilar);
         _earlier = earlier
             .SelectMany(
                 deposit => new[] { deposit.PaymentKey, KeyForms.Truncated(deposit.PaymentKey) }.OfType<string>()
@@ -52,74 +50,58 @@ internal sealed class DepositPlanner
             await orders.RunAsync(bank => planner.Add(bank, chunk), cancel);
         }
 
-        Errors.ThrowIfAny(planner._errors);
+        Errors.ThrowIfAny(planner._checker.Errors);
         string? objection = await service.ReadAsync(bank => FormatGuard.FindObjection(bank, planner._format), cancel);
-        string[] warnings = ListErrors.Lines(planner._warnings.Concat(list.Warnings));
+        string[] warnings = ListErrors.Lines(planner._checker.Warnings.Concat(list.Warnings));
         return new DepositListDto(
             DryRun: true, [.. planner._rows], planner._total.ToString("0.00", CultureInfo.InvariantCulture),
             [.. list.Notes], objection is null ? warnings : [.. warnings, objection]);
     }
 
-    private static ListRow? Earlier(Dictionary<string, ListRow> seen, string form, ListRow row) =>
-        seen.TryAdd(form, row) ? null : seen[form];
-
     private DepositPlanner Add(BankProcess bank, ListRow[] rows)
     {
-        foreach (ListRow row in rows)
-        {
-            if ((row.Entry is { } entry ? Add(bank, row, entry) : row.Error) is { } error)
-            {
-                _errors.Add((row.Line, error));
-            }
-        }
-
+        Array.ForEach(rows, row => Add(bank, row));
         return this;
     }
 
-    /// <summary>Returns an error message, or null.</summary>
-    private string? Add(BankProcess bank, ListRow row, ListEntry entry)
+    private void Add(BankProcess bank, ListRow row)
     {
-        (string key, string form) = (entry.Key, KeyForms.Similar(entry.Key));
-        ListRow? twin = Earlier(_visible, KeyForms.Visible(key), row);
-        ListRow? similar = Earlier(_similar, form, row);
-        if (AccountLookup.Find(bank.Ledger, entry.Party, out ApiException? missing) is not { } account)
+        if (row.Entry is not { } entry)
         {
-            return row.Error ?? missing!.Message;
+            _checker.Errors.Add((row.Line, row.Error!));
+            return;
         }
 
-        OperatorOrder.Deposit order = new(account.Id, entry.Amount, Bookkeeper.NewId(), entry.Memo, key)
+        if (AccountLookup.Find(bank.Ledger, entry.Party, out ApiException? missing) is not { } account)
+        {
+            _checker.Check(new RowFacts(row.Line, entry.Key) { AccountError = row.Error ?? missing!.Message });
+            return;
+        }
+
+        OperatorOrder.Deposit order = new(account.Id, entry.Amount, Bookkeeper.NewId(), entry.Memo, entry.Key)
         {
             ValueDate = entry.Date ?? _date,
         };
-        DepositCheck check = DepositCheck.Of(bank, order, _earlier[form], _ => !_allowSimilar);
-        _total += entry.Amount.Minor / 100m;
-        _rows.Add(new DepositRowDto(
-            row.Line, account.Id, account.Name, entry.Amount.ToString(), key, entry.Memo,
-            order.ValueDate?.ToString("O", CultureInfo.InvariantCulture),
-            check.Repeats is null ? RowStates.Ready : RowStates.DepositedBefore, check.Repeats?.Block));
-        if (check.Repeats is null)
+        IEnumerable<Transfer> similar = _earlier[KeyForms.Similar(entry.Key)];
+        DepositCheck check = DepositCheck.Of(bank, order, similar, _ => !_allowSimilar);
+        RowResult result = _checker.Check(new RowFacts(row.Line, entry.Key)
+        {
+            IsRepeat = check.Repeats is not null,
+            Error = row.Error ?? check.Refusal?.Message,
+            Warning = row.Warning,
+            KeyWarning = !_allowSimilar && similar.FirstOrDefault() is { } first
+                ? $"the key '{entry.Key}' resembles '{first.PaymentKey}', but counts as a different key."
+                : null,
+        });
+        if (result == RowResult.New)
         {
             _format = Math.Max(_format, order.Format);
-            string? resembled = _earlier[form].FirstOrDefault() is { } first ? $"'{first.PaymentKey}'"
-                : similar is null ? null : $"that of line {similar.Line}";
-            Warn(row, row.Warning);
-            Warn(row, resembled is null || _allowSimilar
-                ? null
-                : $"the key '{key}' resembles {resembled}, but counts as a different key.");
         }
 
-        return twin?.Entry?.Key == key ? $"the key {key} repeats that of line {twin.Line}."
-            : check.Repeats is not null ? null
-            : twin is not null
-                ? $"the key '{key}' repeats that of line {twin.Line}, apart from invisible or lookalike characters."
-            : row.Error ?? check.Refusal?.Message;
-    }
-
-    private void Warn(ListRow row, string? warning)
-    {
-        if (warning is not null)
-        {
-            _warnings.Add((row.Line, warning));
-        }
+        _total += entry.Amount.Minor / 100m;
+        _rows.Add(new DepositRowDto(
+            row.Line, account.Id, account.Name, entry.Amount.ToString(), entry.Key, entry.Memo,
+            order.ValueDate?.ToString("O", CultureInfo.InvariantCulture),
+            result == RowResult.Repeated ? RowStates.DepositedBefore : RowStates.Ready, check.Repeats?.Block));
     }
 }

@@ -8,16 +8,8 @@ namespace Blockchain.Bank.Admin;
 internal sealed class ListErrors(string nothing)
 {
     /// <summary>The first messages in the order of their lines, then how many were left out.</summary>
-    public static string[] Lines(IEnumerable<(int Line, string Text)> messages)
-    {
-        Findings findings = new();
-        foreach ((int line, string text) in messages.OrderBy(message => message.Line))
-        {
-            findings.Add(line, text);
-        }
-
-        return [.. findings.Lines];
-    }
+    public static string[] Lines(IEnumerable<(int Line, string Text)> messages) =>
+        [.. Findings.Of(messages.OrderBy(message => message.Line)).Lines];
 
     public T Parse<T>(Func<T> parse)
     {

@@ -1,12 +1,7 @@
-using System.Globalization;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Client.Application;
-using Blockchain.Client.Csv;
-using Blockchain.Client.Web;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
-using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -23,7 +18,7 @@ internal static class PageEndpoints
         routes.MapGet("/page/parties", PartiesAsync);
         routes.MapGet("/page/entries", EntriesAsync);
         routes.MapGet("/page/receipts/{txid}", ReceiptAsync);
-        routes.MapPost("/page/lists", ListAsync);
+        routes.MapPost("/page/lists", ListEndpoint.RunAsync);
     }
 
     // A follower learns of blocks up to two seconds late, and a payee may just have joined or changed its name.
@@ -56,62 +51,4 @@ internal static class PageEndpoints
         Receipt receipt = await Receipt.MakeAsync(await bank.ResolveAsync(cancel), id, cancel);
         return TypedResults.Bytes((byte[])[.. receipt.ToBytes(), (byte)'\n'], "application/json");
     }
-
-    /// <param name="reviewed">The total that the member has confirmed; null for a dry run.</param>
-    private static async Task<IResult> ListAsync(
-        HttpContext http, ClientApplication app, bool collect, bool allowSimilar, decimal? reviewed)
-    {
-        bool dryRun = reviewed is null;
-        TransferList list = TransferList.Parse(await Upload.ReadAsync(http.Request, ListFile.MaxBytes), collect);
-        if (await app.Wait().ReadyAsync(dryRun ? Needs.Bank : Needs.Membership, http.RequestAborted) is { } down)
-        {
-            return down.ToProblem();
-        }
-
-        BatchOrder order = new(list.Rows)
-        {
-            IsCollection = collect,
-            DryRun = dryRun,
-            Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: allowSimilar),
-            Warnings = list.Warnings,
-            Paying = plan =>
-            {
-                if (BatchPlan.Sum(plan.Unpaid) > reviewed)
-                {
-                    throw new CliException(
-                        ExitCode.Failed, "more rows can be paid now than you reviewed. Check the list again.");
-                }
-            },
-        };
-        BatchResult result = await app.Batches.RunAsync(order, app.Wait(limit: BankWait.Patience), http.RequestAborted);
-        return result.Rejection?.ToProblem()
-            ?? TypedResults.Ok(Describe(result, list, collect, await app.Accounts.PartiesAsync()));
-    }
-
-    private static ListAnswer Describe(BatchResult result, TransferList list, bool isCollection, Party[] parties)
-    {
-        BatchPlan plan = result.Plan;
-        string[] warnings = [.. list.Notes, .. plan.Warnings.Lines];
-        if (result.End is BatchEnd.Invalid or BatchEnd.Uncovered)
-        {
-            string uncovered = $"the list needs {Total(plan.Unpaid)}, and only {plan.Available} is available.";
-            return new(result.End == BatchEnd.Invalid ? plan.Errors.Lines : [uncovered], warnings, [], "0.00", []);
-        }
-
-        ListAnswerRow[] rows =
-        [
-            .. plan.Items.Select(item => new ListAnswerRow(
-                item.Line, parties[(isCollection ? item.Transfer.From : item.Transfer.To) - 1], $"{item.Order.Amount}",
-                item.Order.Memo, $"{item.Status}", item.Reason)),
-        ];
-        PartyAmount[] owing =
-        [
-            .. plan.Owing.Select(owed => new PartyAmount(
-                parties[owed.Key - 1], Total(owed), [.. owed.Select(item => item.Reason!).Distinct()])),
-        ];
-        return new ListAnswer([], warnings, rows, Total(plan.Unpaid), owing);
-    }
-
-    private static string Total(IEnumerable<BatchItem> items) =>
-        BatchPlan.Sum(items).ToString("0.00", CultureInfo.InvariantCulture);
 }

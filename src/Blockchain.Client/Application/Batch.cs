@@ -1,3 +1,4 @@
+using System.Globalization;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Csv;
 
@@ -29,8 +30,8 @@ internal sealed record BatchOrder(IReadOnlyList<BatchRow> Rows)
     /// <summary>Doubts about the whole list. Unlike those about a row, they stand whichever rows are paid.</summary>
     public IReadOnlyList<(int Line, string Text)> Warnings { get; init; } = [];
 
-    /// <summary>Whether to pay nothing if a row has a warning, so that the user can be asked.</summary>
-    public bool StopsOnWarning { get; init; }
+    /// <summary>Whether to pay nothing of a valid list, so that the user can be asked.</summary>
+    public Func<BatchPlan, bool> NeedsConfirmation { get; init; } = static _ => false;
 
     /// <summary>Called once, when the rows have been checked and nothing is paid yet.</summary>
     public Action<BatchPlan>? Checked { get; init; }
@@ -58,8 +59,14 @@ internal sealed record BatchItem(int Line, TransferOrder Order, Transfer Transfe
     /// <summary>Whether an earlier request created the transfer.</summary>
     public bool IsReplay { get; init; }
 
-    /// <summary>Why it was aborted, cancelled or refused.</summary>
-    public string? Reason { get; init; }
+    /// <summary>What the ledger decided in this run, or would decide.</summary>
+    public Outcome? Outcome { get; init; }
+
+    /// <summary>Why the client canceled or refused it.</summary>
+    public string? Refusal { get; init; }
+
+    /// <summary>Why it is not paid, for output.</summary>
+    public string? Reason => Refusal ?? Outcome?.Reason();
 
     /// <summary>The transfer that this run submitted for it, once that has settled.</summary>
     public TransferId? Settled { get; init; }
@@ -80,7 +87,7 @@ internal enum BatchEnd
     /// <summary>The account cannot cover the total.</summary>
     Uncovered,
 
-    /// <summary>Rows have warnings, and <see cref="BatchOrder.StopsOnWarning"/> is set.</summary>
+    /// <summary>See <see cref="BatchOrder.NeedsConfirmation"/>.</summary>
     Unconfirmed,
 
     /// <summary>See <see cref="BatchResult.Rejection"/>.</summary>
@@ -88,7 +95,30 @@ internal enum BatchEnd
 }
 
 /// <param name="Plan">The rows in their final state.</param>
-internal sealed record BatchResult(BatchEnd End, BatchPlan Plan, Rejection? Rejection = null);
+internal sealed record BatchResult(BatchEnd End, BatchPlan Plan, Rejection? Rejection = null)
+{
+    public bool IsPending => End == BatchEnd.Pending;
+
+    public bool IsUnconfirmed => End == BatchEnd.Unconfirmed;
+
+    /// <summary>Why the list cannot be paid as it is; null if it can.</summary>
+    /// <param name="name">What to call the list.</param>
+    public BatchFault? FaultOf(string name) => End switch
+    {
+        BatchEnd.Invalid =>
+            new($"{name} has {Plan.Errors.Count} error{(Plan.Errors.Count == 1 ? "" : "s")}", Plan.Errors.Lines),
+        BatchEnd.Uncovered =>
+            new($"{name} needs {BatchPlan.Total(Plan.Unpaid)} and the account has {Plan.Available}", []),
+        _ => null,
+    };
+}
+
+/// <summary>What is wrong with a list as a whole, and with its rows.</summary>
+internal sealed record BatchFault(string Summary, IReadOnlyList<string> Rows)
+{
+    /// <summary>The errors of the rows, or else the summary.</summary>
+    public IReadOnlyList<string> Causes => Rows.Count > 0 ? Rows : [$"{Summary}."];
+}
 
 /// <summary>A list checked against the ledger. It may be paid only if it has no errors.</summary>
 /// <param name="Available">What the account can spend once the pending rows are paid.</param>
@@ -108,4 +138,7 @@ internal sealed record BatchPlan(IReadOnlyList<BatchItem> Items, Findings Errors
 
     /// <summary>A decimal, because a list can ask for more than <see cref="Money"/> holds.</summary>
     public static decimal Sum(IEnumerable<BatchItem> items) => items.Sum(item => item.Order.Amount.Minor / 100m);
+
+    public static string Total(IEnumerable<BatchItem> items) =>
+        Sum(items).ToString("0.00", CultureInfo.InvariantCulture);
 }

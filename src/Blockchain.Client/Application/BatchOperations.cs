@@ -13,14 +13,9 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
         using IDisposable held = await keys.Locks.AcquireAsync(order.Rows.Select(row => row.Order?.Key ?? ""));
         BatchPlan plan = await BatchPlanner.PlanAsync(order, session, keys);
         order.Checked?.Invoke(plan);
-        BatchEnd? end = plan.Errors.Count > 0 ? BatchEnd.Invalid
-            : !order.IsCollection && !plan.IsCovered ? BatchEnd.Uncovered
-            : order.DryRun ? BatchEnd.Done
-            : order.StopsOnWarning && plan.Warnings.Count > 0 ? BatchEnd.Unconfirmed
-            : null;
-        if (end is not null)
+        if (FindEarlyEnd(order, plan) is { } end)
         {
-            return new BatchResult(end.Value, plan);
+            return new BatchResult(end, plan);
         }
 
         if (order.IsAtomic && FindOverlap(plan) is { } overlap)
@@ -59,6 +54,26 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
                 : null;
     }
 
+    private static BatchEnd? FindEarlyEnd(BatchOrder order, BatchPlan plan)
+    {
+        if (plan.Errors.Count > 0)
+        {
+            return BatchEnd.Invalid;
+        }
+
+        if (!order.IsCollection && !plan.IsCovered)
+        {
+            return BatchEnd.Uncovered;
+        }
+
+        if (order.DryRun)
+        {
+            return BatchEnd.Done;
+        }
+
+        return order.NeedsConfirmation(plan) ? BatchEnd.Unconfirmed : null;
+    }
+
     private static IEnumerable<TransferId> IdsOf(IEnumerable<BatchItem> items) => items.Select(one => one.Transfer.Id);
 
     /// <summary>A pending row that would not succeed or fail together with all other open rows.</summary>
@@ -76,19 +91,21 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
         _ => throw new ArgumentOutOfRangeException(nameof(end)),
     };
 
-    private static BatchItem Recorded(BatchItem item, long index, Outcome outcome) => item with
+    private static BatchItem Recorded(BatchItem item, long index, Outcome outcome)
     {
-        Status = outcome != Outcome.Success ? BatchStatus.Aborted
-            : item.IsReplay ? BatchStatus.PaidBefore
-            : BatchStatus.Success,
-        Index = index,
-        Reason = outcome.Reason(),
-    };
+        BatchStatus paid = item.IsReplay ? BatchStatus.PaidBefore : BatchStatus.Success;
+        return item with
+        {
+            Status = outcome == Outcome.Success ? paid : BatchStatus.Aborted,
+            Index = index,
+            Outcome = outcome,
+        };
+    }
 
     private static BatchItem Dropped(BatchItem item, SubmitFault fault) => item with
     {
         Status = fault == SubmitFault.Cancelled ? BatchStatus.Cancelled : BatchStatus.Refused,
-        Reason = Wording.Of(fault),
+        Refusal = Wording.Of(fault),
     };
 
     private async Task<Rejection?> UpgradeAsync(BatchPlan plan, CancellationToken cancellation) =>

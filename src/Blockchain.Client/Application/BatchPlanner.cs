@@ -13,29 +13,23 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
     /// <summary>Work on the event loop is split, because it must keep sending heartbeats.</summary>
     public const int RowsPerTurn = 8_192;
 
-    private readonly Dictionary<string, BatchRow> _visible = [];
-    private readonly Dictionary<string, BatchRow> _similar = [];
+    private readonly ListChecker _checker = new(lookalikes.FormOf, lookalikes.Confirmed);
     private readonly List<BatchItem> _items = [];
-    private readonly Findings _errors = new();
-    private readonly Findings _warnings = new();
 
     public static async Task<BatchPlan> PlanAsync(BatchOrder order, IClientSession session, IdempotencyResolver keys)
     {
         await session.SyncAsync();
         BatchPlanner planner = new(keys, order.Lookalikes);
+        ListChecker checker = planner._checker;
         IReadOnlyList<BatchRow> rows = order.Rows;
         if (order.IsAtomic && rows.Count > Limits.AtomicTransfers)
         {
-            planner._errors.Add(
+            checker.Errors.Add((
                 rows[Limits.AtomicTransfers].Line,
-                $"an atomic batch has at most {Limits.AtomicTransfers} transfers; this one has {rows.Count}.");
+                $"an atomic batch has at most {Limits.AtomicTransfers} transfers; this one has {rows.Count}."));
         }
 
-        foreach ((int line, string warning) in order.Warnings)
-        {
-            planner._warnings.Add(line, warning);
-        }
-
+        checker.Warnings.AddRange(order.Warnings);
         foreach (BatchRow[] chunk in rows.Chunk(RowsPerTurn))
         {
             await session.ReadAsync(process =>
@@ -49,42 +43,26 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
 
         Money available = await session.ReadAsync(process =>
         {
-            if (order.IsCollection && planner._errors.Count == 0)
+            if (order.IsCollection && checker.Errors.Count == 0)
             {
-                planner.MarkSuspended(process);
-                planner.MarkUncollectable(process.Ledger);
+                CollectionCheck.Mark(planner._items, process);
             }
 
             return planner.Available(process.Ledger, process.Id);
         });
-        return new BatchPlan(planner._items, planner._errors, planner._warnings, available);
+        return new BatchPlan(planner._items, Findings.Of(checker.Errors), Findings.Of(checker.Warnings), available);
     }
 
-    private static BatchRow? Earlier(Dictionary<string, BatchRow> seen, string form, BatchRow row) =>
-        seen.TryAdd(form, row) ? null : seen[form];
-
-    private void MarkSuspended(ClientProcess process)
+    private static string? CheckOwnAccount(BatchRow row, Transfer transfer, ClientProcess process)
     {
-        for (int i = 0; i < _items.Count; i++)
+        if (row.From is not { } own || TransferOrder.Resolve(own, process.Ledger) == process.Id)
         {
-            if (_items[i].Status == BatchStatus.Ready && process.HasSuspendedPayer(_items[i].Transfer))
-            {
-                string reason = Wording.Of(SubmitFault.PayerSuspended);
-                _items[i] = _items[i] with { Status = BatchStatus.Refused, Reason = reason };
-            }
+            return null;
         }
-    }
 
-    private void MarkUncollectable(LedgerState ledger)
-    {
-        int[] unpaid = [.. Enumerable.Range(0, _items.Count).Where(i => _items[i].Status == BatchStatus.Ready)];
-        foreach ((int i, Outcome outcome) in unpaid.Zip(ledger.Preview([.. unpaid.Select(i => _items[i].Transfer)])))
-        {
-            if (outcome != Outcome.Success)
-            {
-                _items[i] = _items[i] with { Status = BatchStatus.Aborted, Reason = outcome.Reason() };
-            }
-        }
+        return transfer.Terms is TransferTerms.Collection
+            ? $"'to' is {FieldText.Excerpt(own)}, but a client collects only into its own account."
+            : $"'from' is {FieldText.Excerpt(own)}, but a client pays only from its own account.";
     }
 
     // A row that has settled since it was checked is already deducted.
@@ -98,38 +76,24 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
     {
         if (row.Order is not { } order)
         {
-            _errors.Add(row.Line, row.Error);
+            _checker.Errors.Add((row.Line, row.Error!));
             return;
         }
 
         OrderCheck check = OrderCheck.Of(order, process, keys, lookalikes);
-        bool isRetry = check.Key.IsRetry;
-        BatchRow? twin = Earlier(_visible, KeyForms.Visible(order.Key), row);
-        BatchRow? similar = Earlier(_similar, lookalikes.FormOf(order.Key), row);
-        string? error = row.From is { } from && TransferOrder.Resolve(from, process.Ledger) != process.Id
-                ? order.Terms is TransferTerms.Collection
-                    ? $"'to' is {Rejection.Excerpt(from)}, but a client collects only into its own account."
-                    : $"'from' is {Rejection.Excerpt(from)}, but a client pays only from its own account."
-            : twin?.Order?.Key == order.Key ? $"the key {order.Key} repeats that of line {twin.Line}."
-            : isRetry ? null
-            : twin is not null
-                ? $"the key '{order.Key}' repeats that of line {twin.Line}, apart from invisible or lookalike "
-                    + "characters."
-            : process.Ledger.Find(check.Transfer.To) is { IsClosed: true } payee
-                ? $"the account of {payee.Name} is closed."
-            : row.Error ?? check.Rejection?.Message;
-        _errors.Add(row.Line, error);
-        if (error is null && !isRetry)
+        _checker.Check(new RowFacts(row.Line, order.Key)
         {
-            _warnings.Add(row.Line, row.Warning);
-            _warnings.Add(row.Line, check.Warning ?? (similar is null || lookalikes.Confirmed
-                ? null
-                : $"the key '{order.Key}' resembles that of line {similar.Line}, but counts as a different key."));
-            _warnings.Add(row.Line, check.PayeeWarning);
-        }
-
+            AccountError = CheckOwnAccount(row, check.Transfer, process),
+            IsRepeat = check.Key.IsRetry,
+            Error = process.Ledger.Find(check.Transfer.To) is { IsClosed: true } payee
+                ? $"the account of {payee.Name} is closed."
+                : row.Error ?? check.Rejection?.Message,
+            Warning = row.Warning,
+            KeyWarning = check.Warning,
+            AccountWarning = check.PayeeWarning,
+        });
         BatchStatus status = check.Key.Block is null ? BatchStatus.Pending : BatchStatus.PaidBefore;
-        _items.Add(isRetry
+        _items.Add(check.Key.IsRetry
             ? new BatchItem(row.Line, order, check.Key.First!, status, check.Key.Block) { IsReplay = true }
             : new BatchItem(row.Line, order, check.Transfer, BatchStatus.Ready, null));
     }

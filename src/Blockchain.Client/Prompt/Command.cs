@@ -2,6 +2,7 @@ using System.Globalization;
 using Blockchain.Client.Application;
 using Blockchain.Client.Links;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Http;
 using Blockchain.Host.Statements;
 
 namespace Blockchain.Client.Prompt;
@@ -85,6 +86,11 @@ public abstract record Command
         internal byte[]? Content { get; set; }
 
         internal OnWarning Warnings { get; init; }
+
+        internal ListOptions Options { get; init; } = ListOptions.None;
+
+        /// <summary>The options that the user chose when asked, as text to append to the command.</summary>
+        internal string Answers { get; init; } = string.Empty;
     }
 
     /// <summary>Take money out of the ledger.</summary>

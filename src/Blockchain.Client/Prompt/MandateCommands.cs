@@ -102,7 +102,7 @@ internal static class MandateCommands
 
     private static ReadResult ReadCollection(CommandWords words)
     {
-        if (new Arguments("collect", words, ["--key"], ["--wait", .. ListCommand.Flags]).Values.Count == 1)
+        if (ListCommand.NamesFile(words))
         {
             return ListCommand.ReadList("collect", words);
         }

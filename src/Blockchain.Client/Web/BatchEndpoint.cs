@@ -1,6 +1,5 @@
 using Blockchain.Client.Application;
 using Blockchain.Core;
-using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
 using Blockchain.Payments;
 using Microsoft.AspNetCore.Http;
@@ -42,30 +41,38 @@ internal static class BatchEndpoint
         BatchResult result = await app.Batches.RunAsync(
             new BatchOrder(rows) { IsAtomic = !isCollection, IsCollection = isCollection, DryRun = fields.DryRun },
             app.Wait(limit: TransferEndpoints.WaitLimit(http.Request)), http.RequestAborted);
-        BatchPlan plan = result.Plan;
-        Rejection? rejection = result.End switch
-        {
-            BatchEnd.Invalid => new(RejectionCode.Refused, string.Join('\n', plan.Errors.Lines)),
-            BatchEnd.Uncovered =>
-                new(RejectionCode.Refused, $"the batch needs more than the {plan.Available} available."),
-            _ => result.Rejection,
-        };
-        return rejection?.ToProblem() ?? await RespondAsync(plan, http, app);
+        Rejection? rejection = result.FaultOf("the batch") is { } fault
+            ? new(RejectionCode.Refused, string.Join('\n', fault.Causes))
+            : result.Rejection;
+        return rejection?.ToProblem() ?? await RespondAsync(result.Plan, http, app);
     }
 
-    private static BatchRow ToRow(RequestFields row, int index, string party) =>
-        row.StrictError is null && (row[party], row["amount"], row["key"]) is ({ } to, { } amount, { } key)
-            ? TransferOrder.TryCreate(to, amount, row["memo"] ?? "", key, out var order, out var invalid)
-                ? new(index + 1, order, From: row["from"])
-                : new(index + 1, null, invalid.Message)
-            : new(index + 1, null, row.StrictError ?? $"'{party}', 'amount' and 'key' are required.");
+    private static BatchRow ToRow(RequestFields row, int index, string party)
+    {
+        if (row.StrictError is not null || (row[party], row["amount"], row["key"]) is not ({ } to, { } amount, { } key))
+        {
+            return new(index + 1, null, row.StrictError ?? $"'{party}', 'amount' and 'key' are required.");
+        }
 
-    private static string? FindError(RequestFields fields, BatchRow[] rows) =>
-        rows.Length is 0 or > Limits.AtomicTransfers
-            ? $"'transfers' must be an array of 1 to {Limits.AtomicTransfers} transfers."
-        : fields["key"] is not null ? "a batch has no idempotency key of its own. Give each transfer a 'key'."
-        : Array.Find(rows, row => row.Error is not null) is { } bad ? $"line {bad.Line}: {bad.Error}"
-        : null;
+        return TransferOrder.TryCreate(to, amount, row["memo"] ?? "", key, out var order, out var invalid)
+            ? new(index + 1, order, From: row["from"])
+            : new(index + 1, null, invalid.Message);
+    }
+
+    private static string? FindError(RequestFields fields, BatchRow[] rows)
+    {
+        if (rows.Length is 0 or > Limits.AtomicTransfers)
+        {
+            return $"'transfers' must be an array of 1 to {Limits.AtomicTransfers} transfers.";
+        }
+
+        if (fields["key"] is not null)
+        {
+            return "a batch has no idempotency key of its own. Give each transfer a 'key'.";
+        }
+
+        return Array.Find(rows, row => row.Error is not null) is { } bad ? $"line {bad.Line}: {bad.Error}" : null;
+    }
 
     private static async Task<IResult> RespondAsync(BatchPlan plan, HttpContext http, ClientApplication app)
     {
@@ -80,7 +87,7 @@ internal static class BatchEndpoint
             TransferResult result = item.Status switch
             {
                 BatchStatus.Ready => await app.Transfers.PreviewAsync(item.Order),
-                BatchStatus.Aborted when item.Index is null && Outcomes.TryParse("ABORT", item.Reason, out var why) =>
+                BatchStatus.Aborted when item is { Index: null, Outcome: { } why } =>
                     new TransferResult.Unrecorded(item.Transfer, why),
                 BatchStatus.Refused => new TransferResult.Rejected(new(RejectionCode.Refused, item.Reason!)),
                 _ => await app.Transfers.StateOfAsync(item.Transfer) with { IsReplay = item.IsReplay },
@@ -94,9 +101,9 @@ internal static class BatchEndpoint
         }
 
         // Rows are looked up one by one, so the batch is pending as long as any of them was.
-        string status = transfers.Exists(each => each.Status == "PENDING") ? "PENDING"
-            : transfers.Exists(each => each.Status == "ABORT") ? "ABORT"
-            : transfers.Find(each => each.Status != "SUCCESS")?.Status ?? "SUCCESS";
+        Payment? deciding = transfers.Find(each => each.Status == "PENDING")
+            ?? transfers.Find(each => each.Status == "ABORT") ?? transfers.Find(each => each.Status != "SUCCESS");
+        string status = deciding?.Status ?? "SUCCESS";
         PaymentBatch batch = new(status, transfers, plan.Warnings.Lines);
         return status == "PENDING" ? TypedResults.Accepted((string?)null, batch) : TypedResults.Ok(batch);
     }

@@ -12,6 +12,17 @@ public sealed class Findings
     /// <summary>The kept messages, then how many were left out.</summary>
     public IReadOnlyList<string> Lines => Count > MaxKept ? [.. _first, $"and {Count - MaxKept} more"] : _first;
 
+    internal static Findings Of(IEnumerable<(int Line, string Text)> messages)
+    {
+        Findings findings = new();
+        foreach ((int line, string text) in messages)
+        {
+            findings.Add(line, text);
+        }
+
+        return findings;
+    }
+
     /// <summary>Adds a message, unless it is null.</summary>
     public void Add(int line, string? message)
     {

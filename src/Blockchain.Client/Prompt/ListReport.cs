@@ -1,0 +1,67 @@
+using Blockchain.Client.Application;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary>The rows of a list and their results, as a table and as JSON.</summary>
+internal static class ListReport
+{
+    public static Reply Render(BatchPlan plan, string[] warnings, Wording wording, Command.Pay pay)
+    {
+        IReadOnlyList<BatchItem> items = plan.Items;
+        PaymentLine[] rows =
+        [
+            .. items.Select(item => new PaymentLine(
+                item.Line, item.Transfer.To, item.Order.Amount.ToString(), item.Order.Key, NameOf(item.Status),
+                item.Reason, item.Index)
+            {
+                Memo = item.Order.Memo,
+                From = pay.IsCollection ? item.Transfer.From : null,
+            }),
+        ];
+        string memo = rows.Any(row => row.Memo.Length > 0) ? "memo" : string.Empty;
+        TextTable table = new(">line", pay.IsCollection ? "from" : "to", ">amount", "key", "status", ">block", memo);
+        foreach (PaymentLine row in rows)
+        {
+            table.Add(
+                row.Line.ToString(), wording.Account(row.From ?? row.To), row.Amount, row.Key,
+                row.Reason is null ? row.Status : $"{row.Status} {row.Reason}", $"{row.Index}", row.Memo);
+        }
+
+        string counts = string.Join(", ", rows.CountBy(row => row.Status).Select(each => $"{each.Value} {each.Key}"));
+        string total = BatchPlan.Total(items);
+        bool failed = items.Any(item => item.Reason is not null);
+        IEnumerable<string> owing = plan.Owing
+            .Select(owed => $"{wording.Account(owed.Key)} still owes {BatchPlan.Total(owed)}: "
+                + string.Join("; ", owed.Select(Explain).Distinct()));
+        return new Reply(
+            failed ? ExitCode.Failed : ExitCode.Done,
+            rows.Length == 0 ? ["no payments"] : [.. table.Lines(), $"{total} in all: {counts}", .. owing],
+            new PaymentsAnswer(pay.IsCollection ? "collect" : "pay", pay.DryRun, rows, total) { Warnings = warnings })
+        {
+            Outcomes = [.. items.Select(item => item.Settled).OfType<TransferId>()],
+        };
+    }
+
+    private static string? Explain(BatchItem item) => item.Outcome switch
+    {
+        Outcome.AllowanceExceeded => "the allowance is missing or too small",
+        Outcome.InsufficientFunds => "not enough money in the account",
+        Outcome.AccountClosed => "the account is closed",
+        _ => item.Reason,
+    };
+
+    private static string NameOf(BatchStatus status) => status switch
+    {
+        BatchStatus.Ready => "READY",
+        BatchStatus.Pending => "PENDING",
+        BatchStatus.Success => "SUCCESS",
+        BatchStatus.PaidBefore => "PAID_BEFORE",
+        BatchStatus.Aborted => "ABORT",
+        _ => "REFUSED",
+    };
+}

@@ -1,0 +1,18 @@
+using System.Text.Json.Serialization;
+
+namespace Blockchain.Host.Http;
+
+/// <summary>What the user says a list means. Headings and values are compared without regard to case.</summary>
+/// <param name="Columns">Each is <c>ROLE=HEADING</c>: the column to use for a role.</param>
+/// <param name="Where">Each is <c>HEADING=VALUE</c>. A row is kept if it has one of the values of every heading.
+/// </param>
+/// <param name="Ignore">The headings of columns that do not matter.</param>
+/// <param name="KeyPrefix">For a list without keys, the text from which they are derived.</param>
+/// <param name="StrictColumns">Whether to refuse every other unused column.</param>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record ListOptions(
+    string[]? Columns = null, string[]? Where = null, string[]? Ignore = null, string? KeyPrefix = null,
+    bool StrictColumns = false)
+{
+    internal static ListOptions None { get; } = new();
+}
