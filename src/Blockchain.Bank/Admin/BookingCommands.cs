@@ -15,12 +15,14 @@ internal static class BookingCommands
 
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
-        new("import", "FILE.csv [--dry-run] [--yes]", "members.csv --dry-run",
+        new("import", $"FILE.csv [--dry-run] [--yes] {ListSyntax.Usage}", "members.csv --dry-run",
             "Opens an account for each member in a list, and writes their invitations.", Import)
         {
             Timeout = TimeSpan.FromMinutes(5),
         },
-        new("deposit", "NAME AMOUNT [MEMO] [--key KEY] | FILE.csv [--date DATE] [--dry-run] [--yes] [--allow-similar]",
+        new("deposit",
+            "NAME AMOUNT [MEMO] [--key KEY] | FILE.csv [--date DATE] [--dry-run] [--yes] [--allow-similar] "
+                + $"[--key PREFIX] {ListSyntax.Usage}",
             "bob 50 dues --key slip-17", "Credits an account, or those in a list, at most once per KEY.", Deposit),
         new("limit", "NAME AMOUNT [--yes]", "bob 100", "Lets a balance fall to minus AMOUNT.", Limit),
         new("close", "NAME [--yes]", "bob", "Permanently closes an account whose balance is zero.", Close),
@@ -32,33 +34,52 @@ internal static class BookingCommands
     public static bool IsUnanswered(Exception error) => error is ApiException { Status: >= 500 }
         or (not WrongKeyException and HttpRequestException { HttpRequestError: not HttpRequestError.ConnectionError });
 
-    private static AdminAction? Import(CommandWords words)
+    private static AdminAction? Import(CommandWords words, AdminConsole console)
     {
-        Arguments arguments = Read("import", words, [], DryRun);
+        (Arguments arguments, ListOptions options) = ListSyntax.Read("import", words, [], [Yes, DryRun]);
+        ThrowIfInvalid(arguments.Fault?.Message ?? ListSyntax.Check(options, ListLayout.Members));
         return arguments.Values is [{ Text: { Length: > 0 } file }]
-            ? ListCommands.Import(file, arguments.Has(DryRun), arguments.Has(Yes))
+            ? ListCommands.Import(new ListRequest(file, options, arguments.Has(DryRun), arguments.Has(Yes), console))
             : null;
     }
 
-    private static AdminAction? Deposit(CommandWords words)
+    private static AdminAction? Deposit(CommandWords words, AdminConsole console)
     {
-        Arguments arguments = Read("deposit", words, ["--key", "--date"], AllowSimilar, DryRun);
+        string[] valued = ["--key", "--date"];
+        (Arguments arguments, ListOptions options) =
+            ListSyntax.Read("deposit", words, valued, [Yes, AllowSimilar, DryRun]);
+        if (arguments.Values.Count > 1)
+        {
+            arguments = Read("deposit", words, valued, AllowSimilar, DryRun);
+        }
+
+        ThrowIfInvalid(arguments.Fault?.Message);
         ThrowIfInvalid(CellDate.Parse(arguments["--date"] ?? string.Empty, out DateOnly? day));
         string? date = day is null ? arguments["--date"] : $"{day:O}";
-        return arguments.Values switch
+        if (arguments.Values is [var name, var text, ..])
         {
-            // Without its amount, the name of an account is not taken for a missing file.
-            [{ Text: { Length: > 0 } file }] when !arguments.Has("--key")
-                && (File.Exists(file) || Path.HasExtension(file) || !ClientName.IsValid(file)) =>
-                ListCommands.Deposit(
-                    file, date, arguments.Has(AllowSimilar), arguments.Has(DryRun), arguments.Has(Yes)),
-            [var name, var text, ..] => Deposit(arguments, name, text, date),
-            _ => null,
-        };
+            return Deposit(arguments, name, text, date);
+        }
+
+        // Without its amount, the name of an account is not taken for a missing file.
+        if (arguments.Values is not [{ Text: { Length: > 0 } file }]
+            || (!File.Exists(file) && !Path.HasExtension(file) && ClientName.IsValid(file)))
+        {
+            return null;
+        }
+
+        ThrowIfInvalid(ListSyntax.Check(options, ListLayout.Deposits));
+        ListRequest request = new(file, options, arguments.Has(DryRun), arguments.Has(Yes), console);
+        return ListCommands.Deposit(request, date, arguments.Has(AllowSimilar));
     }
 
     private static AdminAction Deposit(Arguments arguments, CommandWord name, CommandWord text, string? date)
     {
+        ThrowIfInvalid(MemberCells.ValueOf(text.Text) < 0
+            ? $"{FieldText.Excerpt(text.Text)} is refused: the amount must be more than 0. Only the account can lower "
+                + "its balance: 'refund BLOCK' corrects a deposit, and 'withdraw AMOUNT' an opening balance. For an "
+                + "unclaimed account, run them with 'client --manage INVITATION'."
+            : null);
         (string memo, string? key) = (arguments.TextFrom(2), arguments["--key"]);
         ThrowIfInvalid(FieldText.ParseAmount(text.Text, out Money amount) ?? arguments.CheckAmountEnds(1)?.Message
             ?? FieldText.CheckMemo(memo) ?? FieldText.CheckKey(key));

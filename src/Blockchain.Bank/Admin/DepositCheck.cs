@@ -28,7 +28,7 @@ internal sealed record DepositCheck
             return new()
             {
                 Refusal = FindLookalike(order, earlier, isSimilar) ?? FindFault(ledger, order)
-                    ?? FindFutureDate(order, bank.WallMs),
+                    ?? FindFutureDate(order, bank.WallMs) ?? FindAncientDate(order),
             };
         }
 
@@ -54,6 +54,12 @@ internal sealed record DepositCheck
             (_, { IsClosed: true } account) => ("refused", $"the account of {account.Name} is closed."),
             var (fault, account) => ("refused", $"{fault.Describe()}; {account.Name} has {account.Balance}."),
         };
+
+    // A spreadsheet shows an empty date as 1899-12-30, and a short year can become 0026.
+    private static (string, string)? FindAncientDate(OperatorOrder.Deposit order) =>
+        order.ValueDate?.Year < DateTime.UnixEpoch.Year
+            ? ("refused", $"the year of {order.ValueDate:O} is implausible. Give the day on which the money arrived.")
+            : null;
 
     // The operator's time zone can be a day ahead of UTC.
     private static (string, string)? FindFutureDate(OperatorOrder.Deposit order, long nowMs) =>

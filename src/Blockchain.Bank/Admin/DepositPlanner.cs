@@ -41,10 +41,12 @@ internal sealed class DepositPlanner
         BankService service, DepositListBody body, CancellationToken cancel)
     {
         DateOnly? date = Bookkeeper.ReadDate(body.Date);
-        AmountList list = Errors.Parse(() => AmountList.Parse(body.File, ListLayout.Deposits));
         OrderRunner orders = new(service);
-        DepositPlanner planner = new(
-            await orders.RunAsync(static bank => bank.Ledger.KeyedDeposits.ToArray(), cancel), date, body.AllowSimilar);
+        ListLedger ledger = await orders.RunAsync(
+            static bank => new ListLedger(bank.Ledger.Accounts, bank.Ledger.KeyedDeposits), cancel);
+        AmountList list = Errors.Parse(() => AmountList.Parse(
+            body.File, ListLayout.Deposits, body.Options ?? ListOptions.None, ledger, body.AllowSimilar));
+        DepositPlanner planner = new(ledger.Keyed, date, body.AllowSimilar);
         foreach (ListRow[] chunk in list.Rows.Chunk(RowsPerTurn))
         {
             await orders.RunAsync(bank => planner.Add(bank, chunk), cancel);
@@ -55,7 +57,10 @@ internal sealed class DepositPlanner
         string[] warnings = ListErrors.Lines(planner._checker.Warnings.Concat(list.Warnings));
         return new DepositListDto(
             DryRun: true, [.. planner._rows], planner._total.ToString("0.00", CultureInfo.InvariantCulture),
-            [.. list.Notes], objection is null ? warnings : [.. warnings, objection]);
+            [.. list.Notes], objection is null ? warnings : [.. warnings, objection])
+        {
+            Remarks = list.Columns.RemarkLines,
+        };
     }
 
     private DepositPlanner Add(BankProcess bank, ListRow[] rows)

@@ -62,18 +62,32 @@ internal sealed class ImportPlan
         }
 
         OpeningTerms now = member.Terms;
-        string? difference =
-            (deposit, before.Debt) != (member.Deposit, now.Debt)
-                ? $"the balance {new Money(deposit.Minor - before.Debt.Minor)}"
-            : before.CreditLimit != now.CreditLimit ? $"the limit {before.CreditLimit}"
-            : before.DisplayName != now.DisplayName ? $"the display name '{before.DisplayName}'"
-            : before.Guardians != now.Guardians ? "other guardians"
-            : before.Allowance != now.Allowance ? "another allowance"
+        Money opening = new(deposit.Minor - before.Debt.Minor);
+        (bool Differs, string Term)[] terms =
+        [
+            (opening != member.Row.Balance, $"the balance {opening}"),
+            (before.CreditLimit != now.CreditLimit, $"the limit {before.CreditLimit}"),
+            (before.DisplayName != now.DisplayName, $"the display name '{before.DisplayName}'"),
+            (before.Guardians != now.Guardians, "other guardians"),
+            (before.Allowance != now.Allowance, "another allowance"),
+        ];
+        return Array.Find(terms, term => term.Differs).Term is { } difference
+            ? $"{account.Name} was imported with {difference}, and an import cannot change an account. Restore or "
+                + $"remove the row.{AdviseCorrection(account, member.Row.Balance.Minor - opening.Minor)}"
             : null;
-        return difference is null
-            ? null
-            : $"{account.Name} was imported with {difference}, and an import cannot change an account. Restore or "
-                + "remove the row.";
+    }
+
+    private static string? AdviseCorrection(KnownAccount account, long change)
+    {
+        string rest = $"{new Money(Math.Abs(change))} 'opening balance corrected' --key opening-{account.Name}";
+        return change switch
+        {
+            0 => null,
+            > 0 => $" To correct the balance, run: blockchain admin deposit {account.Name} {rest}",
+            _ when account.IsManaged =>
+                $" To correct the balance, run: blockchain client --manage INVITATION -c \"withdraw {rest}\"",
+            _ => $" To correct the balance, have {account.Name} run: withdraw {rest}",
+        };
     }
 
     private PlannedMember Plan(MemberRow row) => new(

@@ -19,7 +19,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
 
     public async Task<ImportDto> ImportAsync(ImportBody body, CancellationToken cancel)
     {
-        MemberList list = Errors.Parse(() => MemberList.Parse(body.File));
+        MemberList list = Errors.Parse(() => MemberList.Parse(body.File, body.Options ?? ListOptions.None));
         while (true)
         {
             Snapshot before = await _orders.RunAsync(TakeSnapshot, cancel);
@@ -44,7 +44,10 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
             return new ImportDto(
                 body.DryRun, [.. plan.Members.Select(member => Describe(member, body.DryRun))],
                 list.Rows.Sum(row => row.Balance.Minor / 100m).ToString("0.00", CultureInfo.InvariantCulture),
-                [.. list.Notes], warnings, folder);
+                [.. list.Notes], warnings, folder)
+            {
+                Remarks = list.Columns.RemarkLines,
+            };
         }
     }
 

@@ -5,22 +5,19 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Bank.Admin;
 
-/// <summary>The admin commands that take a CSV file: reading it where the operator is, and their output.</summary>
+/// <summary>The admin commands that take a CSV file, and their output.</summary>
 internal static class ListCommands
 {
-    public static AdminAction Import(string file, bool isDryRun, bool isConfirmed) => async (bank, cancel) =>
+    public static AdminAction Import(ListRequest request) => async (bank, cancel) =>
     {
-        ImportBody body = new(await ReadAsync(file, cancel), isDryRun, isConfirmed);
-        ImportDto result;
-        try
+        (byte[] file, ListOptions? options) =
+            await request.LoadAsync((content, chosen) => MemberList.Parse(content, chosen).Columns, cancel);
+        ImportBody body = new(file, request.IsDryRun, request.IsConfirmed) { Options = options };
+        ImportDto result = await ImportAsync(bank, request.AsksFirst ? body with { DryRun = true } : body, cancel);
+        await request.ReviewAsync(result.Remarks, result.Warnings, result.Rows.Select(row => row.Status), "import");
+        if (request.AsksFirst)
         {
-            result = await bank.ImportAsync(body, cancel);
-        }
-        catch (Exception error) when (BookingCommands.IsUnanswered(error))
-        {
-            throw new CliException(
-                ExitCode.Unreachable,
-                "the bank did not answer, and has imported either all of the list or none. Repeat the command.", error);
+            result = await ImportAsync(bank, body, cancel);
         }
 
         TextTable table = new(
@@ -38,8 +35,8 @@ internal static class ListCommands
         [
             .. table.Lines(),
             Summary(result.Total, result.Rows.Select(row => row.Status)),
-            .. Remarks(result.Notes, result.Warnings),
-            isDryRun ? "dry run: nothing was imported"
+            .. Messages(result.Notes, result.Warnings),
+            request.IsDryRun ? "dry run: nothing was imported"
                 : open == 0 ? "no account is left to claim"
                 : $"{open} invitation{(open == 1 ? " is" : "s are")} in {result.Invitations}. Send each member their "
                     + "own, privately: whoever has it can claim the account. To run it in an unpacked archive, they "
@@ -49,14 +46,17 @@ internal static class ListCommands
 
     /// <summary>Has the bank check the whole list, then deposits its rows in batches.</summary>
     /// <param name="date">The value date of rows that have none.</param>
-    public static AdminAction Deposit(
-        string file, string? date, bool allowSimilar, bool isDryRun, bool isConfirmed) => async (bank, cancel) =>
+    public static AdminAction Deposit(ListRequest request, string? date, bool allowSimilar) => async (bank, cancel) =>
     {
-        DepositListDto list = await bank.CheckDepositsAsync(
-            new DepositListBody(await ReadAsync(file, cancel), date, allowSimilar), cancel);
-        if (!isDryRun)
+        (byte[] file, ListOptions? options) = await request.LoadAsync(
+            (content, chosen) => AmountList.Parse(content, ListLayout.Deposits, chosen, ListLedger.Empty).Columns,
+            cancel);
+        DepositListBody body = new(file, date, allowSimilar) { Options = options };
+        DepositListDto list = await ListRequest.SendAsync(options, () => bank.CheckDepositsAsync(body, cancel));
+        await request.ReviewAsync(list.Remarks, list.Warnings, list.Rows.Select(row => row.Status), "deposit");
+        if (!request.IsDryRun)
         {
-            list = await new DepositSender(bank, isConfirmed).SendAsync(list, cancel);
+            list = await new DepositSender(bank, request.IsConfirmed).SendAsync(list, cancel);
         }
 
         TextTable table = new(
@@ -74,20 +74,22 @@ internal static class ListCommands
             .. list.Rows.Length == 0
                 ? (string[])["no deposits"]
                 : [.. table.Lines(), Summary(list.Total, list.Rows.Select(row => row.Status))],
-            .. Remarks(list.Notes, list.Warnings),
-            .. isDryRun ? ["dry run: nothing was deposited"] : (string[])[],
+            .. Messages(list.Notes, list.Warnings),
+            .. request.IsDryRun ? ["dry run: nothing was deposited"] : (string[])[],
         ]);
     };
 
-    private static async Task<byte[]> ReadAsync(string file, CancellationToken cancel)
+    private static async Task<ImportDto> ImportAsync(IBankControl bank, ImportBody body, CancellationToken cancel)
     {
         try
         {
-            return await Task.Run(() => ListFile.Read(file), cancel).WaitAsync(cancel);
+            return await ListRequest.SendAsync(body.Options, () => bank.ImportAsync(body, cancel));
         }
-        catch (InvalidDataException error)
+        catch (Exception error) when (BookingCommands.IsUnanswered(error))
         {
-            throw new CliException(ExitCode.Failed, $"{file} cannot be read: {error.Message}", error);
+            throw new CliException(
+                ExitCode.Unreachable,
+                "the bank did not answer, and has imported either all of the list or none. Repeat the command.", error);
         }
     }
 
@@ -95,6 +97,6 @@ internal static class ListCommands
         $"{total} in all: "
             + string.Join(", ", states.CountBy(state => state).Select(each => $"{each.Value} {each.Key}"));
 
-    private static IEnumerable<string> Remarks(string[] notes, string[] warnings) =>
+    private static IEnumerable<string> Messages(string[] notes, string[] warnings) =>
         notes.Select(note => $"note: {note}").Concat(warnings.Select(warning => $"warning: {warning}"));
 }

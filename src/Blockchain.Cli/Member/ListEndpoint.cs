@@ -1,8 +1,10 @@
 using Blockchain.Client.Application;
 using Blockchain.Client.Csv;
 using Blockchain.Client.Web;
+using Blockchain.Core;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
 using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Cli.Member;
@@ -10,15 +12,34 @@ namespace Blockchain.Cli.Member;
 /// <summary>Checks, pays or collects a CSV list for the account page.</summary>
 internal static class ListEndpoint
 {
+    private const int MaxMenus = 100;
+    private const int MaxValues = 12;
+
     /// <param name="reviewed">The total that the member has confirmed; null for a dry run.</param>
+    /// <param name="key">The prefix of derived keys.</param>
     public static async Task<IResult> RunAsync(
-        HttpContext http, ClientApplication app, bool collect, bool allowSimilar, decimal? reviewed)
+        HttpContext http, ClientApplication app, bool collect, bool allowSimilar, decimal? reviewed, string? key)
     {
         bool dryRun = reviewed is null;
-        TransferList list = TransferList.Parse(await Upload.ReadAsync(http.Request, ListFile.MaxBytes), collect);
+        byte[] content = await Upload.ReadAsync(http.Request, ListFile.MaxBytes);
         if (await app.Wait().ReadyAsync(dryRun ? Needs.Bank : Needs.Membership, http.RequestAborted) is { } down)
         {
             return down.ToProblem();
+        }
+
+        ListOptions options = new(Chosen("column"), Chosen("where"), Chosen("ignore"), key);
+        string text = ListText.Decode(content).Text;
+        ListHeader header = ListHeader.FindLikeliest(text, TransferList.LayoutOf(collect), options);
+        ListAnswer unread = new([], [], [], "0.00", []) { Columns = dryRun ? DescribeColumns(text, header) : [] };
+        if (header.Missing.Any())
+        {
+            return TypedResults.Ok(unread with { Missing = [.. header.Missing] });
+        }
+
+        TransferList list = await TransferList.ReadAsync(app, content, collect, options, allowSimilar);
+        if (list.Columns.Conflicts is [_, ..] conflicts)
+        {
+            return TypedResults.Ok(unread with { Conflicts = conflicts.ConvertAll(conflict => conflict.Text) });
         }
 
         BatchOrder order = new(list.Rows)
@@ -37,8 +58,35 @@ internal static class ListEndpoint
             },
         };
         BatchResult result = await app.Batches.RunAsync(order, app.Wait(limit: BankWait.Patience), http.RequestAborted);
-        return result.Rejection?.ToProblem()
-            ?? TypedResults.Ok(Describe(result, list, collect, await app.Accounts.PartiesAsync()));
+        ListAnswer answer = Describe(result, list, collect, await app.Accounts.PartiesAsync()) with
+        {
+            Columns = unread.Columns,
+            Remarks = list.Columns.Remarks.ConvertAll(remark => remark.Text),
+        };
+        return result.Rejection?.ToProblem() ?? TypedResults.Ok(answer);
+
+        string[] Chosen(string option) => [.. http.Request.Query[option].OfType<string>()];
+    }
+
+    private static ListAnswerColumn[] DescribeColumns(string text, ListHeader header)
+    {
+        Lazy<CsvRecord[]> records = new(() =>
+        [
+            .. CsvRecords.Read(text, header.Delimiter).Where(record => record.Line > header.Record.Line)
+                .Take(Limits.PendingTransfers),
+        ]);
+        return
+        [
+            .. from column in header.Named.Take(MaxMenus)
+               let role = header.RoleOf(column)
+               select new ListAnswerColumn(header.HeadingOf(column), role, role is null ? ValuesOf(column) : []),
+        ];
+
+        string[] ValuesOf(int column)
+        {
+            string[] values = [.. new ListColumn(header, records.Value, column).Values.Take(MaxValues + 1)];
+            return values.Length is > 1 and <= MaxValues ? values : [];
+        }
     }
 
     private static ListAnswer Describe(BatchResult result, TransferList list, bool isCollection, Party[] parties)

@@ -85,7 +85,22 @@ internal sealed record PartyAmount(Party Party, string Amount, IReadOnlyList<str
 /// <param name="Unpaid">The total of the rows that are ready.</param>
 internal sealed record ListAnswer(
     IReadOnlyList<string> Errors, IReadOnlyList<string> Warnings, IReadOnlyList<ListAnswerRow> Rows, string Unpaid,
-    IReadOnlyList<PartyAmount> Owing);
+    IReadOnlyList<PartyAmount> Owing)
+{
+    public IReadOnlyList<ListAnswerColumn> Columns { get; init; } = [];
+
+    /// <summary>The roles for which the member must choose a column.</summary>
+    public IReadOnlyList<string> Missing { get; init; } = [];
+
+    /// <summary>The columns about which the member must decide.</summary>
+    public IReadOnlyList<string> Conflicts { get; init; } = [];
+
+    public IReadOnlyList<string> Remarks { get; init; } = [];
+}
+
+/// <param name="Role">What it is used for; null for nothing.</param>
+/// <param name="Values">Those by which rows can be chosen; empty if there are many.</param>
+internal sealed record ListAnswerColumn(string Heading, string? Role, IReadOnlyList<string> Values);
 
 /// <param name="Status">The name of a <see cref="BatchStatus"/>.</param>
 internal sealed record ListAnswerRow(int Line, Party Party, string Amount, string Memo, string Status, string? Reason);

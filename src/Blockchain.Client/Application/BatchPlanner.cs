@@ -53,6 +53,19 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
         return new BatchPlan(planner._items, Findings.Of(checker.Errors), Findings.Of(checker.Warnings), available);
     }
 
+    /// <summary>The accounts that a list can name and, if it derives its keys, the keys in use.</summary>
+    public static async Task<ListLedger> ReadLedgerAsync(IClientSession session, bool withKeys)
+    {
+        await session.SyncAsync();
+        return await session.ReadAsync(process =>
+        {
+            LedgerState ledger = process.Ledger;
+            IEnumerable<Transfer> paid = (ledger.Find(process.Id)?.KeyedTransfers ?? [])
+                .Where(each => ledger.FindPaid(process.Id, each.PaymentKey)?.Id == each.Id);
+            return new ListLedger(ledger.Accounts, withKeys ? paid.Concat(process.Pending) : []);
+        });
+    }
+
     private static string? CheckOwnAccount(BatchRow row, Transfer transfer, ClientProcess process)
     {
         if (row.From is not { } own || TransferOrder.Resolve(own, process.Ledger) == process.Id)

@@ -1,5 +1,6 @@
 using Blockchain.Client.Application;
 using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
 
 namespace Blockchain.Client.Csv;
 
@@ -11,14 +12,33 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
     /// <summary>Why the list may be incomplete.</summary>
     public IReadOnlyList<(int Line, string Text)> Warnings { get; private init; } = [];
 
+    public UnusedColumns Columns { get; private init; } = new();
+
+    public bool HasDisplayNames { get; private init; }
+
+    public static ListLayout LayoutOf(bool isCollection) => isCollection ? ListLayout.Collections : ListLayout.Payments;
+
+    /// <summary>Reads a file whose rows name the accounts of a client's ledger.</summary>
+    public static async Task<TransferList> ReadAsync(
+        ClientApplication app, byte[] content, bool isCollection, ListOptions options, bool allowSimilar)
+    {
+        ListLedger ledger = await BatchPlanner.ReadLedgerAsync(app.Session, withKeys: options.KeyPrefix is not null);
+        return Of(AmountList.Parse(content, LayoutOf(isCollection), options, ledger, allowSimilar));
+    }
+
+    /// <summary>Reads a file without knowing the accounts.</summary>
     /// <param name="isCollection">Whether the other party is in the column <c>from</c>, and the own account in
     /// <c>to</c>. Either way, they become <see cref="TransferOrder.To"/> and <see cref="BatchRow.From"/>.</param>
     /// <exception cref="InvalidDataException">The file as a whole is unusable; the message says why.</exception>
-    public static TransferList Parse(ReadOnlySpan<byte> content, bool isCollection = false)
+    public static TransferList Parse(byte[] content, bool isCollection = false, ListOptions? options = null) =>
+        Of(AmountList.Parse(content, LayoutOf(isCollection), options ?? ListOptions.None, ListLedger.Empty));
+
+    private static TransferList Of(AmountList list) => new([.. list.Rows.Select(ToBatchRow)], list.Notes)
     {
-        AmountList list = AmountList.Parse(content, isCollection ? ListLayout.Collections : ListLayout.Payments);
-        return new([.. list.Rows.Select(ToBatchRow)], list.Notes) { Warnings = list.Warnings };
-    }
+        Warnings = list.Warnings,
+        Columns = list.Columns,
+        HasDisplayNames = list.Rows.Any(row => row.Entry?.DisplayName is not null),
+    };
 
     private static BatchRow ToBatchRow(ListRow row) => new(
         row.Line, row.Entry is { } entry ? new TransferOrder(entry.Party, entry.Amount, entry.Memo, entry.Key) : null,

@@ -24,7 +24,10 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         "pay a list of transfers", Read,
         "The columns are to, amount, key and memo. --atomic pays all rows or none, --dry-run only checks, "
             + "--strict refuses a doubtful list, and --yes accepts it. --allow-similar pays rows whose keys resemble "
-            + "earlier ones (17 and 0017, INV-1 and inv-1) without a warning.");
+            + "earlier ones (17 and 0017, INV-1 and inv-1) without a warning. For a sheet with other headings, "
+            + "--column ROLE=HEADING chooses a column, --where HEADING=VALUE keeps only some rows, --ignore HEADING "
+            + "says that a column does not matter, and --key PREFIX derives the keys. --strict-columns refuses any "
+            + "other unused column.");
 
     public static readonly string[] Flags = ["--allow-similar", "--atomic", "--dry-run", "--strict", "--yes"];
 
@@ -49,6 +52,9 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
             return await run(pay with { Warnings = OnWarning.Report });
         }
 
+        (ListOptions options, string answers) = await dialog.ResolveAsync(
+            pay.Options, chosen => TransferList.Parse(pay.Content, pay.IsCollection, chosen).Columns);
+        pay = pay with { Options = options, Answers = answers };
         Reply reply = await run(pay with { Warnings = OnWarning.Stop });
         return reply.Json is ProblemDto { Type: ProblemTypes.Prefix + Unconfirmed }
             && (await dialog.Ask(Question))?.Trim().ToLowerInvariant() is "y" or "yes"
@@ -66,7 +72,8 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         TransferList list;
         try
         {
-            list = TransferList.Parse(pay.Content ?? ListFile.Read(pay.File), pay.IsCollection);
+            list = await TransferList.ReadAsync(
+                app, pay.Content ?? ListFile.Read(pay.File), pay.IsCollection, pay.Options, pay.AllowSimilar);
         }
         catch (InvalidDataException error)
         {
@@ -90,8 +97,10 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
 
         if (result.IsUnconfirmed)
         {
-            notice?.Invoke(Summary(plan));
-            return Reply.Error(ExitCode.Failed, Unconfirmed, $"{pay.File} was not confirmed; {nothing}");
+            Tell(list.HasDisplayNames ? ListReport.Render(plan, [], wording, pay).Lines : []);
+            Tell([Summary(plan)]);
+            string advice = pay.Warnings == OnWarning.Stop ? "" : " If these are the right accounts, add --yes.";
+            return Reply.Error(ExitCode.Failed, Unconfirmed, $"{pay.File} was not confirmed; {nothing}{advice}");
         }
 
         if (result.IsPending)
@@ -114,13 +123,18 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         DryRun = pay.DryRun,
         Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: pay.AllowSimilar),
         Warnings = list.Warnings,
-        NeedsConfirmation = plan => plan.Warnings.Count > 0 && (pay.Strict || pay.Warnings == OnWarning.Stop),
+        NeedsConfirmation = plan => (pay.Strict && plan.Warnings.Count > 0) || pay.Warnings switch
+        {
+            OnWarning.Stop => plan.Warnings.Count > 0 || (list.Columns.Remarks.Count > 0 && plan.Unpaid.Any()),
+            OnWarning.Report => list.HasDisplayNames && !pay.Yes,
+            _ => false,
+        },
         Checked = plan =>
         {
-            string[] warnings = pay.Warnings == OnWarning.Confirmed ? [] : [.. list.Notes, .. plan.Warnings.Lines];
-            foreach (string warning in warnings)
+            if (pay.Warnings != OnWarning.Confirmed)
             {
-                notice?.Invoke($"warning: {warning}");
+                Tell(list.Notes.Concat(plan.Warnings.Lines).Select(warning => $"warning: {warning}"));
+                Tell(list.Columns.RemarkLines);
             }
         },
         Paying = plan =>
@@ -134,10 +148,18 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         },
     };
 
+    private void Tell(IEnumerable<string> lines)
+    {
+        foreach (string line in lines)
+        {
+            notice?.Invoke(line);
+        }
+    }
+
     private static ReadResult Read(CommandWords words)
     {
         // "pay bob 5" and "pay 5 to bob" are transfers.
-        Arguments either = new("pay", words, ["--key", "--memo"], ["--wait", .. Flags]);
+        Arguments either = ReadEitherForm(words);
         if (either.Values is [var first, var second, ..]
             && (second.Text.Any(char.IsAsciiDigit) || WordOrder.IsAmount(first))
             && !either.Values.Take(2).Any(word => word.Text.EndsWith(".csv", StringComparison.OrdinalIgnoreCase)))
@@ -149,29 +171,43 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     }
 
     /// <summary>Whether the words after <c>collect</c> are a file and options.</summary>
-    public static bool NamesFile(CommandWords words) =>
-        new Arguments("collect", words, ["--key", "--memo"], ["--wait", .. Flags]).Values.Count == 1;
+    public static bool NamesFile(CommandWords words) => ReadEitherForm(words).Values.Count == 1;
+
+    private static Arguments ReadEitherForm(CommandWords words) =>
+        ListSyntax.Read("pay", words, ["--key", "--memo"], ["--wait", .. Flags]).Arguments;
 
     /// <param name="command">"pay" or "collect".</param>
     public static ReadResult ReadList(string command, CommandWords words)
     {
         bool isCollection = command == "collect";
-        Arguments arguments = new(command, words, [], isCollection ? [.. Flags.Except(["--atomic"])] : Flags);
-        return arguments.Fault is { } fault ? fault
-            : arguments.Has("--strict") && arguments.Has("--yes")
-                ? new ParseFault(
-                    $"{command}: --strict refuses a doubtful list and --yes accepts it. Give only one of them.")
-            : arguments.Values is [{ Text: { Length: > 0 } file }]
-                ? new Command.Pay(file, arguments.Has("--dry-run"))
-                {
-                    IsCollection = isCollection,
-                    Yes = arguments.Has("--yes"),
-                    Atomic = arguments.Has("--atomic"),
-                    Strict = arguments.Has("--strict"),
-                    AllowSimilar = arguments.Has("--allow-similar"),
-                }
-                : new ParseFault(
-                    $"pay: name one file, in quotes if it has spaces. Usage: {Spec.Usage}, or pay TO AMOUNT [MEMO]");
+        (Arguments arguments, ListOptions options) =
+            ListSyntax.Read(command, words, [ListSyntax.Key], isCollection ? [.. Flags.Except(["--atomic"])] : Flags);
+        if ((arguments.Fault?.Message ?? ListSyntax.Check(options, TransferList.LayoutOf(isCollection))) is { } error)
+        {
+            return new ParseFault(error);
+        }
+
+        if (arguments.Has("--strict") && arguments.Has("--yes"))
+        {
+            return new ParseFault(
+                $"{command}: --strict refuses a doubtful list and --yes accepts it. Give only one of them.");
+        }
+
+        if (arguments.Values is not [{ Text: { Length: > 0 } file }])
+        {
+            return new ParseFault(
+                $"pay: name one file, in quotes if it has spaces. Usage: {Spec.Usage}, or pay TO AMOUNT [MEMO]");
+        }
+
+        return new Command.Pay(file, arguments.Has("--dry-run"))
+        {
+            IsCollection = isCollection,
+            Yes = arguments.Has("--yes"),
+            Atomic = arguments.Has("--atomic"),
+            Strict = arguments.Has("--strict"),
+            AllowSimilar = arguments.Has("--allow-similar"),
+            Options = options,
+        };
     }
 
     private static Reply Unusable(Command.Pay pay, InvalidDataException error) =>

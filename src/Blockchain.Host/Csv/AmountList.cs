@@ -1,88 +1,126 @@
 using System.Text;
 using Blockchain.Core;
+using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Host.Csv;
 
 /// <summary>A CSV file of transfers or deposits, as spreadsheets save it and people type it.</summary>
-/// <param name="Rows">Every data row, valid or not, except totals that are right.</param>
+/// <param name="Rows">Every data row, valid or not, except totals that are right and rows that are skipped.
+/// </param>
 /// <param name="Notes">Which parts of the file are ignored.</param>
 public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<string> Notes)
 {
     /// <summary>Why the list may be incomplete.</summary>
     public IReadOnlyList<(int Line, string Text)> Warnings { get; private init; } = [];
 
+    /// <summary>Its conflicts are also among the rows, as errors of the heading row.</summary>
+    internal UnusedColumns Columns { get; private init; } = new();
+
     /// <summary>Reads a file.</summary>
     /// <exception cref="InvalidDataException">The file as a whole is unusable; the message says why.</exception>
-    public static AmountList Parse(ReadOnlySpan<byte> content, ListLayout layout)
+    public static AmountList Parse(ReadOnlySpan<byte> content, ListLayout layout) =>
+        Parse(content, layout, ListOptions.None, ListLedger.Empty);
+
+    internal static AmountList Parse(
+        ReadOnlySpan<byte> content, ListLayout layout, ListOptions options, ListLedger ledger,
+        bool allowSimilar = false)
     {
         (string text, bool isAssumed) = ListText.Decode(content);
-        ListHeader header = ListHeader.Find(text, layout);
-        RowReader reader = new(header, isAssumed);
-        List<CsvRecord> data = [];
-        List<ListRow> misplaced = [];
-        List<int> titles = [];
+        ListHeader header = ListHeader.Find(text, layout, options);
+        (List<CsvRecord> titles, List<CsvRecord> all, List<CsvRecord> totals) = Split(text, header);
+        RowReader reader = new(header, isAssumed, ledger, all);
+        List<CsvRecord> kept = RowFilter.Apply(header, all, reader.IsDamaged);
+        ILookup<bool, CsvRecord> byIsSkipped = kept.ToLookup(reader.HasNothingToPay);
+        ILookup<bool, CsvRecord> byIsBlank = byIsSkipped[true].ToLookup(row => row[header.Amount].Trim() == "");
+        ILookup<bool, CsvRecord> byIsMisplaced = titles.ToLookup(title => reader.CountTransferLines(title) > 0);
+        List<CsvRecord> transfers = [.. byIsSkipped[false]];
+        UnusedColumns columns = UnusedColumns.Of(header, transfers);
+        List<ListRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(reader.Review);
+        ListRow[] damagedTotals = [.. CheckTotalsAreIntact(header, reader, ledger, totals)];
+        ListRow[] results =
+        [
+            .. byIsMisplaced[true].Select(title =>
+                new ListRow(title.Line, null, "this looks like a transfer, but it is above the headings.")),
+            .. columns.Conflicts.Select(conflict => new ListRow(header.Record.Line, null, conflict.ToString())),
+            .. header.Key < 0 ? DerivedKeys.Check(rows, reader.AmountsByKey(), ledger, allowSimilar) : rows,
+            .. damagedTotals is [] && kept.Count == all.Count ? TotalRows.Check(header, totals, rows) : damagedTotals,
+        ];
+        string?[] notes =
+        [
+            RowFilter.Note("ignored lines above the headings", byIsMisplaced[false]),
+            header.DescribeIgnored(),
+            RowFilter.Note("lines read as totals, and not paid", totals),
+            RowFilter.Describe(all.Count, kept.Count, totals.Count),
+            RowFilter.Note("skipped lines whose amount is 0", byIsBlank[false]),
+            isAssumed && transfers.TrueForAll(record => Ascii.IsValid(record[header.Memo]))
+                ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
+                : null,
+        ];
+        return new([.. results.OrderBy(row => row.Line)], [.. notes.OfType<string>()])
+        {
+            Columns = columns,
+            Warnings = all.Count == 0 ? [] :
+            [
+                .. FindGaps(header, all, totals), .. FindDoubts(rows, [.. byIsBlank[true]]),
+
+                // Scripts rely on 'pay' only noting such a column.
+                .. layout == ListLayout.Deposits ? UnusedColumns.FindMisnamed(header, transfers) : [],
+            ],
+        };
+    }
+
+    private static (List<CsvRecord> Titles, List<CsvRecord> Transfers, List<CsvRecord> Totals) Split(
+        string text, ListHeader header)
+    {
+        List<CsvRecord> titles = [], transfers = [], totals = [];
         foreach (CsvRecord record in CsvRecords.Read(text, header.Delimiter))
         {
             if (record.Line > header.Record.Line)
             {
-                data.Add(record);
-            }
-            else if (reader.CountTransferLines(record) > 0)
-            {
-                misplaced.Add(new(record.Line, null, "this looks like a transfer, but it is above the headings."));
+                (TotalRows.IsOne(header, record) ? totals : transfers).Add(record);
             }
             else if (record.Line < header.Record.Line && ListHeader.DeclaredDelimiter(record.Raw) is null)
             {
-                titles.Add(record.Line);
+                titles.Add(record);
             }
 
-            if (misplaced.Count + data.Count > Limits.PendingTransfers)
+            if (transfers.Count + totals.Count > Limits.PendingTransfers)
             {
                 throw new InvalidDataException($"it has more than {Limits.PendingTransfers:N0} rows. Split it.");
             }
         }
 
-        string?[] notes =
-        [
-            titles.Count == 0 ? null : $"ignored lines above the headings: {string.Join(", ", titles)}",
-            header.DescribeIgnored(),
-            data.FindAll(record => TotalRows.IsOne(header, record)) is { Count: > 0 } totals
-                ? "lines read as totals, and not paid: "
-                    + FieldText.Excerpt(string.Join(", ", totals.Select(total => total.Line)))
-                : null,
-            isAssumed && data.TrueForAll(record => Ascii.IsValid(record[header.Memo]))
-                ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
-                : null,
-        ];
-        ILookup<bool, CsvRecord> byIsTotal =
-            data.ToLookup(record => TotalRows.IsOne(header, record) && reader.CheckCells(record) is null);
-        (List<CsvRecord> transfers, List<CsvRecord> sums) = ([.. byIsTotal[false]], [.. byIsTotal[true]]);
-        return new([.. misplaced, .. ReadRows(header, reader, transfers, sums)], [.. notes.OfType<string>()])
-        {
-            Warnings = transfers.Count == 0 ? [] :
-                [.. FindGaps(header, transfers, sums), .. layout == ListLayout.Deposits ? FindMisnamed(header) : []],
-        };
+        return (titles, transfers, totals);
     }
 
-    private static IEnumerable<ListRow> ReadRows(
-        ListHeader header, RowReader reader, List<CsvRecord> transfers, List<CsvRecord> totals)
+    // Without a key column, nothing tells a total from a transfer to an account that is called like one.
+    private static IEnumerable<ListRow> CheckTotalsAreIntact(
+        ListHeader header, RowReader reader, ListLedger ledger, List<CsvRecord> totals) =>
+        from total in totals
+        let name = header.Key < 0 ? ledger.NameOf(total[header.Party].Trim()) : null
+        let error = name is null
+            ? reader.CheckCells(total)
+            : $"this row could be a total or the account {name}. Remove it, or write the account's number."
+        where error is not null
+        select new ListRow(total.Line, null, error);
+
+    // One warning of each kind, because one for each row would bury the others.
+    private static IEnumerable<(int Line, string Text)> FindDoubts(List<ListRow> rows, CsvRecord[] blank)
     {
-        ILookup<int, string> conflicts = ExtraColumns.FindConflicts(header, transfers);
+        if (blank is [var first, .. var more])
+        {
+            yield return (first.Line, $"the row has no amount, and is skipped.{RowFilter.Note(" So are lines", more)}");
+        }
 
-        // A conflicting row loses its entry, so that the error stands even if that row is the one already paid.
-        List<ListRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(reader.Review).ConvertAll(row =>
-            conflicts[row.Line].FirstOrDefault() is { } conflict ? new(row.Line, null, row.Error ?? conflict) : row);
-        return rows.Concat(TotalRows.Check(header, totals, rows)).OrderBy(row => row.Line);
+        if (rows.FindAll(row => row.Entry?.DisplayName is not null) is [{ Entry: { } entry }, ..] named)
+        {
+            yield return (
+                named[0].Line,
+                $"'{FieldText.Excerpt(entry.DisplayName!)}' is the display name of {entry.Party}. Members choose their "
+                    + $"own display names, so check the account of the {RowFilter.Count(named.Count)} named this way.");
+        }
     }
-
-    // Scripts rely on 'pay' only noting such a column.
-    private static IEnumerable<(int Line, string Text)> FindMisnamed(ListHeader header) =>
-        from column in header.Extra
-        let meant = header.Misspelled(column) ?? header.Qualified(column)
-        where meant is not null
-        select (header.Record.Line,
-            $"the column '{FieldText.Excerpt(header.Record[column])}' is ignored. To use it, name it '{meant}'.");
 
     private static IEnumerable<(int Line, string Text)> FindGaps(
         ListHeader header, List<CsvRecord> transfers, List<CsvRecord> totals)

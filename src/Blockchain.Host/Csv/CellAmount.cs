@@ -19,9 +19,14 @@ internal readonly partial record struct CellAmount(string Plain, string Currency
             ? value
             : null;
 
+    /// <summary>Whether a cell is just digits, with or without a point and two decimals.</summary>
+    public static bool IsPlain(ReadOnlySpan<char> cell) => cell.Length > 0
+        && !(cell is [_, .., '.', >= '0' and <= '9', >= '0' and <= '9'] ? cell[..^3] : cell)
+            .ContainsAnyExceptInRange('0', '9');
+
     public static CellAmount Of(string cell)
     {
-        if (cell.Length > MaxLength || Number().Match(cell) is not { Success: true } match
+        if (IsPlain(cell) || cell.Length > MaxLength || Number().Match(cell) is not { Success: true } match
             || match.Groups["currency"].Captures.Count > 1)
         {
             return new CellAmount(cell, string.Empty, false);

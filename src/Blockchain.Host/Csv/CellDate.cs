@@ -14,26 +14,56 @@ public static partial class CellDate
     ];
 
     /// <summary>Returns an error message, or null. Empty text means no date.</summary>
-    public static string? Parse(string text, out DateOnly? date)
+    public static string? Parse(string text, out DateOnly? date) => Parse(text, isDayFirst: null, out date);
+
+    /// <param name="isDayFirst">The order in a date such as 3/4/2026; null if it is not known.</param>
+    internal static string? Parse(string text, bool? isDayFirst, out DateOnly? date)
     {
-        string day = Midnight().Replace(KeyForms.Visible(text), string.Empty);
-        DateOnly[] readings =
-        [
-            .. new[] { Read(day, Unambiguous), Read(day, "d/M/yyyy", "d-M-yyyy"), Read(day, "M/d/yyyy", "M-d-yyyy") }
-                .OfType<DateOnly>().Distinct(),
-        ];
-        date = readings is [var only] ? only : null;
-        return date is not null || string.IsNullOrWhiteSpace(text) ? null
-            : readings is [var first, var second]
-                ? $"the date {day} is ambiguous. Write {first:O} or {second:O}."
-            : $"{FieldText.Excerpt(text)} is not a date. Write it as YYYY-MM-DD.";
+        date = null;
+        if (string.IsNullOrWhiteSpace(text))
+        {
+            return null;
+        }
+
+        string day = WithoutTime(text);
+        date = Read(day, Unambiguous);
+        if (date is not null)
+        {
+            return null;
+        }
+
+        (DateOnly? dayFirst, DateOnly? monthFirst) = ReadBothWays(day);
+        if (isDayFirst is null && dayFirst is not null && monthFirst is not null && dayFirst != monthFirst)
+        {
+            return $"the date {day} is ambiguous. Write {dayFirst:O} or {monthFirst:O}.";
+        }
+
+        date = isDayFirst == false ? monthFirst ?? dayFirst : dayFirst ?? monthFirst;
+        string cause = ShortYear().IsMatch(day) ? "has no four-digit year" : "is not a date";
+        return date is null ? $"{FieldText.Excerpt(text)} {cause}. Write it as YYYY-MM-DD." : null;
     }
+
+    /// <summary>Whether a column puts the day before the month; null if its dates show neither order, or both.
+    /// </summary>
+    internal static bool? IsDayFirst(IEnumerable<string> column) => column.Distinct()
+        .Select(cell => ReadBothWays(WithoutTime(cell)))
+        .Where(date => date.DayFirst.HasValue != date.MonthFirst.HasValue)
+        .Select(date => date.DayFirst.HasValue).Distinct().ToArray() is [var only] ? only : null;
+
+    private static string WithoutTime(string text) => Time().Replace(KeyForms.Visible(text), string.Empty);
+
+    private static (DateOnly? DayFirst, DateOnly? MonthFirst) ReadBothWays(string day) =>
+        (Read(day, "d/M/yyyy", "d-M-yyyy"), Read(day, "M/d/yyyy", "M-d-yyyy"));
 
     private static DateOnly? Read(string text, params string[] formats) =>
         DateOnly.TryParseExact(text, formats, CultureInfo.InvariantCulture, DateTimeStyles.None, out DateOnly date)
             ? date
             : null;
 
-    [GeneratedRegex(@"(?<=[0-9])[ T](0?0:00(:00(\.0+)?)?|12:00(:00)? AM)\z")]
-    private static partial Regex Midnight();
+    [GeneratedRegex(@"(?<=[0-9])[ T]([01]?[0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9](\.[0-9]+)?)?( [AP]M)?"
+        + @"( ?(Z|UTC|[+-][0-9]{2}:?[0-9]{2}))?\z")]
+    private static partial Regex Time();
+
+    [GeneratedRegex(@"^[0-9]{1,2}[-./ ]([0-9]{1,2}|\p{L}+)[-./ ][0-9]{2}\z")]
+    private static partial Regex ShortYear();
 }

@@ -23,7 +23,8 @@ internal static class Currencies
     public static string? Of(string cell) => cell.Trim().ToUpperInvariant() switch
     {
         "€" or "EURO" or "EUROS" => "EUR",
-        "£" or "POUND" or "POUNDS" or "STERLING" or "POUND STERLING" => "GBP",
+        "POUND" or "POUNDS" => "£",
+        "STERLING" or "POUND STERLING" => "GBP",
         "US$" or "US DOLLAR" or "US DOLLARS" => "USD",
         "DOLLAR" or "DOLLARS" => "$",
         "₹" or "RUPEE" or "RUPEES" => "INR",
@@ -41,5 +42,8 @@ internal static class Currencies
     public static bool Agree(string a, string b) => a == b || IsSignOf(a, b) || IsSignOf(b, a);
 
     private static bool IsSignOf(string sign, string code) => (sign, code)
-        is ("$", [_, _, 'D'] or "MXN" or "ARS" or "CLP" or "COP" or "BRL" or "UYU") or ("¥", "JPY" or "CNY");
+        is ("$", [_, _, 'D'] or "ARS" or "BRL" or "CLP" or "COP" or "CUP" or "CVE" or "DOP" or "MOP" or "MXN" or "NIO"
+                or "TOP" or "UYU" or "WST")
+            or ("£", "EGP" or "FKP" or "GBP" or "GIP" or "LBP" or "SDG" or "SHP" or "SSP" or "SYP")
+            or ("¥", "JPY" or "CNY");
 }

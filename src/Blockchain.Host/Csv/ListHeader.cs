@@ -1,22 +1,35 @@
+using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Host.Csv;
 
-/// <summary>The heading row of a list. Finding it also determines the delimiter.</summary>
+/// <summary>The heading row of a list, and what each column is used for. Finding it also determines the delimiter.
+/// </summary>
 internal sealed class ListHeader
 {
     private const int MaxTitleRows = 50;
-    private readonly ListLayout _layout;
+    private const int MaxListed = 60;
     private readonly string[] _names;
+    private readonly Dictionary<string, int> _roles = [];
+    private readonly HashSet<int> _chosen = [];
+    private readonly HashSet<int> _ignored;
+    private readonly List<string> _unknown = [];
 
-    private ListHeader(CsvRecord record, char delimiter, ListLayout layout)
+    private ListHeader(CsvRecord record, char delimiter, ListLayout layout, ListOptions options)
     {
-        _names = layout.Canonical([.. record.Cells.Select(cell => KeyForms.Visible(cell).ToLowerInvariant())]);
-        (Record, Delimiter, _layout) = (record, delimiter, layout);
+        _names = Array.ConvertAll(record.Cells, Fold);
+        (Record, Delimiter, Layout, Options) = (record, delimiter, layout, options);
+        Width = Array.FindLastIndex(_names, name => name.Length > 0) + 1;
+        _ignored = [.. (options.Ignore ?? []).SelectMany(ColumnsNamed)];
+        Conditions = (options.Where ?? []).SelectMany(ReadCondition).ToLookup(each => each.Column, each => each.Value);
+        AssignRoles();
         (Party, Amount, Key, Memo) = (At(layout.Required[0]), At(layout.Amount), At("key"), At("memo"));
         (Own, Date) = (At(layout.Own), At("date"));
-        Width = Array.FindLastIndex(_names, name => name.Length > 0) + 1;
     }
+
+    public ListLayout Layout { get; }
+
+    public ListOptions Options { get; }
 
     public CsvRecord Record { get; }
 
@@ -29,6 +42,7 @@ internal sealed class ListHeader
 
     public int Amount { get; }
 
+    /// <summary>-1 if the keys are derived.</summary>
     public int Key { get; }
 
     /// <summary>-1 if there is no such column.</summary>
@@ -40,42 +54,52 @@ internal sealed class ListHeader
     /// <summary>-1 if there is no such column.</summary>
     public int Date { get; }
 
-    /// <summary>-1 if there is no such column. It is only checked for mixed values.</summary>
-    public int Currency => Array.IndexOf(_names, "currency");
+    /// <summary>Whether the amounts are what members owe.</summary>
+    public bool IsDebt { get; private set; }
 
-    /// <summary>The named columns that are not in the layout.</summary>
-    public IEnumerable<int> Extra =>
-        Enumerable.Range(0, Width).Where(column => IsNamed(column) && !_layout.Known.Contains(_names[column]));
+    /// <summary>The folded values that a row must have one of, by column.</summary>
+    public ILookup<int, string> Conditions { get; }
 
+    public IEnumerable<int> Named => Enumerable.Range(0, Width).Where(IsNamed);
+
+    /// <summary>The named columns that have no role, and that no option mentions.</summary>
+    public IEnumerable<int> Unused =>
+        Named.Where(column => RoleOf(column) is null && !_ignored.Contains(column) && !Conditions.Contains(column));
+
+    /// <summary>The required roles that no column has.</summary>
+    public IEnumerable<string> Missing => Layout.Required.Where(IsVacant);
+
+    private IEnumerable<string> Vacant => Layout.Known.Where(role => role != Layout.Own && IsVacant(role));
+
+    /// <summary>The form in which headings and values are compared.</summary>
+    public static string Fold(string text) => KeyForms.Visible(OneLine(text)).ToLowerInvariant();
+
+    public static string OneLine(string text) => text.Replace('\n', ' ').Replace('\t', ' ').Trim();
+
+    /// <param name="options">Null for a command that takes none.</param>
     /// <exception cref="InvalidDataException">There is no usable heading row.</exception>
-    public static ListHeader Find(string text, ListLayout layout)
+    public static ListHeader Find(string text, ListLayout layout, ListOptions? options = null)
     {
-        ListHeader? header = (DeclaredDelimiter(text)?.ToString() ?? ",;\t|")
+        ListHeader header = FindLikeliest(text, layout, options ?? ListOptions.None);
+        return (header.CheckMissing(options is not null) ?? header.CheckAmbiguous()) is { } error
+            ? throw new InvalidDataException(error)
+            : header;
+    }
+
+    /// <summary>The row that is most like a heading row, even if it lacks columns.</summary>
+    /// <exception cref="InvalidDataException">The text is empty, or the options are malformed.</exception>
+    public static ListHeader FindLikeliest(string text, ListLayout layout, ListOptions options)
+    {
+        if (ListSyntax.Check(options, layout) is { } error)
+        {
+            throw new InvalidDataException(error);
+        }
+
+        return (DeclaredDelimiter(text)?.ToString() ?? ",;\t|")
             .SelectMany(delimiter => CsvRecords.Read(text, delimiter).Take(MaxTitleRows)
-                .Select(record => new ListHeader(record, delimiter, layout)))
-            .MaxBy(candidate => layout.Required.Count(candidate._names.Contains));
-        if (header is null || !layout.Required.Any(header._names.Contains))
-        {
-            throw new InvalidDataException($"it has no heading row. {layout.Rule}");
-        }
-
-        int line = header.Record.Line;
-        if (layout.Required.Except(header._names).FirstOrDefault() is { } missing)
-        {
-            throw new InvalidDataException($"line {line} names no column '{missing}'. {layout.Rule}");
-        }
-
-        if (header.Record.HasBadQuote)
-        {
-            throw new InvalidDataException($"line {line} has an unclosed or misplaced quote.");
-        }
-
-        string? twice = header._names.Where(name => name.Length > 0).CountBy(name => name)
-            .FirstOrDefault(name => name.Value > 1).Key;
-        return twice is null
-            ? header
-            : throw new InvalidDataException(
-                $"line {line} names the column '{FieldText.Excerpt(twice)}' twice. Remove or rename one.");
+                .Select(record => new ListHeader(record, delimiter, layout, options)))
+            .MinBy(row => (row._unknown.Count, row.Missing.Count(), row.Missing.Any() ? -row.Named.Count() : 0))
+            ?? throw new InvalidDataException($"it has no heading row. {layout.Rule}");
     }
 
     /// <summary>The delimiter in Excel's first line <c>sep=;</c>, if there is one.</summary>
@@ -107,27 +131,123 @@ internal sealed class ListHeader
     }
 
     public bool IsRepeatedBy(CsvRecord record) =>
-        record[Amount].Equals("amount", StringComparison.OrdinalIgnoreCase);
+        record[Amount].Equals(Record[Amount], StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Says which named columns are not used; null if all are.</summary>
     public string? DescribeIgnored()
     {
         string[] ignored =
         [
-            .. Extra.Select(column => $"'{FieldText.Excerpt(Record[column])}'"
+            .. Unused.Select(column => Quoted(column)
                 + (Misspelled(column) is { } meant ? $" (did you mean {meant}?)" : string.Empty)),
         ];
         return ignored.Length == 0 ? null : $"ignored columns: {string.Join(", ", ignored)}";
     }
 
     /// <summary>The missing column that an ignored heading resembles; null for none.</summary>
-    public string? Misspelled(int column) =>
-        Suggestion.Nearest(_names[column], _layout.Known.Where(name => name != _layout.Own && At(name) < 0));
+    public string? Misspelled(int column) => Suggestion.Nearest(_names[column], Vacant);
 
     /// <summary>The missing column that an ignored heading contains, as in "Balance (EUR)"; null for none.</summary>
     public string? Qualified(int column) =>
-        Array.Find(_layout.Known, name => At(name) < 0 && _names[column].Contains(name, StringComparison.Ordinal));
+        Vacant.FirstOrDefault(role => _names[column].Contains(role, StringComparison.Ordinal));
 
     /// <summary>The position of a column of the layout; -1 if the file or the layout lacks it.</summary>
-    public int At(string? name) => _layout.Known.Contains(name) ? Array.IndexOf(_names, name) : -1;
+    public int At(string? name) => _roles.GetValueOrDefault(name ?? string.Empty, -1);
+
+    /// <summary>What a column is used for; null for nothing.</summary>
+    public string? RoleOf(int column) => _roles.FirstOrDefault(role => role.Value == column).Key;
+
+    /// <summary>Whether the user gave a column its role.</summary>
+    public bool IsChosen(int column) => _chosen.Contains(column);
+
+    /// <summary>A heading as an option names it.</summary>
+    public string HeadingOf(int column) => OneLine(Record[column]);
+
+    /// <summary>A heading as a message shows it.</summary>
+    public string Quoted(int column) => $"'{FieldText.Excerpt(HeadingOf(column))}'";
+
+    private bool IsVacant(string role) => At(role) < 0 && (role != "key" || Options.KeyPrefix is null);
+
+    private int[] ColumnsNamed(string heading)
+    {
+        string name = Fold(heading);
+        int[] columns = [.. Named.Where(column => _names[column] == name)];
+        if (columns.Length == 0)
+        {
+            _unknown.Add(heading);
+        }
+
+        return columns;
+    }
+
+    // Both the heading and the value may contain '='.
+    private IEnumerable<(int Column, string Value)> ReadCondition(string condition)
+    {
+        int split = Enumerable.Range(1, condition.Length - 1).LastOrDefault(
+            at => condition[at] == '=' && _names.Contains(Fold(condition[..at])), condition.IndexOf('='));
+        return ColumnsNamed(condition[..split]).Select(column => (column, Fold(condition[(split + 1)..])));
+    }
+
+    private void AssignRoles()
+    {
+        foreach (string[] choice in (Options.Columns ?? []).Select(choice => choice.Split('=', 2)))
+        {
+            foreach (int column in ColumnsNamed(choice[1]))
+            {
+                _roles[Layout.RoleOf(choice[0])!] = column;
+                _chosen.Add(column);
+                IsDebt |= Fold(choice[0]) == ListLayout.Debt;
+            }
+        }
+
+        string[] free = [.. _names.Select((name, at) => IsChosen(at) || _ignored.Contains(at) ? string.Empty : name)];
+        foreach ((int column, string role) in Layout.Canonical(free).Index())
+        {
+            if (Layout.Known.Contains(role))
+            {
+                _roles.TryAdd(role, column);
+            }
+        }
+    }
+
+    private string? CheckMissing(bool takesOptions)
+    {
+        if (_unknown.Concat(Missing).FirstOrDefault() is not { } name)
+        {
+            return null;
+        }
+
+        string fact = $"line {Record.Line} names no column '{FieldText.Excerpt(name)}'. Its headings are "
+            + $"{string.Join(", ", Named.Take(MaxListed).Select(Quoted))}.";
+        if (_unknown.Count > 0)
+        {
+            return fact;
+        }
+
+        string columns = string.Join(' ', Missing.Select(role => $"{ListSyntax.Column} {role}=HEADING"));
+        string keys = Missing.Contains("key") ? " For a list without keys, add --key PREFIX, such as dues-2027." : "";
+        return takesOptions ? $"{fact} {Layout.Rule} Say which to use: {columns}.{keys}" : $"{fact} {Layout.Rule}";
+    }
+
+    private string? CheckAmbiguous()
+    {
+        if (Record.HasBadQuote)
+        {
+            return $"line {Record.Line} has an unclosed or misplaced quote.";
+        }
+
+        if (_ignored.FirstOrDefault(column => IsChosen(column) || Conditions.Contains(column), -1) is >= 0 and var both)
+        {
+            return $"the column {Quoted(both)} is both used and ignored.";
+        }
+
+        if (Named.Except(_ignored).CountBy(at => _names[at]).FirstOrDefault(name => name.Value > 1).Key is { } twice)
+        {
+            return $"line {Record.Line} names the column '{FieldText.Excerpt(twice)}' twice. Remove or rename one.";
+        }
+
+        return Key >= 0 && Options.KeyPrefix is not null
+            ? $"it has keys in the column {Quoted(Key)}. A key prefix is only for a list without keys."
+            : null;
+    }
 }

@@ -3,6 +3,9 @@ namespace Blockchain.Host.Csv;
 /// <summary>The columns of one kind of list.</summary>
 public sealed class ListLayout
 {
+    /// <summary>The role of a column of balances whose signs are reversed.</summary>
+    internal const string Debt = "debt";
+
     internal ListLayout(string[] required, string[] optional, string rule) =>
         (Required, Known, Rule) = (required, [.. required, .. optional], rule);
 
@@ -36,6 +39,25 @@ public sealed class ListLayout
         ],
     };
 
+    /// <summary>Members to import.</summary>
+    internal static ListLayout Members { get; } = new(
+        ["name"], ["display name", "balance", "limit", "guardians", "allowance"],
+        "The columns are name and, optionally, display name, balance, limit, guardians and allowance.")
+    {
+        Amount = "balance",
+        Canonical = static names =>
+        [
+            .. names.Select(name => name.Replace('_', ' ').Replace('-', ' ') switch
+            {
+                "display name" or "displayname" => "display name",
+                "opening balance" or "openingbalance" => "balance",
+                "credit limit" or "creditlimit" => "limit",
+                "guardian" => "guardians",
+                _ => name,
+            }),
+        ],
+    };
+
     /// <summary>The first one names each row's account.</summary>
     internal string[] Required { get; }
 
@@ -51,4 +73,14 @@ public sealed class ListLayout
 
     /// <summary>Replaces other spellings in a row of lowercase headings.</summary>
     internal Func<string[], string[]> Canonical { get; init; } = static names => names;
+
+    /// <summary>What a column can be chosen for.</summary>
+    internal string[] Roles => this == Members ? [.. Known, Debt] : Known;
+
+    /// <summary>The known column that a role stands for; null for none.</summary>
+    internal string? RoleOf(string word)
+    {
+        string name = Canonical([ListHeader.Fold(word)])[0];
+        return name == Debt && this == Members ? Amount : Array.Find(Known, known => known == name);
+    }
 }

@@ -18,4 +18,7 @@ public sealed record ListEntry(string Party, Money Amount, string Memo, string K
 
     /// <summary>The value date of a deposit, if the row has one.</summary>
     public DateOnly? Date { get; init; }
+
+    /// <summary>The display name by which the row names its account, if it does.</summary>
+    internal string? DisplayName { get; init; }
 }

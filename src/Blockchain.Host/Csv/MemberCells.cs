@@ -95,6 +95,13 @@ internal static partial class MemberCells
             : (CellAmount.Of(text), false);
     }
 
+    /// <summary>A cell with its sign; null if it is not an amount.</summary>
+    public static decimal? ValueOf(string cell)
+    {
+        (CellAmount amount, bool isNegative) = CellAmount.IsPlain(cell) ? (CellAmount.Of(cell), false) : Signed(cell);
+        return amount.Value is < long.MaxValue and var value ? value * (isNegative ? -1 : 1) : null;
+    }
+
     private static bool IsNone(string cell) => KeyForms.Visible(cell).ToLowerInvariant() is "" or "-" or "none";
 
     private static string? ReadMagnitude(string field, string cell, CellAmount amount, out Money money)

@@ -1,38 +1,18 @@
 using Blockchain.Core;
-using Blockchain.Host.Terminal;
+using Blockchain.Host.Http;
 
 namespace Blockchain.Host.Csv;
 
 /// <summary>A CSV file of members to import, as spreadsheets save it and people type it.</summary>
 public sealed class MemberList
 {
-    private static readonly ListLayout Layout = new(
-        ["name"], ["display name", "balance", "limit", "guardians", "allowance"],
-        "The columns are name and, optionally, display name, balance, limit, guardians and allowance.")
-    {
-        Amount = "balance",
-        Canonical = static names =>
-        [
-            .. names.Select(name => name.Replace('_', ' ').Replace('-', ' ') switch
-            {
-                "display name" or "displayname" => "display name",
-                "opening balance" or "openingbalance" => "balance",
-                "credit limit" or "creditlimit" => "limit",
-                "guardian" => "guardians",
-                _ => name,
-            }),
-        ],
-    };
-
     private readonly List<MemberRow> _rows = [];
     private readonly List<(int Line, string Text)> _errors = [];
     private readonly List<(int Line, string? Text)> _warnings = [];
     private readonly List<string?> _notes = [];
     private readonly HashSet<string> _names = new(StringComparer.OrdinalIgnoreCase);
 
-    private MemberList()
-    {
-    }
+    private MemberList(UnusedColumns columns) => Columns = columns;
 
     /// <summary>The rows without an error.</summary>
     public IReadOnlyList<MemberRow> Rows => _rows;
@@ -47,12 +27,17 @@ public sealed class MemberList
     /// <summary>Which parts of the file are ignored.</summary>
     public IEnumerable<string> Notes => _notes.OfType<string>();
 
+    /// <summary>Its conflicts are also among the errors.</summary>
+    internal UnusedColumns Columns { get; }
+
     /// <summary>Reads a file.</summary>
     /// <exception cref="InvalidDataException">The file as a whole is unusable; the message says why.</exception>
-    public static MemberList Parse(ReadOnlySpan<byte> content)
+    public static MemberList Parse(ReadOnlySpan<byte> content) => Parse(content, ListOptions.None);
+
+    internal static MemberList Parse(ReadOnlySpan<byte> content, ListOptions options)
     {
         (string text, bool isAssumed) = ListText.Decode(content);
-        ListHeader header = ListHeader.Find(text, Layout);
+        ListHeader header = ListHeader.Find(text, ListLayout.Members, options);
         MemberReader reader = new(header);
         MemberTotals totals = new(header, reader);
         List<CsvRecord> members = [], sums = [], titles = [];
@@ -66,10 +51,12 @@ public sealed class MemberList
             }
         }
 
-        MemberList list = new();
+        List<CsvRecord> kept = RowFilter.Apply(header, members, record => reader.CheckShape(record) is not null);
+        MemberList list = new(UnusedColumns.Of(header, kept));
         list.ReadTitles(reader, titles);
-        list.CheckIgnored(header, members);
-        list.ReadMembers(header, reader, members, isAssumed);
+        list.CheckUnused(header, kept);
+        list._notes.Add(RowFilter.Describe(members.Count, kept.Count, sums.Count));
+        list.ReadMembers(header, reader, kept, isAssumed);
         list.ReadTotals(totals, sums, areAllRead: list._rows.Count == members.Count);
         return members.Count + list._errors.Count > 0
             ? list
@@ -88,32 +75,20 @@ public sealed class MemberList
     }
 
     // Opening terms cannot be imported again, so a column that may hold some must not be ignored in passing.
-    private void CheckIgnored(ListHeader header, List<CsvRecord> members)
+    private void CheckUnused(ListHeader header, List<CsvRecord> members)
     {
         _notes.Add(header.DescribeIgnored());
-        foreach (int column in header.Extra)
-        {
-            string? meant = header.Misspelled(column) ?? header.Qualified(column)
-                ?? (header.Amount < 0 && members.Exists(record => IsAmount(record[column])) ? "balance" : null);
-            _warnings.Add((header.Record.Line, meant is null
-                ? null
-                : $"the column '{FieldText.Excerpt(header.Record[column])}' is ignored. To import it, name it "
-                    + $"'{meant}'."));
-        }
-
-        static bool IsAmount(string cell) =>
-            cell.Any(char.IsAsciiDigit) && MemberCells.Signed(cell).Amount.Value is not null;
+        _errors.AddRange(Columns.Conflicts.Select(conflict => (header.Record.Line, conflict.ToString())));
+        _warnings.AddRange(UnusedColumns.FindMisnamed(header, members).Select(each => (each.Line, (string?)each.Text)));
     }
 
     private void ReadMembers(ListHeader header, MemberReader reader, List<CsvRecord> members, bool isAssumed)
     {
-        ILookup<int, string> conflicts = ExtraColumns.FindConflicts(
-            header, header.Amount < 0 ? [] : members, "Write debts as negative balances, and remove that column.");
         decimal above = 0;
         foreach (CsvRecord record in members)
         {
             _names.Add(reader.NameOf(record));
-            if ((reader.Read(record, out MemberRow member) ?? conflicts[record.Line].FirstOrDefault()) is { } error)
+            if (reader.Read(record, out MemberRow member) is { } error)
             {
                 _errors.Add((record.Line, error));
                 continue;
@@ -129,7 +104,8 @@ public sealed class MemberList
 
             _rows.Add(member);
             above += member.Balance.Minor;
-            _warnings.Add((record.Line, doubt));
+            _warnings.Add((record.Line, doubt ?? reader.CheckSamePerson(member)));
+            _warnings.Add((record.Line, reader.CheckThousands(record)));
         }
 
         // One example is enough to check the guess, and more would bury the other warnings.
@@ -146,8 +122,6 @@ public sealed class MemberList
     {
         _errors.AddRange(areAllRead ? totals.Check(sums, _rows) : []);
         _warnings.AddRange(sums.Select(total => (total.Line, totals.CheckLabel(total))));
-        _notes.Add(sums.Count == 0
-            ? null
-            : $"lines read as totals: {FieldText.Excerpt(string.Join(", ", sums.Select(total => total.Line)))}");
+        _notes.Add(RowFilter.Note("lines read as totals", sums));
     }
 }

@@ -8,6 +8,7 @@ namespace Blockchain.Host.Csv;
 internal sealed class MemberReader(ListHeader header)
 {
     private readonly Dictionary<string, int> _lines = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, MemberRow> _people = [];
     private readonly int[] _amounts = [header.Amount, header.At("limit")];
     private (string Sign, int Line)? _currency;
 
@@ -31,6 +32,7 @@ internal sealed class MemberReader(ListHeader header)
             MemberCells.ReadGuardians(Trimmed(record[header.At("guardians")]), out int threshold, out string[] names),
             MemberCells.ReadAllowance(Trimmed(record[header.At("allowance")]), out var allowance),
         ];
+        balance = header.IsDebt ? new Money(-balance.Minor) : balance;
         member = new MemberRow(record.Line, name, displayName, balance, limit, threshold, names, allowance);
         return errors.OfType<string>().FirstOrDefault();
     }
@@ -45,9 +47,31 @@ internal sealed class MemberReader(ListHeader header)
         ? null
         : $"the file is not UTF-8. Read as {ListText.Assumed}, the display name is '{member.DisplayName}'.";
 
+    /// <summary>A warning if an earlier row has the same display name.</summary>
+    public string? CheckSamePerson(MemberRow member)
+    {
+        string form = ListHeader.Fold(member.DisplayName);
+        return form.Length == 0 || _people.TryAdd(form, member)
+            ? null
+            : $"{member.Name} and {_people[form].Name} on line {_people[form].Line} have the same display name, "
+                + $"'{FieldText.Excerpt(member.DisplayName)}'. If they are one person, remove a row.";
+    }
+
+    /// <summary>A warning about <c>1,200.00</c>: a balance without decimals, before a limit with them.</summary>
+    public string? CheckThousands(CsvRecord record)
+    {
+        (string balance, string limit) = (record[header.Amount], record[header.Amount + 1]);
+        return header.At("limit") == header.Amount + 1 && limit.Contains('.') && MemberCells.ValueOf(balance) != 0
+            && RowReader.MayBeSplit(header, record, header.Amount)
+                ? $"the balance {balance} and the limit {limit} read like the single amount {balance},{limit}. Write "
+                    + "the balance with a decimal point and no comma."
+                : null;
+    }
+
     private static string Trimmed(string cell) => cell.Trim().Trim('\u200b', '\ufeff');
 
-    private string? CheckShape(CsvRecord record) => header.CheckCells(record)
+    /// <summary>Checks that a record is one row, whose cells are under their headings.</summary>
+    public string? CheckShape(CsvRecord record) => header.CheckCells(record)
         ?? (record.Cells.SequenceEqual(header.Record.Cells, StringComparer.OrdinalIgnoreCase)
                 ? "the headings are repeated. Remove this row."
             : SwallowsRows(record) ? "a quoted cell runs over the members below it. Remove the stray quotes."

@@ -36,11 +36,11 @@ internal sealed class MemberTotals(ListHeader header, MemberReader reader)
             decimal section = 0;
             for (; next < members.Count && members[next].Line < total.Line; next++)
             {
-                section += members[next].Balance.Minor / 100m;
+                section += AsWritten(members[next]);
             }
 
             above += section;
-            decimal expected = next == 0 ? members.Sum(member => member.Balance.Minor / 100m) : above;
+            decimal expected = next == 0 ? members.Sum(AsWritten) : above;
             string cell = total[header.Amount];
             (CellAmount amount, bool isNegative) = MemberCells.Signed(cell);
             if (cell.Length > 0 && !TotalRows.Readings(amount).Select(value => isNegative ? -value : value)
@@ -52,6 +52,8 @@ internal sealed class MemberTotals(ListHeader header, MemberReader reader)
             }
         }
     }
+
+    private decimal AsWritten(MemberRow member) => member.Balance.Minor / (header.IsDebt ? -100m : 100m);
 
     private string? LabelOf(CsvRecord record) => (reader.NameOf(record), reader.DisplayNameOf(record)) switch
     {

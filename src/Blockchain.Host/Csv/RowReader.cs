@@ -7,10 +7,14 @@ namespace Blockchain.Host.Csv;
 
 /// <summary>Turns the data rows of one file into entries, and detects rows that saving or typing has damaged.</summary>
 /// <param name="isAssumed">Whether the file's encoding is a guess.</param>
-internal sealed partial class RowReader(ListHeader header, bool isAssumed)
+/// <param name="records">All rows that are not totals, whether or not a filter keeps them.</param>
+internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListLedger ledger, List<CsvRecord> records)
 {
     private const string FormatAsText = "Format the key column as text and enter the original keys.";
     private readonly Dictionary<int, string> _splitLines = [];
+    private readonly Dictionary<int, string> _keys = DerivedKeys.Assign(header, records, ledger);
+    private readonly bool? _isDayFirst = CellDate.IsDayFirst(records.Select(record => record[header.Date]));
+    private readonly bool _expectsNames = ListHeader.Fold(header.Record[header.Party]) != header.Layout.Required[0];
     private (string Sign, int Line)? _currency;
     private bool _hasTextAfterAmount;
 
@@ -22,11 +26,12 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
             return new ListRow(record.Line, null, error);
         }
 
-        string key = record[header.Key];
+        string party = record[header.Party].Trim();
+        string key = _keys.GetValueOrDefault(record.Line) ?? record[header.Key];
         string memo = Breaks().IsMatch(record[header.Memo])
             ? string.Join(' ', Breaks().Split(record[header.Memo]).Select(part => part.Trim(' ')).Where(p => p != ""))
             : record[header.Memo];
-        string? dateError = CellDate.Parse(record[header.Date], out DateOnly? date);
+        string? dateError = CellDate.Parse(record[header.Date], _isDayFirst, out DateOnly? date);
         if ((CheckFields(record, memo, out Money money) ?? dateError) is { } invalid)
         {
             return new ListRow(record.Line, null, invalid);
@@ -45,14 +50,29 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
         string? keyWarning = DateKey().IsMatch(key) || KeyForms.Truncated(key) == key
             ? $"the key {key} may be a spreadsheet's date or rounded number, and not the key that was typed."
             : null;
-        ListEntry entry = new(record[header.Party].Trim(), money, memo, key)
+        string? displayed = ledger.Displaying(party).FirstOrDefault();
+        ListEntry entry = new(displayed ?? party, money, memo, key)
         {
             Own = record[header.Own].Trim() is { Length: > 0 } own ? own : null,
             Date = date,
+            DisplayName = displayed is null ? null : party,
         };
-        return new ListRow(
-            record.Line, entry, splitError ?? keyError, Join(splitWarning ?? keyWarning, CheckMemo(record, memo)));
+        string? warning = Join(splitWarning ?? keyWarning, Join(CheckMemo(record, memo), CheckNumber(record, party)));
+        return new ListRow(record.Line, entry, splitError ?? keyError, warning);
     }
+
+    /// <summary>The amount that each derived key stands for.</summary>
+    public Dictionary<string, decimal?> AmountsByKey() => records.Where(record => _keys.ContainsKey(record.Line))
+        .ToDictionary(record => _keys[record.Line], record => CellAmount.Of(record[header.Amount]).Value);
+
+    /// <summary>Whether a row is intact, and its amount is zero or empty.</summary>
+    public bool HasNothingToPay(CsvRecord record) => record.Cells.Length > header.Amount
+        && !record[header.Amount].AsSpan().ContainsAnyInRange('1', '9')
+        && MemberCells.ValueOf(record[header.Amount]) == 0 && CheckCells(record) is null
+        && (CheckSplitAmount(record) == default || MemberCells.ValueOf(record[header.Amount + 1]) == 0);
+
+    /// <summary>Whether the cells of a row may be under the wrong headings.</summary>
+    public bool IsDamaged(CsvRecord record) => (CheckCells(record) ?? CheckSplitAmount(record).Error) is not null;
 
     /// <summary>Once all rows are read: a possibly split amount is an error if other rows show that the next column
     /// does not hold numbers.</summary>
@@ -90,8 +110,28 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
     private string? CheckFields(CsvRecord record, string memo, out Money amount)
     {
         string? amountError = FieldText.ParseAmount(CellAmount.Of(record[header.Amount]).Plain, out amount);
-        return FieldText.CheckAccount(record[header.Party].Trim()) ?? amountError ?? FieldText.CheckMemo(memo)
-            ?? FieldText.CheckKey(record[header.Key]);
+        return CheckParty(record[header.Party].Trim()) ?? amountError ?? FieldText.CheckMemo(memo)
+            ?? (header.Key < 0 ? null : FieldText.CheckKey(record[header.Key]));
+    }
+
+    // A row with its own key leaves an unknown name to the ledger, which may know more about that key.
+    private string? CheckParty(string party) => ledger.NameOf(party) is not null
+        || (header.Key >= 0 && FieldText.CheckAccount(party) is null && ledger.Displaying(party) is [])
+            ? null
+            : ledger.Explain(party);
+
+    // A group's own member numbers are not account numbers.
+    private string? CheckNumber(CsvRecord record, string party)
+    {
+        if (!_expectsNames || !ListLedger.IsNumber(party) || ledger.NameOf(party) is not { } name)
+        {
+            return null;
+        }
+
+        string[] beside = [.. record.Cells.Where((_, at) => header.RoleOf(at) is null).SelectMany(ledger.Displaying)];
+        return beside.Length == 0 || beside.Contains(name)
+            ? null
+            : $"account {FieldText.Excerpt(party)} is {name}, but the row has the display name of {beside[0]}.";
     }
 
     private bool IsTransfer(string line) =>
@@ -103,14 +143,28 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
             && (cells.Any(cell => CellAmount.Of(cell.Trim('"')).Value is not null)
                 || (cells.Length > 2 && cells.Skip(1).Any(cell => cell is [>= '0' and <= '9', ..]))));
 
-    private string? CheckShape(CsvRecord record) => CheckCells(record)
-        ?? (header.IsRepeatedBy(record) ? "the headings are repeated. Remove this row."
-            : string.IsNullOrWhiteSpace(record[header.Key])
-                ? "the row has no key. Each needs a unique one, such as an invoice number."
-            : isAssumed && !Ascii.IsValid(record[header.Key])
-                ? "the key is not ASCII, and the file is not UTF-8. A misread key could be paid twice. Save the file "
-                    + "as 'CSV UTF-8'."
-            : null);
+    private string? CheckShape(CsvRecord record)
+    {
+        if (CheckCells(record) is { } error)
+        {
+            return error;
+        }
+
+        if (header.IsRepeatedBy(record))
+        {
+            return "the headings are repeated. Remove this row.";
+        }
+
+        if (header.Key >= 0 && string.IsNullOrWhiteSpace(record[header.Key]))
+        {
+            return "the row has no key. Each needs a unique one, such as an invoice number.";
+        }
+
+        return isAssumed && !Ascii.IsValid(record[header.Key])
+            ? "the key is not ASCII, and the file is not UTF-8. A misread key could be paid twice. Save the file as "
+                + "'CSV UTF-8'."
+            : null;
+    }
 
     private string? CheckMemo(CsvRecord record, string memo) => Join(
         memo == record[header.Memo] ? null : "each line break or tab in the memo was replaced with a space.",
@@ -124,6 +178,17 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed)
         {
             return $"the amount {record[header.Amount]} is ambiguous: the separator could mark thousands or "
                 + "decimals. Write it with two decimals, such as 1200.00 or 1.20.";
+        }
+
+        if (amount.Value is null && MemberCells.ValueOf(record[header.Amount]) < 0)
+        {
+            return $"{FieldText.Excerpt(record[header.Amount])} is refused: the amount is negative. Remove the row, or "
+                + "subtract it from another row of that account.";
+        }
+
+        if (amount.Value == 0 && CheckSplitAmount(record) is var (likely, maybe) && (likely ?? maybe) is { } split)
+        {
+            return split;
         }
 
         if (Currencies.Of(amount.Currency) is not { } currency)

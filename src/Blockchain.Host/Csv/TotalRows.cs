@@ -58,6 +58,11 @@ internal static partial class TotalRows
 
     private static string? LabelOf(ListHeader header, CsvRecord record)
     {
+        if (!string.IsNullOrWhiteSpace(record[header.Party]) && !string.IsNullOrWhiteSpace(record[header.Key]))
+        {
+            return null;
+        }
+
         bool isPlainTotal = record[header.Party].Contains("total", StringComparison.OrdinalIgnoreCase);
         int[] columns = isPlainTotal ? [header.Party, header.Key] : [header.Party, header.Key, header.Memo];
         string[] cells = [.. columns.Select(column => record[column].Trim()).Where(cell => cell.Length > 0)];

@@ -7,7 +7,12 @@ namespace Blockchain.Host.Http;
 /// <param name="File">The bytes of a CSV file; base64 in JSON.</param>
 /// <param name="Confirm">Whether to go ahead despite warnings.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record ImportBody(byte[] File, bool DryRun = false, bool Confirm = false);
+public sealed record ImportBody(byte[] File, bool DryRun = false, bool Confirm = false)
+{
+    /// <summary>What the columns mean; null if the headings say so. A bank before 0.6.0 refuses it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ListOptions? Options { get; init; }
+}
 
 /// <summary>The plan or the result of an import.</summary>
 /// <param name="Total">The sum of the opening balances of all rows.</param>
@@ -15,7 +20,11 @@ public sealed record ImportBody(byte[] File, bool DryRun = false, bool Confirm =
 /// <param name="Warnings">What needs confirmation.</param>
 /// <param name="Invitations">The folder that holds the invitations, on the bank's machine; null in a dry run.</param>
 public sealed record ImportDto(
-    bool DryRun, ImportRowDto[] Rows, string Total, string[] Notes, string[] Warnings, string? Invitations);
+    bool DryRun, ImportRowDto[] Rows, string Total, string[] Notes, string[] Warnings, string? Invitations)
+{
+    /// <summary>Lines about unused columns that divide the rows into groups; null from a bank before 0.6.0.</summary>
+    public string[]? Remarks { get; init; }
+}
 
 /// <summary>One member of an import, with the terms in the file.</summary>
 /// <param name="Status">READY in a dry run, IMPORTED, or IMPORTED_BEFORE.</param>
@@ -30,10 +39,19 @@ public sealed record ImportRowDto(
 /// <param name="Date">The value date of rows that have none.</param>
 /// <param name="AllowSimilar">Whether keys that resemble others are meant as new keys.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record DepositListBody(byte[] File, string? Date = null, bool AllowSimilar = false);
+public sealed record DepositListBody(byte[] File, string? Date = null, bool AllowSimilar = false)
+{
+    /// <summary>What the columns mean; null if the headings say so. A bank before 0.6.0 refuses it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ListOptions? Options { get; init; }
+}
 
 /// <summary>A list of deposits that has no errors; the members are those of <see cref="ImportDto"/>.</summary>
-public sealed record DepositListDto(bool DryRun, DepositRowDto[] Rows, string Total, string[] Notes, string[] Warnings);
+public sealed record DepositListDto(bool DryRun, DepositRowDto[] Rows, string Total, string[] Notes, string[] Warnings)
+{
+    /// <summary>Lines about unused columns that divide the rows into groups; null from a bank before 0.6.0.</summary>
+    public string[]? Remarks { get; init; }
+}
 
 /// <summary>One deposit of a list.</summary>
 /// <param name="Status">READY in a dry run, SUCCESS, or DEPOSITED_BEFORE.</param>

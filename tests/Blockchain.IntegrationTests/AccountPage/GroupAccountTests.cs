@@ -73,6 +73,47 @@ public sealed class GroupAccountTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task A_sheet_with_its_own_headings_and_no_keys_is_collected_once_through_the_menus()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit page = await Visit.AsAsync(browser, club, "club");
+        await page.GoAsync("Lists", "Lists");
+
+        await CheckListAsync(page, """
+            Household;Price & tax;<b>Order</b>;Status;Pickup
+            María García;10,00;Apples;Delivered;North
+            Bob Stone;4,00;Pears;Cancelled;North
+            Bob Stone;2,50;Plums;Delivered;South
+            Cy Young;0,00;;Delivered;South
+
+            """);
+        await page.SeeAsync("Choose the column for \"Who pays\".");
+        await ChooseAsync("Household", "Who pays");
+        await ChooseAsync("Price & tax", "Amount");
+        await ChooseAsync("<b>Order</b>", "Memo");
+        await page.TypeAsync("Name of this list", "week-1");
+        await page.PressAsync("Check the list");
+        await page.SeeAsync("Delivered 2 rows 12.50; Cancelled 1 row 4.00");
+        await page.CheckAsync("list-conflict");
+        await ChooseAsync("Status", "Only rows with Delivered");
+        await page.PressAsync("Check the list");
+        await page.SeeAsync("North 1 row 10.00; South 1 row 2.50");
+        await page.CheckAsync("list-columns");
+        await page.PressAsync("Collect 12.50");
+        await page.SeeAsync("2 rows: 2 paid.");
+        await page.PressAsync("Check the list");
+        await page.SeeAsync("2 rows: 2 paid earlier.");
+        await CheckListAsync(page, "from,amount,key\nmaria,1,a\n");
+        await page.SeeAsync("1 row: 1 ready.");
+
+        (await club.MemosOfAsync("club")).Should().Equal("Apples", "Plums");
+        page.ExpectNoErrors();
+
+        Task ChooseAsync(string heading, string label) => page.Page.GetByLabel(heading, new() { Exact = true })
+            .SelectOptionAsync(new SelectOptionValue { Label = label });
+    }
+
+    [BrowserFact]
     public async Task An_unreachable_or_moved_bank_and_an_alarm_say_what_to_do()
     {
         await using Club club = await Club.StartAsync();

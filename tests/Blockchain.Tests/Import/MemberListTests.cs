@@ -38,7 +38,7 @@ public sealed class MemberListTests
     [InlineData("name;balance\nann;12.50 DR\n", 2, "*not an amount*")]
     [InlineData("name;balance\nann;0.125\n", 2, "the balance 0.125 is refused*")]
     [InlineData("name;balance\nann;$5\nbob;-€5\n", 3, "*one currency*")]
-    [InlineData("name;balance;side\nann;5;credit\nbob;5;debit\n", 3, "*negative balances*")]
+    [InlineData("name;balance;side\nann;5;credit\nbob;5;debit\n", 1, "*negative balances*")]
     [InlineData("name;limit\nann;-50\n", 2, "*limit -50 is negative*")]
     [InlineData("name,balance,limit\nann,-12,50,\n", 2, "*single amount -12,50*")]
     [InlineData("name,balance,limit\nann,1,000\n", 2, "*single amount 1,000*")]
@@ -64,9 +64,9 @@ public sealed class MemberListTests
     }
 
     [Theory]
-    [InlineData("name,balence\nann,5\n", "*'balence' is ignored*'balance'*")]
-    [InlineData("name,Saldo\nann,-5\n", "*'Saldo' is ignored*'balance'*")]
-    [InlineData("name,balance,Limit (EUR)\nann,5,7\n", "*'limit'*")]
+    [InlineData("name,balence\nann,5\n", "*'balence' is ignored*--column balance=balence*")]
+    [InlineData("name,Saldo\nann,-5\n", "*'Saldo' is ignored*--column balance=Saldo*--column debt=Saldo*")]
+    [InlineData("name,balance,Limit (EUR)\nann,5,7\n", "*--column 'limit=Limit (EUR)'*")]
     [InlineData("name,balance\nann,5\nSumme,5\n", "Summe becomes an account*")]
     [InlineData("name,balance\nann,5\n,5\n", "*may be a total*")]
     [InlineData("name,balance\nann,5.00\nbob,12", "*cut off*")]

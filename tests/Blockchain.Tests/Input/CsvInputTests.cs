@@ -32,7 +32,7 @@ public sealed class CsvInputTests : IDisposable
     [InlineData("to,amount,key,memo\nbob,1,200.00,may-bob", "line 2: *single amount 1,200.00*")]
     [InlineData("to,amount,key,notes\nbob,1.00,a,\"\ncarol,1.00,b,\"\n", "*line 2: *runs over*")]
     [InlineData("to,amount,key,memo\nbob,1,200,may-bob\ncarol,2,may-carol", "*line 2: *single amount 1,200.*")]
-    [InlineData("to,amount,key,currency\nbob,1,a,USD\nbob,1,b,JPY", "*line 3: *one currency*")]
+    [InlineData("to,amount,key,currency\nbob,1,a,USD\nbob,1,b,JPY", "*line 1: *one currency*")]
     [InlineData("bob,1,a\nto,amount,key\ncarol,1,b", "line 1: *above the headings*")]
     [InlineData("from,to,amount,key\ncarol,bob,1,a", "line 2: 'from' is carol*")]
     [InlineData("to,amount,key\nbob,$1,a\n\nbob,€1,b", "line 4: *one currency*")]

@@ -1,6 +1,7 @@
 using System.Text;
 using Blockchain.Client.Prompt;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
 using Blockchain.Tests.Network;
 using Blockchain.Tests.Terminal;
 
@@ -32,6 +33,7 @@ internal sealed class InMemoryPayer : IDisposable
     public string[] Recorded =>
     [
         .. _network.BankStored.OfType<Block.Payment>().Select(block => block.Transfer)
+            .Where(transfer => transfer.Terms is not Setting.DisplayName)
             .Select(transfer => $"{transfer.To}|{transfer.Amount}|{transfer.PaymentKey}|{transfer.Memo}"),
     ];
 
@@ -59,6 +61,16 @@ internal sealed class InMemoryPayer : IDisposable
         };
         int exit = await new LocalTarget(Session, script, TimeProvider.System).RunScriptAsync(default);
         return (exit, output.ToString());
+    }
+
+    public void SetDisplayName(int account, string text)
+    {
+        _network.Feed(Core.Limits.Bank, new BankInput.Book(Order: null) { Format = Block.MandateFormat });
+        _network.RunFor(500);
+        ClientInput.Submit submit = new(new TransferId(UInt128.MaxValue - (uint)account), 0, Money.Zero, "", 0, "");
+        _network.Feed(account, submit with { Terms = new Setting.DisplayName(text) });
+        _network.RunFor(500);
+        _network[1].Ledger.Find(account)!.Mandate.DisplayName.Should().Be(text);
     }
 
     public void Dispose() => _folder.Dispose();

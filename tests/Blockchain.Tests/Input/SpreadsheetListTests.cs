@@ -10,48 +10,11 @@ public sealed class SpreadsheetListTests : IDisposable
     public void Dispose() => _alice.Dispose();
 
     [Theory]
-    [InlineData("currency-code-column.csv", "*line 3: *JPY*line 2*EUR*one currency*")]
-    [InlineData("direction-column.csv", "*line 3: *Credit*line 2*Debit*opposite directions*")]
+    [InlineData("currency-code-column.csv", "*line 1: *one currency*EUR*JPY*")]
+    [InlineData("direction-column.csv", "*line 1: *opposite directions*Debit*Credit*")]
     [InlineData("memo-rtl-mark.csv", "line 2: *U+200F at position 1*")]
     public async Task A_sample_is_refused_with_its_cause(string file, string message) =>
         ShouldRefuse(await _alice.PayFixtureAsync(file), message);
-
-    [Theory]
-    [InlineData("eur", "jpy", "one currency")]
-    [InlineData("SEK", "NOK", "one currency")]
-    [InlineData("€", "$", "one currency")]
-    [InlineData("Euro", "US Dollar", "one currency")]
-    [InlineData("EUR", "TRY", "one currency")]
-    [InlineData("dollars", "Cents", "would change its amount")]
-    [InlineData("RUB", "TRY", "one currency")]
-    [InlineData("DR", "cr.", "opposite directions")]
-    [InlineData("D", "C", "opposite directions")]
-    [InlineData("Soll", "Haben", "opposite directions")]
-    [InlineData("out", "In", "opposite directions")]
-    [InlineData("-1.00", "2.00", "opposite directions")]
-    [InlineData("EUR", "€", null)]
-    [InlineData("USD", "$", null)]
-    [InlineData("EUR", "", null)]
-    [InlineData("OPS", "FIN", null)]
-    [InlineData("Smith", "Pence", null)]
-    [InlineData("cup", "pen", null)]
-    [InlineData("Debit", "DR", null)]
-    [InlineData("A", "C", null)]
-    [InlineData("-7.00", "3.00", null)]
-    public async Task An_extra_column_is_judged_by_its_values(string first, string second, string? cause)
-    {
-        (int Exit, string Output) result =
-            await _alice.PayAsync($"to,amount,key,x\nbob,1.00,a,{first}\ncarol,2.00,b,{second}\n");
-
-        if (cause is null)
-        {
-            _alice.Recorded.Should().Equal("2|1.00|a|", "3|2.00|b|");
-        }
-        else
-        {
-            ShouldRefuse(result, $"*line 3: *{cause}*");
-        }
-    }
 
     [Fact]
     public async Task A_row_that_was_paid_before_still_contradicts_a_new_one()
@@ -63,17 +26,17 @@ public sealed class SpreadsheetListTests : IDisposable
     }
 
     [Theory]
-    [InlineData("to,amount,key,x\nbob,$1,a,EUR\n", "*line 2: *one currency*")]
-    [InlineData("to,amount,key,currency\nbob,1,a,EUR\nbob,$1,b,\n", "*line 3: *one currency*")]
-    [InlineData("to,amount,key,x\nbob,1,a,EUR\nbob,1,b,n/a\nbob,1,c,GBP\n", "*line 4: *one currency*")]
-    [InlineData("to,amount,key,Debit,Credit\nbob,1,a,1,0.00\nbob,2,b,,2\n", "*line 3: *opposite directions*")]
+    [InlineData("to,amount,key,Ccy\nbob,$1,a,EUR\n", "*line 1: *one currency*")]
+    [InlineData("to,amount,key,currency\nbob,1,a,EUR\nbob,$1,b,\n", "*line 1: *one currency*")]
+    [InlineData("to,amount,key,x\nbob,1,a,EUR\nbob,1,b,n/a\nbob,1,c,GBP\n", "*line 1: *one currency*")]
+    [InlineData("to,amount,key,Debit,Credit\nbob,1,a,1,0.00\nbob,2,b,,2\n", "*line 1: *opposite directions*")]
     [InlineData("to,amount,key\nbob,1,a\nbob,2,b\nTotal,3.01,\n", "*line 4: *3.01*3.00*")]
     [InlineData("to,amount,key\nbob,1,a\nTotal,1,\nbob,2,b\n", "*line 4: *below the total*")]
     [InlineData("to,amount,key\nbob,1,a\nTotal,=SUM(B2),\n", "*line 3: the total is*")]
     [InlineData("to,amount,key\nbob,1,a\ncarol,1,\n", "line 3: *no key*")]
     [InlineData("to,amount,key,memo\nbob,1,a,rent\n,1,,rent for carol\n", "line 3: *no key*")]
     [InlineData("to,amount,key,memo\nbob,1,a,rent\nsuma,1,,rent\n", "line 3: *no key*")]
-    [InlineData("to,amount,key,x\nbob,1,a,debit\nbob,1,b,credit\nbob,1,c,fee\nbob,1,d,fee\n", "*line 3: *opposite*")]
+    [InlineData("to,amount,key,x\nbob,1,a,debit\nbob,1,b,credit\nbob,1,c,fee\nbob,1,d,fee\n", "*line 1: *opposite*")]
     [InlineData("to,amount,key,memo\nbob,5,a,\"rent\ncarol,7 euros,b,gas\"\n", "line 2: *stray quotes*")]
     [InlineData("to,amount,key,memo\nbob,1,a,\"\ncarol,1,b,\"\n", "line 2: *stray quotes*")]
     [InlineData("to,amount,key,memo\nbob,1,a,\"\ncarol,1,,\"\n", "line 2: *stray quotes*")]

@@ -2,10 +2,11 @@
 import { cents, money, sum } from "../amounts.js";
 import { count, h, show } from "../dom.js";
 import { Failure, OTHER_ACCOUNT, address, upload } from "./api.js";
+import { columnMenus, questionsOf } from "./columns.js";
 import { field, form, hint, input, note, page, section } from "./parts.js";
 import { amount, named, plain, quoted, reason, sentence } from "./words.js";
 
-/** @typedef {import("./types.js").List} List */
+/** @typedef {import("./types.js").List & import("./columns.js").Sheet} List */
 
 const MAX_BYTES = 16 << 20;
 const MAX_ROWS_SHOWN = 500;
@@ -52,6 +53,9 @@ export function listsScreen() {
     const file = input({ type: "file", required: true, accept: ".csv,.tsv,.txt" });
     const similar = input({ type: "checkbox" });
     const result = h("div", { class: "stack" });
+    const columns = h("div", { class: "stack" });
+    /** @type {ReturnType<typeof columnMenus> | undefined} */
+    let menus;
     let version = 0;
 
     /** @param {string} title @param {List} list @param {unknown} next What to do about it. */
@@ -59,7 +63,8 @@ export function listsScreen() {
         const heading = h("h2", { tabindex: -1 }, list.errors.length > 0 ? "This list cannot be used" : title);
         result.replaceChildren(h("div", { class: "stack" }, heading,
             findings("bad", "Nothing new was paid. Fix the file, and choose it again.", list.errors),
-            findings("plain", "Check these", list.warnings),
+            findings("bad", "Answer under Columns above, and check the list again.", questionsOf(list)),
+            findings("plain", "Check these", [...list.warnings, ...list.remarks]),
             list.rows.length > 0 && [h("p", {}, tally(list)), next, owing(list), table(list.rows)]));
         heading.focus();
     }
@@ -74,9 +79,10 @@ export function listsScreen() {
         const content = new Blob([await chosen.arrayBuffer().catch(() => {
             throw new Error("the file has changed or moved. Choose it again.");
         })]);
-        const query = { collect, allowSimilar: similar.checked };
+        const query = { collect, allowSimilar: similar.checked, key: menus?.key() };
+        const choices = menus?.parameters() ?? [];
         /** @type {(reviewed?: string) => Promise<List>} */
-        const run = reviewed => upload(address("/page/lists", { ...query, reviewed }), content);
+        const run = reviewed => upload([address("/page/lists", { ...query, reviewed }), ...choices].join("&"), content);
         const list = await run();
         const reminder = hint("The rows that are ready are paid only when you confirm.");
 
@@ -90,7 +96,12 @@ export function listsScreen() {
         }
 
         if (own === version) {
-            present("Review", list, list.rows.some(row => row.status === "Ready")
+            const isUnclear = questionsOf(list).length > 0;
+            const isReady = list.rows.some(row => row.status === "Ready");
+            menus ??= columnMenus(list.columns, collect);
+            menus.element.open ||= isUnclear || list.remarks.length > 0;
+            columns.replaceChildren(menus.element);
+            present(isUnclear ? "What do the columns mean?" : "Review", list, isReady
                 ? form([reminder], `${collect ? "Collect" : "Pay"} ${amount(list.unpaid)}`, confirm)
                 : hint(`There is nothing to ${collect ? "collect" : "pay"} now.`));
         }
@@ -99,12 +110,17 @@ export function listsScreen() {
     const chooser = form([
         field("What do you want to do?", mode),
         field("CSV file", file, "Its columns are from (to collect) or to (to pay), amount, key and, optionally, memo. "
-            + "A key, such as ann-2027-01, is paid only once."),
+            + "A key, such as ann-2027-01, is paid only once. If your sheet has other columns, you are asked."),
+        columns,
         h("label", { class: "check" }, similar, "Allow keys that resemble earlier ones"),
     ], "Check the list", check);
-    chooser.addEventListener("change", () => {
+    chooser.addEventListener("input", event => {
         version++;
         show(result);
+        if (event.target === file || event.target === mode) {
+            menus = undefined;
+            columns.replaceChildren();
+        }
     });
     return {
         element: page("Lists", hint("For the group's account: collect dues or pay many members at once."), chooser, result),

@@ -1,0 +1,67 @@
+using Blockchain.Host;
+using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>The part of a command for a list that runs where the operator is: reading the file, and asking.</summary>
+internal sealed record ListRequest(
+    string File, ListOptions Options, bool IsDryRun, bool IsConfirmed, AdminConsole Console)
+{
+    /// <summary>Whether remarks are to be confirmed before anything is booked.</summary>
+    public bool AsksFirst => Console.CanAsk && !IsConfirmed && !IsDryRun;
+
+    /// <summary>Sends a list, and explains why an older bank refuses its options.</summary>
+    public static async Task<T> SendAsync<T>(ListOptions? options, Func<Task<T>> send)
+    {
+        try
+        {
+            return await send();
+        }
+        catch (ApiException error) when (error.Status == 400 && options is not null)
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                $"{error.Message.TrimEnd('.')}. The options for lists need a running bank of version 0.6.0 or later.",
+                error);
+        }
+    }
+
+    /// <summary>Reads the file, and asks about its conflicts.</summary>
+    /// <returns>The options are null if there are none, which a bank of any version accepts.</returns>
+    public async Task<(byte[] Content, ListOptions? Options)> LoadAsync(
+        Func<byte[], ListOptions, UnusedColumns> read, CancellationToken cancel)
+    {
+        byte[] content;
+        try
+        {
+            content = await Task.Run(() => ListFile.Read(File), cancel).WaitAsync(cancel);
+        }
+        catch (InvalidDataException error)
+        {
+            throw new CliException(ExitCode.Failed, $"{File} cannot be read: {error.Message}", error);
+        }
+
+        ListOptions options = Options;
+        if (Console.Ask is { } ask && !IsConfirmed)
+        {
+            ListDialog dialog = new(Console.Notices.WriteLine, ask);
+            (options, _) = await dialog.ResolveAsync(options, chosen => read(content, chosen));
+        }
+
+        return (content, options == ListOptions.None ? null : options);
+    }
+
+    /// <summary>Shows the remarks, and asks whether to book the rows that are ready.</summary>
+    /// <param name="warnings">They refuse the list whatever the answer, so with any there is no question.</param>
+    /// <exception cref="CliException">The operator declines.</exception>
+    public async Task ReviewAsync(string[]? remarks, string[] warnings, IEnumerable<string> states, string verb)
+    {
+        Array.ForEach(remarks ?? [], Console.Notices.WriteLine);
+        if (AsksFirst && remarks is [_, ..] && warnings is [] && states.Contains(RowStates.Ready)
+            && !await Console.ConfirmAsync($"{verb} anyway?"))
+        {
+            throw new CliException(ExitCode.Failed, $"{File} was not confirmed; nothing was booked.");
+        }
+    }
+}

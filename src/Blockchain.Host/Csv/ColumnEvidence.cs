@@ -1,0 +1,162 @@
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Host.Csv;
+
+/// <summary>Looks for clear evidence that an unused column changes what the rows mean.</summary>
+internal sealed class ColumnEvidence(ListColumn column)
+{
+    private const Sense Sides = Sense.Outgoing | Sense.Incoming;
+    private readonly ListHeader _header = column.Header;
+    private readonly Sense _heading = ColumnWords.OfHeading(column.Heading);
+    private readonly string[] _values = Filled([.. column.Values]);
+
+    private bool IsDeposit => _header.Layout == ListLayout.Deposits;
+
+    private bool IsImport => _header.Layout == ListLayout.Members;
+
+    private bool NamesDirection => _heading.HasFlag(Sense.Direction) || _heading.HasFlag(Sides);
+
+    private bool NamesKind => ColumnWords.Split(column.Heading) is [_, ..] words
+        && words.All(word => ColumnWords.Of(word) == Sense.Kind);
+
+    /// <summary>What the column says, as a clause; null if there is no evidence.</summary>
+    public string? Find()
+    {
+        if (_header.Amount < 0 || _values.Length == 0)
+        {
+            return null;
+        }
+
+        if (HasBothSides() || IsNamedAfterItsValues() || RepeatsAmountWithSigns() || AlternatesWithCredits())
+        {
+            return "shows rows that go in opposite directions";
+        }
+
+        if (HasDebitsToCredit())
+        {
+            return IsImport ? "shows balances that are owed" : "shows money that went out";
+        }
+
+        if (HasFailures())
+        {
+            return "shows rows that were not completed";
+        }
+
+        if (HasUnit())
+        {
+            return "names a unit that would change the amounts";
+        }
+
+        return MixesCurrencies() ? "shows that the list has more than one currency" : null;
+    }
+
+    /// <summary>The role for which this column is as likely as the one that has it; null for none.</summary>
+    public string? FindRivalRole()
+    {
+        string[] words = ColumnWords.Split(ListHeader.Fold(column.Heading));
+        if (IsImport && _header.Amount >= 0 && words.Contains("balance") && IsOtherBalance())
+        {
+            return "balance";
+        }
+
+        // 'name' stands in for 'to' only where there is no such column.
+        string role = _header.Layout.Canonical([ListHeader.Fold(column.Heading), _header.Layout.Required[0]])[0];
+        int holder = _header.At(role);
+        return holder >= 0 && (!_header.IsChosen(holder) || (_header.IsDebt && holder == _header.Amount)) ? role : null;
+    }
+
+    // A lone dash stands for an empty cell, unless other rows have a plus sign.
+    private static string[] Filled(string[] values) =>
+        Array.FindAll(values, value => value.Length > 0 && (value != "-" || values.Contains("+")));
+
+    private static bool Disagree(string[] currencies) =>
+        currencies.Any(one => currencies.Any(other => !Currencies.Agree(one, other)));
+
+    private bool Any(Sense sense) => _values.Any(value => ColumnWords.Of(value).HasFlag(sense));
+
+    private bool All(Sense senses) => _values.All(value => (ColumnWords.Of(value) & senses) != 0);
+
+    private bool IsOtherBalance() => !_header.IsChosen(_header.Amount)
+        && (_heading.HasFlag(Sense.Closing) || ListHeader.Fold(_header.HeadingOf(_header.Amount)) != "balance")
+        && column.Records.Any(row => column.CellOf(row) is [_, ..] cell && MemberCells.ValueOf(cell) is { } other
+            && other != MemberCells.ValueOf(row[_header.Amount]));
+
+    private bool HasBothSides() => Any(Sense.Outgoing) && Any(Sense.Incoming)
+        && (NamesDirection || (NamesKind && (All(Sides) || _values.All(value => value.Length > 1)))
+            || (Any(Sense.Outgoing | Sense.Unmistakable) && Any(Sense.Incoming | Sense.Unmistakable)));
+
+    private bool IsNamedAfterItsValues() => IsDeposit && _values.Length > 1
+        && !_values.Except(ColumnWords.Split(column.Heading), StringComparer.OrdinalIgnoreCase).Any();
+
+    // Whoever pays a list may call all of it debits or credits, but the bank only credits.
+    private bool HasDebitsToCredit() => (IsDeposit || IsImport) && !_header.IsDebt
+        && (NamesDirection || (Any(Sense.Outgoing | Sense.Unmistakable) && (NamesKind || All(Sides))))
+        && column.Records.Any(row => ColumnWords.Of(column.CellOf(row)).HasFlag(Sense.Outgoing)
+            && column.CellOf(row) != "-" && MemberCells.ValueOf(row[_header.Amount]) > 0);
+
+    private bool RepeatsAmountWithSigns()
+    {
+        HashSet<bool> agreements = [];
+        foreach (CsvRecord row in column.Records.Where(row => column.CellOf(row) is not ("" or "-")))
+        {
+            decimal? amount = MemberCells.ValueOf(row[_header.Amount]);
+            if (MemberCells.ValueOf(column.CellOf(row)) is not { } copy || (copy != amount && -copy != amount))
+            {
+                return false;
+            }
+
+            if (copy != 0)
+            {
+                agreements.Add(copy == amount);
+            }
+        }
+
+        return agreements.Count == 2;
+    }
+
+    // Bank exports often have a debit and a credit column, and fill one of them in each row.
+    private bool AlternatesWithCredits()
+    {
+        return Is(column.Index, Sense.Outgoing) && _header.Unused.Any(other =>
+            Is(other, Sense.Incoming) && IsEverAlone(column.Index, other) && IsEverAlone(other, column.Index));
+
+        bool Is(int at, Sense side) => _header.HeadingOf(at) is [_, _, ..] word && ColumnWords.Of(word).HasFlag(side);
+
+        bool IsEverAlone(int one, int other) => column.Records.Any(row => IsSet(row[one]) && !IsSet(row[other]));
+
+        static bool IsSet(string cell) => cell.Any(c => c is (>= '1' and <= '9') or 'x' or 'X');
+    }
+
+    // A member's status says nothing about the balance, and payments that are pending or all failed are yet to be paid.
+    private bool HasFailures()
+    {
+        if (IsImport || !_heading.HasFlag(Sense.Status))
+        {
+            return false;
+        }
+
+        return IsDeposit
+            ? Any(Sense.Failed) || (Any(Sense.Unsettled) && _values.Length > 1)
+            : Any(Sense.Failed) && column.Values.Skip(1).Any();
+    }
+
+    private bool HasUnit() =>
+        Any(Sense.Unit | Sense.Unmistakable) || (_heading.HasFlag(Sense.Unit) && _values.Any(ScaleWords.IsUnit));
+
+    private bool MixesCurrencies()
+    {
+        string[] known = [.. _values.Select(Currencies.Of).OfType<string>().Distinct()];
+        if (!_heading.HasFlag(Sense.Currency))
+        {
+            return Disagree(Array.FindAll(known, currency => !Currencies.IsWordlike(currency)))
+                && 2 * column.Cells.Count(cell => Currencies.Of(cell) is not null)
+                    > column.Cells.Count(cell => cell is not ("" or "-"));
+        }
+
+        IEnumerable<string> signs =
+            column.Records.Select(row => Currencies.Of(CellAmount.Of(row[_header.Amount]).Currency)).OfType<string>();
+        bool hasOthers = ListHeader.Fold(column.Heading) == "currency" && _values.Length > 1
+            && _values.Any(value => Currencies.Of(value) is null);
+        return hasOthers || (known.Length > 0 && Disagree([.. known.Union(signs)]));
+    }
+}

@@ -1,0 +1,81 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Host.Csv;
+
+/// <summary>The keys of a list that has none: <c>PREFIX:ACCOUNT:OCCURRENCE</c>. Ledgers keep them, so a change to
+/// their form or numbering would pay old lists again.</summary>
+internal static class DerivedKeys
+{
+    // What a key leaves beside the longest name, two colons and six digits.
+    private const int MaxPrefixLength = 24;
+
+    /// <summary>Returns an error message, or null.</summary>
+    public static string? CheckPrefix(string prefix) => FieldText.CheckKey(prefix)
+        ?? (Characters.Count(prefix) > MaxPrefixLength
+            ? $"a key prefix has at most {MaxPrefixLength} characters."
+            : null);
+
+    /// <summary>The key of each line that has an account and an amount. An account's rows are numbered by their
+    /// contents, so neither their order nor the way they name the account matters.</summary>
+    /// <param name="records">Including those that a filter leaves out, so that it changes no key.</param>
+    public static Dictionary<int, string> Assign(ListHeader header, List<CsvRecord> records, ListLedger ledger)
+    {
+        if (header.Options.KeyPrefix is not { } prefix)
+        {
+            return [];
+        }
+
+        int[] others = [.. header.Named.Except([header.Party, header.Amount])
+            .OrderBy(column => ListHeader.Fold(header.Record[column]), StringComparer.Ordinal)];
+        return records
+            .Select(record => (Record: record, Amount: CellAmount.Of(record[header.Amount]).Value))
+            .Where(row => row.Amount > 0)
+            .GroupBy(row => ledger.NameOf(row.Record[header.Party].Trim()))
+            .Where(account => account.Key is not null)
+            .SelectMany(account => account
+                .OrderBy(row => row.Amount)
+                .ThenBy(row => row.Record[header.Memo], StringComparer.Ordinal)
+                .ThenBy(row => string.Join('\0', others.Select(column => row.Record[column])), StringComparer.Ordinal)
+                .Select((row, index) => (row.Record.Line, $"{prefix}:{account.Key}:{index + 1}")))
+            .ToDictionary();
+    }
+
+    /// <summary>Refuses rows whose keys may have shifted, because the file or the prefix was edited after a run.
+    /// </summary>
+    /// <param name="amounts">The amount of each key in the file, including the rows that a filter leaves out.</param>
+    public static List<ListRow> Check(
+        List<ListRow> rows, Dictionary<string, decimal?> amounts, ListLedger ledger, bool allowSimilar)
+    {
+        HashSet<string?> listed = [.. rows.Select(row => row.Entry?.Key)];
+        ILookup<string, Transfer> booked = ledger.Keyed.ToLookup(each => each.PaymentKey);
+        Transfer[] unlisted = Array.FindAll(ledger.Keyed, each => !allowSimilar && !listed.Contains(each.PaymentKey));
+        ILookup<(string, Money, string), Transfer> alike =
+            unlisted.ToLookup(each => (StemOf(each.PaymentKey), each.Amount, each.Memo));
+        ILookup<string, Transfer> vanished = unlisted
+            .Where(each => amounts.GetValueOrDefault(each.PaymentKey) != each.Amount.Minor / 100m)
+            .ToLookup(each => StemOf(each.PaymentKey));
+        return rows.ConvertAll(row =>
+            row is { Entry: { } entry, Error: null } ? row with { Error = FindError(entry) } : row);
+
+        string? FindError(ListEntry entry)
+        {
+            if (booked[entry.Key].FirstOrDefault() is { } first)
+            {
+                return (first.Amount, first.Memo) == (entry.Amount, entry.Memo)
+                    ? null
+                    : $"{entry.Key} was used for {first.Amount} with the memo \"{first.Memo}\", so this account's rows "
+                        + "have changed. A new prefix books every row again: use it only for a list of new rows.";
+            }
+
+            string stem = StemOf(entry.Key);
+            return alike[(stem, entry.Amount, entry.Memo)].Concat(vanished[stem]).FirstOrDefault() is { } twin
+                ? $"this row seems to be booked already as '{twin.PaymentKey}'. Use the original file and prefix, or "
+                    + "add --allow-similar to pay again."
+                : null;
+        }
+    }
+
+    private static string StemOf(string key) => KeyForms.Retyped(key[..(key.LastIndexOf(':') + 1)]);
+}

@@ -1,0 +1,40 @@
+using System.Globalization;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Host.Csv;
+
+/// <summary>One column of some rows of a list.</summary>
+internal sealed class ListColumn(ListHeader header, IReadOnlyList<CsvRecord> records, int index)
+{
+    private const int MaxShown = 6;
+
+    public ListHeader Header => header;
+
+    public IReadOnlyList<CsvRecord> Records => records;
+
+    public int Index => index;
+
+    public string Heading => header.HeadingOf(index);
+
+    /// <summary>Its distinct values, including the empty one, in the order in which they first appear.</summary>
+    public IEnumerable<string> Values => Cells.Distinct(StringComparer.OrdinalIgnoreCase);
+
+    public IEnumerable<string> Cells => records.Select(CellOf);
+
+    public string CellOf(CsvRecord record) => ListHeader.OneLine(record[index]);
+
+    /// <summary>The first values, each with its number of rows and their total.</summary>
+    public string Describe()
+    {
+        string[] values = [.. Values.Take(MaxShown + 1)];
+        return string.Join(";  ", values.Take(MaxShown).Select(Describe)) + (values.Length > MaxShown ? ";  ..." : "");
+    }
+
+    private string Describe(string value)
+    {
+        CsvRecord[] rows = [.. records.Where(row => CellOf(row).Equals(value, StringComparison.OrdinalIgnoreCase))];
+        string text = $"{(value.Length == 0 ? "(empty)" : FieldText.Excerpt(value))}  {RowFilter.Count(rows.Length)}";
+        decimal total = rows.Sum(row => MemberCells.ValueOf(row[header.Amount]) ?? 0);
+        return header.Amount < 0 ? text : string.Create(CultureInfo.InvariantCulture, $"{text}  {total:0.00}");
+    }
+}

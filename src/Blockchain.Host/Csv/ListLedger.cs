@@ -1,0 +1,63 @@
+using System.Globalization;
+using Blockchain.Core.Ledger;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Host.Csv;
+
+/// <summary>What reading a list needs to know of the ledger. It is a copy, for use away from the event loop.</summary>
+internal sealed class ListLedger
+{
+    private readonly string[] _numbered;
+    private readonly HashSet<string> _names;
+    private readonly Lazy<ILookup<string, string>> _displayed;
+
+    public ListLedger(IEnumerable<Account> accounts, IEnumerable<Transfer> keyed)
+    {
+        (string Name, string Shown)[] all = [.. accounts.Select(each => (each.Name, each.Mandate.DisplayName))];
+        _numbered = Array.ConvertAll(all, each => each.Name);
+        _names = new(_numbered, StringComparer.OrdinalIgnoreCase);
+        _displayed = new(() => all.ToLookup(each => ListHeader.Fold(each.Shown), each => each.Name));
+        Keyed = [.. keyed];
+    }
+
+    public static ListLedger Empty { get; } = new([], []);
+
+    /// <summary>The paid and pending transfers whose keys a list could repeat.</summary>
+    public Transfer[] Keyed { get; }
+
+    public static bool IsNumber(string cell) => cell.Length > 0 && cell.All(char.IsAsciiDigit);
+
+    /// <summary>The name of the one account that a cell means; null for none or several.</summary>
+    public string? NameOf(string cell)
+    {
+        if (int.TryParse(cell, NumberStyles.None, CultureInfo.InvariantCulture, out int number))
+        {
+            return _numbered.ElementAtOrDefault(number - 1);
+        }
+
+        if (_names.TryGetValue(cell, out string? name))
+        {
+            return name;
+        }
+
+        return Displaying(cell) is [var only] ? only : null;
+    }
+
+    /// <summary>The accounts that have a cell as their display name. Members choose those, so one that reads like
+    /// a number or like the name of an account never counts.</summary>
+    public string[] Displaying(string cell)
+    {
+        if (_names.Contains(cell))
+        {
+            return [];
+        }
+
+        string form = ListHeader.Fold(cell);
+        return form.Length == 0 || IsNumber(form) || _names.Contains(form) ? [] : [.. _displayed.Value[form]];
+    }
+
+    /// <summary>Why <see cref="NameOf"/> finds no account.</summary>
+    public string Explain(string cell) => Displaying(cell) is [var first, var second, ..]
+        ? $"'{FieldText.Excerpt(cell)}' is the display name of both {first} and {second}. Write the account's name."
+        : $"no account has the name, number or display name {FieldText.Excerpt(cell)}.";
+}

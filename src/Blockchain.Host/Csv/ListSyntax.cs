@@ -1,0 +1,99 @@
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Host.Csv;
+
+/// <summary>One of the <see cref="ListOptions"/> that takes a value.</summary>
+internal sealed record ListOption(string Name, string Value)
+{
+    /// <summary>The option as it is typed. The quoting means the same at the prompt and in a POSIX shell.</summary>
+    public string Typed => Value.All(c => char.IsAsciiLetterOrDigit(c) || c is '=' or '_')
+        ? $"{Name} {Value}"
+        : $"{Name} '{Value.Replace("'", "'\"'\"'")}'";
+
+    public ListOptions AddTo(ListOptions options) => Name switch
+    {
+        ListSyntax.Column => options with { Columns = [.. options.Columns ?? [], Value] },
+        ListSyntax.Where => options with { Where = [.. options.Where ?? [], Value] },
+        _ => options with { Ignore = [.. options.Ignore ?? [], Value] },
+    };
+
+    public override string ToString() => Wording.Plain(Typed);
+}
+
+/// <summary>Reads and validates the options that all commands for lists share.</summary>
+internal static class ListSyntax
+{
+    public const string Column = "--column";
+    public const string Where = "--where";
+    public const string Ignore = "--ignore";
+    public const string Key = "--key";
+    public const string StrictColumns = "--strict-columns";
+    public const string Usage = "[--column ROLE=HEADING] [--where HEADING=VALUE] [--ignore HEADING] [--strict-columns]";
+
+    public static readonly string[] Repeatable = [Column, Where, Ignore];
+
+    /// <summary>Reads a command's words, with its own options in addition to the shared ones.</summary>
+    public static (Arguments Arguments, ListOptions Options) Read(
+        string command, CommandWords words, string[] valued, string[] flags)
+    {
+        ListOptions options = ListOptions.None;
+        List<int> rest = [];
+        for (int at = 0; at < words.Words.Count; at++)
+        {
+            string[] parts = words.Words[at].Split('=', 2);
+            string name = parts[0].ToLowerInvariant();
+            string? value = parts.Length == 2 ? parts[1] : words.Words.ElementAtOrDefault(at + 1);
+
+            // Arguments reports an option without a value.
+            if (!Repeatable.Contains(name) || value is null or "" or ['-', '-', ..])
+            {
+                rest.Add(at);
+                continue;
+            }
+
+            options = new ListOption(name, value).AddTo(options);
+            at += parts.Length == 2 ? 0 : 1;
+        }
+
+        words = words with { Words = rest.ConvertAll(at => words.Words[at]), Raw = rest.ConvertAll(i => words.Raw[i]) };
+        Arguments arguments = new(command, words, [.. valued, .. Repeatable], [.. flags, StrictColumns]);
+        return (arguments, options with { KeyPrefix = arguments[Key], StrictColumns = arguments.Has(StrictColumns) });
+    }
+
+    /// <summary>Returns an error message if the options fit no file, or null.</summary>
+    public static string? Check(ListOptions options, ListLayout layout)
+    {
+        HashSet<string> roles = [];
+        foreach (string? column in options.Columns ?? [])
+        {
+            if (column?.Split('=', 2) is not [var word, [_, ..]] || layout.RoleOf(word) is not { } role)
+            {
+                return $"{Column} takes ROLE=HEADING. The roles are {string.Join(", ", layout.Roles)}.";
+            }
+
+            if (!roles.Add(role))
+            {
+                return $"two columns are chosen for '{role}'. Choose one.";
+            }
+        }
+
+        if (Array.Exists(options.Where ?? [], where => where is null || where.LastIndexOf('=') < 1))
+        {
+            return $"{Where} takes HEADING=VALUE.";
+        }
+
+        if (Array.Exists(options.Ignore ?? [], string.IsNullOrWhiteSpace))
+        {
+            return $"{Ignore} takes a heading.";
+        }
+
+        if (options.KeyPrefix is not { } prefix)
+        {
+            return null;
+        }
+
+        return layout.Known.Contains("key") ? DerivedKeys.CheckPrefix(prefix) : "this kind of list has no keys.";
+    }
+}

@@ -1,0 +1,129 @@
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Host.Csv;
+
+/// <summary>The policy for the columns that a list has and a command does not use.</summary>
+internal sealed class UnusedColumns
+{
+    private const int MaxGroups = 4;
+    private const int MaxValueLength = 80;
+    private const Sense Unwanted = Sense.Outgoing | Sense.Failed | Sense.Unsettled;
+
+    /// <summary>They refuse the list until an option answers them.</summary>
+    public List<ColumnFinding> Conflicts { get; } = [];
+
+    /// <summary>They are shown, and never stop a script.</summary>
+    public List<ColumnFinding> Remarks { get; } = [];
+
+    public string[] RemarkLines => [.. Remarks.SelectMany(remark => new[] { remark.Text, remark.Advice })];
+
+    /// <param name="records">The rows that would be booked.</param>
+    public static UnusedColumns Of(ListHeader header, IReadOnlyList<CsvRecord> records)
+    {
+        UnusedColumns found = new();
+
+        // Short rows under thousands of headings must not be visited once for each heading.
+        IReadOnlyList<CsvRecord> reaching = records;
+        foreach (int index in header.Unused)
+        {
+            reaching = [.. reaching.Where(record => record.Cells.Length > index)];
+            bool isEmpty = reaching.All(record => record[index].Length == 0);
+            found.Add(new ListColumn(header, isEmpty ? [] : records, index));
+        }
+
+        return found;
+    }
+
+    /// <summary>A warning for each unused column that seems meant for a role that no column has.</summary>
+    public static IEnumerable<(int Line, string Text)> FindMisnamed(ListHeader header, List<CsvRecord> records)
+    {
+        bool lacksBalance = header.Amount < 0 && !header.Unused.Any(column => MeantBy(column) == "balance");
+        foreach (int column in header.Unused)
+        {
+            bool mayBeBalance = lacksBalance && records.Exists(record =>
+                record[column].Any(char.IsAsciiDigit) && MemberCells.ValueOf(record[column]) is not null);
+            if ((MeantBy(column) ?? (mayBeBalance ? "balance" : null)) is { } role)
+            {
+                string heading = header.HeadingOf(column);
+                ColumnChoice[] choices = [.. UsesOf(role, heading), ColumnChoice.Ignore("to leave it out", heading)];
+                ColumnFinding finding = new($"the column {header.Quoted(column)} is ignored", choices);
+                yield return (header.Record.Line, finding.ToString());
+            }
+        }
+
+        string? MeantBy(int column) => header.Misspelled(column) ?? header.Qualified(column);
+    }
+
+    private static ColumnChoice[] UsesOf(string role, string heading)
+    {
+        if (role != "balance")
+        {
+            return [ColumnChoice.Use("to use it", role, heading)];
+        }
+
+        ColumnChoice debt = ColumnChoice.Use("if it is what members owe", ListLayout.Debt, heading);
+        return ColumnWords.OfHeading(heading).HasFlag(Sense.Debt)
+            ? [debt]
+            : [ColumnChoice.Use("if it is what members have", role, heading), debt];
+    }
+
+    private static ColumnFinding Rivalry(ListColumn column, string role)
+    {
+        ListHeader header = column.Header;
+        int holder = header.At(role);
+        string text = $"the columns {header.Quoted(holder)} and {header.Quoted(column.Index)} could both be the {role}";
+        return header.IsChosen(holder)
+            ? new(text, [ColumnChoice.Ignore("to use the first", column.Heading)])
+            : new(text, [
+                ColumnChoice.Use("to use the first", role, header.HeadingOf(holder)),
+                .. UsesOf(role, column.Heading).Take(1).Select(use => use with { Purpose = "to use the second" })]);
+    }
+
+    private static ColumnChoice[] ChoicesOf(ListColumn column, bool isConflict)
+    {
+        ListHeader header = column.Header;
+        string[] values = [.. column.Values.Take(2 * MaxGroups)];
+        List<ColumnChoice> choices = [];
+        foreach (string value in values.Where(value => value.Length <= MaxValueLength && !ScaleWords.IsUnit(value))
+            .OrderBy(value => (ColumnWords.Of(value) & Unwanted) != 0))
+        {
+            ListOption where = new(ListSyntax.Where, $"{column.Heading}={value}");
+            if (isConflict && header.Layout == ListLayout.Members && !header.IsChosen(header.Amount)
+                && ColumnWords.Of(value).HasFlag(Sense.Outgoing))
+            {
+                ListOption debt = new(ListSyntax.Column, $"{ListLayout.Debt}={header.HeadingOf(header.Amount)}");
+                choices.Add(new("to import debts as negative balances", where, debt));
+            }
+            else if (values.Length > 1)
+            {
+                choices.Add(new("to keep only some rows", where));
+            }
+        }
+
+        return [.. choices, ColumnChoice.Ignore(isConflict ? "to use all as they are" : "to use all", column.Heading)];
+    }
+
+    private void Add(ListColumn column)
+    {
+        ColumnEvidence evidence = new(column);
+        string subject = $"column {column.Header.Quoted(column.Index)}";
+        if (evidence.FindRivalRole() is { } role)
+        {
+            Conflicts.Add(Rivalry(column, role));
+        }
+        else if (evidence.Find() is { } meaning)
+        {
+            Conflicts.Add(new($"{subject} {meaning}:  {column.Describe()}", ChoicesOf(column, isConflict: true)));
+        }
+        else if (column.Header.Options.StrictColumns)
+        {
+            Conflicts.Add(new(
+                $"{subject} is not used, which {ListSyntax.StrictColumns} does not accept",
+                [ColumnChoice.Ignore("if it does not matter", column.Heading)]));
+        }
+        else if (column.Values.Take(MaxGroups + 1).Count() is > 1 and <= MaxGroups)
+        {
+            Remarks.Add(new($"{subject} is not used:  {column.Describe()}", ChoicesOf(column, isConflict: false)));
+        }
+    }
+}

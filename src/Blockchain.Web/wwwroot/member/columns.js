@@ -1,0 +1,45 @@
+// The menus with which a member says what the columns of a list mean.
+import { h } from "../dom.js";
+import { field, input } from "./parts.js";
+
+/**
+ * @typedef {{ heading: string, role: string | null, values: string[] }} Column
+ * @typedef {{ columns: Column[], missing: string[], conflicts: string[], remarks: string[] }} Sheet
+ */
+
+/** @type {Record<string, string>} */
+const ROLES = { from: "Who pays", to: "Who is paid", amount: "Amount", key: "Key", memo: "Memo" };
+
+/** Its value is a query parameter. @param {string} label @param {Record<string, string>} choice */
+const option = (label, choice) => h("option", { value: String(new URLSearchParams(choice)) }, label);
+
+/** @param {Column} column @param {string[]} roles @returns {HTMLSelectElement} */
+const menu = ({ heading, role, values }, roles) => h("select", {},
+    h("option", { value: "" }, role ? ROLES[role] : "Not used"),
+    roles.filter(each => each !== role).map(each => option(ROLES[each], { column: `${each}=${heading}` })),
+    option("Does not matter", { ignore: heading }),
+    values.map(value => option(value ? `Only rows with ${value}` : "Only rows where it is empty",
+        { where: `${heading}=${value}` })));
+
+/** What must be answered before the rows can be checked. @param {Sheet} sheet */
+export const questionsOf = sheet => [
+    ...sheet.missing.map(role => role === "key"
+        ? "Choose the column for \"Key\", or enter a name for this list."
+        : `Choose the column for "${ROLES[role]}".`),
+    ...sheet.conflicts,
+];
+
+/** @param {Column[]} columns @param {boolean} collect */
+export function columnMenus(columns, collect) {
+    const menus = columns.map(column => menu(column, [collect ? "from" : "to", "amount", "key", "memo"]));
+    const prefix = input();
+    return {
+        /** @type {HTMLDetailsElement} */
+        element: h("details", {}, h("summary", {}, "Columns"), h("div", { class: "stack" },
+            h("div", { class: "figures" }, columns.map((column, at) => field(column.heading, menus[at]))),
+            field("Name of this list", prefix, "Only for a list without keys, such as dues-2027-01. Under the same "
+                + "name, no row is paid twice. Under a new name, every row is paid again."))),
+        key: () => prefix.value.trim(),
+        parameters: () => menus.map(each => each.value).filter(Boolean),
+    };
+}

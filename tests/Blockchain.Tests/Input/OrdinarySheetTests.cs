@@ -1,0 +1,107 @@
+using Blockchain.Core.Ledger;
+
+namespace Blockchain.Tests.Input;
+
+/// <summary>Sheets without keys, with display names, and with rows that ask for nothing.</summary>
+public sealed class OrdinarySheetTests : IDisposable
+{
+    private readonly InMemoryPayer _alice = new();
+
+    public void Dispose() => _alice.Dispose();
+
+    [Fact]
+    public async Task A_sheet_with_its_own_headings_is_paid_under_keys_of_a_fixed_form()
+    {
+        const string Sheet = "Mai\nWer;Betrag;Text\nBOB;2,00;b\ncarol;0,00;\n2;1,00;a\nSumme;3,00;\n";
+
+        (await _alice.PayAsync(Sheet)).Output.Should().Match("*'Wer', 'Betrag', 'Text'*--column to=*--key PREFIX*");
+        await _alice.PayAsync(Sheet, "--column to=wer --column amount=Betrag --column memo=Text --key may --strict");
+
+        _alice.Recorded.Should().Equal("2|2.00|may:bob:2|b", "2|1.00|may:bob:1|a");
+    }
+
+    [Theory]
+    [InlineData("carol,0.00,b,", "--strict", 1, "*amount is 0: 3*")]
+    [InlineData("carol,-,,", "--strict", 1, "*amount is 0: 3*")]
+    [InlineData("carol,,b,", "", 1, "warning: line 3: *no amount*")]
+    [InlineData("carol,,b,", "--strict", 0, "warning: line 3: *no amount*")]
+    [InlineData("carol,\"-3,20\",b,", "", 0, "line 3: -3,20 *negative*")]
+    [InlineData("carol,0,50,b", "", 0, "line 3: *single amount 0,50*")]
+    [InlineData("carol;5;b", "", 0, "line 3: *")]
+    [InlineData("carol,1,200.00,b,x", "--where memo=x", 0, "line 3: *more cells*")]
+    public async Task Only_an_intact_row_is_skipped(string row, string options, int paid, string message)
+    {
+        (await _alice.PayAsync($"to,amount,key,memo\nbob,1,a,x\n{row}\n", options)).Output.Should().Match(message);
+        _alice.Recorded.Should().HaveCount(paid);
+    }
+
+    [Theory]
+    [InlineData("Cy", "bob  stone,1", "", "", "*display name of bob*bob*READY*add --yes*")]
+    [InlineData("Cy", "bob  stone,1", "--yes", "2|1.00|k:bob:1|", "*")]
+    [InlineData("Bob St\u043ene", "Bob Stone,1", "--yes", "", "*both bob and carol*")]
+    [InlineData("Bob", "Bob,1", "", "2|1.00|k:bob:1|", "*")]
+    [InlineData("7", "7,1", "--yes", "", "*no account has*")]
+    [InlineData("Total", "bob,1\nTotal,1", "--yes", "", "*a total or the account carol*")]
+    public async Task A_display_name_needs_consent_and_cannot_divert_a_row(
+        string carol, string rows, string options, string paid, string message)
+    {
+        _alice.SetDisplayName(2, "Bob Stone");
+        _alice.SetDisplayName(3, carol);
+
+        (await _alice.PayAsync($"to,amount\n{rows}\n", $"--key k {options}")).Output.Should().Match(message);
+        string.Concat(_alice.Recorded).Should().Be(paid);
+    }
+
+    [Theory]
+    [InlineData("bob,2,y", "may", "*already as 'may:bob:2'*")]
+    [InlineData("bob,1,n\nbob,1,n\nbob,2,y", "may", "*already as 'may:bob:2'*")]
+    [InlineData("bob,1,n\nbob,2,y", "May", "*already as 'may:bob:2'*")]
+    [InlineData("bob,1,n\nbob,3,y", "may", "*was used for 2.00*")]
+    [InlineData("bob,1,n\nbob,0.50,y", "may", "*already as 'may:bob:2'*")]
+    public async Task An_edit_that_shifts_derived_keys_pays_nothing_twice(string rows, string prefix, string message)
+    {
+        await _alice.PayAsync("to,amount,ok\nbob,1,n\nbob,2,y\n", "--key may --where ok=y");
+
+        (await _alice.PayAsync($"to,amount,ok\n{rows}\n", $"--key {prefix} --where ok=y")).Output
+            .Should().Match(message);
+        _alice.Recorded.Should().Equal("2|2.00|may:bob:2|");
+    }
+
+    [Fact]
+    public async Task Each_row_is_paid_once_however_the_list_is_ordered_spelled_and_filtered()
+    {
+        string[][] spellings = [["bob", "BOB", "2", "002", "Bob Stone"], ["carol", "3"]];
+        _alice.SetDisplayName(2, "Bob Stone");
+        for (int seed = 0; seed < 40; seed++)
+        {
+            Random random = new(seed);
+            (bool hasKeys, int before) = (seed % 4 == 0, _alice.Recorded.Length);
+            Row[] rows =
+            [
+                .. Enumerable.Range(0, random.Next(1, 9)).Select(i => new Row(
+                    $"k{seed}-{i}", random.Next(2, 4), new(random.Next(1, 3)), Pick(["", "", "m"]), Pick(["p", "q"]))),
+            ];
+            HashSet<Row> asked = [];
+            for (int run = 0; run < 4; run++)
+            {
+                random.Shuffle(rows);
+                string? group = random.Next(3) == 0 ? null : rows[0].Group;
+                string csv = $"to;amount;memo;group;{(hasKeys ? "key" : "")}\n" + string.Concat(rows.Select(row =>
+                    $"{Pick(spellings[row.To - 2])};{row.Amount};{row.Memo};{row.Group};{(hasKeys ? row.Key : "")}\n"));
+                string options = (hasKeys ? "" : $"--key s{seed} ") + (group is null ? "" : $"--where group={group}");
+
+                // With --allow-similar, only the keys themselves prevent a second payment.
+                (int exit, string output) = await _alice.PayAsync(csv, $"{options} --yes --allow-similar");
+
+                asked.UnionWith(rows.Where(row => group is null || row.Group == group));
+                exit.Should().Be(0, "seed {0}: {1}", seed, output);
+                _alice.Recorded[before..].Select(each => each.Split('|')).Select(f => $"{f[0]} {f[1]} {f[3]}").Order()
+                    .Should().Equal(asked.Select(row => $"{row.To} {row.Amount} {row.Memo}").Order(), $"seed {seed}");
+            }
+
+            string Pick(string[] choices) => choices[random.Next(choices.Length)];
+        }
+    }
+
+    private sealed record Row(string Key, int To, Money Amount, string Memo, string Group);
+}

@@ -1,0 +1,147 @@
+using System.Text;
+using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Tests.Input;
+
+/// <summary>Which unused columns are conflicts, which are remarks, and how each is answered.</summary>
+public sealed class UnusedColumnTests
+{
+    private const string Teams = "to,amount,key,Af Bij\nbob,1,a,Bij\ncarol,2,b,Af\nbob,3,c,bij\n";
+    private const string Statuses = "to,amount,key,status\nbob,1,a,Denied\ncarol,2,b,Completed\n";
+
+    // The results are for pay, deposit and import: C is a conflict, R a remark, and - neither.
+    [Theory]
+    [InlineData("x", "eur|jpy", "CCC")]
+    [InlineData("x", "€|$", "CCC")]
+    [InlineData("x", "Euro|US Dollar", "CCC")]
+    [InlineData("Currency code", "RUB|TRY", "CCC")]
+    [InlineData("currency", "hours|points", "CCC")]
+    [InlineData("currency", "USD|$|", "RRR")]
+    [InlineData("x", "cup|pen", "RRR")]
+    [InlineData("x", "dollars|Cents", "CCC")]
+    [InlineData("unit", "pence|pence", "CCC")]
+    [InlineData("surname", "Pence|Pence", "---")]
+    [InlineData("x", "Soll|Haben", "CCC")]
+    [InlineData("D/C", "D|C", "CCC")]
+    [InlineData("+/-", "+|-", "CCC")]
+    [InlineData("type", "DR|cr.", "CCC")]
+    [InlineData("Direction", "out|In", "CCC")]
+    [InlineData("x", "-1.00|2.00", "CCC")]
+    [InlineData("x", "-7.00|3.00", "RRR")]
+    [InlineData("grade", "D|C", "RRR")]
+    [InlineData("type", "A|C|D", "RRR")]
+    [InlineData("title", "Dr|Dr", "---")]
+    [InlineData("Dr/Cr", "Dr|Dr", "-CC")]
+    [InlineData("x", "Debit|Debit", "-CC")]
+    [InlineData("x", "Credit|Credit", "---")]
+    [InlineData("Payment type", "Cash|Debit", "RRR")]
+    [InlineData("Af Bij", "Af|Bij", "RCR")]
+    [InlineData("Af Bij", "Bij|Bij", "---")]
+    [InlineData("status", "Completed|Denied", "CCR")]
+    [InlineData("status", "failed|failed", "-C-")]
+    [InlineData("status", "paid|pending", "RCR")]
+    [InlineData("status", "active|honorary", "RRR")]
+    [InlineData("x", "p|q|r|t", "RRR")]
+    [InlineData("x", "p|q|r|t|u", "---")]
+    public void A_conflict_needs_clear_evidence(string heading, string values, string expected)
+    {
+        string rows = string.Concat(values.Split('|').Select((value, i) => $"m{i};{i + 1};k{i};{value}\n"));
+        byte[] amounts = Encoding.UTF8.GetBytes($"to;amount;key;{heading}\n{rows}");
+        byte[] members = Encoding.UTF8.GetBytes($"name;balance;display name;{heading}\n{rows}");
+
+        Judge(ListOptions.None).Should().Be(expected);
+        Judge(new(StrictColumns: true)).Should().Be("CCC");
+        Judge(new(Ignore: [heading], StrictColumns: true)).Should().Be("---");
+
+        string Judge(ListOptions options) => string.Concat(
+            Letter(AmountList.Parse(amounts, ListLayout.Payments, options, ListLedger.Empty).Columns),
+            Letter(AmountList.Parse(amounts, ListLayout.Deposits, options, ListLedger.Empty).Columns),
+            Letter(MemberList.Parse(members, options).Columns));
+
+        static string Letter(UnusedColumns found) =>
+            (new string('C', found.Conflicts.Count) + new string('R', found.Remarks.Count)).PadRight(1, '-');
+    }
+
+    [Theory]
+    [InlineData("pay-grade-column.csv", "5.00 6.00")]
+    [InlineData("pay-egyptian-pounds.csv", "5.00 6.00")]
+    [InlineData("pay-surname.csv", "5.00")]
+    public void An_ordinary_column_raises_no_doubt(string file, string amounts)
+    {
+        byte[] content = File.ReadAllBytes(InMemoryPayer.Fixture($"lists/{file}"));
+
+        AmountList list = AmountList.Parse(content, ListLayout.Payments);
+
+        list.Rows.Select(row => row.Error ?? row.Warning ?? $"{row.Entry!.Amount}").Should().Equal(amounts.Split(' '));
+        list.Warnings.Should().BeEmpty();
+    }
+
+    [Theory]
+    [InlineData(null, "--strict", 3)]
+    [InlineData("n", "", 0)]
+    [InlineData("y", "", 3)]
+    [InlineData("n", "--yes", 3)]
+    public async Task A_remark_asks_a_person_and_never_stops_a_script(string? answer, string options, int paid)
+    {
+        using InMemoryPayer alice = new() { Answer = answer };
+
+        (await alice.PayAsync(Teams, options)).Output.Should().Contain(
+            "column 'Af Bij' is not used:  Bij  2 rows  4.00;  Af  1 row  2.00\n"
+                + "to keep only some rows: --where 'Af Bij=Bij'; to use all: --ignore 'Af Bij'\n");
+        alice.Recorded.Should().HaveCount(paid);
+    }
+
+    [Theory]
+    [InlineData(null, "--yes", "")]
+    [InlineData("y", "", "")]
+    [InlineData("1", "", "3|2.00|b|")]
+    [InlineData(null, "--where STATUS=completed", "3|2.00|b|")]
+    [InlineData(null, "--where status=Denied --where=status=Completed --where to=bob", "2|1.00|a|")]
+    [InlineData(null, "--ignore status", "2|1.00|a| 3|2.00|b|")]
+    public async Task A_conflict_pays_nothing_until_it_is_answered(string? answer, string options, string paid)
+    {
+        using InMemoryPayer alice = new() { Answer = answer };
+
+        await alice.PayAsync(Statuses, options);
+
+        string.Join(' ', alice.Recorded).Should().Be(paid);
+    }
+
+    [Theory]
+    [InlineData("Bob's $(x); #1", "it's")]
+    [InlineData("a=b", "c=d")]
+    [InlineData("two\nlines", "")]
+    [InlineData("5' tall", "'x' \\ y")]
+    public async Task A_suggested_option_can_be_pasted(string heading, string value)
+    {
+        using InMemoryPayer alice = new();
+        string csv = $"to,amount,key,\"{heading}\"\nbob,1,a,{value}\ncarol,2,b,other\n";
+        string output = (await alice.PayAsync(csv, "--dry-run")).Output;
+
+        await alice.PayAsync(csv, output.Split("only some rows: ")[1].Split("; to use all")[0]);
+
+        alice.Recorded.Should().Equal("2|1.00|a|");
+    }
+
+    [Theory]
+    [InlineData("--where status", 2, "*HEADING=VALUE*")]
+    [InlineData("--where --yes", 2, "*needs a value*")]
+    [InlineData("--column debt=amount", 2, "*The roles are to, amount*")]
+    [InlineData("--column to=a --column TO=b", 2, "*two columns*")]
+    [InlineData("--key a --key b", 2, "*given twice*")]
+    [InlineData("--key 1234567890123456789012345", 2, "*at most 24*")]
+    [InlineData("--key may", 1, "*has keys in the column 'key'*")]
+    [InlineData("--ignore stat", 1, "*no column 'stat'*'to', 'amount', 'key', 'status'*")]
+    [InlineData("--where status=Done", 1, "*no row has*Denied*Completed*")]
+    [InlineData("--where status=Denied --ignore status", 1, "*both used and ignored*")]
+    public async Task An_option_that_does_not_fit_is_an_error(string options, int exit, string message)
+    {
+        using InMemoryPayer alice = new();
+
+        (int Exit, string Output) result = await alice.PayAsync(Statuses, options);
+
+        result.Output.Should().Match(message);
+        (result.Exit, alice.Recorded.Length).Should().Be((exit, 0));
+    }
+}
