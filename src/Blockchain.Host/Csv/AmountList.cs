@@ -51,8 +51,8 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             RowFilter.Note("ignored lines above the headings", byIsMisplaced[false]),
             header.DescribeIgnored(),
             RowFilter.Note("lines read as totals, and not paid", totals),
-            RowFilter.Describe(all.Count, kept.Count, totals.Count),
-            RowFilter.Note("skipped lines whose amount is 0", byIsBlank[false]),
+            RowFilter.Describe(header, all, kept, totals.Count),
+            RowFilter.Note("skipped lines whose amount is zero", byIsBlank[false]),
             isAssumed && transfers.TrueForAll(record => Ascii.IsValid(record[header.Memo]))
                 ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
                 : null,
@@ -118,7 +118,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             yield return (
                 named[0].Line,
                 $"'{FieldText.Excerpt(entry.DisplayName!)}' is the display name of {entry.Party}. Members choose their "
-                    + $"own display names, so check the account of the {RowFilter.Count(named.Count)} named this way.");
+                    + $"own display names, so check the accounts in the plan ({RowFilter.Count(named.Count)}).");
         }
     }
 

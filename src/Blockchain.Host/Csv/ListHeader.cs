@@ -224,6 +224,11 @@ internal sealed class ListHeader
             return fact;
         }
 
+        if (Party < 0 && Own >= 0)
+        {
+            fact += " Check the command: 'pay' takes a list with 'to', and 'collect' one with 'from'.";
+        }
+
         string columns = string.Join(' ', Missing.Select(role => $"{ListSyntax.Column} {role}=HEADING"));
         string keys = Missing.Contains("key") ? " For a list without keys, add --key PREFIX, such as dues-2027." : "";
         return takesOptions ? $"{fact} {Layout.Rule} Say which to use: {columns}.{keys}" : $"{fact} {Layout.Rule}";

@@ -55,7 +55,7 @@ public sealed class MemberList
         MemberList list = new(UnusedColumns.Of(header, kept));
         list.ReadTitles(reader, titles);
         list.CheckUnused(header, kept);
-        list._notes.Add(RowFilter.Describe(members.Count, kept.Count, sums.Count));
+        list._notes.Add(RowFilter.Describe(header, members, kept, sums.Count));
         list.ReadMembers(header, reader, kept, isAssumed);
         list.ReadTotals(totals, sums, areAllRead: list._rows.Count == members.Count);
         return members.Count + list._errors.Count > 0

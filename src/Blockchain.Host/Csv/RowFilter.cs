@@ -16,17 +16,24 @@ internal static class RowFilter
 
         List<CsvRecord> kept = records.FindAll(record =>
             header.Conditions.All(values => values.Contains(ListHeader.Fold(record[values.Key]))) || isDamaged(record));
-        IEnumerable<string> found = header.Conditions.Select(values =>
-            $"Column {header.Quoted(values.Key)} has:  {new ListColumn(header, records, values.Key).Describe()}.");
         return kept.Count > 0
             ? kept
-            : throw new InvalidDataException($"no row has the chosen values. {string.Join(' ', found)}");
+            : throw new InvalidDataException($"no row has the chosen values. {DescribeValues(header, records)}");
     }
 
-    /// <summary>A note about the rows that were left out; null for none.</summary>
-    public static string? Describe(int all, int kept, int totals) => all == kept
-        ? null
-        : $"left out {all - kept} of {Count(all)}{(totals > 0 ? ", so the totals are not checked" : "")}";
+    /// <summary>A note with the values of the rows that were left out, to expose a misspelled one; null for none.
+    /// </summary>
+    public static string? Describe(ListHeader header, List<CsvRecord> all, List<CsvRecord> kept, int totals)
+    {
+        if (all.Count == kept.Count)
+        {
+            return null;
+        }
+
+        List<CsvRecord> others = [.. all.ExceptBy(kept.Select(record => record.Line), record => record.Line)];
+        return $"left out {others.Count} of {Count(all.Count)}{(totals > 0 ? ", so totals are not checked" : "")}. "
+            + DescribeValues(header, others);
+    }
 
     public static string Count(int rows) => rows == 1 ? "1 row" : $"{rows} rows";
 
@@ -34,4 +41,9 @@ internal static class RowFilter
     public static string? Note(string label, IEnumerable<CsvRecord> records) => records.Any()
         ? $"{label}: {FieldText.Excerpt(string.Join(", ", records.Select(record => record.Line)))}"
         : null;
+
+    private static string DescribeValues(ListHeader header, List<CsvRecord> records) => string.Join(
+        ". ",
+        from values in header.Conditions
+        select $"By {header.Quoted(values.Key)}:  {new ListColumn(header, records, values.Key).Describe()}");
 }

@@ -95,7 +95,7 @@ public sealed class GroupAccountTests(Chromium browser)
         await page.PressAsync("Check the list");
         await page.SeeAsync("Delivered 2 rows 12.50; Cancelled 1 row 4.00");
         await page.CheckAsync("list-conflict");
-        await ChooseAsync("Status", "Only rows with Delivered");
+        await ChooseAsync("Status", "Only: Delivered");
         await page.PressAsync("Check the list");
         await page.SeeAsync("North 1 row 10.00; South 1 row 2.50");
         await page.CheckAsync("list-columns");
@@ -103,6 +103,8 @@ public sealed class GroupAccountTests(Chromium browser)
         await page.SeeAsync("2 rows: 2 paid.");
         await page.PressAsync("Check the list");
         await page.SeeAsync("2 rows: 2 paid earlier.");
+        await CheckListAsync(page, "to,amount,key\nmaria,1,a\n");
+        await page.SeeAsync("Is the right action chosen above?");
         await CheckListAsync(page, "from,amount,key\nmaria,1,a\n");
         await page.SeeAsync("1 row: 1 ready.");
 

@@ -21,12 +21,13 @@ public sealed class OrdinarySheetTests : IDisposable
     }
 
     [Theory]
-    [InlineData("carol,0.00,b,", "--strict", 1, "*amount is 0: 3*")]
-    [InlineData("carol,-,,", "--strict", 1, "*amount is 0: 3*")]
+    [InlineData("carol,0.00,b,", "--strict", 1, "*amount is zero: 3*")]
+    [InlineData("carol,-,,", "--strict", 1, "*amount is zero: 3*")]
     [InlineData("carol,,b,", "", 1, "warning: line 3: *no amount*")]
     [InlineData("carol,,b,", "--strict", 0, "warning: line 3: *no amount*")]
     [InlineData("carol,\"-3,20\",b,", "", 0, "line 3: -3,20 *negative*")]
     [InlineData("carol,0,50,b", "", 0, "line 3: *single amount 0,50*")]
+    [InlineData("carol,2,b,x.", "--where memo=x", 1, "*left out 1 of 2 rows. By 'memo':  x.  1 row  2.00*")]
     [InlineData("carol;5;b", "", 0, "line 3: *")]
     [InlineData("carol,1,200.00,b,x", "--where memo=x", 0, "line 3: *more cells*")]
     public async Task Only_an_intact_row_is_skipped(string row, string options, int paid, string message)

@@ -76,6 +76,7 @@ public sealed class ListTests : IDisposable
     [Theory]
     [InlineData("to,amount,memo", "*names no column 'key'*")]
     [InlineData("to,amount,key,mem", "*ignored columns: 'mem' (did you mean memo?)*")]
+    [InlineData("from,amount,key", "*Check the command*'collect'*")]
     [InlineData("", "*has no heading row*")]
     public async Task A_file_that_is_no_list_is_refused_with_the_reason(string head, string fault)
     {

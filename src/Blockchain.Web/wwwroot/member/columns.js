@@ -18,11 +18,17 @@ const menu = ({ heading, role, values }, roles) => h("select", {},
     h("option", { value: "" }, role ? ROLES[role] : "Not used"),
     roles.filter(each => each !== role).map(each => option(ROLES[each], { column: `${each}=${heading}` })),
     option("Does not matter", { ignore: heading }),
-    values.map(value => option(value ? `Only rows with ${value}` : "Only rows where it is empty",
-        { where: `${heading}=${value}` })));
+    values.map(value => option(value ? `Only: ${value}` : "Only if empty", { where: `${heading}=${value}` })));
+
+/** @param {string | null} role */
+const isParty = role => role === "from" || role === "to";
+
+/** @param {Sheet} sheet */
+const isReversed = sheet => sheet.missing.some(isParty) && sheet.columns.some(column => isParty(column.role));
 
 /** What must be answered before the rows can be checked. @param {Sheet} sheet */
 export const questionsOf = sheet => [
+    ...isReversed(sheet) ? ["Is the right action chosen above? This list seems to be for the other one."] : [],
     ...sheet.missing.map(role => role === "key"
         ? "Choose the column for \"Key\", or enter a name for this list."
         : `Choose the column for "${ROLES[role]}".`),

@@ -36,8 +36,8 @@ const owing = list => list.owing.length > 0 && section("Who still owes",
         h("b", { class: "sum" }, amount(owed)))))));
 
 /** @param {"bad" | "plain"} tone @param {string} title @param {string[]} lines */
-const findings = (tone, title, lines) => lines.length > 0 && note(tone, h("b", {}, title), h("ul", {},
-    lines.map(line => h("li", {}, plain(line)))));
+const findings = (tone, title, lines) => lines.length > 0 && note(tone, h("b", {}, title),
+    h("ul", { class: "points" }, lines.map(line => h("li", {}, plain(line)))));
 
 /** @param {List} list */
 function tally(list) {
