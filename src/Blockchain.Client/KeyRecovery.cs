@@ -33,7 +33,7 @@ internal static class KeyRecovery
         using IBankApi api = Rest.Bank(new BankAddresses(new Uri(identity.Bank)).Current, own);
         AccountDto[] accounts = await api.GetAccountsAsync(cancellation);
         AccountDto account = Array.Find(accounts, each => each.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
-            ?? throw Refuse($"the bank has no account named {name}. Check --name and --bank.");
+            ?? throw CliException.Failed($"the bank has no account named {name}.", Advice.CheckNameAndBank);
         if (account.PublicKey == own?.PublicKey.ToString())
         {
             return Describe(account, accounts, account.PublicKey);

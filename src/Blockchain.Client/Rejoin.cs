@@ -96,16 +96,17 @@ internal sealed class Rejoin : IDisposable
         {
             if (refusal.State != BankStates.Starting || TimeProvider.System.GetElapsedTime(since) > BankWait.Patience)
             {
-                throw Refuse(refusal switch
+                throw refusal switch
                 {
-                    { IsAlarm: true } => "the bank is in ALARM, because this or another client has shown it a fork. "
-                        + "Tell its operator, who must first decide which history to keep "
-                        + "with 'admin resolve'. Try again after that.",
-                    { IsRestoring: true } => "the bank is being restored, and may need this computer's copy of the "
-                        + $"ledger. Start {Name} as usual, and keep it open. If it stops with an ALARM, rejoin once "
-                        + "the bank is serving.",
-                    _ => $"the bank is not ready: {refusal.Reason.TrimEnd('.')}. Try again later.",
-                });
+                    { IsAlarm: true } => Refuse(
+                        "the bank is in ALARM, because this or another client has shown it a fork. Tell its operator, "
+                            + "who must first decide which history to keep with 'admin resolve'. "
+                            + "Try again after that."),
+                    { IsRestoring: true } => CliException.Failed(
+                        "the bank is being restored, and may need this computer's copy of the ledger.",
+                        Advice.StartClient(Name)),
+                    _ => Refuse($"the bank is not ready: {refusal.Reason.TrimEnd('.')}. Try again later."),
+                };
             }
 
             await Task.Delay(StartingInterval, cancel);
@@ -154,9 +155,8 @@ internal sealed class Rejoin : IDisposable
 
         if (_branch.Count == 0)
         {
-            throw Refuse(
-                $"the history of {Name} is ahead of the bank's, but has not diverged. Start {Name} as usual, so that "
-                    + "the bank can recover what it lacks.");
+            throw CliException.Failed(
+                $"the history of {Name} is ahead of the bank's, but has not diverged.", Advice.StartClient(Name));
         }
     }
 }

@@ -10,4 +10,12 @@ public sealed class CliException(int exitCode, string message, Exception? inner 
 
     /// <summary>The code to end with.</summary>
     public int ExitCode { get; } = exitCode;
+
+    /// <summary>The cause alone, if the message ends with <see cref="Advice"/>.</summary>
+    internal string? Summary { get; private init; }
+
+    internal Advice? Advice { get; private init; }
+
+    internal static CliException Failed(string summary, Advice advice) =>
+        new(Host.ExitCode.Failed, $"{summary} {advice.Text}") { Summary = summary, Advice = advice };
 }

@@ -162,9 +162,6 @@ internal sealed class DemoNetwork : IAsyncDisposable
         }
     }
 
-    private static bool IsPortTaken(CliException fault) =>
-        fault.Message.Contains(ListenFaultException.InUse, StringComparison.Ordinal);
-
     private async Task StartBankAsync(Action<string> tell, CancellationToken cancellation)
     {
         int port = _options.Port;
@@ -195,10 +192,10 @@ internal sealed class DemoNetwork : IAsyncDisposable
                 await LaunchBankAsync(port, cancellation);
                 return;
             }
-            catch (CliException fault) when (isChoosing && tried < PortsTried && IsPortTaken(fault))
+            catch (CliException) when (isChoosing && tried < PortsTried && _bank is { HasEnded: true } && !IsFree(port))
             {
                 // Another process took the port between the look at it and the bank's start.
-                await _bank!.DisposeAsync();
+                await _bank.DisposeAsync();
                 _bank = null;
                 tell($"Port {port} was just taken by another process; trying the next one.");
                 port++;

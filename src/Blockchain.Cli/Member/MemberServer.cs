@@ -86,7 +86,7 @@ internal sealed class MemberServer(WebApplication app, Uri address) : IAsyncDisp
         WrongKeyException or CliException or StoreFaultException or IntegrityException or IOException
             or UnauthorizedAccessException or FormatFaultException or ApiException => Problems.Of(
                 StatusCodes.Status422UnprocessableEntity, ProblemTypes.Prefix + "refused", "The request was refused",
-                Failures.Explain(fault).Line),
+                Failures.Explain(fault).Line).With((fault as CliException)?.Summary, (fault as CliException)?.Advice),
         HttpRequestException => Problems.Unavailable(fault.Message),
         _ => Problems.Of(500, ProblemTypes.Prefix + "defect", "Internal error", Failures.Explain(fault).Line),
     };

@@ -100,7 +100,7 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
             IsRepeat = check.Key.IsRetry,
             Error = process.Ledger.Find(check.Transfer.To) is { IsClosed: true } payee
                 ? $"the account of {payee.Name} is closed."
-                : row.Error ?? check.Rejection?.Message,
+                : row.Error ?? check.Rejection?.Summary,
             Warning = row.Warning,
             KeyWarning = check.Warning,
             AccountWarning = check.PayeeWarning,

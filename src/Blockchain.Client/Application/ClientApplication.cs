@@ -1,4 +1,5 @@
 using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
 
 namespace Blockchain.Client.Application;
 
@@ -18,7 +19,7 @@ internal sealed class ClientApplication
         Session = session;
         Queries = new ClientQueries(session);
         Transfers = new TransferOperations(session, Queries, keys);
-        Mandates = new MandateOperations(session, Transfers, keys);
+        Mandates = new MandateOperations(session, Transfers);
         Batches = new BatchOperations(session, keys);
         Statements = new StatementQueries(session);
         History = new TransferHistory(session, Queries);
@@ -43,6 +44,28 @@ internal sealed class ClientApplication
     public AccountQueries Accounts { get; }
 
     public EntryQueries Entries { get; }
+
+    /// <summary>Previews an order, or carries it out and waits.</summary>
+    public async Task<TransferResult> RunAsync(Order order, bool dryRun, BankWait wait, CancellationToken cancellation)
+    {
+        if (order.Invalid is { } invalid)
+        {
+            return new TransferResult.Rejected(invalid);
+        }
+
+        await (dryRun || order.ReadsLedger ? Session.SyncAsync() : Task.CompletedTask);
+        Resolution resolved = await order.ResolveAsync(Session, IdempotencyResolver.Of(Session));
+        if (resolved.Transfer is not { } transfer)
+        {
+            return new TransferResult.Rejected(resolved.Rejection!);
+        }
+
+        TransferResult result =
+            await (dryRun ? Transfers.PreviewAsync(transfer) : Transfers.PayAsync(transfer, wait, cancellation));
+        return transfer.Terms is Setting setting
+            ? await Mandates.FollowUpAsync(setting, result, dryRun, wait, cancellation)
+            : result;
+    }
 
     /// <summary>How one caller waits.</summary>
     /// <param name="notice">Receives a line about whom a slow operation waits for.</param>

@@ -35,7 +35,8 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
         {
             return Refuse(
                 resaved,
-                "A spreadsheet may have reformatted the key. Use the original, or add --allow-similar to pay again.");
+                "A spreadsheet may have reformatted the key. Use the original, or allow similar keys "
+                    + "(--allow-similar) to pay again.");
         }
 
         return (null, !Confirmed && matches is [var similar, ..]

@@ -5,27 +5,17 @@ using Blockchain.Payments;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>Changes and shows allowances, guardians and display names, and gives a guardian's approvals.</summary>
-internal sealed class MandateOperations(IClientSession session, TransferOperations transfers, IdempotencyResolver keys)
+/// <summary>Shows allowances, guardians and display names, and follows up on changes to them.</summary>
+internal sealed class MandateOperations(IClientSession session, TransferOperations transfers)
 {
     private const string RepeatApproval =
         "an approval does not move the money. Repeat this command, which is safe, to complete the correction";
 
-    /// <summary>Previews a setting, or makes it and waits. The approval that completes a correction is followed by the
-    /// correction, whose result is then returned.</summary>
-    public async Task<TransferResult> RunAsync(
-        SettingOrder order, bool dryRun, BankWait wait, CancellationToken cancellation)
+    /// <summary>Adds warnings and a note to a setting's result. The approval that completes a correction is followed by
+    /// the correction, whose result is then returned.</summary>
+    public async Task<TransferResult> FollowUpAsync(
+        Setting setting, TransferResult result, bool dryRun, BankWait wait, CancellationToken cancellation)
     {
-        (TransferOrder? resolved, Rejection? rejection) =
-            order.Invalid is { } invalid ? (null, invalid) : await order.ResolveAsync(session, keys);
-        if (resolved is not { Terms: Setting setting })
-        {
-            return new TransferResult.Rejected(rejection!);
-        }
-
-        TransferResult result = await (dryRun
-            ? transfers.PreviewAsync(resolved)
-            : transfers.PayAsync(resolved, wait, cancellation));
         if (!dryRun && setting is Setting.ApproveCorrection approval)
         {
             if (await CorrectIfApprovedAsync(result, approval, wait, cancellation) is { } correction)
@@ -149,7 +139,7 @@ internal sealed class MandateOperations(IClientSession session, TransferOperatio
         };
 
         string Others(Setting.Approval own) => mandate.Approvals.Exists(open => open.Approval != own)
-            ? $"; others are open that differ from yours. See 'mandate {account.Name}'"
+            ? $"; others are open that differ from yours, in the mandate of {account.Name}"
             : string.Empty;
     }
 

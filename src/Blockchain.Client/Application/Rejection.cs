@@ -1,4 +1,5 @@
 using Blockchain.Core.Protocol;
+using Blockchain.Host;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
@@ -38,8 +39,12 @@ internal enum RejectionCode
 }
 
 /// <summary>An operation that changed nothing: a code for programs and a message for people.</summary>
-internal sealed record Rejection(RejectionCode Code, string Message)
+/// <param name="Summary">What is wrong, in words that suit the prompt and the account page alike.</param>
+internal sealed record Rejection(RejectionCode Code, string Summary, Advice? Advice = null)
 {
+    /// <summary>The summary, and the advice in the words of the command line.</summary>
+    public string Message => Advice is null ? Summary : $"{Summary} {Advice.Text}";
+
     /// <summary>The last part of the problem type, in <c>--json</c> output and over HTTP.</summary>
     public string Kind => Code switch
     {
@@ -55,16 +60,27 @@ internal sealed record Rejection(RejectionCode Code, string Message)
         _ => "refused",
     };
 
-    public static Rejection Invalid(string message) => new(RejectionCode.Invalid, message);
+    public static Rejection Invalid(string summary, Advice? advice = null) =>
+        new(RejectionCode.Invalid, summary, advice);
 
-    public static Rejection Of(SubmitFault fault) => fault == SubmitFault.Cancelled
-        ? new(RejectionCode.Cancelled, Wording.Of(fault))
-        : new(RejectionCode.Refused, $"refused: {Wording.Of(fault)}");
+    public static Rejection Refused(string summary, Advice? advice = null) =>
+        new(RejectionCode.Refused, summary, advice);
+
+    public static Rejection Of(SubmitFault fault) => fault switch
+    {
+        SubmitFault.Cancelled => new(RejectionCode.Cancelled, Wording.Of(fault)),
+        SubmitFault.UnknownAccount => Refused("refused: there is no such client.", Advice.ListAccounts),
+        _ => Refused($"refused: {Wording.Of(fault)}"),
+    };
 
     /// <summary>A client that has never reached its bank knows no accounts, and says that instead.</summary>
-    public static Rejection NoSuchAccount(string account, bool hasJoined = true) => hasJoined
-        ? new(RejectionCode.NotFound, $"there is no client {account}. 'balance all' shows the clients.")
-        : new(RejectionCode.Refused, Wording.Of(SubmitFault.NoAccount));
+    public static Rejection NoSuchAccount(string account, bool hasJoined = true)
+    {
+        string which = account.All(char.IsAsciiDigit) ? account : $"named {account}";
+        return hasJoined
+            ? new(RejectionCode.NotFound, $"there is no account {which}.", Advice.ListAccounts)
+            : Refused(Wording.Of(SubmitFault.NoAccount));
+    }
 
     /// <summary>User input as a message shows it: shortened, and on one line.</summary>
     public static string Excerpt(string text) => FieldText.Excerpt(text);

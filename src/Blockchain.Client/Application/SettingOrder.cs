@@ -4,65 +4,51 @@ using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
 
 /// <summary>A request for a <see cref="Setting"/>, as a person or a program wrote it.</summary>
-internal abstract record SettingOrder
+internal abstract record SettingOrder : Order
 {
-    private SettingOrder()
-    {
-    }
-
-    /// <summary>The idempotency key; null for none.</summary>
-    public string? Key { get; init; }
-
-    /// <summary>What is wrong with it whatever the ledger says; null if nothing is.</summary>
-    public Rejection? Invalid => Check() ?? TransferOrder.CheckFields(null, string.Empty, Key, out _);
-
     /// <summary>The accounts that it names.</summary>
-    private protected abstract IReadOnlyList<string> Accounts { get; }
+    protected abstract IReadOnlyList<string> Accounts { get; }
 
-    /// <summary>The transfer that makes a valid order's setting, or why the ledger would abort it.</summary>
-    public async Task<(TransferOrder? Order, Rejection? Rejection)> ResolveAsync(
-        IClientSession session, IdempotencyResolver keys)
+    public override async Task<Resolution> ResolveAsync(IClientSession session, IdempotencyResolver keys)
     {
-        await session.SyncAsync();
         Transfer? deposit = this is ApproveCorrection { Original: var original }
-            ? await RefundOrder.FindAsync(session, original)
+            ? (await RefundOrder.FindAsync(session, original))?.Movement?.Transfer
             : null;
-        return await session.ReadAsync<(TransferOrder?, Rejection?)>(process =>
+        return await session.ReadAsync<Resolution>(process =>
         {
             LedgerState ledger = process.Ledger;
             int[] ids = [.. Accounts.Select(name => ledger.Find(TransferOrder.Resolve(name, ledger) ?? 0)?.Id ?? 0)];
             if (Array.IndexOf(ids, 0) is >= 0 and var unknown)
             {
-                return (null, Rejection.NoSuchAccount(Accounts[unknown], process.Id != 0));
+                return Rejection.NoSuchAccount(Accounts[unknown], process.Id != 0);
             }
 
             if (CheckAgainst(ledger, ids, deposit) is { } refusal)
             {
-                return (null, new Rejection(RejectionCode.Refused, refusal));
+                return refusal;
             }
 
             keys.Refresh(process);
             Setting setting = ToSetting(ids, deposit);
-            string? fault = keys.FindFirst(Key ?? "") is null ? Explain(setting, process) : null;
-            return fault is null
-                ? (new TransferOrder("0", Money.Zero, string.Empty, Key ?? "") { Terms = setting }, null)
-                : (null, new Rejection(RejectionCode.Refused, fault));
+            Rejection? fault = keys.FindFirst(Key ?? "") is null ? Explain(setting, process) : null;
+            return fault is null ? ToTransfer("0", Money.Zero, setting) : fault;
         });
     }
 
-    private protected virtual Rejection? Check() =>
+    protected override Rejection? Check() =>
         Accounts.Select(TransferOrder.CheckAccount).FirstOrDefault(each => each is not null);
 
-    private protected virtual string? CheckAgainst(LedgerState ledger, int[] ids, Transfer? deposit) => null;
+    protected virtual Rejection? CheckAgainst(LedgerState ledger, int[] ids, Transfer? deposit) => null;
 
-    private protected abstract Setting ToSetting(int[] ids, Transfer? deposit);
+    protected abstract Setting ToSetting(int[] ids, Transfer? deposit);
 
-    private static string? Explain(Setting setting, ClientProcess process)
+    private static Rejection? Explain(Setting setting, ClientProcess process)
     {
         LedgerState ledger = process.Ledger;
         Account? named = ledger.Find(setting.Accounts.FirstOrDefault());
@@ -71,84 +57,86 @@ internal abstract record SettingOrder
         return (outcome, setting) switch
         {
             (Outcome.Success, _) => null,
-            _ when ledger.Find(process.Id) is null => Wording.Of(SubmitFault.NoAccount),
-            (Outcome.AccountClosed, _) => "the account is closed.",
-            (Outcome.SelfTransfer, _) => "an account cannot name itself.",
-            (Outcome.NotGuardian, _) => $"you are not a guardian of {named!.Name}.",
+            _ when ledger.Find(process.Id) is null => Rejection.Refused(Wording.Of(SubmitFault.NoAccount)),
+            (Outcome.AccountClosed, _) => Rejection.Refused("the account is closed."),
+            (Outcome.SelfTransfer, _) => Rejection.Refused("an account cannot name itself."),
+            (Outcome.NotGuardian, _) => Rejection.Refused($"you are not a guardian of {named!.Name}."),
             (Outcome.InvalidSetting, Setting.ApproveKey key) => named!.PublicKey == key.Key
-                ? $"{named.Name} already has this key, so no more approvals are needed."
-                : "this key has been used before. Run 'client recover' again in an empty folder to make another.",
-            (Outcome.RefundExceeded, Setting.ApproveCorrection correction) =>
+                ? Rejection.Refused($"{named.Name} already has this key, so no more approvals are needed.")
+                : Rejection.Refused("this key has been used before.", Advice.RecoverAgain),
+            (Outcome.RefundExceeded, Setting.ApproveCorrection correction) => Rejection.Refused(
                 "this deposit has already been corrected down to "
-                    + $"{ledger.FindReversible(correction.Deposit)!.Value.Remaining}.",
-            _ => $"the ledger would abort it: {outcome.Reason()}.",
+                    + $"{ledger.FindReversible(correction.Deposit)!.Value.Remaining}."),
+            _ => Rejection.Refused($"the ledger would abort it: {outcome.Reason()}."),
         };
     }
-
-    private static Money AmountOf(string text) =>
-        FieldText.ParseAmount(text, out Money amount, allowZero: true) is null ? amount : Money.Zero;
-
-    private static Rejection? Refuse(string? error) => error is null ? null : Rejection.Invalid(error);
 
     /// <param name="Amount">0 revokes.</param>
     public sealed record Allow(string Collector, string Amount) : SettingOrder
     {
-        private protected override IReadOnlyList<string> Accounts => [Collector];
+        protected override IReadOnlyList<string> Accounts => [Collector];
 
-        private protected override Rejection? Check() =>
-            base.Check() ?? Refuse(FieldText.ParseAmount(Amount, out _, allowZero: true));
+        protected override Rejection? Check() => base.Check() ?? CheckAmount(Amount, allowZero: true);
 
-        private protected override Setting ToSetting(int[] ids, Transfer? deposit) =>
+        protected override Setting ToSetting(int[] ids, Transfer? deposit) =>
             new Setting.Allow(ids[0], AmountOf(Amount));
     }
 
     /// <param name="Threshold">0 with no names.</param>
     public sealed record Guardians(string Threshold, IReadOnlyList<string> Names) : SettingOrder
     {
-        private protected override IReadOnlyList<string> Accounts => Names;
+        protected override IReadOnlyList<string> Accounts => Names;
 
         private int? Needed =>
             int.TryParse(Threshold, NumberStyles.None, CultureInfo.InvariantCulture, out int count) ? count : null;
 
-        private protected override Rejection? Check() => base.Check() ?? Refuse(
-            Names.Count > Limits.Guardians ? $"an account has at most {Limits.Guardians} guardians."
-            : Needed >= Math.Min(1, Names.Count) && Needed <= Names.Count ? null
-            : "the number of approvals comes first, and must be from 1 to the number of guardians.");
+        protected override Rejection? Check() => base.Check() ?? Malformed(Names.Count switch
+        {
+            > Limits.Guardians => $"an account has at most {Limits.Guardians} guardians.",
+            var count when Needed >= Math.Min(1, count) && Needed <= count => null,
+            _ => "the number of approvals comes first, and must be from 1 to the number of guardians.",
+        });
 
-        private protected override string? CheckAgainst(LedgerState ledger, int[] ids, Transfer? deposit) =>
-            ids.Distinct().Count() < ids.Length ? "a guardian is named twice."
-            : ids.Select(ledger.Find).FirstOrDefault(account => account!.IsClosed) is { } closed
-                ? $"the account of {closed.Name} is closed, so it could not approve anything."
-            : null;
+        protected override Rejection? CheckAgainst(LedgerState ledger, int[] ids, Transfer? deposit)
+        {
+            if (ids.Distinct().Count() < ids.Length)
+            {
+                return Rejection.Refused("a guardian is named twice.");
+            }
 
-        private protected override Setting ToSetting(int[] ids, Transfer? deposit) =>
+            return ids.Select(ledger.Find).FirstOrDefault(account => account!.IsClosed) is { } closed
+                ? Rejection.Refused($"the account of {closed.Name} is closed, so it could not approve anything.")
+                : null;
+        }
+
+        protected override Setting ToSetting(int[] ids, Transfer? deposit) =>
             new Setting.Guardians(Needed!.Value, [.. ids.Order()]);
     }
 
     /// <param name="Text">Empty removes the name.</param>
     public sealed record DisplayName(string Text) : SettingOrder
     {
-        private protected override IReadOnlyList<string> Accounts => [];
+        protected override IReadOnlyList<string> Accounts => [];
 
-        private protected override Rejection? Check() => Refuse(FieldText.CheckDisplayName(Text));
+        protected override Rejection? Check() => Malformed(FieldText.CheckDisplayName(Text));
 
-        private protected override Setting ToSetting(int[] ids, Transfer? deposit) =>
+        protected override Setting ToSetting(int[] ids, Transfer? deposit) =>
             new Setting.DisplayName(Text.Trim());
     }
 
     public sealed record ApproveKey(string Account, string NewKey) : SettingOrder
     {
-        private protected override IReadOnlyList<string> Accounts => [Account];
+        protected override IReadOnlyList<string> Accounts => [Account];
 
         // Almost every mistyped key is not a point on the curve.
         private PublicKey? Parsed =>
             PublicKey.TryParse(NewKey, out PublicKey key) && new EcdsaP256().IsValid(key) ? key : null;
 
-        private protected override Rejection? Check() => base.Check() ?? Refuse(Parsed is null
-            ? "the key is incomplete or mistyped. Paste the whole line that 'client recover' printed."
+        protected override Rejection? Check() => base.Check() ?? (Parsed is null
+            ? Rejection.Invalid("the key is incomplete or mistyped.", Advice.CopyKeyAgain)
             : null);
 
-        private protected override Setting ToSetting(int[] ids, Transfer? deposit) =>
+        protected override Setting ToSetting(int[] ids, Transfer? deposit) =>
             new Setting.ApproveKey(ids[0], Parsed!.Value);
     }
 
@@ -157,18 +145,23 @@ internal abstract record SettingOrder
     /// never takes more. Null for the whole deposit.</param>
     public sealed record ApproveCorrection(string Original, string? Amount) : SettingOrder
     {
-        private protected override IReadOnlyList<string> Accounts => [];
+        protected override IReadOnlyList<string> Accounts => [];
 
-        private protected override Rejection? Check() =>
-            RefundOrder.CheckOriginal(Original) ?? TransferOrder.CheckFields(Amount, string.Empty, null, out _);
+        protected override Rejection? Check() => RefundOrder.CheckOriginal(Original) ?? CheckAmount(Amount);
 
-        private protected override string? CheckAgainst(LedgerState ledger, int[] ids, Transfer? deposit) =>
-            deposit is not { From: Limits.Bank } ? $"{Original} is not a deposit. 'history NAME' lists them."
-            : Amount is not null && AmountOf(Amount).Minor > deposit.Amount.Minor
-                ? $"the deposit was only {deposit.Amount}."
-            : null;
+        protected override Rejection? CheckAgainst(LedgerState ledger, int[] ids, Transfer? deposit)
+        {
+            if (deposit is not { From: Limits.Bank })
+            {
+                return Rejection.Refused($"{Original} is not a deposit.", Advice.ListDeposits);
+            }
 
-        private protected override Setting ToSetting(int[] ids, Transfer? deposit) => new Setting.ApproveCorrection(
+            return Amount is not null && AmountOf(Amount).Minor > deposit.Amount.Minor
+                ? Rejection.Refused($"the deposit was only {deposit.Amount}.")
+                : null;
+        }
+
+        protected override Setting ToSetting(int[] ids, Transfer? deposit) => new Setting.ApproveCorrection(
             deposit!.To, deposit.Id, Amount is null ? Money.Zero : new(deposit.Amount.Minor - AmountOf(Amount).Minor));
     }
 }

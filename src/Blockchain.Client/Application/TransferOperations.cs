@@ -18,23 +18,6 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             });
     }
 
-    /// <summary>Previews an order, or pays it and waits.</summary>
-    public async Task<TransferResult> RunAsync(
-        TransferOrder order, bool dryRun, BankWait wait, CancellationToken cancellation)
-    {
-        await (dryRun ? session.SyncAsync() : Task.CompletedTask);
-        return await (dryRun ? PreviewAsync(order) : PayAsync(order, wait, cancellation));
-    }
-
-    /// <summary>Previews a refund, or pays it and waits.</summary>
-    public async Task<TransferResult> RunAsync(
-        RefundOrder refund, bool dryRun, BankWait wait, CancellationToken cancellation) =>
-        await refund.ResolveAsync(session, keys) switch
-        {
-            ({ } order, _) => await (dryRun ? PreviewAsync(order) : PayAsync(order, wait, cancellation)),
-            (_, var rejection) => new TransferResult.Rejected(rejection!),
-        };
-
     /// <summary>Pays an order. A retry under the same key gets the result of the first attempt.</summary>
     /// <param name="wait">Null to return as soon as the transfer is stored.</param>
     public async Task<TransferResult> PayAsync(TransferOrder order, BankWait? wait, CancellationToken cancellation)
@@ -159,11 +142,13 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         return OrderCheck.Of(order, process, keys, KeyLookalikes.Typed);
     });
 
-    private async Task<TransferResult?> KnownResultAsync(OrderCheck check) =>
-        check.Rejection is { } rejection ? new TransferResult.Rejected(rejection)
-        : check.Key.First is { } first
-            ? await StateOfAsync(first) with { IsReplay = true, Warnings = check.Warning is { } text ? [text] : [] }
-        : null;
+    private async Task<TransferResult?> KnownResultAsync(OrderCheck check) => check switch
+    {
+        { Rejection: { } rejection } => new TransferResult.Rejected(rejection),
+        { Key.First: { } first } =>
+            await StateOfAsync(first) with { IsReplay = true, Warnings = check.Warning is { } text ? [text] : [] },
+        _ => null,
+    };
 
     private async Task<TransferResult> SubmitAsync(Transfer order, CancellationToken cancellation)
     {

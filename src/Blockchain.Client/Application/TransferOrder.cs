@@ -1,11 +1,12 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using Blockchain.Core.Ledger;
+using Blockchain.Host;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>A well-formed request to pay. The prompt, CSV files and HTTP all validate their input here.</summary>
+/// <summary>A well-formed transfer, from an <see cref="Order"/> or a row of a list.</summary>
 /// <param name="To">Name or number of the payee's account, or of the payer's in a collection.</param>
 /// <param name="Key">The idempotency key; empty for none.</param>
 internal sealed record TransferOrder(string To, Money Amount, string Memo, string Key)
@@ -19,9 +20,6 @@ internal sealed record TransferOrder(string To, Money Amount, string Memo, strin
     /// <summary>The keyed order that release 0.3.1 made of the same command, if it differs. It is never paid, and only
     /// recognizes a retry.</summary>
     public TransferOrder? OlderReading { get; init; }
-
-    public static TransferOrder Withdrawal(Money amount, string memo, string key) =>
-        new("0", amount, memo, key) { Terms = new TransferTerms.Withdrawal() };
 
     public TransferOrder AsCollection() => this with { Terms = new TransferTerms.Collection() };
 
@@ -38,9 +36,9 @@ internal sealed record TransferOrder(string To, Money Amount, string Memo, strin
         string to, string amount, string memo, string? key,
         [NotNullWhen(true)] out TransferOrder? order, [NotNullWhen(false)] out Rejection? rejection)
     {
-        Rejection? badField = CheckFields(amount, memo, key, out Money money);
-        rejection = CheckAccount(to) ?? badField;
-        order = rejection is null ? new TransferOrder(to, money, memo, key ?? string.Empty) : null;
+        MoneyOrder written = new(to, amount) { Memo = memo, Key = key };
+        rejection = written.Invalid;
+        order = rejection is null ? written.Resolve() : null;
         return rejection is null;
     }
 
@@ -51,15 +49,7 @@ internal sealed record TransferOrder(string To, Money Amount, string Memo, strin
     public static int? Resolve(string account, LedgerState ledger) =>
         NumberOf(account) ?? ledger.FindNamed(account)?.Id;
 
-    public static Rejection? CheckAccount(string account) =>
-        FieldText.CheckAccount(account) is { } error ? Rejection.Invalid(error) : null;
-
-    /// <param name="amount">Null where it is optional and was left out.</param>
-    public static Rejection? CheckFields(string? amount, string memo, string? key, out Money money)
-    {
-        money = Money.Zero;
-        string? error = (amount is null ? null : FieldText.ParseAmount(amount, out money))
-            ?? FieldText.CheckMemo(memo) ?? FieldText.CheckKey(key);
-        return error is null ? null : Rejection.Invalid(error);
-    }
+    public static Rejection? CheckAccount(string account) => FieldText.CheckAccount(account) is null
+        ? null
+        : Rejection.Invalid($"{Rejection.Excerpt(account)} is not an account name or number.", Advice.ListAccounts);
 }

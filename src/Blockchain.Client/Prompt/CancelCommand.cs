@@ -12,7 +12,7 @@ internal static class CancelCommand
     private const int MaxListed = 20;
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
-        "cancel", [], "[TXID|KEY]", "cancel a pending transfer", Read,
+        "cancel", [], "[TXID|KEY]", "cancel a pending transfer", new(["--key"]), Read,
         "This works only until the transfer is sent to the bank. A held transfer can always be cancelled.");
 
     public static async Task<Reply> RunAsync(Command.Cancel command, ClientApplication app)
@@ -45,7 +45,7 @@ internal static class CancelCommand
 
     private static ReadResult Read(CommandWords words)
     {
-        Arguments arguments = new("cancel", words, ["--key"], []);
+        Arguments arguments = Spec.Options.Read(Spec.Name, words);
         return (arguments.Fault, arguments.Values, arguments["--key"]) switch
         {
             ({ } fault, _, _) => fault,

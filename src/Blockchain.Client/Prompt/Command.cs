@@ -34,9 +34,8 @@ public abstract record Command
     /// <summary>What the client must have before it runs the command.</summary>
     internal Needs Needs => this switch
     {
-        Transfer { DryRun: true } or Pay { DryRun: true } or Balance or Balances => Needs.Bank,
-        Withdraw { DryRun: true } or Refund { DryRun: true } => Needs.Bank,
-        Collect { DryRun: true } or Set { DryRun: true } => Needs.Bank,
+        Transfer { DryRun: true } or Pay { DryRun: true } or Place { DryRun: true } => Needs.Bank,
+        Balance or Balances => Needs.Bank,
         Chain or OneBlock or History or Statement or BalanceAt or Verify or ShowMandate => Needs.Chain,
         Queue or Why or Clock or Peers or Delay => Needs.View,
         Cancel or Help or Log or Trace or Clear or Exit => Needs.Nothing,
@@ -93,17 +92,8 @@ public abstract record Command
         internal string Answers { get; init; } = string.Empty;
     }
 
-    /// <summary>Take money out of the ledger.</summary>
-    internal sealed record Withdraw(TransferOrder Order, bool DryRun) : Command;
-
-    /// <summary>Return a transfer that the account has received.</summary>
-    internal sealed record Refund(RefundOrder Order, bool DryRun) : Command;
-
-    /// <summary>Take money from another account, within its allowance.</summary>
-    internal sealed record Collect(TransferOrder Order, bool DryRun) : Command;
-
-    /// <summary>Change the account's mandate, or approve something as a guardian.</summary>
-    internal sealed record Set(SettingOrder Order, bool DryRun) : Command;
+    /// <summary>Place any order other than a plain transfer, and wait for its outcome.</summary>
+    internal sealed record Place(Order Order, bool DryRun) : Command;
 
     /// <summary>Show an account's mandate; null for the client's own.</summary>
     internal sealed record ShowMandate(string? Account) : Command;

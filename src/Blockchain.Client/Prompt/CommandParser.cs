@@ -48,7 +48,7 @@ public static class CommandParser
     // "#12" in a memo is a reference and the value of an option is a value; "# 12" and "#note" begin comments.
     private static bool IsText(IReadOnlyList<string> before, string word) =>
         before.Count > 0 && word.Length > 1 && CommandTable.Find(before[0])?.ReadWritten is not null
-            && (before[^1].Equals("--key", StringComparison.OrdinalIgnoreCase) || word.Any(char.IsAsciiDigit));
+            && (before[^1].ToLowerInvariant() is "--key" or Arguments.Memo || word.Any(char.IsAsciiDigit));
 
     private static ReadResult Read(CommandWords written, List<string> cutOff)
     {

@@ -113,10 +113,7 @@ public sealed class CommandRunner
     private async Task<Reply> DispatchAsync(Command command, CancellationToken cancellationToken) => command switch
     {
         Command.Transfer transfer => await _transfer.RunAsync(transfer, cancellationToken),
-        Command.Withdraw withdrawal => await _transfer.RunAsync(withdrawal, cancellationToken),
-        Command.Refund refund => await _transfer.RunAsync(refund, cancellationToken),
-        Command.Collect collection => await _transfer.RunAsync(collection, cancellationToken),
-        Command.Set setting => await _transfer.RunAsync(setting, cancellationToken),
+        Command.Place place => await _transfer.RunAsync(place.Order, place.DryRun, cancellationToken),
         Command.ShowMandate mandate => await MandateCommands.RunAsync(mandate, _app),
         Command.Pay list => await _list.PayAsync(list, cancellationToken),
         Command.Cancel cancel => await CancelCommand.RunAsync(cancel, _app),

@@ -24,12 +24,18 @@ public sealed record CommandSpec(
     /// <summary>Set for a command with options or free text, which must also see quotes and comments.</summary>
     internal Func<CommandWords, ReadResult>? ReadWritten { get; private init; }
 
+    internal OptionSet Options { get; init; } = new([]);
+
+    /// <summary>The options of the form that takes a CSV file; null if there is no such form.</summary>
+    internal OptionSet? FileOptions { get; init; }
+
     internal static CommandSpec WithOptions(
-        string name, string[] aliases, string arguments, string summary, Func<CommandWords, ReadResult> read,
-        string? details = null) =>
+        string name, string[] aliases, string arguments, string summary, OptionSet options,
+        Func<CommandWords, ReadResult> read, string? details = null) =>
         new(name, aliases, arguments, summary, int.MaxValue, words => read(new CommandWords(words, null)))
         {
             ReadWritten = read,
+            Options = options,
             Details = details,
         };
 }
@@ -64,6 +70,7 @@ public static class CommandTable
             new("balance", ["bal", "b"], "[CLIENT|all] [--at DATE]", "show balances", 5,
                 words => StatementCommand.ReadBalance(words, ReadBalance))
             {
+                Options = StatementCommand.BalanceOptions,
                 Details = "--at shows them as of the end of a day, month or year, in UTC or in --tz ZONE.",
             },
             TransferCommand.Spec,
@@ -74,6 +81,7 @@ public static class CommandTable
             new("history", [], "[CLIENT] [last N]", "list an account's transfers", 5,
                 words => StatementCommand.ReadHistory(words, ReadHistory))
             {
+                Options = StatementCommand.HistoryOptions,
                 Details = "Dates are in UTC, or in --tz ZONE.",
             },
             StatementCommand.Spec,

@@ -19,26 +19,37 @@ internal static class CompletionSource
         string last = command[(command.LastIndexOf(' ') + 1)..];
         string[] words =
             [.. command.Split(' ', StringSplitOptions.RemoveEmptyEntries).SkipLast(last.Length > 0 ? 1 : 0), last];
-        IEnumerable<string> candidates = words.Length == 1
-            ? Commands
-            : Behind(CommandTable.Find(words[0])?.Name, words.Length - 1, [.. accounts.Values]);
+        IEnumerable<string> candidates = words.Length == 1 ? Commands : Candidates(words, [.. accounts.Values]);
         return [.. candidates.Where(word => word.StartsWith(last, StringComparison.OrdinalIgnoreCase)).Order()];
     }
 
-    private static IEnumerable<string> Behind(string? command, int place, string[] names) => (command, place) switch
+    private static string[] Candidates(string[] words, string[] names)
     {
-        ("transfer" or "allow" or "collect" or "mandate", 1) or ("guardians", > 1) => names,
+        if (CommandTable.Find(words[0]) is not { } spec)
+        {
+            return [];
+        }
+
+        int place = words.Length - 1;
+        string[] values = Behind(spec.Name, place, names);
+        int required = spec.Arguments.Split(' ').TakeWhile(word => !word.StartsWith('[')).Count();
+        if (!words[^1].StartsWith('-') && (values.Length > 0 || place <= required))
+        {
+            return values;
+        }
+
+        bool hasAmount = place > 2 && !words[2].StartsWith('-');
+        OptionSet options = hasAmount ? spec.Options : spec.FileOptions ?? spec.Options;
+        return [.. options.Valued, .. options.Flags];
+    }
+
+    private static string[] Behind(string command, int place, string[] names) => (command, place) switch
+    {
+        ("transfer" or "allow" or "collect" or "mandate" or "statement", 1) or ("guardians", > 1) => names,
         ("approve", 1) => ["correction", "key"],
-        ("transfer", > 2) => ["--key", "--wait"],
-        ("pay", 2) => ListCommand.Flags,
-        ("withdraw" or "refund", > 1) => ["--dry-run", "--key"],
         ("balance", 1) => [.. names, "all"],
-        ("balance", 2) => ["--at"],
-        ("balance", > 2) => ["--tz"],
-        ("statement", _) => [.. place == 1 ? names : [], "--from", "--to", "--tz", "--format"],
         ("history", 1) => [.. names, "last"],
         ("history", 2) => ["last", "--tz"],
-        ("history", > 2) => ["--tz"],
         ("print chain", 1) => ["all", "chain", "full", "last"],
         ("trace", 1) => ["on", "off"],
         ("delay", 1) => [.. names, "off"],

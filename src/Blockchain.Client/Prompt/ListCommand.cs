@@ -21,15 +21,19 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "pay", [], "FILE.csv [--atomic] [--dry-run] [--strict] [--yes] [--allow-similar]",
-        "pay a list of transfers", Read,
+        "pay a list of transfers", OrderSyntax.MemoOptions, Read,
         "The columns are to, amount, key and memo. --atomic pays all rows or none, --dry-run only checks, "
             + "--strict refuses a doubtful list, and --yes accepts it. --allow-similar pays rows whose keys resemble "
             + "earlier ones (17 and 0017, INV-1 and inv-1) without a warning. For a sheet with other headings, "
             + "--column ROLE=HEADING chooses a column, --where HEADING=VALUE keeps only some rows, --ignore HEADING "
             + "says that a column does not matter, and --key PREFIX derives the keys. --strict-columns refuses any "
-            + "other unused column.");
+            + "other unused column.") with
+    {
+        FileOptions = OptionsOf(isCollection: false),
+    };
 
-    public static readonly string[] Flags = ["--allow-similar", "--atomic", "--dry-run", "--strict", "--yes"];
+    public static OptionSet OptionsOf(bool isCollection) =>
+        new([ListSyntax.Key, .. ListSyntax.Repeatable], [.. FlagsOf(isCollection), ListSyntax.StrictColumns]);
 
     /// <summary>The part that runs where the user is: reads the file once, and asks about any warnings.</summary>
     /// <param name="run">Runs the command, in this process or in a running client.</param>
@@ -61,10 +65,6 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
                 ? await run(pay with { Warnings = OnWarning.Confirmed })
                 : reply;
     }
-
-    public static Task<Reply> LoadAndRunAsync(
-        Command.Pay pay, Func<Command.Pay, Task<Reply>> run, Func<Task<string?>>? ask, CancellationToken cancel) =>
-        LoadAndRunAsync(pay, run, ask is null ? null : new ListDialog(_ => { }, _ => ask()), cancel);
 
     /// <summary>Checks every row, and pays those that were not paid before.</summary>
     public async Task<Reply> PayAsync(Command.Pay pay, CancellationToken cancellation)
@@ -173,15 +173,18 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     /// <summary>Whether the words after <c>collect</c> are a file and options.</summary>
     public static bool NamesFile(CommandWords words) => ReadEitherForm(words).Values.Count == 1;
 
+    private static string[] FlagsOf(bool isCollection) =>
+        ["--allow-similar", .. isCollection ? [] : (string[])["--atomic"], "--dry-run", "--strict", "--yes"];
+
     private static Arguments ReadEitherForm(CommandWords words) =>
-        ListSyntax.Read("pay", words, ["--key", "--memo"], ["--wait", .. Flags]).Arguments;
+        ListSyntax.Read("pay", words, ["--key", "--memo"], ["--wait", .. FlagsOf(isCollection: false)]).Arguments;
 
     /// <param name="command">"pay" or "collect".</param>
     public static ReadResult ReadList(string command, CommandWords words)
     {
         bool isCollection = command == "collect";
         (Arguments arguments, ListOptions options) =
-            ListSyntax.Read(command, words, [ListSyntax.Key], isCollection ? [.. Flags.Except(["--atomic"])] : Flags);
+            ListSyntax.Read(command, words, [ListSyntax.Key], FlagsOf(isCollection));
         if ((arguments.Fault?.Message ?? ListSyntax.Check(options, TransferList.LayoutOf(isCollection))) is { } error)
         {
             return new ParseFault(error);

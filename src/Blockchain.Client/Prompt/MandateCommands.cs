@@ -10,19 +10,29 @@ namespace Blockchain.Client.Prompt;
 /// <summary>The grammar of the commands for dues and guardians, and the output of <c>mandate</c>.</summary>
 internal static class MandateCommands
 {
+    private static readonly CommandSpec Collect = OrderSyntax.Spec(
+        "collect", "NAME AMOUNT [MEMO]", "take money that NAME has allowed you", null,
+        static given =>
+            given.Values is [var payer, var amount, ..] ? MoneyOrder.Collection(payer.Text, amount.Text) : null,
+        memoAt: 2, "name an account and an amount, or a file");
+
     public static readonly CommandSpec[] Specs =
     [
-        Setting(
+        OrderSyntax.Spec(
             "allow", "NAME AMOUNT", "let NAME collect up to AMOUNT in total",
             "It replaces what remains of an earlier allowance, and 0 revokes it.",
             static given =>
                 given.Values is [var name, var amount] ? new SettingOrder.Allow(name.Text, amount.Text) : null),
         CommandSpec.WithOptions(
-            "collect", [], "NAME AMOUNT [MEMO] [--key KEY] [--dry-run]", "take money that NAME has allowed you",
-            ReadCollection,
+            Collect.Name, [], Collect.Arguments, Collect.Summary, Collect.Options,
+            static words =>
+                ListCommand.NamesFile(words) ? ListCommand.ReadList("collect", words) : Collect.ReadWritten!(words),
             "NAME need not be online. 'collect FILE.csv' takes a list with the columns from, amount, key and memo, and "
-                + "the options of 'pay' except --atomic. It collects what it can, and ends with who still owes."),
-        Setting(
+                + "the options of 'pay' except --atomic. It collects what it can, and ends with who still owes.") with
+        {
+            FileOptions = ListCommand.OptionsOf(isCollection: true),
+        },
+        OrderSyntax.Spec(
             "guardians", "K NAME...|none", "let any K of these accounts recover yours",
             "They can approve a new key if you lose yours, or a correction of a deposit. K of them together can take "
                 + "over the account, so choose people you trust.",
@@ -33,7 +43,7 @@ internal static class MandateCommands
                     new SettingOrder.Guardians(count.Text, [.. given.Values.Skip(1).Select(w => w.Text)]),
                 _ => null,
             }),
-        Setting(
+        OrderSyntax.Spec(
             "approve", "key NAME KEY|correction BLOCK [AMOUNT]", "approve something as a guardian",
             "Approve a key only after checking with its owner, in person or by phone. AMOUNT is how much of the "
                 + "deposit is to be reversed in total; by default, all of it.",
@@ -44,7 +54,7 @@ internal static class MandateCommands
                     new SettingOrder.ApproveCorrection(block.Text, given.Values.ElementAtOrDefault(2).Text),
                 _ => null,
             }),
-        Setting(
+        OrderSyntax.Spec(
             "display-name", "TEXT", "set the name shown beside your account name",
             "It may contain any Unicode text. display-name \"\" removes it.",
             static given => given.Values is [] ? null : new SettingOrder.DisplayName(given.TextFrom(0))),
@@ -87,33 +97,4 @@ internal static class MandateCommands
 
     private static bool Is(CommandWord word, string keyword) =>
         word.Text.Equals(keyword, StringComparison.OrdinalIgnoreCase);
-
-    private static CommandSpec Setting(
-        string name, string arguments, string summary, string details, Func<Arguments, SettingOrder?> read) =>
-        CommandSpec.WithOptions(name, [], $"{arguments} [--key KEY] [--dry-run]", summary, words =>
-        {
-            Arguments given = new(name, words, ["--key"], ["--wait", "--dry-run"]);
-            return given.Fault is { } fault ? fault
-                : (read(given) is { } order ? order with { Key = given["--key"] } : null) is not { } keyed
-                    ? new ParseFault($"{name}: wrong arguments. Usage: {name} {arguments}")
-                : keyed.Invalid is { } invalid ? new ParseFault(invalid.Message)
-                : new Command.Set(keyed, given.Has("--dry-run"));
-        }, details);
-
-    private static ReadResult ReadCollection(CommandWords words)
-    {
-        if (ListCommand.NamesFile(words))
-        {
-            return ListCommand.ReadList("collect", words);
-        }
-
-        Arguments given = new("collect", words, ["--key"], ["--wait", "--dry-run"]);
-        return (given.Fault ?? given.CheckAmountEnds(1)) is { } fault ? fault
-            : given.Values is not [var payer, var amount, ..]
-                ? new ParseFault("collect: name an account and an amount, or a file. Usage: collect NAME AMOUNT [MEMO]")
-            : TransferOrder.TryCreate(
-                payer.Text, amount.Text, given.TextFrom(2), given["--key"], out var order, out var no)
-                ? new Command.Collect(order.AsCollection(), given.Has("--dry-run"))
-            : new ParseFault(no.Message);
-    }
 }

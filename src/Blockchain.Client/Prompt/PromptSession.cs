@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Blockchain.Client.Application;
 using Blockchain.Client.Service;
 using Blockchain.Host;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 
@@ -21,7 +22,7 @@ public sealed class PromptSession : IDisposable
     private readonly LineEditor _editor;
     private readonly PromptWatch _watch;
     private CancellationTokenSource? _command;
-    private Func<Task<string?>>? _ask;
+    private ListDialog? _ask;
     private volatile string? _question;
 
     /// <summary>Makes the prompt.</summary>
@@ -62,14 +63,14 @@ public sealed class PromptSession : IDisposable
         Channel<string?> lines = Channel.CreateBounded<string?>(1);
         using SemaphoreSlim turn = new(1);
         StartReading(lines, turn, stop.Token);
-        _ask = async () =>
+        _ask = new ListDialog(line => _editor.Notice($"  {line}"), async question =>
         {
-            _question = $"  {ListCommand.Question}";
+            _question = $"  {question}";
             turn.Release();
             string? answer = await NextAsync(lines, watching, stop.Token);
             _question = null;
             return answer ?? throw new OperationCanceledException("the input has ended");
-        };
+        });
         bool left = false;
         try
         {

@@ -59,14 +59,18 @@ public static class Replies
         (transfer.Memo.Length == 0 ? string.Empty : $"   memo \"{transfer.Memo}\"")
             + (transfer.PaymentKey.Length == 0 ? string.Empty : $"   key {transfer.PaymentKey}"));
 
-    internal static Reply Of(Rejection rejection) => Reply.Error(
-        rejection.Code switch
+    internal static Reply Of(Rejection rejection)
+    {
+        int exit = rejection.Code switch
         {
             RejectionCode.Invalid => ExitCode.Usage,
             RejectionCode.Unreachable => ExitCode.Unreachable,
             _ => ExitCode.Failed,
-        },
-        rejection.Kind, rejection.Message);
+        };
+        Reply reply = Reply.Error(exit, rejection.Kind, rejection.Message);
+        ProblemDto problem = (ProblemDto)reply.Json;
+        return reply with { Json = problem with { Summary = rejection.Summary, Advice = rejection.Advice?.Code } };
+    }
 
     /// <summary>An error of several lines.</summary>
     internal static Reply Error(int exit, string kind, string[] lines) =>

@@ -1,4 +1,5 @@
 using Blockchain.Host;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
@@ -39,8 +40,9 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
             {
                 null => Reply.Error(ExitCode.Usage, "command", read.Fault!.Message),
                 Command.Pay pay => await ListCommand.LoadAndRunAsync(
-                    pay, loaded => target.RunAsync(loaded, read.Source!, cancellation),
-                    ReadAnswer is null ? null : () => AskAsync(cancellation), cancellation),
+                    pay, loaded => target.RunAsync(loaded, read.Source + loaded.Answers, cancellation),
+                    ReadAnswer is null ? null : new ListDialog(Notice, question => AskAsync(question, cancellation)),
+                    cancellation),
                 var command => await target.RunAsync(command, read.Source!, cancellation),
             };
             _unrun.Dequeue();
@@ -78,9 +80,9 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
         await errors.FlushAsync();
     }
 
-    private async Task<string?> AskAsync(CancellationToken cancellation)
+    private async Task<string?> AskAsync(string question, CancellationToken cancellation)
     {
-        await errors.WriteAsync(ListCommand.Question);
+        await errors.WriteAsync(question);
         await errors.FlushAsync(cancellation);
         return await ReadAnswer!(cancellation);
     }

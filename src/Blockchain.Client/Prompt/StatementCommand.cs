@@ -10,9 +10,12 @@ namespace Blockchain.Client.Prompt;
 /// <param name="columns">The width available at a prompt; null for scripts.</param>
 internal sealed class StatementCommand(ClientApplication app, Action<string>? notice, Func<int>? columns)
 {
+    public static readonly OptionSet BalanceOptions = new(["--at", "--tz"]);
+    public static readonly OptionSet HistoryOptions = new(["--tz"]);
+
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "statement", [], "[CLIENT] [--from DATE] [--to DATE]",
-        "show a dated statement", Read,
+        "show a dated statement", new(["--from", "--to", "--tz", "--format"]), Read,
         "DATE is a day, month or year, in UTC or in --tz ZONE. --format is text, csv, json or hledger.");
 
     /// <summary>Reads the words of <c>balance</c> with its options.</summary>
@@ -20,7 +23,7 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
     public static ReadResult ReadBalance(
         IReadOnlyList<string> words, Func<IReadOnlyList<string>, ReadResult> readCurrent)
     {
-        Arguments arguments = new("balance", new CommandWords(words, null), ["--at", "--tz"], []);
+        Arguments arguments = BalanceOptions.Read("balance", new CommandWords(words, null));
         if (arguments.Fault is not null || arguments.Values.Count > 1)
         {
             return arguments.Fault
@@ -46,7 +49,7 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
     /// <param name="readRest">Reads the words that remain without the option.</param>
     public static ReadResult ReadHistory(IReadOnlyList<string> words, Func<IReadOnlyList<string>, ReadResult> readRest)
     {
-        Arguments arguments = new("history", new CommandWords(words, null), ["--tz"], []);
+        Arguments arguments = HistoryOptions.Read("history", new CommandWords(words, null));
         ReadResult rest = arguments.Fault ?? readRest([.. arguments.Values.Select(word => word.Text)]);
         return rest.Command is Command.History history
             ? Catch(() => history with { Zone = Zone.Parse(arguments["--tz"]) })
@@ -89,7 +92,7 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
 
     private static ReadResult Read(CommandWords words)
     {
-        Arguments arguments = new("statement", words, ["--from", "--to", "--tz", "--format"], []);
+        Arguments arguments = Spec.Options.Read(Spec.Name, words);
         if (arguments.Fault is not null || arguments.Values.Count > 1)
         {
             return arguments.Fault ?? new ParseFault($"statement: too many arguments. Usage: {Spec.Usage}");

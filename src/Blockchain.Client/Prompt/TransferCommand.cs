@@ -13,20 +13,26 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
 {
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "transfer", ["t", "send"], "TO AMOUNT [MEMO] [--key KEY] [--wait]",
-        "pay a client, as in: t bob 5 lunch", Read,
+        "pay a client, as in: t bob 5 lunch", OrderSyntax.MemoOptions, Read,
         "TO is a name or account number; 'AMOUNT to CLIENT' also works. --key pays at most once per idempotency key, "
-            + "--wait waits for the result, and --dry-run only checks.");
+            + "--wait waits for the result, and --dry-run only checks. --memo TEXT takes any text as the memo.");
 
-    public static readonly CommandSpec WithdrawSpec = CommandSpec.WithOptions(
-        "withdraw", [], "AMOUNT [MEMO] [--key KEY]", "take AMOUNT out of the ledger", ReadWithdrawal);
+    public static readonly CommandSpec WithdrawSpec = OrderSyntax.Spec(
+        "withdraw", "AMOUNT [MEMO]", "take AMOUNT out of the ledger", null,
+        static given => given.Values is [var amount, ..] ? MoneyOrder.Withdrawal(amount.Text) : null,
+        memoAt: 1, "an amount is needed");
 
-    public static readonly CommandSpec RefundSpec = CommandSpec.WithOptions(
-        "refund", [], "BLOCK|TXID [AMOUNT [MEMO]] [--key KEY]", "return money that you received", ReadRefund,
-        "Without AMOUNT, it returns all that is left of the transfer. Refunding a deposit corrects it.");
+    public static readonly CommandSpec RefundSpec = OrderSyntax.Spec(
+        "refund", "BLOCK|TXID [AMOUNT [MEMO]]", "return money that you received",
+        "Without AMOUNT, it returns all that is left of the transfer. Refunding a deposit corrects it.",
+        static given => given.Values is [var original, ..]
+            ? new RefundOrder(original.Text, given.Values.ElementAtOrDefault(1).Text)
+            : null,
+        memoAt: 2, "name the transfer to refund");
 
     public static ReadResult Read(CommandWords words)
     {
-        Arguments arguments = new("transfer", words, ["--key"], ["--wait", "--dry-run"]);
+        Arguments arguments = Spec.Options.Read(Spec.Name, words);
         if ((arguments.Fault ?? arguments.CheckAmountEnds(1)) is { } fault)
         {
             return fault;
@@ -44,7 +50,11 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
 
         bool isAmountFirst = WordOrder.IsAmountFirst(arguments.Values);
         (to, amount) = isAmountFirst ? (arguments.Values[2], to) : (to, amount);
-        string memo = arguments.TextFrom(isAmountFirst ? 3 : 2);
+        if (arguments.ReadMemo(isAmountFirst ? 3 : 2, out string memo) is { } badMemo)
+        {
+            return badMemo;
+        }
+
         if (!TransferOrder.TryCreate(to.Text, amount.Text, memo, arguments["--key"], out var order, out var rejection))
         {
             return new ParseFault(rejection.Message);
@@ -62,27 +72,14 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
 
     /// <summary>Pays, and waits for the outcome.</summary>
     public async Task<Reply> RunAsync(Command.Transfer command, CancellationToken cancellation) =>
-        await RefuseIfAmbiguousAsync(command) ?? await RunAsync(
-            wait => app.Transfers.RunAsync(OrderOf(command), command.DryRun, wait, cancellation), command.DryRun);
+        await RefuseIfAmbiguousAsync(command) ?? await RunAsync(OrderOf(command), command.DryRun, cancellation);
 
-    public Task<Reply> RunAsync(Command.Withdraw command, CancellationToken cancellation) =>
-        RunAsync(wait => app.Transfers.RunAsync(command.Order, command.DryRun, wait, cancellation), command.DryRun);
-
-    public Task<Reply> RunAsync(Command.Refund command, CancellationToken cancellation) =>
-        RunAsync(wait => app.Transfers.RunAsync(command.Order, command.DryRun, wait, cancellation), command.DryRun);
-
-    public Task<Reply> RunAsync(Command.Collect command, CancellationToken cancellation) =>
-        RunAsync(wait => app.Transfers.RunAsync(command.Order, command.DryRun, wait, cancellation), command.DryRun);
-
-    public Task<Reply> RunAsync(Command.Set command, CancellationToken cancellation) =>
-        RunAsync(wait => app.Mandates.RunAsync(command.Order, command.DryRun, wait, cancellation), command.DryRun);
-
-    private async Task<Reply> RunAsync(Func<BankWait, Task<TransferResult>> run, bool dryRun)
+    public async Task<Reply> RunAsync(Order order, bool dryRun, CancellationToken cancellation)
     {
         // Before the wait: a client that has stopped can no longer be asked for names.
         Wording wording = await app.Session.NamesAsync();
         BankWait wait = app.Wait(notice);
-        TransferResult result = await run(wait);
+        TransferResult result = await app.RunAsync(order, dryRun, wait, cancellation);
         Warn(result);
         return result is TransferResult.Pending pending && !dryRun
             ? Reply.Error(
@@ -106,7 +103,7 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
             return (null, refusal);
         }
 
-        TransferResult result = await app.Transfers.PayAsync(OrderOf(command), null, CancellationToken.None);
+        TransferResult result = await app.Transfers.PayAsync(OrderOf(command).Resolve(), null, CancellationToken.None);
         Warn(result);
         return result is TransferResult.Accepted accepted
             ? (accepted.Submission, null)
@@ -140,37 +137,12 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
         ? reply
         : reply with { Lines = [.. reply.Lines, note], Json = (TransferAnswer)reply.Json with { Note = note } };
 
-    private static ReadResult ReadWithdrawal(CommandWords words)
+    private static MoneyOrder OrderOf(Command.Transfer command) => new($"{command.To}", $"{command.Amount}")
     {
-        Arguments arguments = new("withdraw", words, ["--key"], ["--wait", "--dry-run"]);
-        (string memo, string? key) = (arguments.TextFrom(1), arguments["--key"]);
-        return (arguments.Fault ?? arguments.CheckAmountEnds(0)) is { } fault ? fault
-            : arguments.Values is not [var text, ..]
-                ? new ParseFault($"withdraw: an amount is needed. Usage: {WithdrawSpec.Usage}")
-            : TransferOrder.CheckFields(text.Text, memo, key, out Money amount) is { } invalid
-                ? new ParseFault(invalid.Message)
-            : new Command.Withdraw(TransferOrder.Withdrawal(amount, memo, key ?? ""), arguments.Has("--dry-run"));
-    }
-
-    private static ReadResult ReadRefund(CommandWords words)
-    {
-        Arguments arguments = new("refund", words, ["--key"], ["--wait", "--dry-run"]);
-        (string memo, string? key) = (arguments.TextFrom(2), arguments["--key"]);
-        string? text = arguments.Values is [_, var second, ..] ? second.Text : null;
-        Rejection? badField = TransferOrder.CheckFields(text, memo, key, out Money amount);
-        return (arguments.Fault ?? arguments.CheckAmountEnds(1)) is { } fault ? fault
-            : arguments.Values is not [var original, ..]
-                ? new ParseFault($"refund: name the transfer to refund. Usage: {RefundSpec.Usage}")
-            : (RefundOrder.CheckOriginal(original.Text) ?? badField) is { } invalid ? new ParseFault(invalid.Message)
-            : new Command.Refund(
-                new(original.Text, text is null ? null : amount, memo, key ?? ""), arguments.Has("--dry-run"));
-    }
-
-    private static TransferOrder OrderOf(Command.Transfer command) =>
-        new(command.To.ToString(), command.Amount, command.Memo, command.PaymentKey)
-        {
-            OlderReading = command.OlderReading,
-        };
+        Memo = command.Memo,
+        Key = command.PaymentKey.Length == 0 ? null : command.PaymentKey,
+        OlderReading = command.OlderReading,
+    };
 
     private static Reply Unsettled(
         Transfer transfer, string status, string? reason, Wording wording, bool dryRun = false, string? command = null)

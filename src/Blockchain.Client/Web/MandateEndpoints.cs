@@ -15,62 +15,41 @@ internal static class MandateEndpoints
         routes.MapGroup("/mandate").RequireOwner().MapGet(string.Empty, ReadAsync).WithName("getMandate")
             .WithSummary("An account's guardians, allowances and open approvals.")
             .Produces<AccountMandate>().ProducesProblem(404);
-        routes.MapOrder<AllowanceRequest, Payment>("/allowances", Set(
+        routes.MapOrder<AllowanceRequest, Payment>("/allowances", TransferEndpoints.Handle(
             ["collector", "amount"], "'collector' and 'amount' are required.",
             static fields => (fields["collector"], fields["amount"]) is ({ } collector, { } amount)
                 ? new SettingOrder.Allow(collector, amount)
                 : null))
             .WithName("setAllowance").WithSummary("Lets another account collect up to an amount in total.");
-        routes.MapOrder<GuardiansRequest, Payment>("/guardians", Set(
+        routes.MapOrder<GuardiansRequest, Payment>("/guardians", TransferEndpoints.Handle(
             ["threshold", "guardians"], "'threshold' and the array 'guardians' are required.",
             static fields => (fields["threshold"], fields.Guardians) is ({ } threshold, { } names)
                 ? new SettingOrder.Guardians(threshold, names)
                 : null))
             .WithName("setGuardians").WithSummary("Names the accounts that may approve a new key or a correction.");
-        routes.MapOrder<DisplayNameRequest, Payment>("/display-name", Set(
+        routes.MapOrder<DisplayNameRequest, Payment>("/display-name", TransferEndpoints.Handle(
             ["text"], "'text' is required. An empty one removes the name.",
             static fields => fields["text"] is { } text ? new SettingOrder.DisplayName(text) : null))
             .WithName("setDisplayName").WithSummary("Sets the name that is shown beside the account name.");
-        routes.MapOrder<KeyApprovalRequest, Payment>("/approvals/key", Set(
+        routes.MapOrder<KeyApprovalRequest, Payment>("/approvals/key", TransferEndpoints.Handle(
             ["account", "publickey"], "'account' and 'publicKey' are required.",
             static fields => (fields["account"], fields["publickey"]) is ({ } account, { } key)
                 ? new SettingOrder.ApproveKey(account, key)
                 : null))
             .WithName("approveKey").WithSummary("Approves a new key for an account, as its guardian.");
-        routes.MapOrder<CorrectionApprovalRequest, Payment>("/approvals/correction", Set(
+        routes.MapOrder<CorrectionApprovalRequest, Payment>("/approvals/correction", TransferEndpoints.Handle(
             ["original", "amount"], "'original' is required: the block index or id of a deposit.",
             static fields =>
                 fields["original"] is { } id ? new SettingOrder.ApproveCorrection(id, fields["amount"]) : null))
             .WithName("approveCorrection").WithSummary("Approves the correction of a deposit, as a guardian.");
-        routes.MapOrder<CollectionRequest, Payment>("/collections", CollectAsync).WithName("createCollection")
-            .WithSummary("Takes money from an account, within its allowance.");
+        routes.MapOrder<CollectionRequest, Payment>("/collections", TransferEndpoints.Handle(
+            ["payer", "amount", "memo"], "'payer' and 'amount' are required.",
+            static fields => (fields["payer"], fields["amount"]) is ({ } payer, { } amount)
+                ? MoneyOrder.Collection(payer, amount)
+                : null))
+            .WithName("createCollection").WithSummary("Takes money from an account, within its allowance.");
         routes.MapOrder<CollectionListRequest, PaymentBatch>("/collections/list", BatchEndpoint.CollectAsync)
             .WithName("collectList").WithSummary("Collects what it can of up to 1,000 rows.");
-    }
-
-    private static Func<HttpContext, ClientApplication, Task<IResult>> Set(
-        string[] names, string required, Func<RequestFields, SettingOrder?> read) => async (http, app) =>
-    {
-        RequestFields fields = await RequestFields.ReadAsync(http.Request, names);
-        SettingOrder? order = fields.StrictError is null ? read(fields) : null;
-        order = order is null ? null : order with { Key = fields["key"] };
-        return order is null
-            ? Problems.BadRequest(fields.StrictError ?? required)
-            : order.Invalid?.ToProblem()
-                ?? await TransferEndpoints.RunAsync(fields, http, app, order, app.Mandates.RunAsync);
-    };
-
-    private static async Task<IResult> CollectAsync(HttpContext http, ClientApplication app)
-    {
-        RequestFields fields = await RequestFields.ReadAsync(http.Request, "payer", "amount", "memo");
-        if (fields.StrictError is not null || (fields["payer"], fields["amount"]) is not ({ } payer, { } amount))
-        {
-            return Problems.BadRequest(fields.StrictError ?? "'payer' and 'amount' are required.");
-        }
-
-        return TransferOrder.TryCreate(payer, amount, fields["memo"] ?? "", fields["key"], out var order, out var no)
-            ? await TransferEndpoints.RunAsync(fields, http, app, order.AsCollection(), app.Transfers.RunAsync)
-            : no.ToProblem();
     }
 
     private static async Task<IResult> ReadAsync(string? account, ClientApplication app, CancellationToken cancellation)

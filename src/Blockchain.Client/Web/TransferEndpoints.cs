@@ -13,7 +13,7 @@ namespace Blockchain.Client.Web;
 /// <summary>Creates, finds and cancels transfers, withdrawals and refunds for the owner's programs.</summary>
 internal static partial class TransferEndpoints
 {
-    /// <summary>What <see cref="PayAsync"/> takes.</summary>
+    /// <summary>What <c>POST /transfers</c> takes.</summary>
     public const string Expected = """expected JSON such as {"to": "bob", "amount": "5.00", "memo": "lunch"}""";
 
     private const string BadId = "a transfer id has 32 hexadecimal digits.";
@@ -22,12 +22,21 @@ internal static partial class TransferEndpoints
     public static void MapTransfers(this IEndpointRouteBuilder routes)
     {
         RouteGroupBuilder group = routes.MapGroup(ClientRoutes.Transfers).RequireOwner().ProducesProblem(400);
-        routes.MapOrder<PaymentRequest, Payment>(ClientRoutes.Transfers, PayAsync).WithName("createTransfer")
-            .WithTags(ClientOpenApi.CreateTransferTags).WithSummary(
+        routes.MapOrder<PaymentRequest, Payment>(ClientRoutes.Transfers, Handle(
+            ["to", "amount", "memo", "from"], $"'to' and 'amount' are required: {Expected}.",
+            static fields =>
+                (fields["to"], fields["amount"]) is ({ } to, { } amount) ? new MoneyOrder(to, amount) : null,
+            ignoresUnknown: true))
+            .WithName("createTransfer").WithTags(ClientOpenApi.CreateTransferTags).WithSummary(
                 "Pays from the client's account, at most once per idempotency key, and waits for the outcome.");
-        routes.MapOrder<WithdrawalRequest, Payment>("/withdrawals", WithdrawAsync).WithName("createWithdrawal")
-            .WithSummary("Takes money out of the ledger.");
-        routes.MapOrder<RefundRequest, Payment>("/refunds", RefundAsync).WithName("createRefund")
+        routes.MapOrder<WithdrawalRequest, Payment>("/withdrawals", Handle(
+            ["amount", "memo", "from"], "'amount' is required.",
+            static fields => fields["amount"] is { } amount ? MoneyOrder.Withdrawal(amount) : null))
+            .WithName("createWithdrawal").WithSummary("Takes money out of the ledger.");
+        routes.MapOrder<RefundRequest, Payment>("/refunds", Handle(
+            ["original", "amount", "memo", "from"], "'original' is required: a block index or a transfer id.",
+            static fields => fields["original"] is { } original ? new RefundOrder(original, fields["amount"]) : null))
+            .WithName("createRefund")
             .WithSummary("Returns a transfer that the account has received or corrects a deposit, wholly or partly.");
         routes.MapOrder<BatchRequest, PaymentBatch>(BatchEndpoint.Route, BatchEndpoint.PayAsync)
             .WithName("createBatch").WithSummary("Pays up to 1,000 transfers atomically: all or none.");
@@ -46,13 +55,19 @@ internal static partial class TransferEndpoints
 
     /// <summary>Waits until the client can pay, and checks the account that the caller expects to pay from.</summary>
     /// <returns>Null to go ahead; otherwise the response.</returns>
-    public static async Task<IResult?> PrepareAsync(RequestFields fields, HttpContext http, ClientApplication app) =>
-        await app.Wait().ReadyAsync(fields.DryRun ? Needs.Bank : Needs.Membership, http.RequestAborted) is { } down
-            ? down.ToProblem()
-        : fields["from"] is { } from && await app.Queries.ResolveAsync(from) != (await app.Queries.StatusAsync()).Id
+    public static async Task<IResult?> PrepareAsync(RequestFields fields, HttpContext http, ClientApplication app)
+    {
+        if (await app.Wait().ReadyAsync(fields.DryRun ? Needs.Bank : Needs.Membership, http.RequestAborted) is { } down)
+        {
+            return down.ToProblem();
+        }
+
+        return fields["from"] is { } from
+            && await app.Queries.ResolveAsync(from) != (await app.Queries.StatusAsync()).Id
             ? Problems.BadRequest(
                 $"'from' is {Rejection.Excerpt(from)}, but this client pays only from {app.Session.Name}'s account.")
-        : null;
+            : null;
+    }
 
     public static RouteHandlerBuilder MapOrder<TRequest, TResponse>(
         this IEndpointRouteBuilder routes, string route, Func<HttpContext, ClientApplication, Task<IResult>> handle)
@@ -64,58 +79,25 @@ internal static partial class TransferEndpoints
         .Accepts<TRequest>("application/json").Produces<TResponse>().Produces<TResponse>(202)
         .ProducesProblem(400).ProducesProblem(409).ProducesProblem(422).ProducesProblem(503);
 
-    private static async Task<IResult> PayAsync(HttpContext http, ClientApplication app)
-    {
-        RequestFields fields = await RequestFields.ReadAsync(http.Request, "to", "amount", "memo", "from");
-        if (fields.Error is not null || fields["to"] is not { } to || fields["amount"] is not { } amount)
+    /// <summary>The handler of a route that takes one order.</summary>
+    /// <param name="names">Its fields besides <c>key</c> and <c>dryRun</c>.</param>
+    /// <param name="required">The error if <paramref name="read"/> returns null.</param>
+    public static Func<HttpContext, ClientApplication, Task<IResult>> Handle(
+        string[] names, string required, Func<RequestFields, Order?> read, bool ignoresUnknown = false) =>
+        async (http, app) =>
         {
-            return Problems.BadRequest(fields.Error ?? $"'to' and 'amount' are required: {Expected}.");
-        }
+            RequestFields fields = await RequestFields.ReadAsync(http.Request, names);
+            string? error = ignoresUnknown ? fields.Error : fields.StrictError;
+            if (error is not null || read(fields) is not { } order)
+            {
+                return Problems.BadRequest(error ?? required);
+            }
 
-        if (!TransferOrder.TryCreate(to, amount, fields["memo"] ?? "", fields["key"], out var order, out var invalid))
-        {
-            return invalid.ToProblem();
-        }
-
-        return await RunAsync(fields, http, app, order, app.Transfers.RunAsync);
-    }
-
-    private static async Task<IResult> WithdrawAsync(HttpContext http, ClientApplication app)
-    {
-        RequestFields fields = await RequestFields.ReadAsync(http.Request, "amount", "memo", "from");
-        (string memo, string? key) = (fields["memo"] ?? "", fields["key"]);
-        if (fields.StrictError is not null || fields["amount"] is null)
-        {
-            return Problems.BadRequest(fields.StrictError ?? "'amount' is required.");
-        }
-
-        return TransferOrder.CheckFields(fields["amount"], memo, key, out Money amount)?.ToProblem() ?? await RunAsync(
-            fields, http, app, TransferOrder.Withdrawal(amount, memo, key ?? ""), app.Transfers.RunAsync);
-    }
-
-    private static async Task<IResult> RefundAsync(HttpContext http, ClientApplication app)
-    {
-        RequestFields fields = await RequestFields.ReadAsync(http.Request, "original", "amount", "memo", "from");
-        (string memo, string? key) = (fields["memo"] ?? "", fields["key"]);
-        if (fields.StrictError is not null || fields["original"] is not { } original)
-        {
-            return Problems.BadRequest(fields.StrictError ?? "'original' is required: a block index or a transfer id.");
-        }
-
-        Rejection? invalid = TransferOrder.CheckFields(fields["amount"], memo, key, out Money amount)
-            ?? RefundOrder.CheckOriginal(original);
-        RefundOrder order = new(original, fields["amount"] is null ? null : amount, memo, key ?? "");
-        return invalid?.ToProblem() ?? await RunAsync(fields, http, app, order, app.Transfers.RunAsync);
-    }
-
-    public static async Task<IResult> RunAsync<TOrder>(
-        RequestFields fields, HttpContext http, ClientApplication app, TOrder order,
-        Func<TOrder, bool, BankWait, CancellationToken, Task<TransferResult>> run)
-    {
-        BankWait wait = app.Wait(limit: WaitLimit(http.Request));
-        return await PrepareAsync(fields, http, app)
-            ?? Respond(await run(order, fields.DryRun, wait, http.RequestAborted), fields, http, app);
-    }
+            order = order with { Memo = fields["memo"] ?? string.Empty, Key = fields["key"] };
+            BankWait wait = app.Wait(limit: WaitLimit(http.Request));
+            return order.Invalid?.ToProblem() ?? await PrepareAsync(fields, http, app)
+                ?? Respond(await app.RunAsync(order, fields.DryRun, wait, http.RequestAborted), fields, http, app);
+        };
 
     private static IResult Respond(TransferResult result, RequestFields fields, HttpContext http, ClientApplication app)
     {

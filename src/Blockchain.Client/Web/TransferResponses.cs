@@ -5,6 +5,7 @@ using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Payments;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Blockchain.Client.Web;
 
@@ -47,7 +48,10 @@ internal static partial class TransferResponses
         _ => null,
     };
 
-    public static IResult ToProblem(this Rejection rejection) => rejection.Code switch
+    public static IResult ToProblem(this Rejection rejection) =>
+        ProblemOf(rejection).With(rejection.Summary, rejection.Advice);
+
+    private static ProblemHttpResult ProblemOf(Rejection rejection) => rejection.Code switch
     {
         RejectionCode.Invalid => Problems.BadRequest(rejection.Message),
         RejectionCode.Unreachable => Problems.Unavailable(rejection.Message),

@@ -40,4 +40,16 @@ public static class Problems
         ProblemTypes.Prefix + "not-json",
         "The body is not JSON",
         "send the content type application/json.");
+
+    /// <summary>Adds <see cref="ProblemDto.Summary"/> and <see cref="ProblemDto.Advice"/>.</summary>
+    internal static ProblemHttpResult With(this ProblemHttpResult problem, string? summary, Advice? advice)
+    {
+        problem.ProblemDetails.Extensions["summary"] = summary ?? problem.ProblemDetails.Detail;
+        if (advice is not null)
+        {
+            problem.ProblemDetails.Extensions["advice"] = advice.Code;
+        }
+
+        return problem;
+    }
 }

@@ -10,7 +10,16 @@ public sealed record ProblemDto(
     string? Type = null,
     string? Title = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Status = null,
-    string? Detail = null);
+    string? Detail = null)
+{
+    /// <summary>The detail without its advice for the command line; null if the two are not separated.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Summary { get; init; }
+
+    /// <summary>A stable code for what to do about it; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Advice { get; init; }
+}
 
 /// <summary>The other side answered, and the answer is no or is not understood.</summary>
 /// <param name="type">Stable name of the kind of error; see <see cref="ProblemTypes"/>.</param>

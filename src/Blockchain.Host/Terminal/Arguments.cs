@@ -13,6 +13,9 @@ public readonly record struct CommandWord(string Text, string Raw)
 /// error, because a mistyped <c>--key</c> that became memo text would let a retry pay twice.</summary>
 public sealed partial class Arguments
 {
+    internal const string Memo = "--memo";
+
+    private static readonly ParseFault SplitMemo = new($"give the whole memo once, in quotes: {Memo} \"TEXT\".");
     private readonly Dictionary<string, string> _options = [];
     private readonly List<CommandWord> _values = [];
 
@@ -28,6 +31,10 @@ public sealed partial class Arguments
             if (parts.Length == 1 && flags.Contains(name))
             {
                 _options[name] = string.Empty;
+            }
+            else if (name == Memo && valued.Contains(name))
+            {
+                Fault = TakeMemo(word, parts.ElementAtOrDefault(1), rest);
             }
             else if (valued.Contains(name))
             {
@@ -74,29 +81,37 @@ public sealed partial class Arguments
         ? _values[position].Text
         : string.Join(' ', _values.Skip(position).Select(word => word.Raw));
 
-    /// <summary>Refuses an amount that the next word might continue or scale, as in <c>1 200.00</c> and
+    /// <summary>Refuses a whole amount that the next word might continue or scale, as in <c>1 200.00</c> and
     /// <c>50 cents</c>.</summary>
     public ParseFault? CheckAmountEnds(int position)
     {
-        if (position + 1 >= _values.Count || _values[position + 1].IsQuoted)
+        if (position + 1 >= _values.Count || _values[position + 1].IsQuoted
+            || _values[position].Text.Contains('.'))
         {
             return null;
         }
 
         (string amount, string next) = (_values[position].Text, _values[position + 1].Text);
         string words = string.Join(' ', _values.Skip(position + 1).Take(2).Select(word => word.Raw));
-        if (ScaleWords.After(amount, words) is { } unit && FieldText.ParseAmount(amount, out _) is null)
+        if (ScaleWords.AtStart(words) is { } unit && FieldText.ParseAmount(amount, out _) is null)
         {
             return new ParseFault(
                 $"the amount {FieldText.Excerpt($"{amount} {unit}")} is ambiguous. Write it as a plain number, "
                     + "such as 0.50 or 1200.00, or put the memo in quotes.");
         }
 
-        return amount is [.., >= '0' and <= '9'] && !amount.Contains('.') && AmountTail().IsMatch(next)
+        return amount is [.., >= '0' and <= '9'] && AmountTail().IsMatch(next)
             ? new ParseFault(
                 $"the amount {FieldText.Excerpt($"{amount} {next}")} is ambiguous. Write it without spaces, such as "
                     + "1200.00, or put the memo in quotes.")
             : null;
+    }
+
+    /// <summary>Reads the memo from <c>--memo</c>, or else from the words from a position on.</summary>
+    internal ParseFault? ReadMemo(int position, out string memo)
+    {
+        memo = this[Memo] ?? TextFrom(position);
+        return Has(Memo) && _values.Count > position ? SplitMemo : null;
     }
 
     private static string? FindOption(string text) =>
@@ -105,7 +120,24 @@ public sealed partial class Arguments
     private ParseFault? Take(string option, string value) =>
         value.Length == 0 || value == "=" || value.StartsWith("--", StringComparison.Ordinal)
             ? new ParseFault($"{option} needs a value.")
-            : _options.TryAdd(option, value) ? null : new ParseFault($"{option} is given twice.");
+            : Add(option, value);
+
+    private ParseFault? TakeMemo(CommandWord word, string? attached, Queue<CommandWord> rest)
+    {
+        // In "--memo --key k", the text was probably an unset variable.
+        if (attached is null && (!rest.TryDequeue(out word) || word.Raw is "=" or ['-', '-', ..]))
+        {
+            return new ParseFault($"{Memo} needs a value.");
+        }
+
+        // "refund 7 --memo order 12" must not refund 12.00.
+        bool mayContinue = _values.Count > 0 && word.Raw == word.Text
+            && rest.TryPeek(out CommandWord next) && next.Text is not ['-', '-', ..];
+        return mayContinue ? SplitMemo : Add(Memo, attached ?? word.Text);
+    }
+
+    private ParseFault? Add(string option, string value) =>
+        _options.TryAdd(option, value) ? null : new ParseFault($"{option} is given twice.");
 
     // Dashes of any kind before a letter, or a known option with its dashes detached, glued on or replaced.
     [GeneratedRegex(

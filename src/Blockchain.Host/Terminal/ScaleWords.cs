@@ -9,25 +9,17 @@ public static partial class ScaleWords
         + "|(hundred|thousand|lakh|crore|[mb]illion|trillion)s?";
 
     // These scale an amount that they follow. Elsewhere they are as likely to be initials, names or quantities.
-    private const string Suffixes = @"[%\u2030\u00a2ckmp]|per ?cent|pct|bps|cts?|penny|(dozen|grand)s?|mi[lo]|ml?n|bn";
+    private const string Suffixes = @"[%\u2030\u00a2]|per ?cent|pct|bps|cts?|penny|(dozen|grand)s?|mi[lo]|ml?n|bn";
 
     /// <summary>Whether a cell of a list is the name of a unit.</summary>
     public static bool IsUnit(string cell) => Unit().IsMatch(cell);
 
-    /// <summary>The word at the start of <paramref name="text"/> that scales the amount before it, or null.</summary>
-    internal static string? After(string amount, string text) =>
-        Leading().Match(text) is { Success: true } word && !(amount is [.., '.' or ',', _, _] && Name().IsMatch(text))
-            ? word.Value
-            : null;
+    /// <summary>The unit at the start of <paramref name="text"/>, or null. A capitalized word is a name.</summary>
+    internal static string? AtStart(string text) => Leading().Match(text) is { Success: true } word ? word.Value : null;
 
     [GeneratedRegex($@"^({Units})\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Unit();
 
-    [GeneratedRegex(
-        $@"^({Units}|{Suffixes})(?=[.,:!)]*(\s|\z))", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex($@"^(({Units}|{Suffixes})(?=[.,:!)]*(\s|\z))|[ckKmp](?=[,:!)]*\s|[.,:!)]*\z))")]
     private static partial Regex Leading();
-
-    // After an amount that has its cents, these are names: Grand Hotel, M. Smith, CT scan, Penny.
-    [GeneratedRegex(@"^(Grand \p{Lu}|\p{Lu}\. \p{Lu}|CT\b|Penny\b)")]
-    private static partial Regex Name();
 }

@@ -8,9 +8,9 @@ public sealed class AmountUnitTests : IDisposable
 
     [Theory]
     [InlineData("t bob 50 cents")]
-    [InlineData("pay bob 5 Cents, for gum --key k")]
-    [InlineData("t bob 1.5 k")]
-    [InlineData("t bob 1.50 Million")]
+    [InlineData("pay bob 5 cents, for gum --key k")]
+    [InlineData("t bob 2 k")]
+    [InlineData("t bob 2 K for rent")]
     [InlineData("t bob $2 million")]
     [InlineData("t bob 5 ¢")]
     [InlineData("t bob 5 per cent of the rent")]
@@ -29,6 +29,18 @@ public sealed class AmountUnitTests : IDisposable
     [InlineData("t bob 5 'cents'", "cents")]
     [InlineData("t bob 5.00 Grand Hotel", "Grand Hotel")]
     [InlineData("t bob 5.00 M. Smith", "M. Smith")]
+    [InlineData("t bob 5 Grand Hotel", "Grand Hotel")]
+    [InlineData("t bob 5 M. Smith", "M. Smith")]
+    [InlineData("t bob 5 K. Smith", "K. Smith")]
+    [InlineData("t bob 5 Penny", "Penny")]
+    [InlineData("t bob 5.00 dozen eggs", "dozen eggs")]
+    [InlineData("t bob 5 --memo cents", "cents")]
+    [InlineData("pay bob 5 --memo=000", "000")]
+    [InlineData("t 5 to bob --memo #rent", "#rent")]
+    [InlineData("t bob 5 --memo '--dry-run'", "--dry-run")]
+    [InlineData("t bob 5 --memo ''", "")]
+    [InlineData("t bob 5 'see --memo x'", "see --memo x")]
+    [InlineData("t bob 5 a--memo x", "a--memo x")]
     [InlineData("t bob 5 dollars", "dollars")]
     [InlineData("t bob 5 central heating", "central heating")]
     [InlineData("t bob 5 per person", "per person")]
@@ -38,5 +50,22 @@ public sealed class AmountUnitTests : IDisposable
     {
         await _alice.RunAsync(line);
         _alice.Recorded.Should().Equal($"2|5.00||{memo}");
+    }
+
+    [Theory]
+    [InlineData("t bob 5 rent --memo May", "whole memo once")]
+    [InlineData("withdraw 5 --memo 'rent' May", "whole memo once")]
+    [InlineData("refund 7 --memo order 12", "whole memo once")]
+    [InlineData("t bob 5 --memo a --memo b", "given twice")]
+    [InlineData("t bob 5 --memo --dry-run", "needs a value")]
+    [InlineData("t bob 5 --memo", "needs a value")]
+    [InlineData("pay list.csv --memo x", "no option --memo")]
+    [InlineData("allow bob 5 --memo x", "no option --memo")]
+    public async Task A_memo_that_is_split_or_missing_pays_nothing(string line, string error)
+    {
+        (int exit, string output) = await _alice.RunAsync(line);
+
+        (exit, output.Contains(error)).Should().Be((2, true), output);
+        _alice.Recorded.Should().BeEmpty();
     }
 }

@@ -136,7 +136,7 @@ public sealed class StatementTests
     [InlineData("statement bob", 0, "*TRANSFER*alice*4.00*14.00  rent*closing balance*")]
     [InlineData("b --at 9999-12", 0, "not final*1  alice  6.00\n")]
     [InlineData("b all --at 1969-12-31", 0, "*total* 0.00\n")]
-    [InlineData("statement nobody", 1, "*no client nobody*")]
+    [InlineData("statement nobody", 1, "*no account named nobody*")]
     [InlineData("statement --from 01/02/2026", 2, "*YYYY-MM-DD*")]
     [InlineData("b --at 2026-02-30", 2, "*not a valid date*")]
     [InlineData("statement --from 2026-02 --to 2026-01", 2, "*before it starts*")]

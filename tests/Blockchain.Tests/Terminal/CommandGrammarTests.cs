@@ -73,9 +73,9 @@ public sealed class CommandGrammarTests
         { "help t", new Command.Help(CommandTable.Find("transfer")) },
         { "help print all", new Command.Help(CommandTable.Find("all")) },
         { "clear", new Command.Clear() },
-        { "withdraw 5 cash --key k", new Command.Withdraw(TransferOrder.Withdrawal(new(5_00), "cash", "k"), false) },
-        { "refund 7 --dry-run", new Command.Refund(new RefundOrder("7", null, "", ""), true) },
-        { "refund 7 1.50 too much", new Command.Refund(new RefundOrder("7", new(1_50), "too much", ""), false) },
+        { "withdraw 5 x --key k", new Command.Place(MoneyOrder.Withdrawal("5") with { Memo = "x", Key = "k" }, false) },
+        { "refund 7 --dry-run", new Command.Place(new RefundOrder("7", null), true) },
+        { "refund 7 1.50 too much", new Command.Place(new RefundOrder("7", "1.50") { Memo = "too much" }, false) },
         { "pay a.csv --atomic", new Command.Pay("a.csv", false) { Atomic = true } },
         { "exit", new Command.Exit() },
         { "quit", new Command.Exit() },
@@ -84,12 +84,15 @@ public sealed class CommandGrammarTests
 
     public static readonly TheoryData<string, Command> Mandates = new()
     {
-        { "allow club 300 --key k", new Command.Set(new SettingOrder.Allow("club", "300") { Key = "k" }, false) },
+        { "allow club 300 --key k", new Command.Place(new SettingOrder.Allow("club", "300") { Key = "k" }, false) },
         { "collect a.csv", new Command.Pay("a.csv", false) { IsCollection = true } },
-        { "collect 2 5 x", new Command.Collect(new TransferOrder("2", new(5_00), "x", "").AsCollection(), false) },
-        { "guardians NONE --dry-run", new Command.Set(new SettingOrder.Guardians("0", []), true) },
-        { "approve correction 7", new Command.Set(new SettingOrder.ApproveCorrection("7", null), false) },
-        { "display-name Zoë O'Neil", new Command.Set(new SettingOrder.DisplayName("Zoë O'Neil"), false) },
+        { "collect 2 5 x", new Command.Place(MoneyOrder.Collection("2", "5") with { Memo = "x" }, false) },
+        { "collect 2 5 --memo k", new Command.Place(MoneyOrder.Collection("2", "5") with { Memo = "k" }, false) },
+        { "withdraw 5 --memo k", new Command.Place(MoneyOrder.Withdrawal("5") with { Memo = "k" }, false) },
+        { "refund 7 --memo 12", new Command.Place(new RefundOrder("7", null) { Memo = "12" }, false) },
+        { "guardians NONE --dry-run", new Command.Place(new SettingOrder.Guardians("0", []), true) },
+        { "approve correction 7", new Command.Place(new SettingOrder.ApproveCorrection("7", null), false) },
+        { "display-name Zoë O'Neil", new Command.Place(new SettingOrder.DisplayName("Zoë O'Neil"), false) },
         { "mandate bob", new Command.ShowMandate("bob") },
     };
 
@@ -130,13 +133,13 @@ public sealed class CommandGrammarTests
         Fault($"t bob {amount}").Should().Be(new ParseFault(message));
 
     [Theory]
-    [InlineData("t ? 1", "? is not a client name or number. 'balance all' shows the clients.")]
-    [InlineData("t 0 1", "0 is not a client name or number. 'balance all' shows the clients.")]
-    [InlineData("t -1 1", "-1 is not a client name or number. 'balance all' shows the clients.")]
+    [InlineData("t ? 1", "? is not an account name or number. 'balance all' shows the clients.")]
+    [InlineData("t 0 1", "0 is not an account name or number. 'balance all' shows the clients.")]
+    [InlineData("t -1 1", "-1 is not an account name or number. 'balance all' shows the clients.")]
     [InlineData("t 2147483648 1",
-        "2147483648 is not a client name or number. 'balance all' shows the clients.")]
-    [InlineData("b b/b", "b/b is not a client name or number. 'balance all' shows the clients.")]
-    [InlineData("history ''", "\"\" is not a client name or number. 'balance all' shows the clients.")]
+        "2147483648 is not an account name or number. 'balance all' shows the clients.")]
+    [InlineData("b b/b", "b/b is not an account name or number. 'balance all' shows the clients.")]
+    [InlineData("history ''", "\"\" is not an account name or number. 'balance all' shows the clients.")]
     [InlineData("t 2 1 M\ufffdrz", "the memo is not valid UTF-8. Convert the input.")]
     [InlineData(
         "t 2 1 \"a\u001bb\"",
@@ -154,7 +157,8 @@ public sealed class CommandGrammarTests
     [InlineData("t 2", "transfer: a payee and an amount are needed. " + Usage)]
     [InlineData("t 2 --wait", "transfer: a payee and an amount are needed. " + Usage)]
     [InlineData("t 2 1 --now",
-        "transfer has no option --now; it has --key, --wait, --dry-run. If it is text, put the whole text in quotes.")]
+        "transfer has no option --now; it has --key, --memo, --wait, --dry-run. "
+        + "If it is text, put the whole text in quotes.")]
     [InlineData("pay --dry-run",
         "pay: name one file, in quotes if it has spaces. Usage: pay FILE.csv [--atomic] "
             + "[--dry-run] [--strict] [--yes] [--allow-similar], "

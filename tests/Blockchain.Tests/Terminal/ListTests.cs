@@ -58,7 +58,7 @@ public sealed class ListTests : IDisposable
 
     [Theory]
     [InlineData("2,1,a\nnobody,1,b\n2,-1,c\n2,1,\n2,1,a\n1,1,d",
-        "line 3: there is no client nobody.*|line 4: -1 is refused: *negative.*|line 5: the row has no key.*"
+        "line 3: there is no account named nobody.*|line 4: -1 is refused: *negative.*|line 5: the row has no key.*"
         + "|line 6: the key a repeats that of line 2.|line 7: *cannot pay itself.*|* has 5 errors: nothing was paid.")]
     [InlineData("2,6,a\n3,5,b", "* needs 11.00 and the account has 10.00: nothing was paid.")]
     [InlineData("2,6,a\n3,\"5\"x,b", "line 3: a quote is unclosed or misplaced.*|* has 1 error: nothing was paid.")]

@@ -60,7 +60,7 @@ public sealed class PromptTextTests
         (await RunAsync(payer, $"pay '{list}' --dry-run")).Should().ContainAll("resembles", "account 1 is bob");
         (await RunAsync(payer, "t 5 to")).Should().Contain("the payee is missing");
         (await RunAsync(payer, "pay bob")).Should().StartWith("the amount is missing");
-        (await RunAsync(payer, "delay dave 1s")).Should().StartWith("there is no client dave");
+        (await RunAsync(payer, "delay dave 1s")).Should().StartWith("there is no account named dave");
         (await RunAsync(payer, "delay 2 1s")).Should().StartWith("2 is this client");
 
         await network.MemberAsync("to");

@@ -1,4 +1,5 @@
 // Requests to the client that serves this page.
+import { explain } from "./words.js";
 
 const KEY = "access-key";
 
@@ -78,7 +79,7 @@ export async function send(path, options = {}) {
     throw new Failure(
         response.status === 503
             ? outage ?? "the bank is busy or cannot be reached. Check your internet connection, and try again."
-            : problem.detail ?? `the request failed with status ${response.status}.`,
+            : explain(problem) || `the request failed with status ${response.status}.`,
         response.status);
 }
 

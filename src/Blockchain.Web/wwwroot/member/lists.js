@@ -4,7 +4,7 @@ import { count, h, show } from "../dom.js";
 import { Failure, OTHER_ACCOUNT, address, upload } from "./api.js";
 import { columnMenus, questionsOf } from "./columns.js";
 import { field, form, hint, input, note, page, section } from "./parts.js";
-import { amount, named, plain, quoted, reason, sentence } from "./words.js";
+import { amount, named, quoted, reason, sentence } from "./words.js";
 
 /** @typedef {import("./types.js").List & import("./columns.js").Sheet} List */
 
@@ -37,7 +37,7 @@ const owing = list => list.owing.length > 0 && section("Who still owes",
 
 /** @param {"bad" | "plain"} tone @param {string} title @param {string[]} lines */
 const findings = (tone, title, lines) => lines.length > 0 && note(tone, h("b", {}, title),
-    h("ul", { class: "points" }, lines.map(line => h("li", {}, plain(line)))));
+    h("ul", { class: "points" }, lines.map(line => h("li", {}, line))));
 
 /** @param {List} list */
 function tally(list) {

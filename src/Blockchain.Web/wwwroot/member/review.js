@@ -3,7 +3,7 @@ import { h, show } from "../dom.js";
 import { Failure, address, cancel, get, post } from "./api.js";
 import { draftFor, find, isSending, lookUp, save, submit } from "./drafts.js";
 import { action, actions, facts, failure, form, hint, link, note, page, replace } from "./parts.js";
-import { HELD, amount, namedList, plain, quoted, reason, sentence, waiting, when } from "./words.js";
+import { HELD, amount, namedList, quoted, reason, sentence, waiting, when } from "./words.js";
 
 /**
  * @typedef {import("./types.js").Open} Open
@@ -44,7 +44,7 @@ const summary = draft => h("div", { class: "card" }, facts(draft.facts.map(([lab
 
 /** @param {Payment} payment */
 const remarks = payment => [...payment.warnings ?? [], ...payment.note ? [payment.note] : []]
-    .map(text => note("plain", plain(text)));
+    .map(text => note("plain", text));
 
 const home = () => link("#/", "Back to overview");
 
@@ -72,7 +72,7 @@ function finished(draft, payment, isEarlier) {
     const now = payment.kind === "CORRECTION" ? `${amount(payment.amount)} has been taken back from the account.`
         : "It is recorded in the ledger.";
     return page(isPayment(draft) ? "Paid" : "Done",
-        draft.shortfall && payment.kind !== "CORRECTION" ? note("bad", plain(draft.shortfall))
+        draft.shortfall && payment.kind !== "CORRECTION" ? note("bad", draft.shortfall)
         : note("good", isEarlier ? earlier : now),
         remarks(payment), summary(draft),
         actions(isPayment(draft) && link(`#/entry/${payment.block}`, "Details and receipt"), home()));

@@ -4,10 +4,10 @@ import { download } from "../export.js";
 import { Failure, address, send } from "./api.js";
 import { field, form, hint, input, page } from "./parts.js";
 
-/** Falls back to UTC on a system whose database lacks the zone.
+/** Falls back to UTC on a system whose database lacks the zone. Any other bad request fails again.
  * @param {Record<string, string>} query @param {string} tz */
 const read = (query, tz) => send(address("/statement", { ...query, tz })).catch(error => {
-    if (error instanceof Failure && error.message.includes("time zone")) {
+    if (error instanceof Failure && error.status === 400) {
         return send(address("/statement", query));
     }
     throw error;

@@ -36,25 +36,20 @@ export const HELD = "Entered before the bank's records changed, so this will not
 
 const DATE = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
 
-/** The client's messages are also those of its prompt. These phrases mean nothing on a page. @type {[RegExp, string][]} */
-const PROMPT_PHRASES = [
-    [/ (Check --name and --bank|'balance all' shows the clients|'history( NAME)?' lists them)\./, ""],
-    [/\. See 'mandate .*/, "."],
-    [/there is no client /, "there is no account named "],
-    [/a client name or number/, "an account name"],
-    [/\bblock (\d+)/g, "ledger record $1"],
-    [/ Start \S+ as usual,/, " Choose \"Try again\","],
-    [/add --allow-similar/, "allow similar keys above"],
-    [/ Paste the whole line that 'client recover' printed\./, " Ask for the request again."],
-    [/ Run 'client recover' again in an empty folder to make another\./, ""],
-    [/names no column '(from|to)'/, "$& (is the right action chosen above?)"],
-];
+/** The page's words for a problem's advice code. The other codes need none here. @type {Record<string, string>} */
+const ADVICE = {
+    "copy-key-again": "Ask for the request again.",
+    "recover-again": "Ask for a new request.",
+    "start-client": "Choose \"Try again\", and keep the program open, so that the bank can recover what it lacks. "
+        + "If it stops with an alarm, rejoin once the bank is serving.",
+};
+
+/** @param {{ summary?: string, advice?: string, detail?: string }} problem */
+export const explain = ({ summary, advice = "", detail }) =>
+    `${summary ?? detail ?? ""} ${ADVICE[advice] ?? ""}`.trim();
 
 /** @param {string} message */
-export const plain = message => PROMPT_PHRASES.reduce((text, [phrase, words]) => text.replace(phrase, words), message);
-
-/** @param {string} message */
-export const sentence = message => plain(message).replace(/^[a-z](?=[a-z]*[ ,])/, first => first.toUpperCase())
+export const sentence = message => message.replace(/^[a-z](?=[a-z]*[ ,])/, first => first.toUpperCase())
     .replace(/[^.?]$/, "$&.");
 
 /** @type {Record<string, string>} */

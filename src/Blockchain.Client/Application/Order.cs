@@ -1,0 +1,47 @@
+using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>A request to write to the ledger, with its fields as a person or a program wrote them.
+/// <see cref="ClientApplication.RunAsync"/> carries it out.</summary>
+internal abstract record Order
+{
+    public string Memo { get; init; } = string.Empty;
+
+    /// <summary>The idempotency key; null for none.</summary>
+    public string? Key { get; init; }
+
+    /// <summary>What is wrong with it whatever the ledger says; null if nothing is.</summary>
+    public Rejection? Invalid => Check() ?? Malformed(FieldText.CheckMemo(Memo) ?? FieldText.CheckKey(Key));
+
+    /// <summary>Whether the chain must be up to date before the order is resolved.</summary>
+    public virtual bool ReadsLedger => true;
+
+    /// <summary>The transfer that carries out a valid order, or why there is none.</summary>
+    public abstract Task<Resolution> ResolveAsync(IClientSession session, IdempotencyResolver keys);
+
+    protected static Rejection? Malformed(string? error) => error is null ? null : Rejection.Invalid(error);
+
+    /// <param name="text">Null where the amount is optional and was left out.</param>
+    protected static Rejection? CheckAmount(string? text, bool allowZero = false) =>
+        text is null ? null : Malformed(FieldText.ParseAmount(text, out _, allowZero));
+
+    protected static Money AmountOf(string text) =>
+        FieldText.ParseAmount(text, out Money amount, allowZero: true) is null ? amount : Money.Zero;
+
+    /// <summary>Checks the fields other than the memo and key.</summary>
+    protected abstract Rejection? Check();
+
+    protected TransferOrder ToTransfer(string other, Money amount, TransferTerms? terms) =>
+        new(other, amount, Memo, Key ?? string.Empty) { Terms = terms };
+}
+
+/// <summary>Either a transfer or a rejection.</summary>
+internal readonly record struct Resolution(TransferOrder? Transfer, Rejection? Rejection)
+{
+    public static implicit operator Resolution(TransferOrder transfer) => new(transfer, null);
+
+    public static implicit operator Resolution(Rejection rejection) => new(null, rejection);
+}

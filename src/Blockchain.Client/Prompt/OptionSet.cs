@@ -1,0 +1,9 @@
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary>The options of a command, for both parsing and Tab completion.</summary>
+internal sealed record OptionSet(string[] Valued, params string[] Flags)
+{
+    public Arguments Read(string command, CommandWords words) => new(command, words, Valued, Flags);
+}

@@ -1,0 +1,39 @@
+using Blockchain.Client.Application;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary>The grammar that the commands for single orders share.</summary>
+internal static class OrderSyntax
+{
+    public static readonly OptionSet Options = new(["--key"], "--wait", "--dry-run");
+    public static readonly OptionSet MemoOptions = Options with { Valued = [.. Options.Valued, Arguments.Memo] };
+
+    /// <param name="read">Makes the order without its memo and key; null if the words do not fit.</param>
+    /// <param name="memoAt">The position of the memo, which follows the amount; null if there is none.</param>
+    /// <param name="expected">The error if the words do not fit.</param>
+    public static CommandSpec Spec(
+        string name, string arguments, string summary, string? details, Func<Arguments, Order?> read,
+        int? memoAt = null, string expected = "wrong arguments")
+    {
+        OptionSet options = memoAt is null ? Options : MemoOptions;
+        string usage = $"{arguments}{(memoAt is null ? "" : " [--memo TEXT]")} [--key KEY] [--dry-run]";
+        return CommandSpec.WithOptions(name, [], usage, summary, options, Read, details);
+
+        ReadResult Read(CommandWords words)
+        {
+            Arguments given = options.Read(name, words);
+            (ParseFault? fault, string memo) = (given.Fault, string.Empty);
+            fault ??= memoAt is { } at ? given.CheckAmountEnds(at - 1) ?? given.ReadMemo(at, out memo) : null;
+            if (fault is not null || read(given) is not { } order)
+            {
+                return fault ?? new ParseFault($"{name}: {expected}. Usage: {name} {arguments}");
+            }
+
+            order = order with { Memo = memo, Key = given["--key"] };
+            return order.Invalid is { } invalid
+                ? new ParseFault(invalid.Message)
+                : new Command.Place(order, given.Has("--dry-run"));
+        }
+    }
+}

@@ -1,0 +1,22 @@
+using Blockchain.Client.Prompt;
+
+namespace Blockchain.Tests.Terminal;
+
+public sealed class CompletionTests
+{
+    [Theory]
+    [InlineData("t ", "bob")]
+    [InlineData("t bob ", "")]
+    [InlineData("t bob 5 ", "--dry-run --key --memo --wait")]
+    [InlineData("allow bob 5 --", "--dry-run --key --wait")]
+    [InlineData("pay bob 5 --w", "--wait")]
+    [InlineData("pay a.csv --yes --w", "--where")]
+    [InlineData("pay a.csv --a", "--allow-similar --atomic")]
+    [InlineData("collect a.csv --a", "--allow-similar")]
+    [InlineData("collect a.csv --s", "--strict --strict-columns")]
+    [InlineData("b; balance --", "--at --tz")]
+    [InlineData("nothing --", "")]
+    public void Tab_offers_what_the_command_accepts(string typed, string offered) =>
+        string.Join(' ', CompletionSource.Complete(typed, new Dictionary<int, string> { [2] = "bob" }))
+            .Should().Be(offered);
+}
