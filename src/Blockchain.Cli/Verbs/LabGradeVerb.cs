@@ -9,6 +9,7 @@ using Blockchain.Host.Terminal;
 using Blockchain.Lab.Exams;
 using Blockchain.Lab.Programs;
 using Blockchain.Lab.Schedules;
+using Blockchain.Lab.Submissions;
 
 namespace Blockchain.Cli.Verbs;
 
@@ -37,16 +38,29 @@ internal static class LabGradeVerb
 
     private static readonly Option<bool> DryRun = new("--dry-run")
     {
-        Description = "List each student's program and commands, and check their tools. Grade and write nothing.",
+        Description = "List each student's program and commands, and check their tools. Grade nothing.",
     };
+
+    private static readonly Setting<string> WritePlan = new(
+        "--write-plan", "With --dry-run: write the table to a new CSV file, to correct and pass to --plan.", "FILE",
+        null, Texts.Path);
+
+    private static readonly Setting<string> Plan = new(
+        "--plan", "Take names, IDs, programs and commands from a file that --write-plan wrote.", "FILE", null,
+        Texts.Path);
 
     /// <summary>Creates the command.</summary>
     public static Command Create() => Verb.Create(
         "lab grade",
         "Grades a class's submissions, prints a table and writes a CSV file.",
         "blockchain lab grade submissions.zip --dry-run\n"
+            + "blockchain lab grade submissions.zip --dry-run --write-plan plan.csv\n"
+            + "blockchain lab grade submissions.zip --plan plan.csv\n"
             + "blockchain lab grade submissions.zip --seeds 70001..71000 --reports feedback",
-        [Download, Node.Option, Build.Option, .. Search.Symbols, Csv.Option, Reports.Option, DryRun],
+        [
+            Download, Node.Option, Build.Option, .. Search.Symbols, Csv.Option, Reports.Option, DryRun,
+            WritePlan.Option, Plan.Option,
+        ],
         context => Task.FromResult(Run(context)));
 
     private static int Run(VerbContext context)
@@ -58,13 +72,19 @@ internal static class LabGradeVerb
         (string? node, string? build) = (settings.Read(Node), settings.Read(Build));
         string? reports = settings.Read(Reports);
         bool isDryRun = settings.Read(DryRun);
+        (string? plan, string? newPlan) = ReadPlanPaths(settings, csv, isDryRun);
         settings.ThrowIfFaulty();
         using ClassDownload download = Open(path, node, build, csv, reports);
-        Submission[] all = Survey(download, context.Stopping);
+        Submission[] all = plan is null ? Survey(download, context.Stopping) : Follow(plan, download, context.Stopping);
         string? obstacles = Obstacles(all);
         if (isDryRun)
         {
             List(all, download);
+            if (newPlan is not null)
+            {
+                LabPlanFile.Write(newPlan, all);
+                Console.Out.WriteLine($"The plan is in {newPlan}. Correct it, and pass it back with --plan.");
+            }
         }
         else if (obstacles is null || all.Any(WouldRun))
         {
@@ -78,6 +98,50 @@ internal static class LabGradeVerb
         }
 
         return obstacles is null ? ExitCode.Done : throw new CliException(ExitCode.Failed, obstacles);
+    }
+
+    private static (string? Plan, string? NewPlan) ReadPlanPaths(SettingsReader settings, string? csv, bool isDryRun)
+    {
+        (string? plan, string? newPlan) = (settings.Read(Plan), LabSettings.ReadOutput(settings, WritePlan));
+        if (newPlan is not null && (!isDryRun || plan is not null))
+        {
+            settings.Fault("--write-plan needs --dry-run, and cannot take --plan.");
+        }
+        else if (File.Exists(newPlan))
+        {
+            settings.Fault($"cannot write {newPlan}: it exists, and may hold corrections. Name another file.");
+        }
+        else if (plan is not null && (settings.IsGiven(Node) || settings.IsGiven(Build)))
+        {
+            settings.Fault("--plan takes the commands from its columns node and build. Omit --node and --build.");
+        }
+        else if (plan is not null && csv is not null
+            && Path.GetFullPath(plan).Equals(Path.GetFullPath(csv), StringComparison.OrdinalIgnoreCase))
+        {
+            settings.Fault($"the grades would overwrite {plan}. Name another file with --csv.");
+        }
+
+        return (plan, newPlan);
+    }
+
+    /// <summary>Surveys the download as a plan corrects it.</summary>
+    private static Submission[] Follow(string plan, ClassDownload download, CancellationToken cancel)
+    {
+        try
+        {
+            Dictionary<string, PlanRow> rows = LabPlanFile.Read(plan, download.Labels, LabSettings.Report);
+            download.Follow(rows);
+            Submission[] all = Survey(download, cancel);
+
+            // A mistyped program must not cost the student any points.
+            return Array.Find(all, one => one.Problem is not null && rows[one.Name].Program is not null) is { } wrong
+                ? throw new InvalidDataException($"line {rows[wrong.Name].Line}: {wrong.Problem}")
+                : all;
+        }
+        catch (InvalidDataException fault)
+        {
+            throw new CliException(ExitCode.Usage, $"cannot use {plan}: {Characters.Plain(fault.Message)}");
+        }
     }
 
     /// <summary>Finds every student's commands and checks the tools that they need.</summary>
@@ -136,14 +200,7 @@ internal static class LabGradeVerb
         TextTable table = new("name", "id", "program", "command");
         foreach (Submission one in all)
         {
-            string command = one switch
-            {
-                { Obstacle: not null } => "NOT GRADED",
-                { Problem: not null } => $"ERROR: {one.Problem}",
-                { Build: "" } => one.Run,
-                _ => $"{one.Build} && {one.Run}",
-            };
-            table.Add(one.Student, one.Id, one.MainFile, Characters.Plain(command));
+            table.Add(one.Student, one.Id, one.MainFile, one.Summary);
         }
 
         Print(table, all.Select(one => Details(one, [])), download);
@@ -199,6 +256,11 @@ internal static class LabGradeVerb
         if (download.Skipped.Count > 0)
         {
             Console.Out.WriteLine($"\nSkipped documents: {string.Join(", ", download.Skipped)}");
+        }
+
+        if (download.SkippedByPlan is [_, ..] skipped)
+        {
+            Console.Out.WriteLine($"\nSkipped by the plan: {string.Join(", ", skipped)}");
         }
     }
 

@@ -14,6 +14,7 @@ public sealed class ClassDownload : IDisposable
     private readonly Roster _roster;
     private readonly TeacherCommands _commands;
     private readonly FileNameRules _rules;
+    private IReadOnlyList<HandIn> _students;
 
     /// <summary>Lists the students.</summary>
     /// <param name="run">The command for every submission; null to find each one's program.</param>
@@ -35,6 +36,7 @@ public sealed class ClassDownload : IDisposable
             _roster = _archive?.Root.All().Sum(entry => (double)entry.Size) > (long)MaxGibibytes << 30
                 ? throw new InvalidDataException($"it unpacks to more than {MaxGibibytes} GiB.")
                 : new Roster((Entry?)_archive?.Root ?? DiskEntry.OfFolder(path, outputs), rules);
+            _students = _roster.Students;
         }
         catch (InvalidDataException)
         {
@@ -44,10 +46,16 @@ public sealed class ClassDownload : IDisposable
     }
 
     /// <summary>The number of students.</summary>
-    public int Count => _roster.Students.Count;
+    public int Count => _students.Count;
 
     /// <summary>The documents that belong to no student.</summary>
     public IReadOnlyList<string> Skipped => _roster.Skipped;
+
+    /// <summary>The names of all submissions, including those that a plan skips.</summary>
+    internal IReadOnlyList<string> Labels => [.. _roster.Students.Select(one => one.Label)];
+
+    /// <summary>The names of the submissions that a plan skips.</summary>
+    internal IReadOnlyList<string> SkippedByPlan => [.. Labels.Except(_students.Select(one => one.Label))];
 
     /// <summary>Prepares one student's submission, whose files exist until <paramref name="use"/> returns. Several
     /// threads may call this at once.</summary>
@@ -56,7 +64,7 @@ public sealed class ClassDownload : IDisposable
         DirectoryInfo temporary = Directory.CreateTempSubdirectory("blockchain-grade-");
         try
         {
-            return use(Prepare(_roster.Students[index], Path.Combine(temporary.FullName, "work"), cancel));
+            return use(Prepare(_students[index], Path.Combine(temporary.FullName, "work"), cancel));
         }
         finally
         {
@@ -74,14 +82,30 @@ public sealed class ClassDownload : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _archive?.Dispose();
 
+    /// <summary>Applies a plan, which has a row for each of <see cref="Labels"/>.</summary>
+    internal void Follow(IReadOnlyDictionary<string, PlanRow> plan) => _students =
+    [
+        .. from one in _roster.Students
+           let row = plan[one.Label]
+           where !row.IsSkipped
+           select one with
+           {
+               Student = Characters.Plain(row.Student ?? one.Student),
+               Id = Characters.Plain(row.Id ?? one.Id),
+               Plan = row,
+           },
+    ];
+
     private Submission Prepare(HandIn handIn, string folder, CancellationToken cancel)
     {
-        Preparation preparation = new(handIn, folder, _commands, _rules, cancel);
+        TeacherCommands commands = handIn.Plan?.Commands ?? _commands;
+        Preparation preparation = new(handIn, folder, commands, _rules, cancel);
         Submission submission = new Submission(handIn.Label, folder).With(preparation.Run);
         return submission with
         {
             Obstacle = preparation.Obstacle(submission.Folder) is { } obstacle ? Characters.Plain(obstacle) : null,
             RunsInPlace = !WorkFolder.IsWithin(submission.Folder, folder),
+            Given = handIn.IsLooseScript ? TeacherCommands.None : commands,
             Student = handIn.Student,
             Id = handIn.Id,
             Notes = [.. preparation.Notes.Select(Characters.Plain)],

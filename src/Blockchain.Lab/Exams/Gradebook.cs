@@ -1,34 +1,29 @@
-using System.Globalization;
 using Blockchain.Lab.Schedules;
-using CsvHelper;
-using CsvHelper.Configuration;
 
 namespace Blockchain.Lab.Exams;
 
 /// <summary>A class's results as CSV, one row per submission.</summary>
 public sealed class Gradebook : IDisposable
 {
-    private readonly CsvWriter _csv;
+    private readonly SheetWriter _csv;
     private readonly Level[] _levels;
 
     /// <summary>Takes ownership of the writer and writes the header.</summary>
     public Gradebook(TextWriter writer, IEnumerable<Level> levels)
     {
         _levels = [.. levels];
-
-        // Students control names and error text, which a spreadsheet must not evaluate.
-        _csv = new CsvWriter(
-            writer, new CsvConfiguration(CultureInfo.InvariantCulture) { InjectionOptions = InjectionOptions.Escape });
+        _csv = new SheetWriter(writer);
 
         // New columns go last, for programs that read columns by position.
-        WriteRow(["submission", .. _levels.Select(level => level.Name), "total", "possible", "notes", "name", "id"]);
+        _csv.WriteRow(
+            ["submission", .. _levels.Select(level => level.Name), "total", "possible", "notes", "name", "id"]);
     }
 
     /// <summary>Writes a row for a submission that is known only by name.</summary>
     public void Add(string name, IReadOnlyList<Verdict> verdicts) => Add(new Submission(name, string.Empty), verdicts);
 
     /// <summary>Writes and flushes a row, so that an interrupted run keeps its results. A row is one line.</summary>
-    public void Add(Submission submission, IReadOnlyList<Verdict> verdicts) => WriteRow(
+    public void Add(Submission submission, IReadOnlyList<Verdict> verdicts) => _csv.WriteRow(
     [
         submission.Name,
         .. verdicts.Select(verdict => $"{verdict.Score}"),
@@ -41,7 +36,7 @@ public sealed class Gradebook : IDisposable
     ]);
 
     /// <summary>Writes a row without points, which a spreadsheet or an import cannot take for a 0.</summary>
-    internal void AddUngraded(Submission submission) => WriteRow(
+    internal void AddUngraded(Submission submission) => _csv.WriteRow(
     [
         submission.Name,
         .. _levels.Select(_ => string.Empty),
@@ -54,11 +49,4 @@ public sealed class Gradebook : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => _csv.Dispose();
-
-    private void WriteRow(string[] fields)
-    {
-        Array.ForEach(fields, field => _csv.WriteField(field));
-        _csv.NextRecord();
-        _csv.Flush();
-    }
 }

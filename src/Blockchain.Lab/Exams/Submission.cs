@@ -39,6 +39,18 @@ public sealed record Submission(string Name, string Folder)
     /// <summary>Whether it runs in the download's own folder instead of a temporary copy.</summary>
     internal bool RunsInPlace { get; init; }
 
+    /// <summary>The teacher's commands that apply to it.</summary>
+    internal TeacherCommands Given { get; init; } = TeacherCommands.None;
+
+    /// <summary>What grading would run, or why it would run nothing.</summary>
+    internal string Summary => Characters.Plain(this switch
+    {
+        { Obstacle: not null } => "NOT GRADED",
+        { Problem: not null } => $"ERROR: {Problem}",
+        { Build: "" } => Run,
+        _ => $"{Build} && {Run}",
+    });
+
     /// <summary>Lists a folder's subfolders and scripts by name, to be run where they are. For anything that needs
     /// grouping or unpacking, use <see cref="ClassDownload"/>.</summary>
     /// <param name="run">The command for every subfolder; null to detect the program.</param>

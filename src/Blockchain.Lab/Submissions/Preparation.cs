@@ -14,8 +14,7 @@ internal sealed class Preparation(
     /// <exception cref="InvalidDataException">The files are refused, or hold no single program.</exception>
     public Launch Run()
     {
-        bool isLooseScript = handIn is { IsFromPlatform: false, IsFolder: false }
-            && SourceFile.Of(handIn.Parts[0].Name) is { IsScript: true };
+        bool isLooseScript = handIn.IsLooseScript && handIn.MayStart(handIn.Parts[0].Name);
         if (isLooseScript && handIn.Parts[0].Entry is DiskEntry { Info.FullName: var path } && !path.Contains('"'))
         {
             return InPlace(SourceFile.Of(path)!);
@@ -26,7 +25,7 @@ internal sealed class Preparation(
         bool isRenamed = repair.RestoreNames(commands.Text, starters);
 
         // The teacher's commands are for folders, so a script that stands alone keeps its language's command.
-        TeacherCommands given = isLooseScript ? new(null, null)
+        TeacherCommands given = isLooseScript ? TeacherCommands.None
             : handIn.Parts is [(DiskEntry original, _)] ? commands.From(original.Info.FullName)
             : commands;
         if (given.Run is not null)
@@ -41,7 +40,10 @@ internal sealed class Preparation(
             repair.AddTemplateFiles();
         }
 
-        Launch launch = ProgramFinder.Find(folder, starters, Notes, handIn.Uploads);
+        SourceFile[] chosen = starters.Length == 0 && handIn.Plan is { Program: not null } row
+            ? [repair.Promote(ProgramFinder.Chosen(folder, row))]
+            : starters;
+        Launch launch = ProgramFinder.Find(folder, chosen, Notes, handIn.Uploads);
 
         // A script that is laid out like its template runs in its own folder, from which it may reach shared modules.
         return starters is [{ IsScript: true } main] && given.Build is null && !isRenamed
@@ -86,7 +88,9 @@ internal sealed class Preparation(
         try
         {
             _work.Copy(handIn);
-            SourceFile[] starters = handIn.IsFolder ? ProgramFinder.StarterFiles(folder) : [];
+            SourceFile[] starters = handIn.IsFolder
+                ? [.. ProgramFinder.StarterFiles(folder).Where(file => handIn.MayStart(file.Name))]
+                : [];
             if (commands.Unzips)
             {
                 return starters;

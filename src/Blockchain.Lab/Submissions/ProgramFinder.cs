@@ -32,7 +32,7 @@ internal static class ProgramFinder
     }
 
     /// <summary>Finds the only program, or the only one with a starter template's name.</summary>
-    /// <param name="starters">The main files of a folder that is laid out like a template, if it is.</param>
+    /// <param name="starters">The main files of a folder that is laid out like a template, or that of a plan.</param>
     /// <param name="notes">Receives the names of other programs.</param>
     /// <param name="uploads">The files in the order of their upload, if that is known.</param>
     /// <exception cref="InvalidDataException">There is no program, or there are several.</exception>
@@ -78,6 +78,21 @@ internal static class ProgramFinder
         }
 
         return Launch.Of(main, sources.All);
+    }
+
+    /// <summary>The main file that a plan names.</summary>
+    /// <exception cref="InvalidDataException">The submission has no such file.</exception>
+    public static SourceFile Chosen(string folder, PlanRow row)
+    {
+        SourceFile[] files = [.. SourceFile.AllIn(folder).Where(file => file.Extension != ".cs")];
+        if (Array.FindAll(files, file => row.Chooses(Path.GetRelativePath(folder, file.FullName))) is [var main])
+        {
+            return main;
+        }
+
+        throw new InvalidDataException(files.Length == 0
+            ? $"{None(folder)} For another language, give a command under node."
+            : $"the program '{row.Program}' is not one of {List(folder, files.Select(file => file.FullName))}.");
     }
 
     private static SourceFile[] Programs(SourceSet sources)

@@ -36,6 +36,21 @@ internal sealed class SourceRepair(string root, List<string> notes)
         return notes.Count > before;
     }
 
+    /// <summary>Gives a chosen Java file the name of its class, in place of another version that has it.</summary>
+    public SourceFile Promote(SourceFile main)
+    {
+        string name = OriginalName(main, siblings: [], commands: "");
+        if (name == main.Name)
+        {
+            return main;
+        }
+
+        string path = Path.Combine(main.Folder, name);
+        File.Move(main.FullName, path, overwrite: true);
+        notes.Add($"{Path.GetRelativePath(root, main.FullName)} is graded as {name}.");
+        return new SourceFile(path, main.Starter);
+    }
+
     /// <summary>Adds the template's Json.java or project file to a program that was handed in without it.</summary>
     public void AddTemplateFiles()
     {

@@ -2,9 +2,12 @@ using System.Text.RegularExpressions;
 
 namespace Blockchain.Lab.Submissions;
 
-/// <summary>The commands that a teacher gave for every submission; null for those to detect.</summary>
+/// <summary>The commands that a teacher gave; null for those to detect.</summary>
 internal sealed partial record TeacherCommands(string? Run, string? Build)
 {
+    /// <summary>Both commands are detected.</summary>
+    public static TeacherCommands None { get; } = new(null, null);
+
     /// <summary>Both commands as one text; empty if none was given.</summary>
     public string Text => $"{Build} {Run}".Trim();
 

@@ -1,0 +1,24 @@
+using System.Globalization;
+using CsvHelper;
+using CsvHelper.Configuration;
+
+namespace Blockchain.Lab.Exams;
+
+/// <summary>Writes CSV rows for a spreadsheet, and takes ownership of the writer.</summary>
+internal sealed class SheetWriter(TextWriter writer) : IDisposable
+{
+    // Students control names and error text, which a spreadsheet must not evaluate.
+    private readonly CsvWriter _csv = new(
+        writer, new CsvConfiguration(CultureInfo.InvariantCulture) { InjectionOptions = InjectionOptions.Escape });
+
+    /// <summary>Writes and flushes a row.</summary>
+    public void WriteRow(string[] fields)
+    {
+        Array.ForEach(fields, field => _csv.WriteField(field));
+        _csv.NextRecord();
+        _csv.Flush();
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _csv.Dispose();
+}
