@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.CommandLine.Help;
-using System.Globalization;
 using Blockchain.Benchmarks.Backups;
 using Blockchain.Benchmarks.Classes;
 using Blockchain.Benchmarks.Groups;
@@ -91,6 +90,10 @@ internal static class BenchCommand
         "--deposits", "Measure how much a list of this many deposits delays a payer.", "N", null,
         Texts.Number(1, 10_000));
 
+    private static readonly Setting<int> List = new(
+        "--list", "With --against: compare how long 'pay --dry-run' takes for this many rows.", "N", null,
+        Texts.Number(1, 100_000));
+
     private static readonly Setting<int> Page = new(
         "--page", "Measure how long the account page takes to open with this many entries, against 100.", "N", null,
         Texts.Number(PageRun.FewEntries, 100_000));
@@ -151,13 +154,15 @@ internal static class BenchCommand
             scripts/bench --backup 1000000
             scripts/bench --import 250
             scripts/bench --deposits 1500
+            scripts/bench --list 100000 --against ../older
             scripts/bench --page 100000
             scripts/bench --micro --filter '*HashLink*' --job short   (microbenchmarks, with BenchmarkDotNet)
             """,
             [
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
-                Deposits.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging, Native, Json,
+                Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
+                Native, Json,
             ],
             RunAsync);
         command.Options.Add(new HelpOption());
@@ -186,15 +191,15 @@ internal static class BenchCommand
         bool asJson = settings.Read(Json);
         (bool isPow, bool isRecovery) = (settings.Read(Pow), settings.Read(Recovery));
         (int backup, int imported, int entries) = (settings.Read(Backup), settings.Read(Import), settings.Read(Page));
-        int deposits = settings.Read(Deposits);
+        (int deposits, int rows) = (settings.Read(Deposits), ReadList(settings));
         (int members, int slowdown, bool follow) = ReadClass(settings);
         (bool IsGiven, string Name)[] kinds =
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
             (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
             (options.Logging, "--logging"), (imported > 0, "--import"), (entries > 0, "--page"),
-            (deposits > 0, "--deposits"),
-            members > 0 ? (true, "--class") : (settings.IsGiven(Against), "--against"),
+            (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0, "--class"),
+            (members == 0 && rows == 0 && settings.IsGiven(Against), "--against"),
         ];
         RefuseCombination(settings, kinds);
         if (settings.Read(Native) && (isPow || isGrowth || slowdown > 0 || Checkout.Native is null))
@@ -210,8 +215,7 @@ internal static class BenchCommand
 
         Tell($"measuring the {(Checkout.Native is null ? "precompiled" : "native")} program");
         DirectoryInfo scratch = Directory.CreateDirectory(
-            Path.Combine(Path.GetFullPath(data), string.Create(
-                CultureInfo.InvariantCulture, $"blockchain-bench-{Environment.ProcessId}")));
+            Path.Combine(Path.GetFullPath(data), $"blockchain-bench-{Environment.ProcessId}"));
         try
         {
             options = options with { Data = scratch.FullName };
@@ -223,6 +227,7 @@ internal static class BenchCommand
                 : backup > 0 ? await BackUpAsync(options, backup, asJson, context.Stopping)
                 : imported > 0 ? await ImportRun.RunAsync(options, imported, asJson, context.Stopping)
                 : deposits > 0 ? await DepositRun.RunAsync(options, deposits, asJson, context.Stopping)
+                : rows > 0 ? await ListRun.RunAsync(options, rows, other!, asJson, context.Stopping)
                 : entries > 0 ? await PageRun.RunAsync(options, entries, asJson, context.Stopping)
                 : isRecovery ? await RecoverAsync(options, asJson, context.Stopping)
                 : other is null ? await RunAsync(options, clients, asJson, context.Stopping)
@@ -344,6 +349,16 @@ internal static class BenchCommand
         }
 
         return (members, settings.Read(Simulate), follow);
+    }
+
+    private static int ReadList(SettingsReader settings)
+    {
+        if (settings.IsGiven(List) && !settings.IsGiven(Against))
+        {
+            settings.Fault("--list: needs --against");
+        }
+
+        return settings.Read(List);
     }
 
     private static void RefuseCombination(SettingsReader settings, (bool IsGiven, string Name)[] kinds)
