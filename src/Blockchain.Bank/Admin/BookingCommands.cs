@@ -21,8 +21,8 @@ internal static class BookingCommands
             Timeout = TimeSpan.FromMinutes(5),
         },
         new("deposit",
-            "NAME AMOUNT [MEMO] [--key KEY] | FILE.csv [--date DATE] [--dry-run] [--yes] [--allow-similar] "
-                + $"[--key PREFIX] {ListSyntax.Usage}",
+            "NAME AMOUNT [MEMO] [--memo TEXT] [--key KEY] | FILE.csv [--date DATE] [--dry-run] [--yes] "
+                + $"[--allow-similar] [--key PREFIX] {ListSyntax.Usage}",
             "bob 50 dues --key slip-17", "Credits an account, or those in a list, at most once per KEY.", Deposit),
         new("limit", "NAME AMOUNT [--yes]", "bob 100", "Lets a balance fall to minus AMOUNT.", Limit),
         new("close", "NAME [--yes]", "bob", "Permanently closes an account whose balance is zero.", Close),
@@ -48,9 +48,10 @@ internal static class BookingCommands
         string[] valued = ["--key", "--date"];
         (Arguments arguments, ListOptions options) =
             ListSyntax.Read("deposit", words, valued, [Yes, AllowSimilar, DryRun]);
-        if (arguments.Values.Count > 1)
+        string[] single = [.. valued, "--memo"];
+        if (ListSyntax.Read("deposit", words, single, [Yes, AllowSimilar, DryRun]).Arguments.Values.Count > 1)
         {
-            arguments = Read("deposit", words, valued, AllowSimilar, DryRun);
+            arguments = Read("deposit", words, single, AllowSimilar, DryRun);
         }
 
         ThrowIfInvalid(arguments.Fault?.Message);
@@ -80,9 +81,10 @@ internal static class BookingCommands
                 + "its balance: 'refund BLOCK' corrects a deposit, and 'withdraw AMOUNT' an opening balance. For an "
                 + "unclaimed account, run them with 'client --manage INVITATION'."
             : null);
-        (string memo, string? key) = (arguments.TextFrom(2), arguments["--key"]);
+        string? key = arguments["--key"];
+        ParseFault? badMemo = arguments.ReadMemo(2, out string memo);
         ThrowIfInvalid(FieldText.ParseAmount(text.Text, out Money amount) ?? arguments.CheckAmountEnds(1)?.Message
-            ?? FieldText.CheckMemo(memo) ?? FieldText.CheckKey(key));
+            ?? badMemo?.Message ?? FieldText.CheckMemo(memo) ?? FieldText.CheckKey(key));
         return async (bank, cancel) =>
         {
             DepositBody deposit = new(name.Text, text.Text, memo, key, arguments.Has(Yes))

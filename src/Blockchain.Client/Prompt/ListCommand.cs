@@ -14,8 +14,7 @@ namespace Blockchain.Client.Prompt;
 /// <param name="listed">Told the payment keys before they are paid under; null for nobody.</param>
 internal sealed class ListCommand(ClientApplication app, Action<string>? notice, Action<HashSet<string>>? listed)
 {
-    public const string Question = "pay anyway? [y/N] ";
-
+    private const string Question = "pay anyway? [y/N] ";
     private const string Unconfirmed = "unconfirmed";
     private const int LongList = 1_000;
 

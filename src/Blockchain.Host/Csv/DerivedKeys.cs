@@ -72,7 +72,7 @@ internal static class DerivedKeys
             string stem = StemOf(entry.Key);
             return alike[(stem, entry.Amount, entry.Memo)].Concat(vanished[stem]).FirstOrDefault() is { } twin
                 ? $"this row seems to be booked already as '{twin.PaymentKey}'. Use the original file and prefix, or "
-                    + "add --allow-similar to pay again."
+                    + "allow similar keys (--allow-similar) to pay again."
                 : null;
         }
     }

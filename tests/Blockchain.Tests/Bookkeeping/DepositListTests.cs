@@ -40,6 +40,19 @@ public sealed class DepositListTests
             (BookingDto)(await site.AdminAsync(["deposit", "ann", "5", "--key", "k", .. options.Split(' ')])).Json;
     }
 
+    [Fact]
+    public async Task The_memo_option_is_taken_as_it_is_and_only_by_a_single_deposit()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        await site.ImportAsync("name\nann\n");
+
+        (await site.AdminAsync("deposit", "ann", "5", "--memo", "cents")).Lines[0].Should().Match("*5.00*\"cents\"");
+        await site.Awaiting(s => s.AdminAsync("deposit", "a.csv", "--memo", "x")).Should().ThrowAsync<CliException>()
+            .WithMessage("*no option --memo*");
+        await site.Awaiting(s => s.AdminAsync("deposit", "a.csv", "--memo=x")).Should().ThrowAsync<CliException>()
+            .WithMessage("*no option --memo*");
+    }
+
     // An older bank refuses members that it does not know.
     [Fact]
     public void The_new_members_of_a_deposit_are_sent_only_when_they_are_used()

@@ -108,6 +108,15 @@ public sealed class UnusedColumnTests
         string.Join(' ', alice.Recorded).Should().Be(paid);
     }
 
+    [Fact]
+    public async Task A_terminal_shows_the_choices_with_their_options()
+    {
+        using InMemoryPayer alice = new() { Answer = "" };
+
+        (await alice.PayAsync(Statuses)).Output.Should().Match(
+            "column 'status'*\n1) *--where status=Completed\n2) *Denied\n3) *--ignore status\ntype a number*");
+    }
+
     [Theory]
     [InlineData("Bob's $(x); #1", "it's")]
     [InlineData("a=b", "c=d")]
