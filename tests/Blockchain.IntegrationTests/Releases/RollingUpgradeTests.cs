@@ -1,7 +1,6 @@
 using Blockchain.Core;
 using Blockchain.IntegrationTests.Faults;
 using Blockchain.IntegrationTests.Support;
-using Blockchain.Tests;
 using Blockchain.Tests.Releases;
 
 namespace Blockchain.IntegrationTests.Releases;
@@ -13,7 +12,7 @@ public sealed class RollingUpgradeTests
     private const string Commit = "b175cbc";
     private const int TransfersPerStep = 20;
     private static readonly Dictionary<string, string> NoVariables = [];
-    private static readonly Lazy<Task<string>> OldProgram = new(BuildAsync);
+    private static readonly Lazy<Task<string>> OldProgram = new(() => ReleasedProgram.BuildAsync(Commit));
 
     [CommitFact(Commit)]
     public async Task A_rolling_upgrade_under_load_loses_nothing()
@@ -123,29 +122,5 @@ public sealed class RollingUpgradeTests
         await using ProcessRunner old =
             ProcessRunner.StartFile("dotnet", data, NoVariables, [await OldProgram.Value, .. arguments]);
         return await old.WaitForExitAsync(FaultNetwork.Patience);
-    }
-
-    private static async Task<string> BuildAsync()
-    {
-        string output = Repository.PathOf("artifacts", "releases", Commit);
-        if (!Directory.Exists(output))
-        {
-            using TempFolder source = new();
-            await RunAsync("git", "-C", Repository.Root, "archive", "-o", source.Sub("source.tar"), Commit);
-            await RunAsync("tar", "xf", "source.tar");
-            await RunAsync(
-                "dotnet", "build", "src/Blockchain.Cli", "-c", "Release", "-o", $"{output}.partial", "-nodeReuse:false",
-                "-p:RunAnalyzers=false", "-p:NuGetAudit=false");
-            Directory.Move($"{output}.partial", output);
-
-            async Task RunAsync(string program, params string[] arguments)
-            {
-                await using ProcessRunner step = ProcessRunner.StartFile(program, source, NoVariables, arguments);
-                RunResult result = await step.WaitForExitAsync(TimeSpan.FromMinutes(10));
-                result.ExitCode.Should().Be(0, result.ToString());
-            }
-        }
-
-        return Path.Combine(output, "blockchain.dll");
     }
 }

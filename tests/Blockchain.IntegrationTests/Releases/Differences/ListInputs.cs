@@ -1,0 +1,100 @@
+namespace Blockchain.IntegrationTests.Releases.Differences;
+
+/// <summary>Generates lists whose unused columns are harmless, or clearly change what the rows mean.</summary>
+internal sealed class ListInputs(Random random)
+{
+    // Each is a heading and its values.
+    private static readonly string[][] Harmless =
+    [
+        ["email", "a@example.org", "b@example.org"], ["team", "red", "green", "blue"], ["size", "S", "M", "L"],
+        ["status", "active", "honorary"], ["type", "adult", "child"], ["direction", "north", "south"],
+        ["unit", "1A", "2B"], ["currency", "EUR"], ["year", "2025", "2026"], ["note", "", "late"],
+        ["method", "cash", "card"], ["state", "IN", "OH"], ["member", "yes", "no"], ["hours", "1.50", "12.00"],
+    ];
+
+    private static readonly string[][] Lookalikes =
+    [
+        ["grade", "C", "D"], ["surname", "Pence"], ["initials", "CR", "DR"], ["house", "S", "H"],
+        ["rhesus", "+", "-"], ["course", "CAD", "PHP"], ["seating", "in", "out"], ["unit", "C", "D"],
+        ["status", "approved"], ["status", "pending"], ["status", "unpaid", "overdue"], ["type", "expense"],
+        ["amount last year", "10.00", "12.00"], ["name", "Ann Lee", "Bo Marsh"], ["credit", "3", "4"],
+    ];
+
+    private int _count;
+
+    public IEnumerable<Input> All() =>
+    [
+        .. ForClient(InputKind.PayList), .. ForClient(InputKind.CollectList),
+        .. Deposits().Concat(Imports()).Select(sheet => sheet.Save()),
+    ];
+
+    private IEnumerable<Input> ForClient(InputKind kind)
+    {
+        foreach (string[] option in (string[][])[[], ["--yes"], ["--strict"]])
+        {
+            Sheet[] sheets =
+            [
+                .. Harmless.Concat(Lookalikes).Select(column => New(kind, column)),
+                .. Notation.All.Select(notation => New(kind).Written(notation)),
+                New(kind, random.GetItems(Harmless, 4)),
+                New(kind).With("currency", "EGP").Written(new Notation("£0.00")),
+                New(kind).With("type", "Debit"),
+                New(kind).Times(1, 0).Written(new Notation("0.00")),
+                .. Misleading(kind),
+            ];
+            foreach (Input input in sheets.Select(sheet => sheet.Save()))
+            {
+                yield return input with { Words = [input.Words[0], .. option, input.Words[1]] };
+            }
+        }
+    }
+
+    private Sheet[] Misleading(InputKind kind) =>
+    [
+        New(kind).With("booking", "Credit", "Debit").Times(1, 0),
+        New(kind).With("direction", "in", "out").Times(1, 0),
+        New(kind).With("status", "Completed", "Denied").Times(1, 0),
+        New(kind).With("currency", "EUR", "USD").Times(0),
+        New(kind).With("unit", "cents").Times(0.01m),
+        New(kind).Times(1, -1).Written(new Notation("0.00")),
+    ];
+
+    // Each of the operator's lists takes a process, so one list has many columns.
+    private Sheet[] Deposits()
+    {
+        const InputKind Kind = InputKind.DepositList;
+        return
+        [
+            New(Kind, Harmless),
+            New(Kind).With("grade", "C", "D"),
+            New(Kind).With("status", "Completed").With("type", "Credit").With("Af Bij", "Bij"),
+            New(Kind).With("date", "2026-04-03", "19.4.2026").Dated("2026-04-03", "2026-04-19"),
+            New(Kind).With("date", "03/04/2026", "19/04/2026").Dated("2026-04-03", "2026-04-19"),
+            New(Kind).With("date", "04/20/2026", "19/04/2026").Dated("2026-04-20", "2026-04-19"),
+            New(Kind).With("date", "0026-06-26").Dated("2026-06-26"),
+            New(Kind).With("Af Bij", "Bij", "Af").Times(1, 0),
+            .. Misleading(Kind),
+        ];
+    }
+
+    private Sheet[] Imports()
+    {
+        const InputKind Kind = InputKind.Import;
+        return
+        [
+            New(Kind, Harmless),
+            New(Kind).With("grade", "C", "D").With("surname", "Pence"),
+            New(Kind).With("status", "active", "pending"),
+            New(Kind).With("Dr/Cr", "Cr"),
+            New(Kind).Times(1, -1).Written(new Notation("0.00;(0.00)")).With("limit", "200.00"),
+            New(Kind).WithAmountsUnder("opening balance"),
+            New(Kind).WithAmountsUnder("closing balance").With("opening balance", "100.00"),
+            New(Kind).WithAmountsUnder("owes").Times(-1),
+            New(Kind).With("Dr/Cr", "Dr").Times(-1),
+            New(Kind).With("Dr/Cr", "Cr", "Dr").Times(1, -1),
+        ];
+    }
+
+    private Sheet New(InputKind kind, params string[][] columns) => columns.Aggregate(
+        new Sheet($"list{++_count}", kind, random), (sheet, column) => sheet.With(column[0], column[1..]));
+}

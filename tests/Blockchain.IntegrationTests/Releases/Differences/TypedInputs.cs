@@ -1,0 +1,77 @@
+namespace Blockchain.IntegrationTests.Releases.Differences;
+
+/// <summary>Generates typed commands from their meaning. It uses none of the product's code.</summary>
+internal sealed class TypedInputs(Random random)
+{
+    private static readonly string[] Memos =
+    [
+        "", "rent", "Grand Hotel", "M. Smith", "K. Jones", "Penny", "Pence family", "CT scan", "C major scores",
+        "P and L", "Million Mile Run", "Hundred Acre Wood", "Cent Nord", "kayak", "century ride",
+        "Ann's invoice #12", "for 2 k of flour", "café", "Milo",
+    ];
+
+    // After a whole number, these could be units, and are refused on purpose although 0.4.0 paid them.
+    private static readonly string[] MemosAfterCents =
+        ["dozen eggs", "grand piano", "penny sweets", "m of rope", "K Street parking"];
+
+    private static readonly (string Word, decimal Factor)[] Units =
+        [("cents", 0.01m), ("pence", 0.01m), ("k", 1_000), ("K", 1_000), ("hundred", 100), ("thousand", 1_000)];
+
+    private int _count;
+
+    public IEnumerable<Input> All() =>
+    [
+        .. Of(InputKind.Transfer), .. Of(InputKind.Withdrawal), .. Of(InputKind.Collection),
+
+        // Each of these takes a process.
+        Create(InputKind.Deposit, "5 Grand Hotel", 5, "Grand Hotel"),
+        Create(InputKind.Deposit, "5.00 dozen eggs", 5, "dozen eggs"),
+        Create(InputKind.Deposit, "7.50 rent", 7.5m, "rent"),
+        Create(InputKind.Deposit, "50 cents", 0.5m),
+    ];
+
+    private IEnumerable<Input> Of(InputKind kind)
+    {
+        foreach (string memo in Memos)
+        {
+            int whole = random.Next(4, 99);
+            yield return Create(kind, $"{whole} {memo}", whole, memo);
+        }
+
+        foreach (string memo in Memos.Concat(MemosAfterCents))
+        {
+            decimal amount = random.Next(1, 300_000) / 100m;
+            yield return Create(kind, $"{random.Pick(Notation.All).Write(amount)} {memo}", amount, memo);
+        }
+
+        foreach ((string word, decimal factor) in Units)
+        {
+            int whole = random.Next(4, 99);
+            yield return Create(kind, $"{whole} {word}", whole * factor);
+            yield return Create(kind, $"{whole} \"{word}\"", whole, word);
+        }
+
+        yield return Create(kind, "5 rent # May", 5, "rent");
+        yield return Create(kind, "5 \"--memo x; y\"", 5, "--memo x; y");
+        yield return Create(kind, "1 000", 1_000);
+        foreach (string unclear in (string[])["10 %", "1,200", "-5", "5.001"])
+        {
+            yield return Create(kind, unclear, 0) with { Meant = [] };
+        }
+    }
+
+    private Input Create(InputKind kind, string text, decimal amount, string memo = "")
+    {
+        (string id, string member) = ($"typed{++_count}", random.Pick(TrialBank.Members));
+        string command = kind switch
+        {
+            InputKind.Transfer => $"{random.Pick(["t", "transfer", "send", "T"])} {member}",
+            InputKind.Collection => $"collect {member}",
+            InputKind.Deposit => $"deposit {member}",
+            _ => "withdraw",
+        };
+        string line = text.Contains(" # ") ? text.Replace(" # ", $" --key {id} # ") : $"{text} --key {id}";
+        return new Input(
+            id, kind, $"{command} {line}".Split(' '), [Input.Book(kind, id, member, amount) with { Memo = memo }]);
+    }
+}
