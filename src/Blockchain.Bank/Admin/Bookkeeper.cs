@@ -68,7 +68,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         bank => find(bank, body.Account) is var account && account.IsClosed
             ? Unchanged(account)
             : Book(bank, new OperatorOrder.Close(account.Id), body.Confirm) is { } closed
-                ? closed with { Unguarded = FindUnguarded(bank.Ledger, account.Id) }
+                ? WithConsequences(closed, bank.Ledger)
             : null,
         cancel);
 
@@ -92,6 +92,12 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         ThrowIfInvalid(FieldText.ParseAmount(body.Amount, out Money amount)
             ?? FieldText.CheckMemo(body.Memo ?? string.Empty) ?? FieldText.CheckKey(body.Key));
         return new DepositRequest(body, NewId(), amount, ReadDate(body.Date));
+    }
+
+    private static BookingDto WithConsequences(BookingDto closed, LedgerState ledger)
+    {
+        OwedRow[] unpaid = OwedRow.All(ledger, each => each.Payer == closed.Id || each.Collector == closed.Id);
+        return closed with { Unguarded = FindUnguarded(ledger, closed.Id), Unpaid = unpaid is [] ? null : unpaid };
     }
 
     private static string[]? FindUnguarded(LedgerState ledger, int closed) => ledger.Accounts

@@ -18,7 +18,8 @@ internal static class BackupContents
 
     /// <summary>The files of a client's backup. Key rotation moves the next key over the current one, so copying in
     /// this order cannot miss it.</summary>
-    public static readonly string[] ClientFiles = ["key.next.pem", ClientKey, ClientIdentityFile, "token"];
+    public static readonly string[] ClientFiles =
+        ["key.next.pem", ClientKey, ClientIdentityFile, "token", OwedFile.Name];
 
     /// <summary>Audits a bank's ledger, and checks its policy and key.</summary>
     public static async Task<AuditReport> AuditBankAsync(

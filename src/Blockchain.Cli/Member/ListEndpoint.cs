@@ -102,7 +102,7 @@ internal static class ListEndpoint
         [
             .. plan.Items.Select(item => new ListAnswerRow(
                 item.Line, parties[(isCollection ? item.Transfer.From : item.Transfer.To) - 1], $"{item.Order.Amount}",
-                item.Order.Memo, $"{item.Status}", item.Reason)),
+                item.Order.Memo, $"{item.Status}", item.Reason, item.Note, item.IsSubmitted)),
         ];
         PartyAmount[] owing =
         [

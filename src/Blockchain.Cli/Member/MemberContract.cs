@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Blockchain.Client;
 using Blockchain.Client.Application;
+using Blockchain.Host.Http;
 
 namespace Blockchain.Cli.Member;
 
@@ -38,6 +39,8 @@ internal sealed record RunningState(
 
     /// <summary>Whether other members have the same chain.</summary>
     public CopyStatus? Copy { get; init; }
+
+    public OwedNotices? Owed { get; init; }
 
     /// <summary>The key on this machine; null while the client starts.</summary>
     public string? PublicKey { get; init; }
@@ -103,7 +106,11 @@ internal sealed record ListAnswer(
 internal sealed record ListAnswerColumn(string Heading, string? Role, IReadOnlyList<string> Values);
 
 /// <param name="Status">The name of a <see cref="BatchStatus"/>.</param>
-internal sealed record ListAnswerRow(int Line, Party Party, string Amount, string Memo, string Status, string? Reason);
+internal sealed record ListAnswerRow(
+    int Line, Party Party, string Amount, string Memo, string Status, string? Reason, string? Note, bool IsSubmitted);
+
+/// <param name="Claims">The latest of the <paramref name="ClaimCount"/> claims against the account.</param>
+internal sealed record OwedNotices(int OwedCount, int ClaimCount, OwedRow[] Claims, LowAllowance[] LowAllowances);
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(PageState))]

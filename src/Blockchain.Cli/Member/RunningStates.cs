@@ -2,12 +2,15 @@ using Blockchain.Client.Application;
 using Blockchain.Client.Links;
 using Blockchain.Client.Service;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
 
 namespace Blockchain.Cli.Member;
 
 /// <summary>Describes a running client and its bank for the page.</summary>
 internal static class RunningStates
 {
+    private const int MaxClaims = 3;
+
     // The bank does not announce an ALARM to its followers, so a page that someone is looking at has to ask.
     private static readonly TimeSpan AlarmCheckInterval = TimeSpan.FromSeconds(10);
 
@@ -19,6 +22,7 @@ internal static class RunningStates
         BankRefusal? refusal = await session.ProbeBankAsync(
             status is { Phase: ClientPhase.Following, IsReady: true } ? idleAge : BankProbe.Fresh);
         AccountOverview? account = await app.Accounts.OverviewAsync();
+        OwedAnswer owed = await app.Owed.ReadNoticesAsync();
         bool isWaiting = account is { PendingCount: > 0 };
         string? reason = isWaiting || !status.IsReady ? refusal?.Reason : null;
 
@@ -30,6 +34,7 @@ internal static class RunningStates
             isWaiting ? await app.Queries.WaitingForAsync() : null, session.LacksBackup)
         {
             Copy = await CopyStatus.ReadAsync(session),
+            Owed = new(owed.Owed.Length, owed.Claims.Length, [.. owed.Claims.TakeLast(MaxClaims)], owed.LowAllowances),
             IsBankRestoring = refusal is { IsRestoring: true },
             IsBankAlarmed = refusal is { IsAlarm: true },
         };

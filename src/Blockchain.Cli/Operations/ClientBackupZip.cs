@@ -9,8 +9,8 @@ namespace Blockchain.Cli.Operations;
 /// <summary>A client's backup folder as one file, for a browser to download and upload.</summary>
 internal static class ClientBackupZip
 {
-    /// <summary>The most that the archive, or a file in it, may have. A backup has about 2 KiB.</summary>
-    public const int MaxBytes = 64 << 10;
+    /// <summary>The most that the archive, or a file in it, may have. Only forgiven keys make a backup large.</summary>
+    public const int MaxBytes = 8 << 20;
 
     private static readonly string[] Files = [BackupManifest.FileName, .. BackupContents.ClientFiles];
 

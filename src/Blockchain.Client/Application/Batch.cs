@@ -19,9 +19,11 @@ internal sealed record BatchOrder(IReadOnlyList<BatchRow> Rows)
     /// <summary>Whether the ledger must pay all unpaid rows or none.</summary>
     public bool IsAtomic { get; init; }
 
-    /// <summary>Whether the rows are collections. Those that the ledger would abort are reported and not submitted.
-    /// </summary>
+    /// <summary>Whether the rows are collections. One that the ledger would abort is submitted only once.</summary>
     public bool IsCollection { get; init; }
+
+    /// <summary>Whether to collect rows that are held or forgiven.</summary>
+    public bool OverridesHolds { get; init; }
 
     public bool DryRun { get; init; }
 
@@ -50,6 +52,10 @@ internal enum BatchStatus
     Aborted,
     Cancelled,
     Refused,
+
+    /// <summary>A failed collection that its payer may have paid by hand since.</summary>
+    Held,
+    Forgiven,
 }
 
 /// <summary>A valid row and its state.</summary>
@@ -67,6 +73,13 @@ internal sealed record BatchItem(int Line, TransferOrder Order, Transfer Transfe
 
     /// <summary>Why it is not paid, for output.</summary>
     public string? Reason => Refusal ?? Outcome?.Reason();
+
+    public string? Note { get; init; }
+
+    /// <summary>Whether it is submitted although it will abort, so that the chain records its first failure.</summary>
+    public bool RecordsFailure { get; init; }
+
+    public bool IsSubmitted => Status == BatchStatus.Ready || RecordsFailure;
 
     /// <summary>The transfer that this run submitted for it, once that has settled.</summary>
     public TransferId? Settled { get; init; }
@@ -127,11 +140,14 @@ internal sealed record BatchPlan(IReadOnlyList<BatchItem> Items, Findings Errors
     /// <summary>The rows whose keys are new.</summary>
     public IEnumerable<BatchItem> Unpaid => Items.Where(item => item.Status == BatchStatus.Ready);
 
+    public IEnumerable<BatchItem> Submitted => Items.Where(item => item.IsSubmitted);
+
     public IEnumerable<BatchItem> Pending => Items.Where(item => item.Status == BatchStatus.Pending);
 
     /// <summary>The collections that failed or would fail, by payer.</summary>
     public IEnumerable<IGrouping<int, BatchItem>> Owing => Items
         .Where(item => item is { Order.Terms: TransferTerms.Collection, Reason: not null })
+        .Where(item => item.Status != BatchStatus.Held)
         .GroupBy(item => item.Transfer.From);
 
     public bool IsCovered => !Unpaid.Any() || Sum(Unpaid) <= Available.Minor / 100m;

@@ -37,7 +37,7 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
 
         order.Paying?.Invoke(plan);
         int before = await CountKeyedAsync();
-        PaymentOrder[] orders = [.. plan.Unpaid.Select(item => PaymentOrder.Of(item.Transfer))];
+        PaymentOrder[] orders = [.. plan.Submitted.Select(item => PaymentOrder.Of(item.Transfer))];
         Task<ClientEvent[]> paying = orders.Length == 0 ? Task.FromResult<ClientEvent[]>([])
             : order.IsAtomic ? session.SubmitAtomicAsync(orders)
             : session.SubmitAllAsync(orders);
@@ -120,6 +120,9 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
         int next = 0;
         List<BatchItem> items = [];
         foreach (BatchItem[] chunk in plan.Items
+            .Select(item => item.RecordsFailure
+                ? item with { Status = BatchStatus.Ready, Outcome = null, RecordsFailure = false }
+                : item)
             .Select(item => item.Status == BatchStatus.Ready && ends is not null ? Ended(item, ends[next++]) : item)
             .Chunk(BatchPlanner.RowsPerTurn))
         {

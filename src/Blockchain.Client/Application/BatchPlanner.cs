@@ -45,7 +45,7 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
         {
             if (order.IsCollection && checker.Errors.Count == 0)
             {
-                CollectionCheck.Mark(planner._items, process);
+                new CollectionCheck(process, session.Owed).Mark(planner._items, order.OverridesHolds);
             }
 
             return planner.Available(process.Ledger, process.Id);
@@ -60,9 +60,17 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
         return await session.ReadAsync(process =>
         {
             LedgerState ledger = process.Ledger;
-            IEnumerable<Transfer> paid = (ledger.Find(process.Id)?.KeyedTransfers ?? [])
-                .Where(each => ledger.FindPaid(process.Id, each.PaymentKey)?.Id == each.Id);
-            return new ListLedger(ledger.Accounts, withKeys ? paid.Concat(process.Pending) : []);
+            CollectionCheck collections = new(process, session.Owed);
+            IEnumerable<Transfer> used = (ledger.Find(process.Id)?.KeyedTransfers ?? [])
+                .Where(each => ledger.FindPaid(process.Id, each.PaymentKey)?.Id == each.Id || IsFixedFailure(each));
+            return new ListLedger(ledger.Accounts, withKeys ? used.Concat(process.Pending) : []);
+
+            // A failed row that moved to another key would be owed twice, or lose its hold. An account's first key is
+            // never left behind, so that row can still be corrected.
+            bool IsFixedFailure(Transfer row) =>
+                ledger.Collections.FindFailure(process.Id, row.PaymentKey)?.Transfer.Id == row.Id
+                && (!row.PaymentKey.EndsWith(":1", StringComparison.Ordinal)
+                    || collections.FindObjection(row) is not null);
         });
     }
 

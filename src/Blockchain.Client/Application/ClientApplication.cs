@@ -21,6 +21,7 @@ internal sealed class ClientApplication
         Transfers = new TransferOperations(session, Queries, keys);
         Mandates = new MandateOperations(session, Transfers);
         Batches = new BatchOperations(session, keys);
+        Owed = new OwedOperations(session);
         Statements = new StatementQueries(session);
         History = new TransferHistory(session, Queries);
         Accounts = new AccountQueries(session);
@@ -36,6 +37,8 @@ internal sealed class ClientApplication
     public MandateOperations Mandates { get; }
 
     public BatchOperations Batches { get; }
+
+    public OwedOperations Owed { get; }
 
     public StatementQueries Statements { get; }
 

@@ -8,7 +8,7 @@ namespace Blockchain.Client.Application;
 /// <param name="Transfer">The transfer that the order asks for. It has no id yet.</param>
 internal sealed record OrderCheck(Transfer Transfer)
 {
-    public Rejection? Rejection { get; private init; }
+    public Rejection? Rejection { get; init; }
 
     public KeyUse Key { get; private init; } = KeyUse.New;
 

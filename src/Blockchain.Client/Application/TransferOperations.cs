@@ -132,15 +132,24 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             ? new TransferResult.Rejected(Rejection.Of(SubmitFault.PayerSuspended))
             : null;
 
-    private Task<OrderCheck> CheckAsync(TransferOrder order) => session.ReadAsync(process =>
+    private async Task<OrderCheck> CheckAsync(TransferOrder order)
     {
-        if (order.Key.Length > 0)
+        // The payer may just have paid a failed collection by hand.
+        bool isKeyedCollection = order is { Terms: TransferTerms.Collection, Key: not "" };
+        await (isKeyedCollection ? session.SyncAsync() : Task.CompletedTask);
+        return await session.ReadAsync(process =>
         {
-            keys.Refresh(process);
-        }
+            if (order.Key.Length > 0)
+            {
+                keys.Refresh(process);
+            }
 
-        return OrderCheck.Of(order, process, keys, KeyLookalikes.Typed);
-    });
+            OrderCheck check = OrderCheck.Of(order, process, keys, KeyLookalikes.Typed);
+            return isKeyedCollection && check is { Key.State: KeyState.New, Rejection: null }
+                ? check with { Rejection = new CollectionCheck(process, session.Owed).FindObjection(check.Transfer) }
+                : check;
+        });
+    }
 
     private async Task<TransferResult?> KnownResultAsync(OrderCheck check) => check switch
     {

@@ -35,8 +35,8 @@ public abstract record Command
     internal Needs Needs => this switch
     {
         Transfer { DryRun: true } or Pay { DryRun: true } or Place { DryRun: true } => Needs.Bank,
-        Balance or Balances => Needs.Bank,
-        Chain or OneBlock or History or Statement or BalanceAt or Verify or ShowMandate => Needs.Chain,
+        Balance or Balances or CollectOwed { DryRun: true } => Needs.Bank,
+        Chain or OneBlock or History or Statement or BalanceAt or Verify or ShowMandate or Owed => Needs.Chain,
         Queue or Why or Clock or Peers or Delay => Needs.View,
         Cancel or Help or Log or Trace or Clear or Exit => Needs.Nothing,
         _ => Needs.Membership,
@@ -97,6 +97,12 @@ public abstract record Command
 
     /// <summary>Show an account's mandate; null for the client's own.</summary>
     internal sealed record ShowMandate(string? Account) : Command;
+
+    /// <summary>Show unpaid collections, forgive the one with a key, or dismiss the notices about them.</summary>
+    internal sealed record Owed(string? Forgive = null, bool Dismiss = false) : Command;
+
+    /// <summary>Retry the unpaid collection with a key, or with null all of them.</summary>
+    internal sealed record CollectOwed(string? Key, bool DryRun) : Command;
 
     /// <summary>Turn the trace on or off; null only shows the setting.</summary>
     internal sealed record Trace(bool? On) : Command;

@@ -19,6 +19,7 @@ public sealed class CommandRunner
     private readonly StatementCommand _statement;
     private readonly TransferCommand _transfer;
     private readonly ListCommand _list;
+    private readonly OwedCommand _owed;
     private readonly bool _isAtPrompt;
 
     /// <summary>Runs commands on a session.</summary>
@@ -43,6 +44,7 @@ public sealed class CommandRunner
         _statement = new StatementCommand(app, notice, columns);
         _transfer = new TransferCommand(app, notice, _isAtPrompt);
         _list = new ListCommand(app, notice, listed);
+        _owed = new OwedCommand(app, notice, listed);
     }
 
     /// <summary>Carries out one command and waits for its outcome.</summary>
@@ -116,6 +118,8 @@ public sealed class CommandRunner
         Command.Place place => await _transfer.RunAsync(place.Order, place.DryRun, cancellationToken),
         Command.ShowMandate mandate => await MandateCommands.RunAsync(mandate, _app),
         Command.Pay list => await _list.PayAsync(list, cancellationToken),
+        Command.Owed owed => await _owed.RunAsync(owed),
+        Command.CollectOwed retry => await _owed.RunAsync(retry, cancellationToken),
         Command.Cancel cancel => await CancelCommand.RunAsync(cancel, _app),
         Command.Balance { Account: { } account } => await FindAsync(account) is { } id
             ? await _state.BalanceAsync(id, cancellationToken)

@@ -104,7 +104,7 @@ public static class CommandTable
                 _ => new Command.Queue()),
             new("why", [], "", "explain why your transfer is waiting", 0, _ => new Command.Why()),
         ]),
-        ("Dues and guardians", MandateCommands.Specs),
+        ("Mandates", MandateCommands.Specs),
         ("Other",
         [
             new("clock", [], "", "show the Lamport clock and the view", 0, _ => new Command.Clock()),

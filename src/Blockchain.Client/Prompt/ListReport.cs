@@ -20,6 +20,7 @@ internal static class ListReport
                 item.Reason, item.Index)
             {
                 Memo = item.Order.Memo,
+                Note = item.Note,
                 From = pay.IsCollection ? item.Transfer.From : null,
             }),
         ];
@@ -29,7 +30,7 @@ internal static class ListReport
         {
             table.Add(
                 row.Line.ToString(), wording.Account(row.From ?? row.To), row.Amount, row.Key,
-                row.Reason is null ? row.Status : $"{row.Status} {row.Reason}", $"{row.Index}", row.Memo);
+                StatusOf(row), $"{row.Index}", row.Memo);
         }
 
         string counts = string.Join(", ", rows.CountBy(row => row.Status).Select(each => $"{each.Value} {each.Key}"));
@@ -37,7 +38,8 @@ internal static class ListReport
         bool failed = items.Any(item => item.Reason is not null);
         IEnumerable<string> owing = plan.Owing
             .Select(owed => $"{wording.Account(owed.Key)} still owes {BatchPlan.Total(owed)}: "
-                + string.Join("; ", owed.Select(Explain).Distinct()));
+                + string.Join("; ", owed.Select(item => OwedText.Explain(item.Reason!)).Distinct()));
+        owing = items.Any(item => item.Status == BatchStatus.Held) ? owing.Append(OwedText.HoldAdvice) : owing;
         return new Reply(
             failed ? ExitCode.Failed : ExitCode.Done,
             rows.Length == 0 ? ["no payments"] : [.. table.Lines(), $"{total} in all: {counts}", .. owing],
@@ -47,13 +49,8 @@ internal static class ListReport
         };
     }
 
-    private static string? Explain(BatchItem item) => item.Outcome switch
-    {
-        Outcome.AllowanceExceeded => "the allowance is missing or too small",
-        Outcome.InsufficientFunds => "not enough money in the account",
-        Outcome.AccountClosed => "the account is closed",
-        _ => item.Reason,
-    };
+    private static string StatusOf(PaymentLine row) =>
+        $"{row.Status} {row.Reason}".TrimEnd() + (row.Note is null ? string.Empty : $" ({row.Note})");
 
     private static string NameOf(BatchStatus status) => status switch
     {
@@ -62,6 +59,8 @@ internal static class ListReport
         BatchStatus.Success => "SUCCESS",
         BatchStatus.PaidBefore => "PAID_BEFORE",
         BatchStatus.Aborted => "ABORT",
+        BatchStatus.Held => "HELD",
+        BatchStatus.Forgiven => "FORGIVEN",
         _ => "REFUSED",
     };
 }

@@ -24,14 +24,14 @@ internal static class MandateCommands
             static given =>
                 given.Values is [var name, var amount] ? new SettingOrder.Allow(name.Text, amount.Text) : null),
         CommandSpec.WithOptions(
-            Collect.Name, [], Collect.Arguments, Collect.Summary, Collect.Options,
-            static words =>
-                ListCommand.NamesFile(words) ? ListCommand.ReadList("collect", words) : Collect.ReadWritten!(words),
+            Collect.Name, [], Collect.Arguments, Collect.Summary, Collect.Options, ReadCollection,
             "NAME need not be online. 'collect FILE.csv' takes a list with the columns from, amount, key and memo, and "
-                + "the options of 'pay' except --atomic. It collects what it can, and ends with who still owes.") with
+                + "the options of 'pay' except --atomic. It collects what it can, and ends with who still owes. "
+                + "'collect --owed' retries those rows; see 'help owed'.") with
         {
-            FileOptions = ListCommand.OptionsOf(isCollection: true),
+            FileOptions = ListCommand.OptionsOf(isCollection: true).With(OwedCommand.Option),
         },
+        OwedCommand.Spec,
         OrderSyntax.Spec(
             "guardians", "K NAME...|none", "let any K of these accounts recover yours",
             "They can approve a new key if you lose yours, or a correction of a deposit. K of them together can take "
@@ -93,6 +93,16 @@ internal static class MandateCommands
             ExitCode.Done, [.. lines.OfType<string>()],
             new MandateAnswer("mandate", System.Text.Json.JsonSerializer.SerializeToElement(
                 mandate, PaymentJson.Default.AccountMandate)));
+    }
+
+    private static ReadResult ReadCollection(CommandWords words)
+    {
+        if (OwedCommand.IsRetry(words))
+        {
+            return OwedCommand.ReadRetry(words);
+        }
+
+        return ListCommand.NamesFile(words) ? ListCommand.ReadList("collect", words) : Collect.ReadWritten!(words);
     }
 
     private static bool Is(CommandWord word, string keyword) =>

@@ -21,6 +21,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     private readonly Dictionary<TransferId, Token> _tokens = [];
     private readonly HashSet<TransferId> _accepted = [];
     private readonly List<Transfer> _received = [];
+    private readonly OwedOperations _owed = new(session);
     private readonly ClientQueries _queries = new(session);
     private readonly EarlierPayments _earlier = new(session);
     private Dictionary<int, string> _names = [];
@@ -259,6 +260,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 }
 
                 Array.ForEach(await _earlier.TakeNoticesAsync(), Notice);
+                Array.ForEach(OwedText.Notices(await _owed.TakeNoticesAsync()), Notice);
                 if (Prompt() != before)
                 {
                     editor.Refresh();

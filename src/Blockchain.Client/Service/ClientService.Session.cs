@@ -65,6 +65,9 @@ internal sealed partial class ClientService
     public Files.IntentOrigin? OriginOf(TransferId id) => folder.IntentOrigins.GetValueOrDefault(id);
 
     /// <inheritdoc/>
+    public Files.OwedFile Owed { get; } = new(folder.Path);
+
+    /// <inheritdoc/>
     public bool IsCopied(TransferId id) => _copied.Contains(id);
 
     /// <inheritdoc/>

@@ -56,6 +56,9 @@ public interface IClientSession
     /// <summary>What other clients have said about this one's chain; null if this session has none.</summary>
     internal WitnessLog? Witnesses => null;
 
+    /// <summary>The owner's decisions about unpaid collections; null if this session stores none.</summary>
+    internal OwedFile? Owed => null;
+
     /// <summary>The history on which one of <see cref="Unfinished"/> was entered; null for any other.</summary>
     internal IntentOrigin? OriginOf(TransferId id) => null;
 

@@ -1,5 +1,6 @@
 using Blockchain.Client.Application;
 using Blockchain.Core;
+using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
 using Blockchain.Payments;
 using Microsoft.AspNetCore.Http;
@@ -38,9 +39,14 @@ internal static class BatchEndpoint
             return notReady;
         }
 
+        BatchOrder order = new(rows) { IsAtomic = !isCollection, IsCollection = isCollection, DryRun = fields.DryRun };
+        return await SubmitAsync(order, http, app);
+    }
+
+    public static async Task<IResult> SubmitAsync(BatchOrder order, HttpContext http, ClientApplication app)
+    {
         BatchResult result = await app.Batches.RunAsync(
-            new BatchOrder(rows) { IsAtomic = !isCollection, IsCollection = isCollection, DryRun = fields.DryRun },
-            app.Wait(limit: TransferEndpoints.WaitLimit(http.Request)), http.RequestAborted);
+            order, app.Wait(limit: TransferEndpoints.WaitLimit(http.Request)), http.RequestAborted);
         Rejection? rejection = result.FaultOf("the batch") is { } fault
             ? new(RejectionCode.Refused, string.Join('\n', fault.Causes))
             : result.Rejection;
@@ -74,6 +80,15 @@ internal static class BatchEndpoint
         return Array.Find(rows, row => row.Error is not null) is { } bad ? $"line {bad.Line}: {bad.Error}" : null;
     }
 
+    // The plan has decided each collection, including whether its hold is overridden.
+    private static async Task<TransferResult> PreviewAsync(BatchItem item, ClientApplication app) =>
+        await app.Transfers.PreviewAsync(item.Order) switch
+        {
+            TransferResult.Rejected when item.Order.Terms is TransferTerms.Collection =>
+                new TransferResult.Preview(item.Transfer, Outcome.Success),
+            var preview => preview,
+        };
+
     private static async Task<IResult> RespondAsync(BatchPlan plan, HttpContext http, ClientApplication app)
     {
         List<Payment> transfers = [];
@@ -84,9 +99,16 @@ internal static class BatchEndpoint
                 app.Session.Told(told);
             }
 
+            if (item.Status is BatchStatus.Held or BatchStatus.Forgiven)
+            {
+                string skipped = item.Status == BatchStatus.Held ? "HELD" : "FORGIVEN";
+                transfers.Add(TransferResponses.Of(item.Transfer, skipped) with { Note = item.Reason });
+                continue;
+            }
+
             TransferResult result = item.Status switch
             {
-                BatchStatus.Ready => await app.Transfers.PreviewAsync(item.Order),
+                BatchStatus.Ready => await PreviewAsync(item, app),
                 BatchStatus.Aborted when item is { Index: null, Outcome: { } why } =>
                     new TransferResult.Unrecorded(item.Transfer, why),
                 BatchStatus.Refused => new TransferResult.Rejected(new(RejectionCode.Refused, item.Reason!)),
@@ -97,12 +119,13 @@ internal static class BatchEndpoint
                 return problem;
             }
 
-            transfers.Add(result.ToPayment());
+            transfers.Add((result with { Note = item.Note ?? result.Note }).ToPayment());
         }
 
         // Rows are looked up one by one, so the batch is pending as long as any of them was.
         Payment? deciding = transfers.Find(each => each.Status == "PENDING")
-            ?? transfers.Find(each => each.Status == "ABORT") ?? transfers.Find(each => each.Status != "SUCCESS");
+            ?? transfers.Find(each => each.Status == "ABORT")
+            ?? transfers.Find(each => each.Status is not ("SUCCESS" or "FORGIVEN"));
         string status = deciding?.Status ?? "SUCCESS";
         PaymentBatch batch = new(status, transfers, plan.Warnings.Lines);
         return status == "PENDING" ? TypedResults.Accepted((string?)null, batch) : TypedResults.Ok(batch);

@@ -43,7 +43,7 @@ internal static class ClientOpenApi
             operation.Parameters =
             [
                 .. operation.Parameters ?? [],
-                .. operation.OperationId is "createBatch" or "collectList" ? [] : keys,
+                .. operation.OperationId is "createBatch" or "collectList" or "collectOwed" or "forgiveOwed" ? [] : keys,
                 Header("Prefer", "wait=SECONDS: how long to wait for the outcome before answering 202. Default 30. "
                     + "cancelled=200: answer a cancellation with 200 and the status CANCELLED instead of 409."),
             ];

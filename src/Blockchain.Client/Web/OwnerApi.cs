@@ -17,5 +17,6 @@ internal static class OwnerApi
     {
         routes.MapTransfers();
         routes.MapAccount();
+        routes.MapOwed();
     }
 }

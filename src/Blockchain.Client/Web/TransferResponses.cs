@@ -12,7 +12,8 @@ namespace Blockchain.Client.Web;
 /// <summary>Renders the results of transfer operations for HTTP.</summary>
 internal static partial class TransferResponses
 {
-    public static readonly string[] Statuses = ["SUCCESS", "ABORT", "PENDING", "READY", "CANCELLED", "HELD"];
+    public static readonly string[] Statuses =
+        ["SUCCESS", "ABORT", "PENDING", "READY", "CANCELLED", "HELD", "FORGIVEN"];
 
     public static Payment ToPayment(this TransferResult result)
     {
@@ -77,7 +78,7 @@ internal static partial class TransferResponses
         };
     }
 
-    private static Payment Of(Transfer transfer, string status) => new(
+    public static Payment Of(Transfer transfer, string status) => new(
         transfer.Id == default ? string.Empty : transfer.Id.ToString(), status, null, transfer.From, transfer.To,
         transfer.Amount.ToString(), transfer.Memo, transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, null)
     {

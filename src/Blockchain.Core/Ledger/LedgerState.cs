@@ -94,6 +94,8 @@ public sealed class LedgerState
     /// <summary>Finds blocks by booking time.</summary>
     public BookingIndex Bookings { get; } = new();
 
+    internal CollectionIndex Collections { get; } = new();
+
     /// <summary>All accounts, by number.</summary>
     public IReadOnlyList<Account> Accounts => _accounts;
 
@@ -545,6 +547,7 @@ public sealed class LedgerState
                 _missing = payment.Format == 1 ? 0 : (payment.Owner?.Transfers ?? _missing) - 1;
                 ApplyTerms(payment);
                 IndexKey(payment.Transfer, payment.Outcome);
+                Collections.Add(payment.Transfer, payment.Outcome, Count);
                 break;
             case Block.KeyChange change:
                 ApplyKeyChange(change);

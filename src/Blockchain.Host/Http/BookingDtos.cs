@@ -43,6 +43,10 @@ public sealed record BookingDto(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string[]? Unguarded { get; init; }
 
+    /// <summary>After a closing: the unpaid collections by and from the account. Some may be forgiven.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OwedRow[]? Unpaid { get; init; }
+
     /// <summary>Set if a clock was in doubt when the block was booked.</summary>
     public string? ClockWarning { get; init; }
 

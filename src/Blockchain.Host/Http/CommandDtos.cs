@@ -74,6 +74,10 @@ public sealed record PaymentLine(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? From { get; init; }
 
+    /// <summary>More about a collection, such as that it was refunded; otherwise omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Note { get; init; }
+
     /// <summary>The row's memo.</summary>
     public string Memo { get; init; } = string.Empty;
 }

@@ -43,5 +43,7 @@ namespace Blockchain.Host.Http;
 [JsonSerializable(typeof(AllAnswer))]
 [JsonSerializable(typeof(LinesAnswer))]
 [JsonSerializable(typeof(MandateAnswer))]
+[JsonSerializable(typeof(OwedAnswer))]
+[JsonSerializable(typeof(OwedRequest))]
 [JsonSerializable(typeof(JsonElement))]
 public sealed partial class WireJson : JsonSerializerContext;

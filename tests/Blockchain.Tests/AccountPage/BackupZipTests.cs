@@ -32,7 +32,7 @@ public sealed class BackupZipTests
         byte[][] unusable =
         [
             [], zip[..^30], Pack([("notes.txt", "hello")]), Pack([.. files, ("other/key.pem", "x")]),
-            Pack([.. files, ("key.next.pem", new string('x', 1 << 20))]),
+            Pack([.. files, ("key.next.pem", new string('x', ClientBackupZip.MaxBytes + 1))]),
             Pack([.. files.Select(f => (f.Name, f.Text.Replace("\"ann\"", "\"../ann\"")))]),
         ];
         foreach (byte[] bad in unusable)

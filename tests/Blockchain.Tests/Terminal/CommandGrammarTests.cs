@@ -86,6 +86,9 @@ public sealed class CommandGrammarTests
     {
         { "allow club 300 --key k", new Command.Place(new SettingOrder.Allow("club", "300") { Key = "k" }, false) },
         { "collect a.csv", new Command.Pay("a.csv", false) { IsCollection = true } },
+        { "collect --dry-run --OWED 'a 1'", new Command.CollectOwed("a 1", true) },
+        { "owed FORGIVE A1", new Command.Owed("A1") },
+        { "owed dismiss", new Command.Owed(Dismiss: true) },
         { "collect 2 5 x", new Command.Place(MoneyOrder.Collection("2", "5") with { Memo = "x" }, false) },
         { "collect 2 5 --memo k", new Command.Place(MoneyOrder.Collection("2", "5") with { Memo = "k" }, false) },
         { "withdraw 5 --memo k", new Command.Place(MoneyOrder.Withdrawal("5") with { Memo = "k" }, false) },

@@ -8,6 +8,7 @@ import { guardiansScreen } from "./guardians.js";
 import { listsScreen } from "./lists.js";
 import { newKeyScreen, replacingScreen } from "./newkey.js";
 import { overviewScreen } from "./overview.js";
+import { owedScreen } from "./owed.js";
 import { action, actions, failure, hint, link, note, page, replace } from "./parts.js";
 import { payScreen } from "./pay.js";
 import { reviewScreen } from "./review.js";
@@ -34,7 +35,7 @@ const CONNECTING_MS = 3000;
 const SCREENS = new Map(Object.entries({
     pay: payScreen, review: reviewScreen, entry: entryScreen, statement: statementScreen, allowances: allowancesScreen,
     guardians: guardiansScreen, ward: wardScreen, correct: correctScreen, lists: listsScreen, settings: settingsScreen,
-    start: startScreen, "new-key": newKeyScreen,
+    start: startScreen, "new-key": newKeyScreen, owed: owedScreen,
 }));
 
 /** @type {State | null} */

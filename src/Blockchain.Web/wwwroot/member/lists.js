@@ -13,7 +13,7 @@ const MAX_ROWS_SHOWN = 500;
 const REPEAT = "Check the same file again to see where it stands. No row is ever paid twice.";
 
 /** @type {Record<string, string>} */
-const STATUSES = { Ready: "Ready", Pending: "Waiting", Success: "Paid", PaidBefore: "Paid earlier" };
+const STATUSES = { Ready: "Ready", Pending: "Waiting", Success: "Paid", PaidBefore: "Paid earlier", Forgiven: "Forgiven" };
 
 /** @param {import("./types.js").Row[]} rows */
 function table(rows) {
@@ -23,7 +23,8 @@ function table(rows) {
     return section("Rows", h("ol", { class: "items" }, shown.map(row => h("li", {}, h("div", {},
         h("span", { class: "what" }, h("b", {}, named(row.party)), row.memo && quoted(row.memo),
             h("span", { class: row.reason ? "bad" : "soft" },
-                `Line ${row.line}: ${row.reason ? `Not paid: ${reason(row.reason)}` : STATUSES[row.status]}`)),
+                `Line ${row.line}: ${row.reason ? `Not paid: ${reason(row.reason)}` : STATUSES[row.status]}`,
+                row.note && ` (${row.note})`)),
         h("b", { class: "sum" }, amount(row.amount)))))),
     rows.length > shown.length && hint(`And ${count(rows.length - shown.length, "more row")}.`));
 }
@@ -98,11 +99,12 @@ export function listsScreen() {
         if (own === version) {
             const isUnclear = questionsOf(list).length > 0;
             const isReady = list.rows.some(row => row.status === "Ready");
+            const label = isReady ? `${collect ? "Collect" : "Pay"} ${amount(list.unpaid)}` : "Record as unpaid";
             menus ??= columnMenus(list.columns, collect);
             menus.element.open ||= isUnclear || list.remarks.length > 0;
             columns.replaceChildren(menus.element);
-            present(isUnclear ? "What do the columns mean?" : "Review", list, isReady
-                ? form([reminder], `${collect ? "Collect" : "Pay"} ${amount(list.unpaid)}`, confirm)
+            present(isUnclear ? "What do the columns mean?" : "Review", list, list.rows.some(row => row.isSubmitted)
+                ? form([isReady && reminder], label, confirm)
                 : hint(`There is nothing to ${collect ? "collect" : "pay"} now.`));
         }
     }
@@ -123,6 +125,7 @@ export function listsScreen() {
         }
     });
     return {
-        element: page("Lists", hint("For the group's account: collect dues or pay many members at once."), chooser, result),
+        element: page("Lists", hint("For the group's account: collect dues or pay many members at once."),
+            h("a", { href: "#/owed" }, "Unpaid collections"), chooser, result),
     };
 }

@@ -4,6 +4,7 @@ import { count, h, show } from "../dom.js";
 import { cancel } from "./api.js";
 import { unanswered } from "./drafts.js";
 import { entryParts, historyList } from "./history.js";
+import { owedNotices } from "./owed.js";
 import { action, actions, hint, link, note, page, section } from "./parts.js";
 import { HELD, amount, named, waiting, when } from "./words.js";
 
@@ -22,7 +23,7 @@ const figures = ({ balance, creditLimit, available, pendingCount }) => [
 const describe = ({ title, payee, body }) => payee ? `${title} of ${amount(String(body.amount))} to ${payee}` : title;
 
 /** @param {Open} open */
-function notices({ account, lacksBackup, hasPageMoved, copy }) {
+function notices({ account, lacksBackup, hasPageMoved, copy, owed }) {
     /** @param {"bad" | "plain"} tone @param {string} text @param {string} href @param {string} label */
     const notice = (tone, text, href, label) => note(tone, text, " ", h("a", { href }, label));
     return [
@@ -39,6 +40,7 @@ function notices({ account, lacksBackup, hasPageMoved, copy }) {
         account.approvalsDue > 0 && notice("plain",
             `You are asked to approve ${count(account.approvalsDue, "request")} as a guardian.`, "#/guardians",
             "Review"),
+        owedNotices(owed),
         lacksBackup && !account.owner.isClosed && notice("plain", account.isRecoverable
             ? "Your key is only on this computer. Without a backup, you would need your guardians to replace it."
             : "Your key is only on this computer. If you lose it, nobody can get this account back.",

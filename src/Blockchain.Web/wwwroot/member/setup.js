@@ -8,7 +8,7 @@ import { amount, named, namedList } from "./words.js";
 
 /** @typedef {import("./types.js").Terms} Terms */
 
-const MAX_BACKUP_BYTES = 64 << 10;
+const MAX_BACKUP_BYTES = 8 << 20;
 
 /** The terms of the claimed account, if they differ from those that the member accepted. @type {Terms | null} */
 let changedTerms = null;

@@ -12,7 +12,11 @@
  * @typedef {{ name: string, account: Account | null, verified: number, isCurrent: boolean, isBankReachable: boolean,
  *     trouble: string | null, waitingFor: string[] | null, lacksBackup: boolean, hasPageMoved: boolean,
  *     copy: Copy | null, publicKey: string | null, isReplacingKey: boolean, isBankRestoring: boolean,
- *     isBankAlarmed: boolean }} Running
+ *     isBankAlarmed: boolean, owed: OwedNotices | null }} Running
+ * @typedef {{ payer: string, collector: string, amount: string, key: string, memo: string, reason: string,
+ *     sentIn: number | null }} OwedRow
+ * @typedef {{ owedCount: number, claimCount: number, claims: OwedRow[],
+ *     lowAllowances: { collector: string, remaining: string, last: string }[] }} OwedNotices
  * @typedef {{ unixMs: number, text: string, memo: string }} RejoinEntry
  * @typedef {{ name: string, balanceBefore: string, balanceAfter: string | null, lost: RejoinEntry[],
  *     gained: RejoinEntry[], held: RejoinEntry[], warnings: string[], evidence: string }} RejoinPlan
@@ -31,7 +35,8 @@
  *     deposit: number | null, remaining: string | null }} Approval
  * @typedef {{ threshold: number, guardians: string[], guardianOf: string[], approvals: Approval[], warnings: string[],
  *     allowances: { payer: string, collector: string, remaining: string, collected: string }[] }} Mandate
- * @typedef {{ line: number, party: Party, amount: string, memo: string, status: string, reason: string | null }} Row
+ * @typedef {{ line: number, party: Party, amount: string, memo: string, status: string, reason: string | null,
+ *     note: string | null, isSubmitted: boolean }} Row
  * @typedef {{ errors: string[], warnings: string[], rows: Row[], unpaid: string, owing: PartyAmount[] }} List
  */
 

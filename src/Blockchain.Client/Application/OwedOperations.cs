@@ -1,0 +1,128 @@
+using Blockchain.Client.Files;
+using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>Lists, retries and forgives unpaid collections.</summary>
+internal sealed class OwedOperations(IClientSession session)
+{
+    private long _seen;
+
+    private OwedFile Decisions => session.Owed ?? throw new NotSupportedException();
+
+    public async Task<OwedAnswer> ReadAsync()
+    {
+        await session.SyncAsync();
+        return await session.ReadAsync(Describe);
+    }
+
+    /// <summary>The same with only the claims and allowances that the payer should be told about.</summary>
+    public Task<OwedAnswer> ReadNoticesAsync() => session.ReadAsync(process => Notices(process, 0));
+
+    /// <summary>The notices that are new since the last call; null if there has been no collection since.</summary>
+    public Task<OwedAnswer?> TakeNoticesAsync() => session.ReadAsync(process =>
+    {
+        (long seen, _seen) = (_seen, process.Ledger.Collections.LastIndex);
+        return seen < _seen ? Notices(process, seen + 1) : null;
+    });
+
+    public async Task DismissAsync() => Decisions.Dismiss(await session.ReadAsync(process => process.Ledger.Count));
+
+    /// <returns>Null once the decision is on disk.</returns>
+    public async Task<Rejection?> ForgiveAsync(string key)
+    {
+        using IDisposable held = await IdempotencyResolver.Of(session).Locks.AcquireAsync([key]);
+        (string? payer, bool isPending) = await session.ReadAsync(process => (
+            process.Ledger.Find(process.Ledger.Collections.FindFailure(process.Id, key)?.Transfer.From ?? 0)?.Name,
+            process.Pending.Any(each => each.PaymentKey == key)));
+        if (payer is null)
+        {
+            return NotOwed(key);
+        }
+
+        if (isPending)
+        {
+            return new Rejection(RejectionCode.TooLate, $"{key} is being collected. Cancel that transfer first.");
+        }
+
+        Decisions.Forgive(payer, key);
+        return null;
+    }
+
+    /// <summary>The list that retries what is owed.</summary>
+    /// <param name="key">One collection, which is made even if it is held or forgiven; null for all.</param>
+    /// <returns>Null if no collection has that key.</returns>
+    public async Task<BatchOrder?> PlanRetryAsync(string? key, bool dryRun)
+    {
+        await session.SyncAsync();
+        Transfer[] rows = await session.ReadAsync(process => FindRows(process, key));
+        if (key is not null && rows.Length == 0)
+        {
+            return null;
+        }
+
+        return new BatchOrder([.. rows.Select((row, index) =>
+            new BatchRow(index + 1, new TransferOrder($"{row.From}", row.Amount, row.Memo, row.PaymentKey)))])
+        {
+            IsCollection = true,
+            DryRun = dryRun,
+            OverridesHolds = key is not null,
+
+            // A spreadsheet may have reformatted the key before a later run collected the row.
+            Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: key is not null),
+        };
+    }
+
+    public static Rejection NotOwed(string key) =>
+        new(RejectionCode.NotFound, $"nothing is owed under the key {Rejection.Excerpt(key)}.");
+
+    private static LowAllowance? FindLowAllowance(CollectionHistory history, LedgerState ledger)
+    {
+        (Money last, long block) = history.LastCollected;
+        Allowance allowance = ledger.Find(history.Payer)!.Mandate.Allowances.GetValueOrDefault(history.Collector);
+        return allowance.Collected.Minor > 0 && allowance.Remaining.Minor < last.Minor
+            ? new LowAllowance(ledger.Find(history.Collector)!.Name, $"{allowance.Remaining}", $"{last}", block)
+            : null;
+    }
+
+    private Transfer[] FindRows(ClientProcess process, string? key)
+    {
+        CollectionIndex index = process.Ledger.Collections;
+        if (key is null)
+        {
+            return [.. Describe(process).Owed.Select(row => index.FindFailure(process.Id, row.Key)!.Transfer)];
+        }
+
+        Transfer? found = index.FindFailure(process.Id, key)?.Transfer ?? process.Ledger.FindPaid(process.Id, key);
+        return found is { Terms: TransferTerms.Collection } ? [found] : [];
+    }
+
+    private OwedAnswer Notices(ClientProcess process, long from)
+    {
+        long first = Math.Max(from, session.Owed?.DismissedBefore ?? 0);
+        OwedAnswer all = Describe(process);
+        return all with
+        {
+            Claims = Array.FindAll(all.Claims, each => each.SentIn is null && each.Block >= first),
+            LowAllowances = Array.FindAll(all.LowAllowances, each => each.Block >= first),
+        };
+    }
+
+    private OwedAnswer Describe(ClientProcess process)
+    {
+        (LedgerState ledger, int own) = (process.Ledger, process.Id);
+        return new OwedAnswer(
+            "owed",
+            Array.FindAll(
+                OwedRow.All(ledger, each => each.Collector == own),
+                row => session.Owed?.IsForgiven(row.Payer, row.Key) != true),
+            OwedRow.All(ledger, each => each.Payer == own),
+            [
+                .. ledger.Collections.Histories.Where(each => each.Payer == own)
+                    .Select(each => FindLowAllowance(each, ledger)).OfType<LowAllowance>(),
+            ]);
+    }
+}

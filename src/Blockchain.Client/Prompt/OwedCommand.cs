@@ -1,0 +1,101 @@
+using Blockchain.Client.Application;
+using Blockchain.Host;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary><c>owed</c> and <c>collect --owed</c>: their grammar and handlers.</summary>
+/// <param name="listed">Told the keys before they are collected; null for nobody.</param>
+internal sealed class OwedCommand(ClientApplication app, Action<string>? notice, Action<HashSet<string>>? listed)
+{
+    public const string Option = "--owed";
+
+    public static readonly CommandSpec Spec = CommandSpec.WithOptions(
+        "owed", [], "[forgive KEY|dismiss]", "show what could not be collected", new OptionSet([]), Read,
+        "'collect --owed' retries your failed collections, except those that the payer may have paid by hand. "
+            + "'collect --owed KEY' collects one anyway, and 'owed forgive KEY' drops it. 'owed dismiss' ends the "
+            + "current notices about collections from your own account.");
+
+    public static bool IsRetry(CommandWords words) =>
+        words.Words.TakeWhile(word => word.StartsWith("--", StringComparison.Ordinal))
+            .Contains(Option, StringComparer.OrdinalIgnoreCase);
+
+    public static ReadResult ReadRetry(CommandWords words)
+    {
+        Arguments given = new($"collect {Option}", words, [], [Option, "--dry-run"]);
+        return (given.Fault, given.Values) switch
+        {
+            ({ } fault, _) => fault,
+            (_, []) => new Command.CollectOwed(null, given.Has("--dry-run")),
+            (_, [var key]) => new Command.CollectOwed(key.Text, given.Has("--dry-run")),
+            _ => new ParseFault("collect: name one key, or none for all. Usage: collect --owed [KEY] [--dry-run]"),
+        };
+    }
+
+    public async Task<Reply> RunAsync(Command.Owed command)
+    {
+        if (command.Forgive is { } key)
+        {
+            return await app.Owed.ForgiveAsync(key) is { } rejection
+                ? Replies.Of(rejection)
+                : await DoneAsync($"{key} is forgiven. Only this client knows that, so take a new backup of it.");
+        }
+
+        if (command.Dismiss)
+        {
+            await app.Owed.DismissAsync();
+            return await DoneAsync("the notices are dismissed; 'owed' still lists them");
+        }
+
+        return await DoneAsync(null);
+    }
+
+    public async Task<Reply> RunAsync(Command.CollectOwed command, CancellationToken cancellation)
+    {
+        if (await app.Owed.PlanRetryAsync(command.Key, command.DryRun) is not { } order)
+        {
+            return Replies.Of(OwedOperations.NotOwed(command.Key!));
+        }
+
+        BankWait wait = app.Wait(notice);
+        order = order with { Paying = plan => listed?.Invoke([.. plan.Submitted.Select(item => item.Order.Key)]) };
+        BatchResult result = await app.Batches.RunAsync(order, wait, cancellation);
+        if (result.FaultOf("the list") is { } fault)
+        {
+            string advice = "nothing was collected. Use 'owed forgive KEY' or 'collect --owed KEY' on these rows.";
+            return Replies.Error(ExitCode.Failed, "refused", [.. fault.Causes, advice]);
+        }
+
+        if (result.IsPending)
+        {
+            return Reply.Error(
+                ExitCode.Unreachable, "unreachable",
+                $"{wait.Describe()}. The collections are stored, and complete when this client reaches the bank.");
+        }
+
+        string[] warnings = [.. result.Plan.Warnings.Lines];
+        Array.ForEach(warnings, warning => notice?.Invoke($"warning: {warning}"));
+        Reply reply = ListReport.Render(
+            result.Plan, warnings, await app.Session.NamesAsync(), new(Option, command.DryRun) { IsCollection = true });
+        return order.Rows.Count == 0 ? reply with { Lines = [OwedText.Nothing] } : reply;
+    }
+
+    private static ReadResult Read(CommandWords words)
+    {
+        Arguments given = Spec.Options.Read(Spec.Name, words);
+        return (given.Fault, given.Values.ElementAtOrDefault(0).Text?.ToLowerInvariant(), given.Values) switch
+        {
+            ({ } fault, _, _) => fault,
+            (_, _, []) => new Command.Owed(),
+            (_, "dismiss", [_]) => new Command.Owed(Dismiss: true),
+            (_, "forgive", [_, var key]) => new Command.Owed(key.Text),
+            _ => new ParseFault($"owed: wrong arguments. Usage: {Spec.Usage}"),
+        };
+    }
+
+    private async Task<Reply> DoneAsync(string? line)
+    {
+        Host.Http.OwedAnswer answer = await app.Owed.ReadAsync();
+        return new Reply(ExitCode.Done, line is null ? OwedText.Report(answer) : [line], answer);
+    }
+}

@@ -1,0 +1,39 @@
+using Blockchain.Core.Ledger;
+
+namespace Blockchain.Host.Http;
+
+/// <summary>The unpaid collections that concern an account, oldest first.</summary>
+/// <param name="Command">"owed".</param>
+/// <param name="Owed">Those that it has failed to collect, and has not forgiven.</param>
+/// <param name="Claims">Those that others have failed to collect from it. Any account can make such a claim.</param>
+/// <param name="LowAllowances">Its allowances that would not cover their last collection again.</param>
+public sealed record OwedAnswer(string Command, OwedRow[] Owed, OwedRow[] Claims, LowAllowance[] LowAllowances);
+
+/// <summary>An aborted collection whose idempotency key has not succeeded since.</summary>
+/// <param name="Reason">Why it was aborted.</param>
+/// <param name="Block">The block of its first failure.</param>
+/// <param name="SentIn">The block of a later transfer that may have paid it, which holds the row; null for none.
+/// </param>
+public sealed record OwedRow(
+    string Payer, string Collector, string Amount, string Key, string Memo, string Reason, long Block, long? SentIn)
+{
+    internal static OwedRow[] All(LedgerState ledger, Func<CollectionHistory, bool> isWanted) =>
+    [
+        .. from history in ledger.Collections.Histories.Where(isWanted)
+           from row in history.Match(ledger)
+           let transfer = row.Failure.Transfer
+           orderby row.Failure.Index
+           select new OwedRow(
+               ledger.Find(transfer.From)!.Name, ledger.Find(transfer.To)!.Name, $"{transfer.Amount}",
+               transfer.PaymentKey, transfer.Memo, row.Failure.Outcome.Reason()!, row.Failure.Index, row.SentIn),
+    ];
+}
+
+/// <summary>Selects an unpaid collection.</summary>
+/// <param name="Row">Its idempotency key.</param>
+public sealed record OwedRequest(string? Row = null, bool DryRun = false);
+
+/// <summary>An allowance that is running low.</summary>
+/// <param name="Last">The amount of the last collection.</param>
+/// <param name="Block">Its block.</param>
+public sealed record LowAllowance(string Collector, string Remaining, string Last, long Block);

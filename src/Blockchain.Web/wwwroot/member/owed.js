@@ -1,0 +1,80 @@
+// Unpaid collections: the collector's screen, and the payer's notices.
+import { cents, money, sum } from "../amounts.js";
+import { count, h, show } from "../dom.js";
+import { get, post, send } from "./api.js";
+import { action, actions, form, hint, link, note, page, section } from "./parts.js";
+import { amount, quoted, reason, sentence } from "./words.js";
+
+/** @typedef {import("./types.js").OwedRow} OwedRow */
+
+const MAX_ROWS_SHOWN = 500;
+const CLAIM = "That is the collector's claim, not a debt in the ledger.";
+
+/** @param {{ amount: string }[]} rows */
+const total = rows => amount(money(sum(rows.map(row => cents(row.amount)))));
+
+/** @param {import("./types.js").OwedNotices | null} owed */
+export const owedNotices = owed => owed && [
+    owed.owedCount > 0 && note("plain", `You have ${count(owed.owedCount, "unpaid collection")}. `,
+        h("a", { href: "#/owed" }, "See who owes")),
+    owed.claimCount + owed.lowAllowances.length > 0 && note("plain", h("div", { class: "stack" },
+        owed.claims.map(claim => h("p", {}, `${claim.collector} could not collect ${amount(claim.amount)}`,
+            claim.memo && [" (", quoted(claim.memo), ")"], `: ${reason(claim.reason)}.`)),
+        owed.claimCount > owed.claims.length && h("a", { href: "#/owed" }, `See all ${owed.claimCount}`),
+        owed.claimCount > 0 && hint(CLAIM),
+        owed.lowAllowances.map(low => h("p", {}, `Your allowance for ${low.collector} is running low: `
+            + `${amount(low.remaining)} is left, and the last collection was ${amount(low.last)}.`)),
+        actions(link("#/allowances", "Change an allowance"),
+            action("Dismiss", () => send("/owed/notices", { method: "DELETE" }))))),
+];
+
+/** @param {OwedRow[]} rows @param {"payer" | "collector"} side @param {(row: OwedRow) => unknown} [controls] */
+const rowList = (rows, side, controls) => [
+    h("ol", { class: "items" }, rows.slice(0, MAX_ROWS_SHOWN).map(row => h("li", {}, h("div", {},
+        h("div", { class: "what" }, h("b", {}, row[side]), quoted(row.memo || row.key),
+            row.sentIn === null ? h("span", { class: "soft" }, sentence(reason(row.reason)))
+            : h("span", {}, "Held: ", h("a", { href: `#/entry/${row.sentIn}` }, "a later payment"), " may cover it."),
+            controls?.(row)),
+        h("b", { class: "sum" }, amount(row.amount)))))),
+    rows.length > MAX_ROWS_SHOWN && hint(`And ${rows.length - MAX_ROWS_SHOWN} more.`),
+];
+
+/** @returns {Promise<import("./types.js").Screen>} */
+export async function owedScreen() {
+    const [outcome, content] = [h("div", { role: "status" }), h("div", { class: "stack" })];
+
+    /** @param {string} [row] */
+    async function collect(row) {
+        /** @type {{ status: string, transfers: import("./types.js").Payment[] }} */
+        const { status, transfers } = await post("/owed/collect", { row });
+        const paid = transfers.filter(each => each.status === "SUCCESS");
+        const result = paid.length > 0 ? `Collected ${total(paid)}.` : "Nothing could be collected.";
+        await load(status === "PENDING" ? "Waiting for the bank. See Pending on the overview." : result);
+    }
+
+    /** @param {OwedRow} row */
+    async function forgive(row) {
+        await post("/owed/forgive", { row: row.key });
+        await load(`${amount(row.amount)} will not be collected from ${row.payer}. Save a new backup to keep that.`);
+    }
+
+    /** @param {OwedRow} row */
+    const controls = row => h("details", {}, h("summary", {}, "Decide"), actions(
+        action(row.sentIn === null ? "Forgive it" : "It was paid", () => forgive(row)),
+        row.sentIn !== null && action("Collect it anyway", () => collect(row.key))));
+
+    /** @param {string} [result] */
+    async function load(result) {
+        /** @type {{ owed: OwedRow[], claims: OwedRow[] }} */
+        const { owed, claims } = await get("/owed");
+        const due = owed.filter(row => row.sentIn === null);
+        show(outcome, result && note("plain", result));
+        content.replaceChildren(h("div", { class: "stack" },
+            section("Owed to you", owed.length === 0 ? hint("Nothing.") : rowList(owed, "payer", controls)),
+            due.length > 0 && form([hint("Held rows are left out.")], `Collect up to ${total(due)}`, () => collect()),
+            claims.length > 0 && section("Not collected from you", rowList(claims, "collector"), hint(CLAIM))));
+    }
+
+    await load();
+    return { element: page("Unpaid collections", outcome, content) };
+}

@@ -1,0 +1,47 @@
+using Blockchain.IntegrationTests.Support;
+using Blockchain.WebTests.Support;
+using Microsoft.Playwright;
+
+namespace Blockchain.IntegrationTests.AccountPage;
+
+[Collection(BrowserTests.Name)]
+public sealed class OwedPageTests(Chromium browser)
+{
+    [BrowserFact]
+    public async Task The_payer_is_told_and_the_collector_retries_only_what_was_not_paid_by_hand()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit page = await Visit.AsAsync(browser, club, "club");
+        await page.GoAsync("Lists", "Lists");
+        await page.Page.GetByLabel("CSV file").SetInputFilesAsync(new FilePayload
+        {
+            Name = "dues.csv",
+            MimeType = "text/csv",
+            Buffer = "from,amount,key,memo\nbob,25,b-1,<b>Dues</b>\ncy,7,c-1,Seeds\n"u8.ToArray(),
+        });
+        await page.PressAsync("Check the list");
+        await page.PressAsync("Record as unpaid");
+
+        await using Visit bob = await Visit.AsAsync(browser, club, "bob");
+        await bob.SeeAsync("club could not collect 25.00 (<b>Dues</b>): there is not enough money");
+        await bob.CheckAsync("owed-notice");
+        await bob.PressAsync("Dismiss");
+        await bob.Page.GetByText("could not collect").WaitForAsync(new() { State = WaitForSelectorState.Detached });
+
+        await club.RunAsync("admin", "deposit", "bob", "100");
+        await club.RunAsync("admin", "deposit", "cy", "100");
+        await club.ActAsAsync("cy", "t club 7 cash; allow club 50");
+        await page.PressAsync("Unpaid collections");
+        await page.SeeAsync("Held: a later payment may cover it.");
+        await page.Page.GetByText("Decide").Last.ClickAsync();
+        await page.CheckAsync("owed");
+        await page.PressAsync("Collect up to 25.00");
+        await page.SeeAsync("Collected 25.00.");
+        await page.Page.GetByText("Decide").ClickAsync();
+        await page.PressAsync("It was paid");
+        await page.SeeAsync("7.00 will not be collected from cy.");
+        (await club.ActAsAsync("cy", "balance")).Should().Contain("93.00");
+        page.ExpectNoErrors();
+        bob.ExpectNoErrors();
+    }
+}

@@ -1,0 +1,156 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Blockchain.Cli.Operations;
+using Blockchain.Tests.Operations;
+
+namespace Blockchain.Tests.Mandates;
+
+public sealed class OwedTests
+{
+    [Fact]
+    public async Task Only_the_first_failure_is_recorded_and_both_sides_see_it_until_it_is_collected()
+    {
+        await using Club club = await StartAsync();
+        string first = List(club, "ann,4,a1,March\nben,2,b1,March");
+        await club.RunAsync("club", $"{first} --dry-run", exit: 1);
+        (await OwedAsync(club)).Should().BeEmpty();
+
+        await club.RunAsync("club", first, exit: 1);
+        await club.RunAsync("club", first, exit: 1);
+        await club.RunAsync("club", List(club, "ann,3,a2,April"), exit: 1);
+        await club.RunAsync("club", "collect --owed", exit: 1);
+
+        (await OwedAsync(club)).Should().Be("a1 4.00, a2 3.00");
+        (await club.RunAsync("club", "history")).Should().Contain("ABORT", Exactly.Twice());
+        (await club.RunAsync("ann", "owed")).Should().ContainAll(
+            "club could not collect 4.00 for \"March\": the allowance is missing", "claim, not a debt");
+        (await club.RunAsync("ben", "owed")).Should().Contain("has 1.00 left, and its last collection was 2.00");
+
+        await club.RunAsync("ann", "allow club 50");
+        (await club.RunAsync("club", $"collect --owed; collect --owed; {first}"))
+            .Should().ContainAll("2 SUCCESS", "nothing is owed", "2 PAID_BEFORE");
+        (await club.RunAsync("ann", "owed")).Should().NotContain("club");
+        (await club.Site.BalancesAsync()).Should().Be("club 19.00, ann 3.00, ben 8.00");
+    }
+
+    [Fact]
+    public async Task A_row_that_was_paid_by_hand_is_held_everywhere_and_stays_forgiven_after_a_restore()
+    {
+        await using Club club = await StartAsync();
+        string list = List(club, "ann,4,a1,March");
+        await club.RunAsync("club", list, exit: 1);
+        await club.RunAsync("ann", "t club 4; allow club 50");
+
+        foreach (string retry in new[] { list, "collect --owed", "collect ann 4 March --key a1" })
+        {
+            (await club.RunAsync("club", retry, exit: 1)).Should().Contain("may have been paid by the transfer");
+        }
+
+        await club.RunAsync("club", "owed forgive a1; owed forgive a1");
+        await club.RunAsync("club", "owed forgive a9", exit: 1);
+        byte[] backup = await ClientBackupZip.CreateAsync(club.Site.PathOf(""), "club");
+        await Site.QuitAsync(club["club"]);
+        Directory.Delete(club.Site.PathOf("clients/club"), recursive: true);
+        await ClientBackupZip.RestoreAsync(backup, club.Site.PathOf(""), default);
+        await club.JoinAsync("club");
+
+        (await club.RunAsync("club", $"{list}; collect --owed")).Should().ContainAll("1 FORGIVEN", "nothing is owed");
+        (await club.Site.BalancesAsync()).Should().Be("club 14.00, ann 6.00, ben 10.00");
+        (await club.RunAsync("club", "collect --owed a1; collect --owed a1"))
+            .Should().ContainAll("1 SUCCESS", "1 PAID_BEFORE");
+    }
+
+    [Fact]
+    public async Task A_hold_needs_a_later_unrefunded_transfer_of_the_amount_or_the_total()
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", List(club, "ann,1,a1,"), exit: 1);
+        await club.RunAsync("ann", "t club 2; t ben 1");
+        await club.RunAsync("club", List(club, "ann,2,a2,"), exit: 1);
+        await club.RunAsync("ben", "t club 1");
+        (await OwedAsync(club)).Should().Be("a1 1.00, a2 2.00");
+
+        JsonNode sent = JsonNode.Parse(await club.RunAsync("ann", "t club 3", json: true))!;
+        (await OwedAsync(club)).Should().Be("a1 1.00 held, a2 2.00 held");
+        await club.RunAsync("club", "owed forgive a1");
+        (await OwedAsync(club)).Should().Be("a2 2.00 held");
+        await club.RunAsync("club", $"refund {sent["index"]}");
+        (await OwedAsync(club)).Should().Be("a2 2.00");
+    }
+
+    [Fact]
+    public async Task A_failed_row_can_be_corrected_but_a_held_one_cannot_move_to_another_derived_key()
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", List(club, "ann,40", "from,amount") + " --key may", exit: 1);
+        await club.RunAsync("club", List(club, "ann,4", "from,amount") + " --key may", exit: 1);
+        (await OwedAsync(club)).Should().Be("may:ann:1 4.00");
+        await club.RunAsync("ann", "t club 4; allow club 50");
+
+        await club.RunAsync("club", List(club, "ann,4\nann,1", "from,amount") + " --key may", exit: 1);
+
+        (await club.Site.BalancesAsync()).Should().Be("club 14.00, ann 6.00, ben 10.00");
+    }
+
+    [Fact]
+    public async Task A_list_says_what_was_refunded_and_a_closing_what_was_not_collected()
+    {
+        await using Club club = await StartAsync();
+        JsonNode paid = JsonNode.Parse(await club.RunAsync("club", "collect ben 2 --key b1", json: true))!;
+        await club.RunAsync("club", $"refund {paid["index"]} 0.50");
+
+        (await club.RunAsync("club", List(club, "ann,4,a1,\nben,2,b1,"), exit: 1))
+            .Should().Contain("PAID_BEFORE (0.50 refunded)");
+        await club.RunAsync("ann", "withdraw 10");
+        string.Join('\n', (await club.Site.AdminAsync("close", "ann")).Lines)
+            .Should().Contain("warning: club could not collect 4.00 from ann");
+    }
+
+    [Fact]
+    public async Task A_program_lists_retries_and_forgives()
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", List(club, "ann,1,a1,\nann,2,a2,\nann,4,a3,"), exit: 1);
+        await club.RunAsync("ann", "t club 1; allow club 50");
+        using HttpClient http = new(new HttpClientHandler
+        {
+            ServerCertificateCustomValidationCallback = (_, _, _, _) => true,
+        });
+        http.BaseAddress = club["club"].Address;
+        (await http.GetAsync("/owed")).IsSuccessStatusCode.Should().BeFalse();
+        http.DefaultRequestHeaders.Authorization =
+            new("Bearer", File.ReadAllText(club.Site.PathOf("clients/club/token")).Trim());
+
+        (await http.PostAsJsonAsync("/owed/collect", new { key = "a1" }))
+            .StatusCode.Should().Be(HttpStatusCode.BadRequest);
+        (await http.PostAsJsonAsync("/owed/forgive", new { row = "a3" })).EnsureSuccessStatusCode();
+        (await CollectAsync(new { })).Should().Equal("HELD", "SUCCESS");
+        (await CollectAsync(new { row = "a1", dryRun = true })).Should().Equal("READY");
+        (await http.GetStringAsync("/owed")).Should().Contain("a1").And.NotContainAny("a2", "a3");
+        (await club.Site.BalancesAsync()).Should().Be("club 13.00, ann 7.00, ben 10.00");
+
+        async Task<IEnumerable<string>> CollectAsync(object body) =>
+            JsonNode.Parse(await (await http.PostAsJsonAsync("/owed/collect", body)).Content.ReadAsStringAsync())!
+                ["transfers"]!.AsArray().Select(each => $"{each!["status"]}");
+    }
+
+    private static async Task<Club> StartAsync()
+    {
+        Club club = await Club.StartAsync("club", "ann", "ben");
+        await club.RunAsync("ben", "allow club 3");
+        return club;
+    }
+
+    private static string List(Club club, string rows, string headings = "from,amount,key,memo")
+    {
+        string file = club.Site.PathOf($"{Guid.NewGuid():N}.csv");
+        File.WriteAllText(file, $"{headings}\n{rows}\n");
+        return $"collect '{file}'";
+    }
+
+    private static async Task<string> OwedAsync(Club club) => string.Join(
+        ", ",
+        JsonNode.Parse(await club.RunAsync("club", "owed", json: true))!["owed"]!.AsArray()
+            .Select(row => $"{row!["key"]} {row["amount"]}{(row["sentIn"] is null ? "" : " held")}"));
+}
