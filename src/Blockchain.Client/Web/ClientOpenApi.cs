@@ -34,6 +34,7 @@ internal static class ClientOpenApi
         operation.Security = [BearerSchemes.Require(context, Scheme, "The output of 'blockchain token --name NAME'.")];
         if (context.Description.HttpMethod == "POST")
         {
+            bool isKeyless = operation.OperationId is "createBatch" or "collectList" or "collectOwed" or "forgiveOwed";
             OpenApiParameter[] keys =
             [
                 Header("Idempotency-Key", "Makes the request safe to retry. 1 to 64 characters. Unlike in the IETF "
@@ -43,7 +44,7 @@ internal static class ClientOpenApi
             operation.Parameters =
             [
                 .. operation.Parameters ?? [],
-                .. operation.OperationId is "createBatch" or "collectList" or "collectOwed" or "forgiveOwed" ? [] : keys,
+                .. isKeyless ? [] : keys,
                 Header("Prefer", "wait=SECONDS: how long to wait for the outcome before answering 202. Default 30. "
                     + "cancelled=200: answer a cancellation with 200 and the status CANCELLED instead of 409."),
             ];
