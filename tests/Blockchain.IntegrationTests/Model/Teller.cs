@@ -66,7 +66,7 @@ internal sealed class Teller(Deployment deployment)
 
     private static Outcome? ReadRefusal(string text) =>
         text.Contains("belongs to another") ? Outcome.KeyInUse
-        : text.Contains("there is no client") ? Outcome.UnknownAccount
+        : text.Contains("there is no account named") || text.Contains("there is no client") ? Outcome.UnknownAccount
         : Regex.IsMatch(text, @"needs (\d|more than)") ? Outcome.NoFunds
         : null;
 
