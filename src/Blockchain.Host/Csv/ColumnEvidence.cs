@@ -83,7 +83,12 @@ internal sealed class ColumnEvidence(ListColumn column)
 
     private bool HasBothSides() => Any(Sense.Outgoing) && Any(Sense.Incoming)
         && (NamesDirection || (NamesKind && (All(Sides) || _values.All(value => value.Length > 1)))
-            || (Any(Sense.Outgoing | Sense.Unmistakable) && Any(Sense.Incoming | Sense.Unmistakable)));
+            || (Any(Sense.Outgoing | Sense.Unmistakable) && Any(Sense.Incoming | Sense.Unmistakable))
+            || HoldsOnlyDirections());
+
+    // Single letters could be grades, and 'in' and 'out' in a list of payments could be attendance.
+    private bool HoldsOnlyDirections() => All(Sides) && (Any(Sense.Unmistakable)
+        || ((IsDeposit || IsImport) && !_values.Any(value => value is [var only] && char.IsLetter(only))));
 
     private bool IsNamedAfterItsValues() => IsDeposit && _values.Length > 1
         && !_values.Except(ColumnWords.Split(column.Heading), StringComparer.OrdinalIgnoreCase).Any();
