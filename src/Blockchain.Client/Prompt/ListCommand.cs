@@ -143,7 +143,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
                 notice?.Invoke(Summary(plan));
             }
 
-            listed?.Invoke([.. plan.Unpaid.Select(item => item.Order.Key)]);
+            listed?.Invoke([.. plan.Submitted.Select(item => item.Order.Key)]);
         },
     };
 
