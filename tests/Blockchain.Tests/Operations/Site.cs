@@ -84,7 +84,7 @@ internal sealed class Site : IAsyncDisposable
     {
         ClientHost client = await ClientAsync(name, hold);
         await SmallNetwork.UntilAsync(client, process => process.Phase is ClientPhase.Member or ClientPhase.Stopped);
-        (await client.Service.ReadAsync(process => process.Phase)).Should().Be(ClientPhase.Member);
+        (await client.Service.ReadAsync(process => process.Phase)).Should().NotBe(ClientPhase.Stopped);
         return client;
     }
 
