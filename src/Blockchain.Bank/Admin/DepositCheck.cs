@@ -35,7 +35,8 @@ internal sealed record DepositCheck
         DateOnly? date = ledger.FindValueDate(first.Id);
         string conflict = use.IsRetry
             ? $"{order.Key} is already deposited in block {index}; only the date differs: "
-                + $"{(date is null ? "none" : $"{date:O}")} was recorded. Do not deposit it again."
+                + $"{(date is null ? "none" : $"{date:O}")} was recorded. Do not deposit it again. "
+                + "A different deposit needs a new key or prefix."
             : KeyUse.Of(transfer with { Memo = first.Memo }, ledger).IsRetry
                 ? $"{order.Key} is already deposited in block {index}, with the memo \"{first.Memo}\". Use a new key "
                     + "only for a second deposit."

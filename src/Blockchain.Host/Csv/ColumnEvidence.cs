@@ -142,24 +142,39 @@ internal sealed class ColumnEvidence(ListColumn column)
 
         return IsDeposit
             ? Any(Sense.Failed) || (Any(Sense.Unsettled) && _values.Length > 1)
-            : Any(Sense.Failed) && column.Values.Skip(1).Any();
+            : Any(Sense.Failed) && column.Values.Any(IsDecided);
+
+        static bool IsDecided(string value) => (ColumnWords.Of(value) & (Sense.Failed | Sense.Unsettled)) == 0;
     }
 
-    private bool HasUnit() =>
-        Any(Sense.Unit | Sense.Unmistakable) || (_heading.HasFlag(Sense.Unit) && _values.Any(ScaleWords.IsUnit));
+    private bool HasUnit()
+    {
+        if (_heading.HasFlag(Sense.Unit))
+        {
+            return _values.Any(ScaleWords.IsUnit);
+        }
+
+        return _values.Any(IsUnit) && AreMost(cell => IsUnit(cell) || Currencies.Of(cell) is not null);
+
+        // A capitalized word may be a surname.
+        static bool IsUnit(string cell) =>
+            ScaleWords.IsUnit(cell) && (char.IsLower(cell[0]) || ColumnWords.Of(cell).HasFlag(Sense.Unmistakable));
+    }
+
+    private bool AreMost(Func<string, bool> matches) =>
+        2 * column.Cells.Count(matches) > column.Cells.Count(cell => cell is not ("" or "-"));
 
     private bool MixesCurrencies()
     {
         string[] known = [.. _values.Select(Currencies.Of).OfType<string>().Distinct()];
-        if (!_heading.HasFlag(Sense.Currency))
-        {
-            return Disagree(Array.FindAll(known, currency => !Currencies.IsWordlike(currency)))
-                && 2 * column.Cells.Count(cell => Currencies.Of(cell) is not null)
-                    > column.Cells.Count(cell => cell is not ("" or "-"));
-        }
-
         IEnumerable<string> signs =
             column.Records.Select(row => Currencies.Of(CellAmount.Of(row[_header.Amount]).Currency)).OfType<string>();
+        if (!_heading.HasFlag(Sense.Currency))
+        {
+            return Array.FindAll(known, currency => !Currencies.IsWordlike(currency)) is [_, ..] codes
+                && AreMost(cell => Currencies.Of(cell) is not null) && Disagree([.. codes.Union(signs)]);
+        }
+
         bool hasOthers = ListHeader.Fold(column.Heading) == "currency" && _values.Length > 1
             && _values.Any(value => Currencies.Of(value) is null);
         return hasOthers || (known.Length > 0 && Disagree([.. known.Union(signs)]));

@@ -44,7 +44,7 @@ internal sealed record ListDialog(Action<string> Say, Func<string, Task<string?>
             Say($"{index + 1}) {choice}");
         }
 
-        return int.TryParse(await Ask("type a number, or press Enter to stop: "), out int number)
+        return int.TryParse(await Ask("type a number to run the list, or press Enter to stop: "), out int number)
             ? conflict.Choices.ElementAtOrDefault(number - 1)
             : null;
     }
