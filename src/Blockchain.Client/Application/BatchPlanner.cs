@@ -45,7 +45,7 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
         {
             if (order.IsCollection && checker.Errors.Count == 0)
             {
-                new CollectionCheck(process, session.Owed).Mark(planner._items, order.OverridesHolds);
+                new CollectionCheck(process, session.Owed).Mark(planner._items, order);
             }
 
             return planner.Available(process.Ledger, process.Id);
@@ -60,17 +60,12 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
         return await session.ReadAsync(process =>
         {
             LedgerState ledger = process.Ledger;
-            CollectionCheck collections = new(process, session.Owed);
             IEnumerable<Transfer> used = (ledger.Find(process.Id)?.KeyedTransfers ?? [])
-                .Where(each => ledger.FindPaid(process.Id, each.PaymentKey)?.Id == each.Id || IsFixedFailure(each));
+                .Where(each => ledger.FindPaid(process.Id, each.PaymentKey)?.Id == each.Id || IsOwed(each));
             return new ListLedger(ledger.Accounts, withKeys ? used.Concat(process.Pending) : []);
 
-            // A failed row that moved to another key would be owed twice, or lose its hold. An account's first key is
-            // never left behind, so that row can still be corrected.
-            bool IsFixedFailure(Transfer row) =>
-                ledger.Collections.FindFailure(process.Id, row.PaymentKey)?.Transfer.Id == row.Id
-                && (!row.PaymentKey.EndsWith(":1", StringComparison.Ordinal)
-                    || collections.FindObjection(row) is not null);
+            // A failed row that moved to another key would be owed twice, or lose its hold.
+            bool IsOwed(Transfer row) => ledger.Collections.FindFailure(process.Id, row.PaymentKey)?.Transfer == row;
         });
     }
 

@@ -1,6 +1,7 @@
 using Blockchain.Client.Files;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
 
@@ -9,6 +10,7 @@ namespace Blockchain.Client.Application;
 internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions)
 {
     private readonly Dictionary<int, Dictionary<string, long?>> _sentIn = [];
+    private readonly Dictionary<int, ILookup<(string Form, Money Amount), string>> _failedKeys = [];
 
     private LedgerState Ledger => process.Ledger;
 
@@ -24,14 +26,20 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
             : Rejection.Refused($"{collection.PaymentKey} {cause}. 'collect --owed KEY' collects it anyway.");
     }
 
+    /// <summary>Names the other unpaid collection that has a transfer's key; null if there is none.</summary>
+    public string? DescribeReplaced(Transfer transfer) =>
+        FailureOf(transfer)?.Transfer is { } old && !IsRecorded(transfer) && !IsForgiven(old)
+            ? $"replaces the unpaid {old.Amount} from {Ledger.Find(old.From)!.Name} under this key"
+            : null;
+
     /// <summary>Changes the status of a valid list's rows in place.</summary>
-    public void Mark(List<BatchItem> items, bool overridesHolds)
+    public void Mark(List<BatchItem> items, BatchOrder order)
     {
         for (int i = 0; i < items.Count; i++)
         {
             items[i] = items[i].Status switch
             {
-                BatchStatus.Ready => Screen(items[i], overridesHolds),
+                BatchStatus.Ready => Screen(items[i], order),
                 BatchStatus.PaidBefore => NoteRefund(items[i]),
                 _ => items[i],
             };
@@ -44,18 +52,24 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
         }
     }
 
-    private BatchItem Screen(BatchItem item, bool overridesHolds)
+    private BatchItem Screen(BatchItem item, BatchOrder order)
     {
-        if (!overridesHolds && IsForgiven(item.Transfer))
+        if (!order.OverridesHolds && IsForgiven(item.Transfer))
         {
             return item with { Status = BatchStatus.Forgiven };
         }
 
-        if (!overridesHolds && FindManualPayment(item.Transfer) is { } block)
+        if (!order.OverridesHolds && FindManualPayment(item.Transfer) is { } block)
         {
             return item with { Status = BatchStatus.Held, Refusal = DescribeHold(block) };
         }
 
+        if (FindLookalike(item.Transfer, order.Lookalikes) is { } key)
+        {
+            return item with { Status = BatchStatus.Held, Refusal = $"it seems to repeat the failed row '{key}'" };
+        }
+
+        item = DescribeReplaced(item.Transfer) is { } note ? item with { Note = note } : item;
         return process.HasSuspendedPayer(item.Transfer)
             ? Untracked(item with { Status = BatchStatus.Refused, Refusal = Wording.Of(SubmitFault.PayerSuspended) })
             : item;
@@ -79,24 +93,46 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
             ? item with { Note = $"{new Money(refunded)} refunded" }
             : item;
 
-    private bool IsRecorded(Transfer row) => Ledger.Collections.FindFailure(row.To, row.PaymentKey)?.Transfer is { } old
+    private FailedCollection? FailureOf(Transfer row) => Ledger.Collections.FindFailure(process.Id, row.PaymentKey);
+
+    private bool IsRecorded(Transfer row) => FailureOf(row)?.Transfer is { } old
         && (old.From, old.Amount, old.Memo) == (row.From, row.Amount, row.Memo);
 
     private bool IsForgiven(Transfer row) => decisions?.IsForgiven(Ledger.Find(row.From)!.Name, row.PaymentKey) == true;
 
-    private long? FindManualPayment(Transfer row)
+    private string? FindLookalike(Transfer row, KeyLookalikes lookalikes)
     {
-        if (Ledger.Collections.FindFailure(row.To, row.PaymentKey)?.Transfer.From != row.From)
+        if (lookalikes.Confirmed || FailureOf(row) is not null
+            || Ledger.Collections.FindHistory(row.From, row.To) is not { } history)
         {
             return null;
         }
 
-        if (!_sentIn.TryGetValue(row.From, out Dictionary<string, long?>? byKey))
+        if (!_failedKeys.TryGetValue(row.From, out ILookup<(string, Money), string>? keys))
         {
-            _sentIn[row.From] = byKey = Ledger.Collections.FindHistory(row.From, row.To)!.Match(Ledger)
-                .ToDictionary(each => each.Failure.Transfer.PaymentKey, each => each.SentIn);
+            _failedKeys[row.From] = keys = history.Failures.Select(each => each.Transfer)
+                .ToLookup(each => (lookalikes.FormOf(each.PaymentKey), each.Amount), each => each.PaymentKey);
         }
 
-        return byKey[row.PaymentKey];
+        return keys[(lookalikes.FormOf(row.PaymentKey), row.Amount)].FirstOrDefault(key =>
+            KeyForms.IsResaved(key, row.PaymentKey) || KeyForms.Retyped(key) == KeyForms.Retyped(row.PaymentKey));
+    }
+
+    private long? FindManualPayment(Transfer row)
+    {
+        if (FailureOf(row) is not { } failure || failure.Transfer.From != row.From)
+        {
+            return null;
+        }
+
+        CollectionHistory history = Ledger.Collections.FindHistory(row.From, row.To)!;
+        if (!_sentIn.TryGetValue(row.From, out Dictionary<string, long?>? byKey))
+        {
+            _sentIn[row.From] = byKey =
+                history.Match(Ledger).ToDictionary(each => each.Failure.Transfer.PaymentKey, each => each.SentIn);
+        }
+
+        bool isCorrected = row.Amount != failure.Transfer.Amount;
+        return byKey[row.PaymentKey] ?? (isCorrected ? history.FindTransfer(row.Amount, failure.Index, Ledger) : null);
     }
 }

@@ -15,7 +15,7 @@ internal sealed record OrderCheck(Transfer Transfer)
     /// <summary>Whether the payee is this account or an unknown account number.</summary>
     public bool HasInvalidPayee { get; private init; }
 
-    public string? Warning { get; private init; }
+    public string? Warning { get; init; }
 
     public string? PayeeWarning { get; private init; }
 

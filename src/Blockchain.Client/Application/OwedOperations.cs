@@ -77,7 +77,7 @@ internal sealed class OwedOperations(IClientSession session)
     }
 
     public static Rejection NotOwed(string key) =>
-        new(RejectionCode.NotFound, $"nothing is owed under the key {Rejection.Excerpt(key)}.");
+        new(RejectionCode.NotFound, $"{Rejection.Excerpt(key)} is not the key of an unpaid collection.");
 
     private static LowAllowance? FindLowAllowance(CollectionHistory history, LedgerState ledger)
     {

@@ -8,9 +8,10 @@ namespace Blockchain.Client.Application;
 internal sealed class TransferOperations(IClientSession session, ClientQueries queries, IdempotencyResolver keys)
 {
     /// <summary>Validates an order against the chain as it is, without paying it.</summary>
-    public async Task<TransferResult> PreviewAsync(TransferOrder order)
+    /// <param name="isListRow">Whether a list's plan has already decided on any hold.</param>
+    public async Task<TransferResult> PreviewAsync(TransferOrder order, bool isListRow = false)
     {
-        OrderCheck check = await CheckAsync(order);
+        OrderCheck check = await CheckAsync(order, isListRow);
         return await KnownResultAsync(check) ?? await RefuseIfSuspendedAsync(check.Transfer) ?? await session.ReadAsync(
             process => new TransferResult.Preview(check.Transfer, process.Ledger.Decide(check.Transfer))
             {
@@ -132,22 +133,34 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             ? new TransferResult.Rejected(Rejection.Of(SubmitFault.PayerSuspended))
             : null;
 
-    private async Task<OrderCheck> CheckAsync(TransferOrder order)
+    private async Task<OrderCheck> CheckAsync(TransferOrder order, bool isListRow = false)
     {
-        // The payer may just have paid a failed collection by hand.
-        bool isKeyedCollection = order is { Terms: TransferTerms.Collection, Key: not "" };
-        await (isKeyedCollection ? session.SyncAsync() : Task.CompletedTask);
-        return await session.ReadAsync(process =>
+        (OrderCheck check, bool hasFailed) = await session.ReadAsync(process =>
         {
             if (order.Key.Length > 0)
             {
                 keys.Refresh(process);
             }
 
-            OrderCheck check = OrderCheck.Of(order, process, keys, KeyLookalikes.Typed);
-            return isKeyedCollection && check is { Key.State: KeyState.New, Rejection: null }
-                ? check with { Rejection = new CollectionCheck(process, session.Owed).FindObjection(check.Transfer) }
-                : check;
+            return (
+                OrderCheck.Of(order, process, keys, KeyLookalikes.Typed),
+                process.Ledger.Collections.FindFailure(process.Id, order.Key) is not null);
+        });
+        if (isListRow || !hasFailed || check is not { Key.State: KeyState.New, Rejection: null })
+        {
+            return check;
+        }
+
+        // The payer may just have paid that failed collection by hand.
+        await session.SyncAsync();
+        return await session.ReadAsync(process =>
+        {
+            CollectionCheck collections = new(process, session.Owed);
+            return check with
+            {
+                Rejection = collections.FindObjection(check.Transfer),
+                Warning = collections.DescribeReplaced(check.Transfer) is { } text ? $"this {text}." : check.Warning,
+            };
         });
     }
 

@@ -61,6 +61,7 @@ internal static class OwedText
         {
             string memo = claim.Memo.Length == 0 ? string.Empty : $" for \"{Wording.Plain(claim.Memo)}\"";
             yield return $"{claim.Collector} could not collect {claim.Amount}{memo}: {Explain(claim.Reason)}"
+                + $" (block {claim.Block})"
                 + (claim.SentIn is { } block ? $"; {CollectionCheck.DescribeHold(block)}" : string.Empty);
         }
 
@@ -71,7 +72,8 @@ internal static class OwedText
 
         if (answer.Claims.Length > 0)
         {
-            yield return "That is the collector's claim, not a debt in the ledger.";
+            yield return "That is the collector's claim, not a debt in the ledger. It may be collected later, so "
+                + "if you pay it yourself, send exactly that amount in one transfer.";
         }
 
         foreach (LowAllowance low in answer.LowAllowances)

@@ -1,6 +1,5 @@
 using Blockchain.Client.Application;
 using Blockchain.Core;
-using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
 using Blockchain.Payments;
 using Microsoft.AspNetCore.Http;
@@ -43,14 +42,16 @@ internal static class BatchEndpoint
         return await SubmitAsync(order, http, app);
     }
 
-    public static async Task<IResult> SubmitAsync(BatchOrder order, HttpContext http, ClientApplication app)
+    /// <param name="holdsRefused">Whether a refused row is reported as held, instead of failing the request.</param>
+    public static async Task<IResult> SubmitAsync(
+        BatchOrder order, HttpContext http, ClientApplication app, bool holdsRefused = false)
     {
         BatchResult result = await app.Batches.RunAsync(
             order, app.Wait(limit: TransferEndpoints.WaitLimit(http.Request)), http.RequestAborted);
         Rejection? rejection = result.FaultOf("the batch") is { } fault
             ? new(RejectionCode.Refused, string.Join('\n', fault.Causes))
             : result.Rejection;
-        return rejection?.ToProblem() ?? await RespondAsync(result.Plan, http, app);
+        return rejection?.ToProblem() ?? await RespondAsync(result.Plan, http, app, holdsRefused);
     }
 
     private static BatchRow ToRow(RequestFields row, int index, string party)
@@ -80,16 +81,8 @@ internal static class BatchEndpoint
         return Array.Find(rows, row => row.Error is not null) is { } bad ? $"line {bad.Line}: {bad.Error}" : null;
     }
 
-    // The plan has decided each collection, including whether its hold is overridden.
-    private static async Task<TransferResult> PreviewAsync(BatchItem item, ClientApplication app) =>
-        await app.Transfers.PreviewAsync(item.Order) switch
-        {
-            TransferResult.Rejected when item.Order.Terms is TransferTerms.Collection =>
-                new TransferResult.Preview(item.Transfer, Outcome.Success),
-            var preview => preview,
-        };
-
-    private static async Task<IResult> RespondAsync(BatchPlan plan, HttpContext http, ClientApplication app)
+    private static async Task<IResult> RespondAsync(
+        BatchPlan plan, HttpContext http, ClientApplication app, bool holdsRefused)
     {
         List<Payment> transfers = [];
         foreach (BatchItem item in plan.Items)
@@ -99,16 +92,17 @@ internal static class BatchEndpoint
                 app.Session.Told(told);
             }
 
-            if (item.Status is BatchStatus.Held or BatchStatus.Forgiven)
+            if (item.Status is BatchStatus.Held or BatchStatus.Forgiven
+                || (holdsRefused && item.Status == BatchStatus.Refused))
             {
-                string skipped = item.Status == BatchStatus.Held ? "HELD" : "FORGIVEN";
+                string skipped = item.Status == BatchStatus.Forgiven ? "FORGIVEN" : "HELD";
                 transfers.Add(TransferResponses.Of(item.Transfer, skipped) with { Note = item.Reason });
                 continue;
             }
 
             TransferResult result = item.Status switch
             {
-                BatchStatus.Ready => await PreviewAsync(item, app),
+                BatchStatus.Ready => await app.Transfers.PreviewAsync(item.Order, isListRow: true),
                 BatchStatus.Aborted when item is { Index: null, Outcome: { } why } =>
                     new TransferResult.Unrecorded(item.Transfer, why),
                 BatchStatus.Refused => new TransferResult.Rejected(new(RejectionCode.Refused, item.Reason!)),

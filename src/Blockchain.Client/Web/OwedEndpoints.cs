@@ -61,7 +61,7 @@ internal static class OwedEndpoints
         }
 
         return await app.Owed.PlanRetryAsync(fields["row"], fields.DryRun) is { } order
-            ? await BatchEndpoint.SubmitAsync(order, http, app)
+            ? await BatchEndpoint.SubmitAsync(order, http, app, holdsRefused: true)
             : OwedOperations.NotOwed(fields["row"]!).ToProblem();
     }
 

@@ -66,7 +66,8 @@ internal static class DerivedKeys
                 return (first.Amount, first.Memo) == (entry.Amount, entry.Memo)
                     ? null
                     : $"{entry.Key} was used for {first.Amount} with the memo \"{first.Memo}\", so this account's rows "
-                        + "have changed. A new prefix books every row again: use it only for a list of new rows.";
+                        + "have changed. Keep that row in the file, even if it failed or was forgiven. A new prefix "
+                        + "books every row again: use it only for a list of new rows.";
             }
 
             string stem = StemOf(entry.Key);

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Blockchain.Cli.Operations;
+using Blockchain.Tests.Client;
 using Blockchain.Tests.Operations;
 
 namespace Blockchain.Tests.Mandates;
@@ -80,17 +81,44 @@ public sealed class OwedTests
     }
 
     [Fact]
-    public async Task A_failed_row_can_be_corrected_but_a_held_one_cannot_move_to_another_derived_key()
+    public async Task A_total_holds_its_rows_whatever_is_forgiven_before_or_after()
     {
         await using Club club = await StartAsync();
-        await club.RunAsync("club", List(club, "ann,40", "from,amount") + " --key may", exit: 1);
+        await club.RunAsync("club", List(club, "ann,2,jan,\nann,2.50,trip,\nann,3,feb,\nann,9,hall,"), exit: 1);
+        await club.RunAsync("club", "owed forgive trip");
+        await club.RunAsync("ann", "t club 5");
+        await club.RunAsync("club", "owed forgive jan");
+
+        (await OwedAsync(club)).Should().Be("feb 3.00 held, hall 9.00");
+    }
+
+    [Fact]
+    public async Task A_failed_row_is_not_replaced_or_duplicated_under_derived_keys()
+    {
+        await using Club club = await StartAsync();
         await club.RunAsync("club", List(club, "ann,4", "from,amount") + " --key may", exit: 1);
-        (await OwedAsync(club)).Should().Be("may:ann:1 4.00");
-        await club.RunAsync("ann", "t club 4; allow club 50");
+        await club.RunAsync("ann", "allow club 50");
 
+        await club.RunAsync("club", List(club, "ann,1", "from,amount") + " --key may", exit: 1);
         await club.RunAsync("club", List(club, "ann,4\nann,1", "from,amount") + " --key may", exit: 1);
+        await club.RunAsync("club", List(club, "ann,4", "from,amount") + " --key May", exit: 1);
+        await club.RunAsync("club", List(club, "ann,4", "from,amount") + " --key june");
 
+        (await OwedAsync(club)).Should().Be("may:ann:1 4.00");
         (await club.Site.BalancesAsync()).Should().Be("club 14.00, ann 6.00, ben 10.00");
+    }
+
+    [Fact]
+    public async Task An_edited_row_keeps_its_hold_and_says_what_it_replaces()
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", List(club, "ann,2,001,\nann,30,typo,\nann,40,other,\nann,50,last,"), exit: 1);
+        await club.RunAsync("ann", "t club 2; t club 3; allow club 50");
+
+        (await club.RunAsync("club", List(club, "ann,2,1,\nann,3,typo,\nben,1,other,"), exit: 1))
+            .Should().ContainAll("2 HELD", "SUCCESS (replaces the unpaid 40.00 from ann");
+        (await club.RunAsync("club", "t ben 1 --key last")).Should().Contain("replaces the unpaid 50.00 from ann");
+        (await club.Site.BalancesAsync()).Should().Be("club 15.00, ann 5.00, ben 10.00");
     }
 
     [Fact]
@@ -111,8 +139,11 @@ public sealed class OwedTests
     public async Task A_program_lists_retries_and_forgives()
     {
         await using Club club = await StartAsync();
-        await club.RunAsync("club", List(club, "ann,1,a1,\nann,2,a2,\nann,4,a3,"), exit: 1);
+        await club.RunAsync("club", List(club, "ann,1,a1,\nann,2,a2,\nann,4,a3,\nben,9,b,"), exit: 1);
         await club.RunAsync("ann", "t club 1; allow club 50");
+        await Site.QuitAsync(club["ben"]);
+        await club.Site.AdminAsync("suspend", "ben");
+        await SmallNetwork.UntilAsync(club["club"], process => process.Suspended.Count > 0);
         using HttpClient http = new(new HttpClientHandler
         {
             ServerCertificateCustomValidationCallback = (_, _, _, _) => true,
@@ -125,7 +156,7 @@ public sealed class OwedTests
         (await http.PostAsJsonAsync("/owed/collect", new { key = "a1" }))
             .StatusCode.Should().Be(HttpStatusCode.BadRequest);
         (await http.PostAsJsonAsync("/owed/forgive", new { row = "a3" })).EnsureSuccessStatusCode();
-        (await CollectAsync(new { })).Should().Equal("HELD", "SUCCESS");
+        (await CollectAsync(new { })).Should().Equal("HELD", "SUCCESS", "HELD");
         (await CollectAsync(new { row = "a1", dryRun = true })).Should().Equal("READY");
         (await http.GetStringAsync("/owed")).Should().Contain("a1").And.NotContainAny("a2", "a3");
         (await club.Site.BalancesAsync()).Should().Be("club 13.00, ann 7.00, ben 10.00");

@@ -10,6 +10,7 @@ import { amount, named, quoted, reason, sentence } from "./words.js";
 
 const MAX_BYTES = 16 << 20;
 const MAX_ROWS_SHOWN = 500;
+const RECORDING = "Each row is tried once, so one that can be paid by now is collected.";
 const REPEAT = "Check the same file again to see where it stands. No row is ever paid twice.";
 
 /** @type {Record<string, string>} */
@@ -104,7 +105,7 @@ export function listsScreen() {
             menus.element.open ||= isUnclear || list.remarks.length > 0;
             columns.replaceChildren(menus.element);
             present(isUnclear ? "What do the columns mean?" : "Review", list, list.rows.some(row => row.isSubmitted)
-                ? form([isReady && reminder], label, confirm)
+                ? form([isReady ? reminder : hint(RECORDING)], label, confirm)
                 : hint(`There is nothing to ${collect ? "collect" : "pay"} now.`));
         }
     }

@@ -8,7 +8,8 @@ import { amount, quoted, reason, sentence } from "./words.js";
 /** @typedef {import("./types.js").OwedRow} OwedRow */
 
 const MAX_ROWS_SHOWN = 500;
-const CLAIM = "That is the collector's claim, not a debt in the ledger.";
+const CLAIM = "That is the collector's claim, not a debt in the ledger. It may be collected later, so if you pay it "
+    + "yourself, send exactly that amount in one payment.";
 
 /** @param {{ amount: string }[]} rows */
 const total = rows => amount(money(sum(rows.map(row => cents(row.amount)))));
