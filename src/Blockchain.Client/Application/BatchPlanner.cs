@@ -43,9 +43,9 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
 
         Money available = await session.ReadAsync(process =>
         {
-            if (order.IsCollection && checker.Errors.Count == 0)
+            if (checker.Errors.Count == 0)
             {
-                new CollectionCheck(process, session.Owed).Mark(planner._items, order);
+                new CollectionCheck(process, session.Owed, keys).Mark(planner._items, order);
             }
 
             return planner.Available(process.Ledger, process.Id);

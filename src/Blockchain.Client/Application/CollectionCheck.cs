@@ -7,10 +7,10 @@ namespace Blockchain.Client.Application;
 
 /// <summary>Finds the collections that cannot or must not be made now. Use it within one turn of the event loop.
 /// </summary>
-internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions)
+internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions, IdempotencyResolver keys)
 {
     private readonly Dictionary<int, Dictionary<string, long?>> _sentIn = [];
-    private readonly Dictionary<int, ILookup<(string Form, Money Amount), string>> _failedKeys = [];
+    private readonly Dictionary<int, ILookup<string, Transfer>> _failed = [];
 
     private LedgerState Ledger => process.Ledger;
 
@@ -39,10 +39,15 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
         {
             items[i] = items[i].Status switch
             {
-                BatchStatus.Ready => Screen(items[i], order),
-                BatchStatus.PaidBefore => NoteRefund(items[i]),
+                BatchStatus.Ready => order.IsCollection ? Screen(items[i], order) : NoteReplaced(items[i]),
+                BatchStatus.PaidBefore when order.IsCollection => NoteRefund(items[i]),
                 _ => items[i],
             };
+        }
+
+        if (!order.IsCollection)
+        {
+            return;
         }
 
         int[] unpaid = [.. Enumerable.Range(0, items.Count).Where(i => items[i].Status == BatchStatus.Ready)];
@@ -66,10 +71,10 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
 
         if (FindLookalike(item.Transfer, order.Lookalikes) is { } key)
         {
-            return item with { Status = BatchStatus.Held, Refusal = $"it seems to repeat the failed row '{key}'" };
+            return item with { Status = BatchStatus.Held, Refusal = $"it seems to repeat the row '{key}'" };
         }
 
-        item = DescribeReplaced(item.Transfer) is { } note ? item with { Note = note } : item;
+        item = NoteReplaced(item);
         return process.HasSuspendedPayer(item.Transfer)
             ? Untracked(item with { Status = BatchStatus.Refused, Refusal = Wording.Of(SubmitFault.PayerSuspended) })
             : item;
@@ -88,6 +93,9 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
     private BatchItem Untracked(BatchItem item) =>
         IsRecorded(item.Transfer) ? item : item with { Note = "not recorded as owed; repeat the list" };
 
+    private BatchItem NoteReplaced(BatchItem item) =>
+        DescribeReplaced(item.Transfer) is { } note ? item with { Note = note } : item;
+
     private BatchItem NoteRefund(BatchItem item) =>
         item.Transfer.Amount.Minor - Ledger.FindRefundable(item.Transfer.Id)?.Remaining.Minor is > 0 and long refunded
             ? item with { Note = $"{new Money(refunded)} refunded" }
@@ -100,22 +108,26 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
 
     private bool IsForgiven(Transfer row) => decisions?.IsForgiven(Ledger.Find(row.From)!.Name, row.PaymentKey) == true;
 
+    /// <summary>The similar key of an equal collection: a paid one for a failed row, and a failed one for a new row.
+    /// </summary>
     private string? FindLookalike(Transfer row, KeyLookalikes lookalikes)
     {
-        if (lookalikes.Confirmed || FailureOf(row) is not null
-            || Ledger.Collections.FindHistory(row.From, row.To) is not { } history)
+        if (lookalikes.Confirmed || Ledger.Collections.FindHistory(row.From, row.To) is not { } history)
         {
             return null;
         }
 
-        if (!_failedKeys.TryGetValue(row.From, out ILookup<(string, Money), string>? keys))
+        if (!_failed.TryGetValue(row.From, out ILookup<string, Transfer>? failed))
         {
-            _failedKeys[row.From] = keys = history.Failures.Select(each => each.Transfer)
-                .ToLookup(each => (lookalikes.FormOf(each.PaymentKey), each.Amount), each => each.PaymentKey);
+            _failed[row.From] = failed =
+                history.Failures.Select(each => each.Transfer).ToLookup(each => lookalikes.FormOf(each.PaymentKey));
         }
 
-        return keys[(lookalikes.FormOf(row.PaymentKey), row.Amount)].FirstOrDefault(key =>
-            KeyForms.IsResaved(key, row.PaymentKey) || KeyForms.Retyped(key) == KeyForms.Retyped(row.PaymentKey));
+        string key = row.PaymentKey;
+        return (FailureOf(row) is null ? failed[lookalikes.FormOf(key)] : keys.Matching(key))
+            .Where(each => (each.From, each.Amount) == (row.From, row.Amount)).Select(each => each.PaymentKey)
+            .FirstOrDefault(other => KeyForms.Retyped(other) == KeyForms.Retyped(key)
+                || (lookalikes.FromCsv && KeyForms.IsResaved(other, key)));
     }
 
     private long? FindManualPayment(Transfer row)

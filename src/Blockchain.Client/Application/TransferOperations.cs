@@ -155,7 +155,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         await session.SyncAsync();
         return await session.ReadAsync(process =>
         {
-            CollectionCheck collections = new(process, session.Owed);
+            CollectionCheck collections = new(process, session.Owed, keys);
             return check with
             {
                 Rejection = collections.FindObjection(check.Transfer),

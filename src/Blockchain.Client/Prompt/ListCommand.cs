@@ -124,7 +124,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         Warnings = list.Warnings,
         NeedsConfirmation = plan => (pay.Strict && plan.Warnings.Count > 0) || pay.Warnings switch
         {
-            OnWarning.Stop => plan.Warnings.Count > 0 || (list.Columns.Remarks.Count > 0 && plan.Unpaid.Any()),
+            OnWarning.Stop => plan.Warnings.Count > 0 || (list.Columns.Remarks.Count > 0 && plan.Submitted.Any()),
             OnWarning.Report => list.HasDisplayNames && !pay.Yes,
             _ => false,
         },

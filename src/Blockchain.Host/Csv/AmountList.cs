@@ -28,6 +28,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
     {
         (string text, bool isAssumed) = ListText.Decode(content);
         ListHeader header = ListHeader.Find(text, layout, options);
+        RequireHeadings(header, ledger);
         (List<CsvRecord> titles, List<CsvRecord> all, List<CsvRecord> totals) = Split(text, header);
         RowReader reader = new(header, isAssumed, ledger, all);
         List<CsvRecord> kept = RowFilter.Apply(header, all, reader.IsDamaged);
@@ -68,6 +69,16 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
                 .. layout == ListLayout.Deposits ? UnusedColumns.FindMisnamed(header, transfers) : [],
             ],
         };
+    }
+
+    // Choosing columns by the cells of the first transfer would leave that one out.
+    private static void RequireHeadings(ListHeader header, ListLedger ledger)
+    {
+        if (MemberCells.ValueOf(header.Record[header.Amount]) is not null
+            && ledger.NameOf(header.HeadingOf(header.Party)) is not null)
+        {
+            throw new InvalidDataException($"line {header.Record.Line} is a transfer. Add a heading row above it.");
+        }
     }
 
     private static (List<CsvRecord> Titles, List<CsvRecord> Transfers, List<CsvRecord> Totals) Split(

@@ -69,6 +69,9 @@ internal sealed class ListHeader
     /// <summary>The required roles that no column has.</summary>
     public IEnumerable<string> Missing => Layout.Required.Where(IsVacant);
 
+    // Among rows that lack roles, the likeliest has the most text, and comes first.
+    private (int, int) Rank => (-Named.Count(column => MemberCells.ValueOf(Record[column]) is null), Record.Line);
+
     private IEnumerable<string> Vacant => Layout.Known.Where(role => role != Layout.Own && IsVacant(role));
 
     /// <summary>The form in which headings and values are compared.</summary>
@@ -98,7 +101,7 @@ internal sealed class ListHeader
         return (DeclaredDelimiter(text)?.ToString() ?? ",;\t|")
             .SelectMany(delimiter => CsvRecords.Read(text, delimiter).Take(MaxTitleRows)
                 .Select(record => new ListHeader(record, delimiter, layout, options)))
-            .MinBy(row => (row._unknown.Count, row.Missing.Count(), row.Missing.Any() ? -row.Named.Count() : 0))
+            .MinBy(row => (row._unknown.Count, row.Missing.Count(), row.Missing.Any() ? row.Rank : default))
             ?? throw new InvalidDataException($"it has no heading row. {layout.Rule}");
     }
 

@@ -122,6 +122,31 @@ public sealed class OwedTests
     }
 
     [Fact]
+    public async Task A_row_collected_under_a_retyped_key_is_held_and_a_payment_names_the_row_that_it_replaces()
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", List(club, "ann,2,Dues-1,\nann,30,7,"), exit: 1);
+        await club.RunAsync("ann", "allow club 50");
+
+        (await club.RunAsync("club", "collect ann 2 --key dues-1; collect --owed", exit: 1))
+            .Should().Contain("HELD it seems to repeat the row 'dues-1'");
+        (await club.RunAsync("club", List(club, "ben,1,7", "to,amount,key", "pay")))
+            .Should().Contain("replaces the unpaid 30.00 from ann");
+    }
+
+    [Fact]
+    public async Task A_row_of_data_is_not_taken_for_the_headings()
+    {
+        await using Club club = await StartAsync();
+        string columns = " --column from=ann --column amount=2 --key k";
+
+        (await club.RunAsync("club", List(club, "ben,1", "ann,2") + columns, exit: 1))
+            .Should().Contain("Add a heading row");
+        (await club.RunAsync("club", List(club, "ann;10,50\nLee, Ben;12,00", "Name;Betrag"), exit: 1))
+            .Should().Contain("Its headings are 'Name', 'Betrag'.");
+    }
+
+    [Fact]
     public async Task A_list_says_what_was_refunded_and_a_closing_what_was_not_collected()
     {
         await using Club club = await StartAsync();
@@ -173,11 +198,12 @@ public sealed class OwedTests
         return club;
     }
 
-    private static string List(Club club, string rows, string headings = "from,amount,key,memo")
+    private static string List(
+        Club club, string rows, string headings = "from,amount,key,memo", string verb = "collect")
     {
         string file = club.Site.PathOf($"{Guid.NewGuid():N}.csv");
         File.WriteAllText(file, $"{headings}\n{rows}\n");
-        return $"collect '{file}'";
+        return $"{verb} '{file}'";
     }
 
     private static async Task<string> OwedAsync(Club club) => string.Join(
