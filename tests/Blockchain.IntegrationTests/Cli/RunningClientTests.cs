@@ -41,6 +41,7 @@ public sealed class RunningClientTests : IAsyncLifetime
             ("delay bob 1s", "from bob by 1s"), ("allow bob 5", "SUCCESS"), ("collect bob 1", "ALLOWANCE_EXCEEDED"),
             ("guardians 1 bob", "any 1 of bob"), ("approve correction 0", "not a deposit"),
             ("display-name Alice", "SUCCESS"), ("mandate", "alice (Alice)"), ("display-name ''", "removes"),
+            ("owed", "nothing is owed"), ("collect --owed", "nothing is owed"),
         ];
         CommandTable.All.Should().OnlyContain(spec => cases.Any(each => each.Command.Contains(spec.Name)));
 
