@@ -86,7 +86,7 @@ internal sealed class ColumnEvidence(ListColumn column)
             || (Any(Sense.Outgoing | Sense.Unmistakable) && Any(Sense.Incoming | Sense.Unmistakable))
             || HoldsOnlyDirections());
 
-    // Single letters could be grades, and 'in' and 'out' in a list of payments could be attendance.
+    // Single letters could be grades. In a list of payments, DR and CR could be initials, and in and out attendance.
     private bool HoldsOnlyDirections() => All(Sides) && (Any(Sense.Unmistakable)
         || ((IsDeposit || IsImport) && !_values.Any(value => value is [var only] && char.IsLetter(only))));
 

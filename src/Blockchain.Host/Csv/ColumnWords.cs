@@ -38,9 +38,9 @@ internal static partial class ColumnWords
         (Sense.Debt, "owes owed owing debt due arrears"),
         (Sense.Closing, "closing ending"),
         (Sense.Outgoing | Sense.Unmistakable, "debit débit dbit soll outgoing outflow withdrawal"),
-        (Sense.Incoming | Sense.Unmistakable, "credit crédit crdt cr haben incoming inflow deposit"),
+        (Sense.Incoming | Sense.Unmistakable, "credit crédit crdt haben incoming inflow deposit"),
         (Sense.Outgoing, "debits dr db d s out sent expense payable -"),
-        (Sense.Incoming, "credits c h in received income receivable +"),
+        (Sense.Incoming, "credits cr c h in received income receivable +"),
         (Sense.Failed, "denied declined failed rejected canceled cancelled reversed void"),
         (Sense.Unsettled, "pending refunded returned"),
     ];

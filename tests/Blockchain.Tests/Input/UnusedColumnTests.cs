@@ -30,7 +30,7 @@ public sealed class UnusedColumnTests
     [InlineData("+/-", "+|-", "CCC")]
     [InlineData("type", "DR|cr.", "CCC")]
     [InlineData("Direction", "out|In", "CCC")]
-    [InlineData("x", "DR|CR", "CCC")]
+    [InlineData("x", "DR|CR", "RCC")]
     [InlineData("x", "in|out", "RCC")]
     [InlineData("x", "+|-", "RCC")]
     [InlineData("initials", "DR|CR|AB", "RRR")]
