@@ -74,7 +74,7 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
             return item with { Status = BatchStatus.Held, Refusal = $"it seems to repeat the row '{key}'" };
         }
 
-        item = NoteReplaced(item);
+        item = NoteReplaced(NoteSent(item));
         return process.HasSuspendedPayer(item.Transfer)
             ? Untracked(item with { Status = BatchStatus.Refused, Refusal = Wording.Of(SubmitFault.PayerSuspended) })
             : item;
@@ -95,6 +95,15 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
 
     private BatchItem NoteReplaced(BatchItem item) =>
         DescribeReplaced(item.Transfer) is { } note ? item with { Note = note } : item;
+
+    private BatchItem NoteSent(BatchItem item)
+    {
+        decimal sent = SentSinceFailure(item.Transfer).Sum(each => each.Minor / 100m);
+        string payer = Ledger.Find(item.Transfer.From)!.Name;
+        return sent == 0
+            ? item
+            : item with { Note = FormattableString.Invariant($"{payer} has sent you {sent:0.00} since it failed") };
+    }
 
     private BatchItem NoteRefund(BatchItem item) =>
         item.Transfer.Amount.Minor - Ledger.FindRefundable(item.Transfer.Id)?.Remaining.Minor is > 0 and long refunded
@@ -144,7 +153,13 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
                 history.Match(Ledger).ToDictionary(each => each.Failure.Transfer.PaymentKey, each => each.SentIn);
         }
 
-        bool isCorrected = row.Amount != failure.Transfer.Amount;
-        return byKey[row.PaymentKey] ?? (isCorrected ? history.FindTransfer(row.Amount, failure.Index, Ledger) : null);
+        // The list may have corrected the row's amount.
+        return byKey[row.PaymentKey] ?? SentSinceFailure(row).Where(sent => sent.Minor == row.Amount.Minor)
+            .Select(sent => (long?)sent.Index).LastOrDefault();
     }
+
+    private IEnumerable<(long Minor, long Index)> SentSinceFailure(Transfer row) =>
+        FailureOf(row) is { } failure && failure.Transfer.From == row.From
+            ? Ledger.Collections.FindHistory(row.From, row.To)!.SentAfter(failure.Index, Ledger)
+            : [];
 }

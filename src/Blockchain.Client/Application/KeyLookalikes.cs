@@ -30,7 +30,10 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
                     + "different one to pay again.");
         }
 
-        if (FromCsv && !Confirmed
+        // CollectionCheck holds such a row if it is owed, so that the other retries go ahead.
+        bool isOwed = order.Terms is TransferTerms.Collection
+            && ledger.Collections.FindFailure(order.To, key)?.Transfer.From == order.From;
+        if (FromCsv && !Confirmed && !isOwed
             && Array.Find(sameMoney, each => KeyForms.IsResaved(each.PaymentKey, key)) is { } resaved)
         {
             return Refuse(

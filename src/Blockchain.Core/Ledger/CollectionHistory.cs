@@ -37,42 +37,54 @@ internal sealed class CollectionHistory(int payer, int collector)
         }
     }
 
-    /// <summary>The block of a transfer of this amount after another block; null for none.</summary>
-    public long? FindTransfer(Money amount, long after, LedgerState ledger) => _transfers
-        .Where(each => each.Index > after && ledger.FindRefundable(each.Id)?.Remaining == amount)
-        .Select(each => (long?)each.Index).LastOrDefault();
+    /// <summary>What the payer has sent after a block, less refunds.</summary>
+    public IEnumerable<(long Minor, long Index)> SentAfter(long block, LedgerState ledger) =>
+        from each in _transfers
+        where each.Index > block
+        let kept = ledger.FindRefundable(each.Id)?.Remaining.Minor ?? 0
+        where kept > 0
+        select (kept, each.Index);
 
     /// <summary>The failures, oldest first, each with the block of a later transfer that may have paid it: one of the
-    /// same amount, or of the total of several failures. Refunds are deducted. A transfer does not say what it pays,
-    /// so it counts for every failure that it fits.</summary>
+    /// same amount or of the total of several failures, or the installment that completes its amount or the total of
+    /// all. A transfer does not say what it pays, so it counts for every failure that it fits.</summary>
     public (FailedCollection Failure, long? SentIn)[] Match(LedgerState ledger)
     {
         (FailedCollection Failure, long? SentIn)[] rows = [.. Failures.Select(each => (each, (long?)null))];
         long[] amounts = Array.ConvertAll(rows, row => row.Failure.Transfer.Amount.Minor);
+        decimal[] sentBefore = new decimal[rows.Length];
         Dictionary<long, long> latestByAmount = [];
+        Dictionary<decimal, long> byRunningTotal = [];
         Dictionary<long, int>? combinations = null;
-        (int earlier, decimal total) = (0, 0);
-        foreach ((TransferId id, long index) in _transfers)
+        (int earlier, decimal total, decimal running) = (0, 0, 0);
+        foreach ((long sent, long index) in SentAfter(_failures.Keys.FirstOrDefault(), ledger))
         {
             for (; earlier < rows.Length && rows[earlier].Failure.Index < index; earlier++)
             {
-                (total, combinations) = (total + amounts[earlier], null);
+                (sentBefore[earlier], total, combinations) = (running, total + amounts[earlier], null);
             }
 
-            long sent = ledger.FindRefundable(id)?.Remaining.Minor ?? 0;
-            latestByAmount[sent] = index;
+            running += sent;
+            latestByAmount[sent] = byRunningTotal[running] = index;
+            bool paysAll = sent == total || running == total;
             int first = Math.Max(0, earlier - MaxCombined);
             int fitting = (combinations ??= Combine(amounts[first..earlier])).GetValueOrDefault(sent);
-            for (int row = sent == total ? 0 : first; row < earlier; row++)
+            for (int row = paysAll ? 0 : first; row < earlier; row++)
             {
-                rows[row].SentIn = sent == total || (fitting & (1 << (row - first))) != 0 ? index : rows[row].SentIn;
+                rows[row].SentIn = paysAll || (fitting & (1 << (row - first))) != 0 ? index : rows[row].SentIn;
             }
         }
 
-        return Array.ConvertAll(rows, row =>
-            latestByAmount.TryGetValue(row.Failure.Transfer.Amount.Minor, out long index) && index > row.Failure.Index
-                ? (row.Failure, index)
-                : row);
+        for (int row = 0; row < earlier; row++)
+        {
+            if ((latestByAmount.TryGetValue(amounts[row], out long index) && index > rows[row].Failure.Index)
+                || byRunningTotal.TryGetValue(sentBefore[row] + amounts[row], out index))
+            {
+                rows[row].SentIn = index;
+            }
+        }
+
+        return rows;
     }
 
     /// <summary>Every subset sum, with a bit for each amount that can be part of it.</summary>

@@ -2,8 +2,10 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Blockchain.Cli.Operations;
+using Blockchain.Client.Prompt;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Operations;
+using Blockchain.Tests.Terminal;
 
 namespace Blockchain.Tests.Mandates;
 
@@ -90,6 +92,49 @@ public sealed class OwedTests
         await club.RunAsync("club", "owed forgive jan");
 
         (await OwedAsync(club)).Should().Be("feb 3.00 held, hall 9.00");
+    }
+
+    [Fact]
+    public async Task Installments_hold_a_row_once_they_add_up_to_it()
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", List(club, "ann,4,jan,\nann,5,feb,"), exit: 1);
+        await club.RunAsync("ann", "t club 1; allow club 50");
+        (await club.RunAsync("club", "collect --owed --dry-run")).Should().Contain("ann has sent you 1.00 since");
+
+        await club.RunAsync("ann", "t club 3");
+        (await OwedAsync(club)).Should().Be("jan 4.00 held, feb 5.00");
+        await club.RunAsync("ann", "t club 2.50; t club 2.50");
+        (await club.RunAsync("club", "collect --owed", exit: 1)).Should().Contain("2 HELD");
+    }
+
+    [Fact]
+    public async Task A_lookalike_key_does_not_stop_the_other_retries()
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", List(club, "ann,2,001,\nann,3,other,"), exit: 1);
+        await club.RunAsync("ann", "allow club 50");
+
+        (await club.RunAsync("club", "collect ann 2 --key 1; collect --owed", exit: 1))
+            .Should().ContainAll("1 HELD", "1 SUCCESS", "it seems to repeat the row '1'");
+    }
+
+    [Fact]
+    public async Task The_payers_prompt_shows_a_failure_until_it_is_dismissed()
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", List(club, "ann,4,a1,March"), exit: 1);
+        await club.RunAsync("ann", "owed dismiss");
+        using FakeTerminal terminal = new(columns: 200);
+        using PromptSession session = new(club["ann"].Session, terminal, null, TimeProvider.System);
+        Task<int> prompt = Task.Run(() => session.RunAsync(default));
+
+        await club.RunAsync("club", List(club, "ann,3,a2,April"), exit: 1);
+
+        await terminal.Screen.UntilRowAsync("'owed dismiss' ends this notice.");
+        string.Concat(terminal.Screen.Rows).Should().Contain("club could not collect 3.00").And.NotContain("March");
+        terminal.Type("q\r");
+        (await prompt).Should().Be(0);
     }
 
     [Fact]
