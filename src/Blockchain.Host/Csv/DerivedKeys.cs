@@ -56,6 +56,10 @@ internal static class DerivedKeys
         ILookup<string, Transfer> vanished = unlisted
             .Where(each => amounts.GetValueOrDefault(each.PaymentKey) != each.Amount.Minor / 100m)
             .ToLookup(each => StemOf(each.PaymentKey));
+
+        // A display name may have meant another account when the list last ran.
+        ILookup<(string, Money, string), Transfer> moved = vanished.SelectMany(account => account)
+            .ToLookup(each => (PrefixOf(each.PaymentKey), each.Amount, each.Memo));
         return rows.ConvertAll(row =>
             row is { Entry: { } entry, Error: null } ? row with { Error = FindError(entry) } : row);
 
@@ -71,7 +75,9 @@ internal static class DerivedKeys
             }
 
             string stem = StemOf(entry.Key);
-            return alike[(stem, entry.Amount, entry.Memo)].Concat(vanished[stem]).FirstOrDefault() is { } twin
+            IEnumerable<Transfer> twins = alike[(stem, entry.Amount, entry.Memo)].Concat(vanished[stem])
+                .Concat(entry.DisplayName is null ? [] : moved[(PrefixOf(entry.Key), entry.Amount, entry.Memo)]);
+            return twins.FirstOrDefault() is { } twin
                 ? $"this row seems to be booked already as '{twin.PaymentKey}'. Use the original file and prefix, or "
                     + "allow similar keys (--allow-similar) to pay again."
                 : null;
@@ -79,4 +85,6 @@ internal static class DerivedKeys
     }
 
     private static string StemOf(string key) => KeyForms.Retyped(key[..(key.LastIndexOf(':') + 1)]);
+
+    private static string PrefixOf(string key) => StemOf(key[..Math.Max(0, key.LastIndexOf(':'))]);
 }

@@ -67,7 +67,8 @@ internal sealed class InMemoryPayer : IDisposable
     {
         _network.Feed(Core.Limits.Bank, new BankInput.Book(Order: null) { Format = Block.MandateFormat });
         _network.RunFor(500);
-        ClientInput.Submit submit = new(new TransferId(UInt128.MaxValue - (uint)account), 0, Money.Zero, "", 0, "");
+        TransferId id = new(UInt128.MaxValue - (ulong)_network[1].Ledger.Count);
+        ClientInput.Submit submit = new(id, 0, Money.Zero, "", 0, "");
         _network.Feed(account, submit with { Terms = new Setting.DisplayName(text) });
         _network.RunFor(500);
         _network[1].Ledger.Find(account)!.Mandate.DisplayName.Should().Be(text);

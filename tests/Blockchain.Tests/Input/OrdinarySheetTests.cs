@@ -69,6 +69,21 @@ public sealed class OrdinarySheetTests : IDisposable
     }
 
     [Fact]
+    public async Task A_row_is_not_paid_again_when_its_display_name_moves_to_another_account()
+    {
+        const string Sheet = "to,amount\nBob Stone,1\n";
+        _alice.SetDisplayName(2, "Bob Stone");
+        await _alice.PayAsync(Sheet, "--key k --yes");
+        _alice.SetDisplayName(2, "Robert Stone");
+        _alice.SetDisplayName(3, "Bob Stone");
+
+        (await _alice.PayAsync(Sheet, "--key k --yes")).Output.Should().Contain("already as 'k:bob:1'");
+        _alice.Recorded.Should().Equal("2|1.00|k:bob:1|");
+        await _alice.PayAsync($"{Sheet}bob,1\n", "--key k --yes");
+        _alice.Recorded.Should().Equal("2|1.00|k:bob:1|", "3|1.00|k:carol:1|");
+    }
+
+    [Fact]
     public async Task Each_row_is_paid_once_however_the_list_is_ordered_spelled_and_filtered()
     {
         string[][] spellings = [["bob", "BOB", "2", "002", "Bob Stone"], ["carol", "3"]];
