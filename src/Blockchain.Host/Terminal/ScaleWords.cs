@@ -20,6 +20,7 @@ public static partial class ScaleWords
     [GeneratedRegex($@"^({Units})\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Unit();
 
-    [GeneratedRegex($@"^(({Units}|{Suffixes})(?=[.,:!)]*(\s|\z))|[ckKmp](?=[,:!)]*\s|[.,:!)]*\z))")]
+    [GeneratedRegex(
+        $@"^(?!K \p{{Lu}}\p{{Ll}})(({Units}|{Suffixes})(?=[.,:!)]*(\s|\z))|[ckKmp](?=[,:!)]*\s|[.,:!)]*\z))")]
     private static partial Regex Leading();
 }

@@ -32,6 +32,7 @@ public sealed class AmountUnitTests : IDisposable
     [InlineData("t bob 5 Grand Hotel", "Grand Hotel")]
     [InlineData("t bob 5 M. Smith", "M. Smith")]
     [InlineData("t bob 5 K. Smith", "K. Smith")]
+    [InlineData("t bob 5 K Street parking", "K Street parking")]
     [InlineData("t bob 5 Penny", "Penny")]
     [InlineData("t bob 5.00 dozen eggs", "dozen eggs")]
     [InlineData("t bob 5 --memo cents", "cents")]

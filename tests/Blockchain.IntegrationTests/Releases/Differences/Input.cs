@@ -28,6 +28,10 @@ internal sealed record Input(string Id, InputKind Kind, string[] Words, Booking[
     /// <summary>The text of the file that the last word names; null for a typed command.</summary>
     public string? Csv { get; init; }
 
+    /// <summary>Whether another author could mean something else by the same text. A release booked one reading,
+    /// and this version must book neither.</summary>
+    public bool IsAmbiguous { get; init; }
+
     public bool IsForAdmin => Kind is InputKind.Deposit or InputKind.DepositList or InputKind.Import;
 
     /// <summary>What a command of some kind books for a member.</summary>

@@ -26,6 +26,14 @@ internal sealed class ListInputs(Random random)
     [
         .. ForClient(InputKind.PayList), .. ForClient(InputKind.CollectList),
         .. Deposits().Concat(Imports()).Select(sheet => sheet.Save()),
+        .. Ambiguous().Select(sheet => sheet.Save() with { IsAmbiguous = true }),
+    ];
+
+    // A canceled membership reads like a canceled order, and two namesakes like one person listed twice.
+    private Sheet[] Ambiguous() =>
+    [
+        New(InputKind.PayList).With("status", "active", "canceled"),
+        New(InputKind.Import).With("display name", "Ann Lee"),
     ];
 
     private IEnumerable<Input> ForClient(InputKind kind)

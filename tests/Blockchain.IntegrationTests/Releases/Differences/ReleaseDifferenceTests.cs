@@ -45,6 +45,7 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
                     + $"booked: {string.Join("; ", now[input.Id])}"),
         ];
         Assert.True(faults.Length == 0, $"Seed {ProcessFaults.Seed}:\n{string.Join("\n\n", faults)}");
+        all.Where(input => input.IsAmbiguous).Should().OnlyContain(input => !now.Contains(input.Id));
         now.Select(booked => booked.Key).Should().BeSubsetOf(all.Select(input => input.Id), "no key may be lost");
     }
 
@@ -69,6 +70,7 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
 
         changes[(Result.Right, Result.Right)].Select(input => input.Kind).Distinct().Should().BeEquivalentTo(
             inputs.Select(input => input.Kind).Distinct(), $"each kind of input must work in {release} and now");
-        return changes[(Result.Right, Result.Refused)].Select(input => $"Refused, but right in {release}: {input}");
+        return changes[(Result.Right, Result.Refused)].Where(input => !input.IsAmbiguous)
+            .Select(input => $"Refused, but right in {release}: {input}");
     }
 }

@@ -7,12 +7,11 @@ internal sealed class TypedInputs(Random random)
     [
         "", "rent", "Grand Hotel", "M. Smith", "K. Jones", "Penny", "Pence family", "CT scan", "C major scores",
         "P and L", "Million Mile Run", "Hundred Acre Wood", "Cent Nord", "kayak", "century ride",
-        "Ann's invoice #12", "for 2 k of flour", "café", "Milo",
+        "Ann's invoice #12", "for 2 k of flour", "café", "Milo", "K Street parking",
     ];
 
-    // After a whole number, these could be units, and are refused on purpose although 0.4.0 paid them.
-    private static readonly string[] MemosAfterCents =
-        ["dozen eggs", "grand piano", "penny sweets", "m of rope", "K Street parking"];
+    // After a whole number, these could be units.
+    private static readonly string[] MemosAfterCents = ["dozen eggs", "grand piano", "penny sweets", "m of rope"];
 
     private static readonly (string Word, decimal Factor)[] Units =
         [("cents", 0.01m), ("pence", 0.01m), ("k", 1_000), ("K", 1_000), ("hundred", 100), ("thousand", 1_000)];
@@ -32,14 +31,10 @@ internal sealed class TypedInputs(Random random)
 
     private IEnumerable<Input> Of(InputKind kind)
     {
-        foreach (string memo in Memos)
-        {
-            int whole = random.Next(4, 99);
-            yield return Create(kind, $"{whole} {memo}", whole, memo);
-        }
-
         foreach (string memo in Memos.Concat(MemosAfterCents))
         {
+            int whole = random.Next(4, 99);
+            yield return Create(kind, $"{whole} {memo}", whole, memo) with { IsAmbiguous = !Memos.Contains(memo) };
             decimal amount = random.Next(1, 300_000) / 100m;
             yield return Create(kind, $"{random.Pick(Notation.All).Write(amount)} {memo}", amount, memo);
         }
