@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using Blockchain.Benchmarks.Backups;
+using Blockchain.Benchmarks.Callers;
 using Blockchain.Benchmarks.Classes;
 using Blockchain.Benchmarks.Groups;
 using Blockchain.Benchmarks.Growth;
@@ -25,6 +26,20 @@ internal static class BenchCommand
     private static readonly Setting<int[]> Clients = new(
         "--clients", $"Numbers of clients, each {FewestClients} to {MostClients}.", "LIST", "3,5,10", ParseClients);
 
+    private static readonly Setting<int[]> Callers = new(
+        "--callers", "Compare these numbers of HTTP callers at three clients with as many PostgreSQL connections. "
+            + "--seconds defaults to 1.",
+        "LIST", null, text => ParseNumbers(text, 1, CallerLoad.MaxCallers));
+
+    private static readonly Option<bool> Quick = new("--quick")
+    {
+        Description = "The standard run: --callers 1,3,8,64. It takes under three minutes after the build.",
+    };
+
+    private static readonly Setting<string?> Program = new(
+        "--program", "Measure this native program or blockchain.dll instead of building one.", "FILE", null,
+        text => File.Exists(text) ? text : throw new FormatException("there is no such file"));
+
     private static readonly Setting<TimeSpan> Seconds = new(
         "--seconds", "Duration of each measurement in a round; with --pow, of all rounds together.", "SECONDS",
         "5", Texts.PositiveDuration);
@@ -41,7 +56,8 @@ internal static class BenchCommand
         "DIR", null, Texts.Path);
 
     private static readonly Setting<string?> Against = new(
-        "--against", "Compare with another built checkout of this project, older or newer.",
+        "--against", "Compare with another built checkout of this project, older or newer, or with a program file, "
+            + "such as its artifacts/native/blockchain.",
         "DIR", null, Texts.Path);
 
     private static readonly Option<bool> Tls = new("--tls")
@@ -136,6 +152,9 @@ internal static class BenchCommand
             "Benchmarks a bank and its clients against SQLite on the same disk, building them first if necessary. With "
                 + "--clients above ten, ten share each process. See docs/speed.md.",
             """
+            scripts/bench --quick
+            scripts/bench --callers 1,8,64 --native --against ../older/artifacts/native/blockchain
+            scripts/bench --callers 3 --program new/blockchain --against old/blockchain
             scripts/bench
             scripts/bench --clients 3,10 --seconds 2 --json
             scripts/bench --clients 10 --peers postgres
@@ -162,7 +181,7 @@ internal static class BenchCommand
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
-                Native, Json,
+                Callers.Option, Quick, Program.Option, Native, Json,
             ],
             RunAsync);
         command.Options.Add(new HelpOption());
@@ -173,12 +192,10 @@ internal static class BenchCommand
     {
         SettingsReader settings = context.Settings;
         int[] clients = settings.Read(Clients) ?? [];
-        string data = settings.Read(Data) ?? Path.GetTempPath();
         (bool isTls, bool isStranger) = (settings.Read(Tls), settings.Read(Stranger));
         int connections = settings.Read(Connections);
-        BenchOptions options = new(
-            data, settings.Read(Seconds), settings.Read(Rounds), settings.Read(Peers) is not null, context.LogLevel,
-            isTls, settings.Read(Upgraded), settings.Read(Logging));
+        int[]? callers = ReadCallers(context);
+        BenchOptions options = ReadOptions(context, callers is not null);
         bool isGrowth = settings.Read(Growth);
         int[] blocks = settings.Read(Blocks) ?? [];
         if (settings.IsGiven(Blocks) && !isGrowth)
@@ -186,8 +203,6 @@ internal static class BenchCommand
             settings.Fault("--blocks: lengths of ledgers are measured with --growth only");
         }
 
-        Checkout? other = settings.Read(Against) is { } folder ? Checkout.At(folder)
-            : isTls || options.Upgraded || options.Logging ? Checkout.Own : null;
         bool asJson = settings.Read(Json);
         (bool isPow, bool isRecovery) = (settings.Read(Pow), settings.Read(Recovery));
         (int backup, int imported, int entries) = (settings.Read(Backup), settings.Read(Import), settings.Read(Page));
@@ -199,26 +214,30 @@ internal static class BenchCommand
             (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
             (options.Logging, "--logging"), (imported > 0, "--import"), (entries > 0, "--page"),
             (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0, "--class"),
-            (members == 0 && rows == 0 && settings.IsGiven(Against), "--against"),
+            (settings.IsGiven(Callers), "--callers"), (settings.Read(Quick), "--quick"),
+            (members == 0 && rows == 0 && callers is null && settings.IsGiven(Against), "--against"),
         ];
         RefuseCombination(settings, kinds);
-        if (settings.Read(Native) && (isPow || isGrowth || slowdown > 0 || Checkout.Native is null))
-        {
-            settings.Fault("--native: needs scripts/bench, and cannot take --pow, --growth or --simulate");
-        }
-
+        ChooseProgram(settings, isInProcess: isPow || isGrowth || slowdown > 0);
+        Checkout? other = settings.Read(Against) is { } folder ? Checkout.At(folder)
+            : isTls || options.Upgraded || options.Logging ? Checkout.Own : null;
         settings.ThrowIfFaulty();
         if (isPow)
         {
             return RunPow(options, asJson, context.Stopping);
         }
 
-        Tell($"measuring the {(Checkout.Native is null ? "precompiled" : "native")} program");
+        Tell($"measuring the {(Checkout.Own.IsNative ? "native" : "precompiled")} program");
         DirectoryInfo scratch = Directory.CreateDirectory(
-            Path.Combine(Path.GetFullPath(data), $"blockchain-bench-{Environment.ProcessId}"));
+            Path.Combine(Path.GetFullPath(options.Data), $"blockchain-bench-{Environment.ProcessId}"));
         try
         {
             options = options with { Data = scratch.FullName };
+            if (callers is not null)
+            {
+                return await CallerRun.RunAsync(options, callers, other, asJson, context.Stopping);
+            }
+
             return isGrowth ? await GrowAsync(options, blocks, asJson, context.Stopping)
                 : slowdown > 0 ? ClassCommand.Simulate(members, slowdown, follow, asJson)
                 : follow ? await ClassCommand.RunFollowersAsync(options, members, other, asJson, context.Stopping)
@@ -349,6 +368,50 @@ internal static class BenchCommand
         }
 
         return (members, settings.Read(Simulate), follow);
+    }
+
+    private static BenchOptions ReadOptions(VerbContext context, bool hasCallers)
+    {
+        SettingsReader settings = context.Settings;
+        string data = settings.Read(Data) ?? Path.GetTempPath();
+        TimeSpan seconds = !hasCallers || settings.IsGiven(Seconds) ? settings.Read(Seconds) : TimeSpan.FromSeconds(1);
+        return new(
+            data, seconds, settings.Read(Rounds), settings.Read(Peers) is not null, context.LogLevel,
+            settings.Read(Tls), settings.Read(Upgraded), settings.Read(Logging));
+    }
+
+    private static void ChooseProgram(SettingsReader settings, bool isInProcess)
+    {
+        if (settings.Read(Program) is { } program)
+        {
+            Checkout.Own = Checkout.OfProgram(program);
+        }
+
+        if (settings.IsGiven(Program) && (isInProcess || settings.Read(Native)))
+        {
+            settings.Fault("--program: cannot take --native, --pow, --growth or --simulate");
+        }
+        else if (settings.Read(Native) && (isInProcess || Checkout.Native is null))
+        {
+            settings.Fault("--native: needs scripts/bench, and cannot take --pow, --growth or --simulate");
+        }
+    }
+
+    private static int[]? ReadCallers(VerbContext context)
+    {
+        SettingsReader settings = context.Settings;
+        int[]? callers = settings.Read(Quick) ? [1, 3, 8, 64] : settings.Read(Callers);
+        if (callers is not null && settings.IsGiven(Clients))
+        {
+            settings.Fault("--clients: cannot be combined with --callers or --quick, which use three clients");
+        }
+
+        if (callers is not null && context.IsLogLevelGiven)
+        {
+            settings.Fault("--log-level: cannot be combined with --callers or --quick, which use default options");
+        }
+
+        return callers;
     }
 
     private static int ReadList(SettingsReader settings)

@@ -126,7 +126,7 @@ internal static class ClassCommand
         return string.Join(Environment.NewLine, table.Lines());
     }
 
-    private static string Format(double value) =>
+    public static string Format(double value) =>
         double.IsFinite(value) ? value.ToString(value >= 99.5 ? "N0" : "G3", CultureInfo.InvariantCulture) : "-";
 
     private static string ToJson<T>(T value) => JsonSerializer.Serialize(value, JsonSerializerOptions.Web);

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Blockchain.Benchmarks.Network;
@@ -25,8 +26,10 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
 
     public double ClientMiB => Stats.Median(_processes.Skip(1).Select(one => one.Usage().MemoryBytes / 1_048_576.0));
 
-    public async Task StartBankAsync(CancellationToken cancel) => _bank = await ReadAddressAsync(
-        Start("the bank", "bank", "--with-parent", "--listen", "127.0.0.1:0", "--deposit", "1000"), cancel);
+    public IReadOnlyList<ChildProcess> Processes => _processes;
+
+    public async Task StartBankAsync(CancellationToken cancel, int deposit = 1_000) => _bank = await ReadAddressAsync(
+        Start("the bank", "bank", "--with-parent", "--listen", "127.0.0.1:0", "--deposit", $"{deposit}"), cancel);
 
     /// <summary>Starts all clients at once, and waits until each has installed a view with all of them.</summary>
     public async Task JoinAsync(int clients, CancellationToken cancel)
@@ -74,14 +77,29 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
 
     public ChildProcess Client(int number) => _processes[number + 1];
 
+    public Uri AddressOf(int client) => new(_addresses[client]);
+
+    public string TokenOf(int client) =>
+        File.ReadAllText(Path.Combine(ClientFolder.PathOf(data, NameOf(client)), "token")).Trim();
+
+    public async Task<decimal> BalanceAsync(int client, CancellationToken cancel)
+    {
+        using HttpRequestMessage request = new(HttpMethod.Get, $"{_addresses[client]}/balance")
+        {
+            Headers = { Authorization = new("Bearer", TokenOf(client)) },
+        };
+        using HttpResponseMessage response = await _http.SendAsync(request, cancel);
+        JsonElement body = await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonElement>(cancel);
+        return decimal.Parse(body.GetProperty("balance").ToString(), CultureInfo.InvariantCulture);
+    }
+
     /// <returns>Whether the transfer succeeded in time.</returns>
     public async Task<bool> PayAsync(int client, CancellationToken cancel)
     {
-        string token = File.ReadAllText(Path.Combine(ClientFolder.PathOf(data, NameOf(client)), "token"));
         using HttpRequestMessage request = new(HttpMethod.Post, $"{_addresses[client]}/transfers")
         {
             Content = JsonContent.Create(new { to = NameOf((client + 1) % _addresses.Length), amount = "0.01" }),
-            Headers = { Authorization = new("Bearer", token.Trim()) },
+            Headers = { Authorization = new("Bearer", TokenOf(client)) },
         };
         try
         {
@@ -129,7 +147,7 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
         }));
     }
 
-    private static string NameOf(int client) => FormattableString.Invariant($"student{client}");
+    public static string NameOf(int client) => FormattableString.Invariant($"student{client}");
 
     private static async Task<JsonElement> ReadAsync(ChildProcess process, CancellationToken cancel) =>
         JsonElement.Parse(await process.ReadAsync(StartTimeout, cancel));

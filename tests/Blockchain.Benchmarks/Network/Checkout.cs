@@ -21,15 +21,33 @@ internal sealed class Checkout
     /// <summary>The native program, which <c>scripts/bench --native</c> builds; otherwise null.</summary>
     public static string? Native { get; } = Environment.GetEnvironmentVariable("BLOCKCHAIN_NATIVE");
 
-    /// <summary>The one that this program belongs to.</summary>
-    public static Checkout Own { get; } = Native is null
+    /// <summary>The one that this program belongs to, unless <c>--program</c> names another.</summary>
+    public static Checkout Own { get; set; } = Native is null
         ? Beside(typeof(Checkout).Assembly.Location)
-        : new([Native], [Path.GetFullPath("../../native-load/Blockchain.NativeLoad", Native)]);
+        : OfProgram(Native);
+
+    /// <summary>Whether it runs without the .NET runtime.</summary>
+    public bool IsNative => _program[0] != Runtime;
+
+    /// <summary>A native program or a <c>blockchain.dll</c>. Its load generator, which not every benchmark needs, is
+    /// expected where <c>scripts/bench</c> puts it.</summary>
+    public static Checkout OfProgram(string file)
+    {
+        string path = Path.GetFullPath(file);
+        return Path.GetFileName(path) == Program
+            ? Beside(Path.GetFullPath("../Blockchain.Benchmarks.dll", path))
+            : new([path], [Path.GetFullPath("../../native-load/Blockchain.NativeLoad", path)]);
+    }
 
     /// <summary>Another one, which may be older: there the load is a verb of the program itself.</summary>
     /// <exception cref="CliException">Nothing is built there.</exception>
     public static Checkout At(string folder)
     {
+        if (File.Exists(folder))
+        {
+            return OfProgram(folder);
+        }
+
         string name = Path.GetFileName(typeof(Checkout).Assembly.Location);
         string benchmarks = Path.Combine(folder, "tests", "Blockchain.Benchmarks", Output);
         string precompiled = Path.Combine(folder, "artifacts", "bench");
@@ -60,8 +78,14 @@ internal sealed class Checkout
 
     /// <summary>Starts a process that runs clients under load.</summary>
     /// <param name="title">What to call it when it fails.</param>
-    public ChildProcess StartLoad(string title, params IEnumerable<string> arguments) =>
-        ChildProcess.StartFile(title, _load[0], [.. _load[1..], .. arguments]);
+    public ChildProcess StartLoad(string title, params IEnumerable<string> arguments)
+    {
+        string file = _load[IsNative ? 0 : 1];
+        return File.Exists(file)
+            ? ChildProcess.StartFile(title, _load[0], [.. _load[1..], .. arguments])
+            : throw new CliException(
+                ExitCode.Usage, $"this benchmark needs the load generator {file}, which scripts/bench builds.");
+    }
 
     private static Checkout Beside(string benchmarks) => new(
         [Runtime, Path.Combine(Path.GetDirectoryName(benchmarks)!, Program)], [Runtime, benchmarks, LoadCommand.Name]);

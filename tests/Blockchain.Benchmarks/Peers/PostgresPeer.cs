@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Blockchain.Benchmarks.Callers;
 using Blockchain.Host;
 using Npgsql;
 
@@ -8,7 +9,7 @@ namespace Blockchain.Benchmarks.Peers;
 /// The other way to have one transfer at a time: an advisory lock of PostgreSQL around a transfer, both in one function
 /// and so in one round trip and one transaction, asked for by contenders that each have a connection of their own.
 /// </summary>
-internal sealed class PostgresPeer : IAsyncDisposable
+internal sealed class PostgresPeer : IPaymentSystem, IAsyncDisposable
 {
     /// <summary>How many contend for the lock.</summary>
     public const int Contenders = 8;
@@ -42,6 +43,8 @@ internal sealed class PostgresPeer : IAsyncDisposable
         _server = server;
         _source = source;
     }
+
+    public IReadOnlyList<int> ProcessIds => [_server.ProcessId];
 
     /// <summary>Starts a server and makes the tables.</summary>
     /// <exception cref="CliException">There is none on this machine, or it does not start.</exception>
@@ -103,6 +106,18 @@ internal sealed class PostgresPeer : IAsyncDisposable
         }
 
         async Task<bool> PayAsync(int client) => await commands[client].ExecuteScalarAsync(cancellation) is true;
+    }
+
+    public ICaller Connect(int caller) => new PostgresCaller(
+        _server.Port, PostgresServer.Owner,
+        $"SELECT pay({caller + 1}, {caller + 2}, 1, '{new string('0', RecordBytes)}')");
+
+    public async Task<bool> HasBalancesAsync(IReadOnlyList<long> paid, CancellationToken cancel)
+    {
+        await using NpgsqlCommand read =
+            _source.CreateCommand("SELECT array_agg(balance - 1000000000 ORDER BY id) FROM accounts");
+        return await read.ExecuteScalarAsync(cancel) is long[] changes
+            && changes.SequenceEqual(paid.Prepend(0).Zip(paid.Append(0), (received, sent) => received - sent));
     }
 
     /// <inheritdoc/>

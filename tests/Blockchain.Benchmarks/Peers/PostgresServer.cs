@@ -11,8 +11,9 @@ namespace Blockchain.Benchmarks.Peers;
 /// </summary>
 internal sealed class PostgresServer : IAsyncDisposable
 {
+    public const string Owner = "bench";
+
     private const string RootUser = "root";
-    private const string Owner = "bench";
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
     private static readonly string[] Tools = ["initdb", "pg_ctl", "pg_basebackup"];
     private static readonly string[] OtherUsers = ["postgres", "nobody"];
@@ -40,6 +41,11 @@ internal sealed class PostgresServer : IAsyncDisposable
 
     /// <summary>Whether its processes are there.</summary>
     public bool IsRunning => File.Exists(PidFile);
+
+    public int Port => _port;
+
+    /// <summary>The parent of all its other processes.</summary>
+    public int ProcessId => int.Parse(File.ReadLines(PidFile).First(), CultureInfo.InvariantCulture);
 
     private string Data => Path.Combine(_folder, "data");
 

@@ -199,6 +199,65 @@ public sealed class BenchTests : IDisposable
         result.Errors.Should().StartWith($"blockchain: {expected}");
     }
 
+    [Theory]
+    [InlineData("--callers 8,256", "--callers '8,256': it is one or more numbers from 1 to 255")]
+    [InlineData("--callers 8 --tls", "--tls: cannot be combined with --callers")]
+    [InlineData("--quick --clients 5", "--clients: cannot be combined with --callers or --quick")]
+    [InlineData("--quick --program missing", "--program 'missing': there is no such file")]
+    public async Task Invalid_caller_options_are_refused(string arguments, string expected)
+    {
+        RunResult result = await RunAsync(arguments.Split(' '));
+
+        result.ExitCode.Should().Be(2, result.ToString());
+        result.Errors.Should().StartWith($"blockchain: {expected}");
+    }
+
+    [LongFact]
+    public async Task Callers_are_compared_with_PostgreSQL_and_with_another_program()
+    {
+        string built = Path.Combine(Path.GetDirectoryName(Program)!, "blockchain.dll");
+
+        RunResult result = await RunAsync(
+            "--callers", "1,4", "--seconds", "20ms", "--rounds", "1", "--json", "--program", built, "--against", built);
+
+        result.ExitCode.Should().Be(0, result.ToString());
+        JsonElement[] rows = [.. result.Lines.Select(line => JsonElement.Parse(line))];
+        rows.Select(row => row.GetProperty("callers").GetInt32()).Should().Equal(1, 4);
+        Names(rows[1].GetProperty("here")).Should().Equal(
+            "tps", "p50Ms", "p99Ms", "cpuMs", "switches", "generatorCpuMs");
+        foreach (string figure in "tps p50Ms p99Ms switches".Split(' '))
+        {
+            Of("overPostgres").Should().BePositive().And.Be(Of("here") / Of("postgres"));
+            Of("overThere").Should().BePositive().And.Be(Of("here") / Of("there"));
+
+            double Of(string side) => rows[1].GetProperty(side).GetProperty(figure).GetDouble();
+        }
+    }
+
+    [LongFact]
+    public async Task Callers_fail_on_a_refused_payment_and_on_a_wrong_balance()
+    {
+        (await RunWithDepositAsync("0.01")).Should().Match<RunResult>(
+            result => result.ExitCode != 0 && result.Errors.Contains("a payment did not succeed"));
+        (await RunWithDepositAsync("999999999")).Should().Match<RunResult>(
+            result => result.ExitCode != 0 && result.Errors.Contains("the balances of this program do not match"));
+
+        async Task<RunResult> RunWithDepositAsync(string deposit)
+        {
+            string wrapper = Path.Combine(_data.Path, $"deposit-{deposit}");
+            await File.WriteAllTextAsync(wrapper, $$"""
+                #!/usr/bin/env bash
+                exec dotnet '{{Path.GetDirectoryName(Program)}}/blockchain.dll' "${@/#1000000000/{{deposit}}}"
+                """);
+            if (!OperatingSystem.IsWindows())
+            {
+                File.SetUnixFileMode(wrapper, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+            }
+
+            return await RunAsync("--callers", "1", "--seconds", "20ms", "--rounds", "1", "--program", wrapper);
+        }
+    }
+
     [Fact]
     public async Task A_simulated_class_reports_who_paid()
     {
