@@ -46,7 +46,7 @@ internal sealed class CallerLoad(string name, IPaymentSystem system)
     private async Task<CallerFigures> MeasureAsync(List<ICaller> callers, TimeSpan duration, CancellationToken cancel)
     {
         UsageMeter meter = new(system.ProcessIds);
-        (long cpuBefore, long switchesBefore) = meter.Read();
+        (double cpuBefore, long switchesBefore) = meter.Read();
         TimeSpan ownBefore = Environment.CpuUsage.TotalTime;
         Task<(long[], TimeSpan)> paying = PayAsync(callers, duration, cancel);
         while (await Task.WhenAny(paying, Task.Delay(MeterInterval, CancellationToken.None)) != paying)
@@ -56,7 +56,7 @@ internal sealed class CallerLoad(string name, IPaymentSystem system)
 
         (long[] latencies, TimeSpan elapsed) = await paying;
         TimeSpan own = Environment.CpuUsage.TotalTime - ownBefore;
-        (long cpu, long switches) = meter.Read();
+        (double cpu, long switches) = meter.Read();
         double count = latencies.Length;
         return new CallerFigures(
             count / elapsed.TotalSeconds, Stats.Percentile(latencies, 0.5) / 1e3,

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using Blockchain.Benchmarks.Classes;
 using Blockchain.Host.Terminal;
 
@@ -10,11 +9,7 @@ internal sealed record CallerResult(
     int Callers, CallerFigures Here, CallerFigures Postgres, CallerFigures OverPostgres, CallerFigures? There,
     CallerFigures? OverThere)
 {
-    // In a very short round, a baseline may use less than one tick of CPU time.
-    private static readonly JsonSerializerOptions Json =
-        new(JsonSerializerOptions.Web) { NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals };
-
-    public string ToJson() => JsonSerializer.Serialize(this, Json);
+    public string ToJson() => JsonSerializer.Serialize(this, JsonSerializerOptions.Web);
 
     public string ToTable()
     {

@@ -1,39 +1,38 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 
 namespace Blockchain.Benchmarks.Callers;
 
-/// <summary>Reads the CPU time and context switches of some processes and their children from Linux's /proc.</summary>
-/// <remarks>The kernel's CPU totals include threads and children that have exited. It shows context switches only for
-/// live threads, so the meter keeps each thread's last count and must be read regularly.</remarks>
+/// <summary>Reads the CPU time and context switches of some processes and their children on Linux.</summary>
+/// <remarks>A process's CPU clock includes threads that have exited, but /proc shows context switches only for live
+/// ones. The meter keeps the last reading of every process and thread, so it must be read regularly.</remarks>
 internal sealed class UsageMeter(IReadOnlyList<int> processIds)
 {
-    private const int MillisecondsPerTick = 10;
-
+    private readonly Dictionary<int, double> _cpuMs = [];
     private readonly Dictionary<string, long> _switches = [];
 
     /// <summary>The totals so far. Switches are both voluntary and involuntary.</summary>
-    public (long CpuMs, long Switches) Read()
+    public (double CpuMs, long Switches) Read()
     {
-        long ticks = 0;
         foreach (string process in Directory.EnumerateDirectories("/proc"))
         {
             if (int.TryParse(Path.GetFileName(process), out int id))
             {
-                UnlessExited(() => ticks += ReadProcess(process, id));
+                UnlessExited(() => ReadProcess(process, id));
             }
         }
 
-        return (ticks * MillisecondsPerTick, _switches.Values.Sum());
+        return (_cpuMs.Values.Sum(), _switches.Values.Sum());
     }
 
-    private long ReadProcess(string process, int id)
+    private void ReadProcess(string process, int id)
     {
-        // After the name, field 1 is the parent, and 11 to 14 are utime, stime, cutime and cstime.
+        // After the name, field 1 is the parent.
         string stat = File.ReadAllText($"{process}/stat");
         string[] fields = stat[(stat.LastIndexOf(')') + 2)..].Split(' ');
         if (!processIds.Contains(id) && !processIds.Contains((int)Number(fields[1])))
         {
-            return 0;
+            return;
         }
 
         foreach (string thread in Directory.EnumerateDirectories($"{process}/task"))
@@ -43,8 +42,19 @@ internal sealed class UsageMeter(IReadOnlyList<int> processIds)
                 .Sum(line => Number(line.Split(':')[1])));
         }
 
-        return fields[11..15].Sum(Number);
+        // The times in /proc are in ticks of 10 ms, which is more than one of many connections uses in a round.
+        nint[] time = new nint[2];
+        if (GetCpuClock(id, out int clock) == 0 && GetTime(clock, time) == 0)
+        {
+            _cpuMs[id] = (time[0] * 1e3) + (time[1] / 1e6);
+        }
     }
+
+    [DllImport("libc", EntryPoint = "clock_getcpuclockid")]
+    private static extern int GetCpuClock(int process, out int clock);
+
+    [DllImport("libc", EntryPoint = "clock_gettime")]
+    private static extern int GetTime(int clock, [Out] nint[] secondsAndNanoseconds);
 
     private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);
 

@@ -225,7 +225,7 @@ public sealed class BenchTests : IDisposable
         rows.Select(row => row.GetProperty("callers").GetInt32()).Should().Equal(1, 4);
         Names(rows[1].GetProperty("here")).Should().Equal(
             "tps", "p50Ms", "p99Ms", "cpuMs", "switches", "generatorCpuMs");
-        foreach (string figure in "tps p50Ms p99Ms switches".Split(' '))
+        foreach (string figure in "tps p50Ms p99Ms cpuMs switches".Split(' '))
         {
             Of("overPostgres").Should().BePositive().And.Be(Of("here") / Of("postgres"));
             Of("overThere").Should().BePositive().And.Be(Of("here") / Of("there"));
