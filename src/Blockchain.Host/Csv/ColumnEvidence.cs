@@ -87,8 +87,8 @@ internal sealed class ColumnEvidence(ListColumn column)
             || HoldsOnlyDirections());
 
     // Single letters could be grades. In a list of payments, DR and CR could be initials, and in and out attendance.
-    private bool HoldsOnlyDirections() => All(Sides) && (Any(Sense.Unmistakable)
-        || ((IsDeposit || IsImport) && !_values.Any(value => value is [var only] && char.IsLetter(only))));
+    private bool HoldsOnlyDirections() => (IsDeposit || IsImport) && All(Sides)
+        && (Any(Sense.Unmistakable) || !_values.Any(value => value is [var only] && char.IsLetter(only)));
 
     private bool IsNamedAfterItsValues() => IsDeposit && _values.Length > 1
         && !_values.Except(ColumnWords.Split(column.Heading), StringComparer.OrdinalIgnoreCase).Any();
@@ -142,9 +142,8 @@ internal sealed class ColumnEvidence(ListColumn column)
 
         return IsDeposit
             ? Any(Sense.Failed) || (Any(Sense.Unsettled) && _values.Length > 1)
-            : Any(Sense.Failed) && column.Values.Any(IsDecided);
-
-        static bool IsDecided(string value) => (ColumnWords.Of(value) & (Sense.Failed | Sense.Unsettled)) == 0;
+            : Any(Sense.Failed) && !All(Sense.Unsettled)
+                && column.Values.Any(value => !ColumnWords.Of(value).HasFlag(Sense.Failed));
     }
 
     private bool HasUnit()
@@ -171,8 +170,10 @@ internal sealed class ColumnEvidence(ListColumn column)
             column.Records.Select(row => Currencies.Of(CellAmount.Of(row[_header.Amount]).Currency)).OfType<string>();
         if (!_heading.HasFlag(Sense.Currency))
         {
+            bool isOnlyCurrencies = _values.All(value => Currencies.Of(value) is not null);
             return Array.FindAll(known, currency => !Currencies.IsWordlike(currency)) is [_, ..] codes
-                && AreMost(cell => Currencies.Of(cell) is not null) && Disagree([.. codes.Union(signs)]);
+                && AreMost(cell => Currencies.Of(cell) is not null)
+                && Disagree(isOnlyCurrencies ? [.. codes.Union(signs)] : codes);
         }
 
         bool hasOthers = ListHeader.Fold(column.Heading) == "currency" && _values.Length > 1

@@ -41,7 +41,8 @@ internal static partial class ColumnWords
         (Sense.Incoming | Sense.Unmistakable, "credit crédit crdt haben incoming inflow deposit"),
         (Sense.Outgoing, "debits dr db d s out sent expense payable -"),
         (Sense.Incoming, "credits cr c h in received income receivable +"),
-        (Sense.Failed, "denied declined failed rejected canceled cancelled reversed void"),
+        (Sense.Failed, "denied declined rejected canceled cancelled reversed void"),
+        (Sense.Failed | Sense.Unsettled, "failed"),
         (Sense.Unsettled, "pending refunded returned"),
     ];
 

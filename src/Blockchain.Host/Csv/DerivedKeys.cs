@@ -75,8 +75,9 @@ internal static class DerivedKeys
             }
 
             string stem = StemOf(entry.Key);
+            bool mayHaveMoved = moved.Count > 0 && ledger.IsDisplayName(entry.DisplayName ?? entry.Party);
             IEnumerable<Transfer> twins = alike[(stem, entry.Amount, entry.Memo)].Concat(vanished[stem])
-                .Concat(entry.DisplayName is null ? [] : moved[(PrefixOf(entry.Key), entry.Amount, entry.Memo)]);
+                .Concat(mayHaveMoved ? moved[(PrefixOf(entry.Key), entry.Amount, entry.Memo)] : []);
             return twins.FirstOrDefault() is { } twin
                 ? $"this row seems to be booked already as '{twin.PaymentKey}'. Use the original file and prefix, or "
                     + "allow similar keys (--allow-similar) to pay again."

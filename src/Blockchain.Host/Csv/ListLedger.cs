@@ -56,6 +56,8 @@ internal sealed class ListLedger
         return form.Length == 0 || IsNumber(form) || _names.Contains(form) ? [] : [.. _displayed.Value[form]];
     }
 
+    public bool IsDisplayName(string cell) => _displayed.Value.Contains(ListHeader.Fold(cell));
+
     /// <summary>Why <see cref="NameOf"/> finds no account.</summary>
     public string Explain(string cell) => Displaying(cell) is [var first, var second, ..]
         ? $"'{FieldText.Excerpt(cell)}' is the display name of both {first} and {second}. Write the account's name."

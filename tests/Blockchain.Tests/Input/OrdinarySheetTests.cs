@@ -84,6 +84,19 @@ public sealed class OrdinarySheetTests : IDisposable
     }
 
     [Fact]
+    public async Task A_row_is_not_paid_again_when_a_new_account_takes_its_display_name()
+    {
+        await using Mandates.Club club = await Mandates.Club.StartAsync("club", "ann");
+        string sheet = club.Site.PathOf("sheet.csv");
+        await File.WriteAllTextAsync(sheet, "to,amount\nSam,1\n");
+        await club.RunAsync("ann", "display-name Sam");
+        await club.RunAsync("club", $"pay '{sheet}' --key k --yes");
+        await club.JoinAsync("sam");
+
+        (await club.RunAsync("club", $"pay '{sheet}' --key k", exit: 1)).Should().Contain("already as 'k:ann:1'");
+    }
+
+    [Fact]
     public async Task Each_row_is_paid_once_however_the_list_is_ordered_spelled_and_filtered()
     {
         string[][] spellings = [["bob", "BOB", "2", "002", "Bob Stone"], ["carol", "3"]];

@@ -24,6 +24,10 @@ public sealed class UnusedColumnTests
     [InlineData("x", "pence|pence", "CCC")]
     [InlineData("x", "cents|seeds|tools", "RRR")]
     [InlineData("status", "failed|pending", "RCR")]
+    [InlineData("status", "failed|", "RCR")]
+    [InlineData("status", "failed|sent", "CCR")]
+    [InlineData("status", "Pending|Denied|Canceled", "CCR")]
+    [InlineData("for", "Deposit|Expense", "RCC")]
     [InlineData("surname", "Pence|Pence", "---")]
     [InlineData("x", "Soll|Haben", "CCC")]
     [InlineData("D/C", "D|C", "CCC")]
@@ -83,6 +87,14 @@ public sealed class UnusedColumnTests
         list.Rows.Select(row => row.Error ?? row.Warning ?? $"{row.Entry!.Amount}").Should().Equal(amounts.Split(' '));
         list.Warnings.Should().BeEmpty();
     }
+
+    [Theory]
+    [InlineData("CAD", 1)]
+    [InlineData("Sales", 0)]
+    public void Only_a_column_of_currencies_is_compared_with_the_signs_of_the_amounts(string last, int conflicts) =>
+        AmountList.Parse(
+            Encoding.UTF8.GetBytes($"to,amount,key,x\nbob,€5,a,CAD\nbob,€6,b,CAD\nbob,€7,c,{last}\n"),
+            ListLayout.Payments).Columns.Conflicts.Should().HaveCount(conflicts);
 
     [Theory]
     [InlineData(null, "--strict", 3)]
