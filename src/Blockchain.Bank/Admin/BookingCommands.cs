@@ -155,7 +155,7 @@ internal static class BookingCommands
                 [
                     $"the account of {result.Name} is closed   {Place(result)}",
                     .. (result.Unguarded ?? []).Select(ward => $"warning: {ward} now has too few guardians to recover"),
-                    .. (result.Unpaid ?? []).Where(row => row.SentIn is null).Select(row =>
+                    .. (result.Unpaid ?? []).Select(row =>
                         $"warning: {row.Collector} could not collect {row.Amount} from {row.Payer}, block {row.Block}"),
                 ]);
         };

@@ -9,12 +9,12 @@ namespace Blockchain.Client.Application;
 /// </summary>
 internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions, IdempotencyResolver keys)
 {
-    private readonly Dictionary<int, Dictionary<string, long?>> _sentIn = [];
+    private readonly Dictionary<int, Dictionary<string, SentSince>> _sent = [];
     private readonly Dictionary<int, ILookup<string, Transfer>> _failed = [];
 
     private LedgerState Ledger => process.Ledger;
 
-    public static string DescribeHold(long block) => $"it may have been paid by the transfer in block {block}";
+    public static string DescribeHold(long block) => $"it may have been paid by the transfers up to block {block}";
 
     /// <summary>Why a collection with an unpaid key needs the owner's explicit order; null if it does not.</summary>
     public Rejection? FindObjection(Transfer collection)
@@ -31,6 +31,11 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
         FailureOf(transfer)?.Transfer is { } old && !IsRecorded(transfer) && !IsForgiven(old)
             ? $"replaces the unpaid {old.Amount} from {Ledger.Find(old.From)!.Name} under this key"
             : null;
+
+    /// <summary>A warning if a single collection's new key looks like that of an equal, unpaid one.</summary>
+    public string? DescribeLookalike(Transfer collection) => FindLookalike(collection, KeyLookalikes.Typed) is { } key
+        ? $"the key '{collection.PaymentKey}' resembles that of the unpaid row '{key}', but counts as a new key."
+        : null;
 
     /// <summary>Changes the status of a valid list's rows in place.</summary>
     public void Mark(List<BatchItem> items, BatchOrder order)
@@ -71,7 +76,8 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
 
         if (FindLookalike(item.Transfer, order.Lookalikes) is { } key)
         {
-            return item with { Status = BatchStatus.Held, Refusal = $"it seems to repeat the row '{key}'" };
+            string advice = FailureOf(item.Transfer) is null ? "; if it does not, add --allow-similar" : "";
+            return item with { Status = BatchStatus.Held, Refusal = $"it seems to repeat the row '{key}'{advice}" };
         }
 
         item = NoteReplaced(NoteSent(item));
@@ -90,15 +96,16 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
             : item with { RecordsFailure = !IsRecorded(item.Transfer) };
     }
 
-    private BatchItem Untracked(BatchItem item) =>
-        IsRecorded(item.Transfer) ? item : item with { Note = "not recorded as owed; repeat the list" };
+    private BatchItem Untracked(BatchItem item) => IsRecorded(item.Transfer)
+        ? item
+        : item with { Note = "not recorded as owed; repeat this row later, unless it is paid by hand" };
 
     private BatchItem NoteReplaced(BatchItem item) =>
         DescribeReplaced(item.Transfer) is { } note ? item with { Note = note } : item;
 
     private BatchItem NoteSent(BatchItem item)
     {
-        decimal sent = SentSinceFailure(item.Transfer).Sum(each => each.Minor / 100m);
+        decimal sent = SentSinceFailure(item.Transfer).Total;
         string payer = Ledger.Find(item.Transfer.From)!.Name;
         return sent == 0
             ? item
@@ -139,27 +146,18 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
                 || (lookalikes.FromCsv && KeyForms.IsResaved(other, key)));
     }
 
-    private long? FindManualPayment(Transfer row)
+    // A list may have changed the row's amount since it failed.
+    private long? FindManualPayment(Transfer row) => FailureOf(row) is { } failure
+        ? SentSinceFailure(row).Covering(new Money(Math.Min(row.Amount.Minor, failure.Transfer.Amount.Minor)))
+        : null;
+
+    private SentSince SentSinceFailure(Transfer row)
     {
-        if (FailureOf(row) is not { } failure || failure.Transfer.From != row.From)
+        if (!_sent.TryGetValue(row.From, out Dictionary<string, SentSince>? byKey))
         {
-            return null;
+            _sent[row.From] = byKey = Ledger.Collections.FindHistory(row.From, process.Id)?.SumTransfers(Ledger) ?? [];
         }
 
-        CollectionHistory history = Ledger.Collections.FindHistory(row.From, row.To)!;
-        if (!_sentIn.TryGetValue(row.From, out Dictionary<string, long?>? byKey))
-        {
-            _sentIn[row.From] = byKey =
-                history.Match(Ledger).ToDictionary(each => each.Failure.Transfer.PaymentKey, each => each.SentIn);
-        }
-
-        // The list may have corrected the row's amount.
-        return byKey[row.PaymentKey] ?? SentSinceFailure(row).Where(sent => sent.Minor == row.Amount.Minor)
-            .Select(sent => (long?)sent.Index).LastOrDefault();
+        return byKey.GetValueOrDefault(row.PaymentKey);
     }
-
-    private IEnumerable<(long Minor, long Index)> SentSinceFailure(Transfer row) =>
-        FailureOf(row) is { } failure && failure.Transfer.From == row.From
-            ? Ledger.Collections.FindHistory(row.From, row.To)!.SentAfter(failure.Index, Ledger)
-            : [];
 }

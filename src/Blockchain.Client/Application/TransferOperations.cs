@@ -142,9 +142,14 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
                 keys.Refresh(process);
             }
 
-            return (
-                OrderCheck.Of(order, process, keys, KeyLookalikes.Typed),
-                process.Ledger.Collections.FindFailure(process.Id, order.Key) is not null);
+            OrderCheck found = OrderCheck.Of(order, process, keys, KeyLookalikes.Typed);
+            if (found is { Transfer.Terms: TransferTerms.Collection, Key.State: KeyState.New, Warning: null })
+            {
+                CollectionCheck collections = new(process, session.Owed, keys);
+                found = found with { Warning = collections.DescribeLookalike(found.Transfer) };
+            }
+
+            return (found, process.Ledger.Collections.FindFailure(process.Id, order.Key) is not null);
         });
         if (isListRow || !hasFailed || check is not { Key.State: KeyState.New, Rejection: null })
         {

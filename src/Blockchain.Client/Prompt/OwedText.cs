@@ -73,7 +73,7 @@ internal static class OwedText
         if (answer.Claims.Length > 0)
         {
             yield return "That is the collector's claim, not a debt in the ledger. It may be collected later, so "
-                + "if you pay it yourself, send exactly that amount in one transfer.";
+                + "if you pay it yourself, send the full amount.";
         }
 
         foreach (LowAllowance low in answer.LowAllowances)

@@ -3,9 +3,6 @@ namespace Blockchain.Core.Ledger;
 /// <summary>One collector's unpaid collections from one payer, and what that payer has sent it meanwhile.</summary>
 internal sealed class CollectionHistory(int payer, int collector)
 {
-    // Bounds the combinations of failures that a transfer is compared with.
-    private const int MaxCombined = 12;
-
     private readonly SortedDictionary<long, FailedCollection> _failures = [];
     private readonly List<(TransferId Id, long Index)> _transfers = [];
 
@@ -37,68 +34,33 @@ internal sealed class CollectionHistory(int payer, int collector)
         }
     }
 
-    /// <summary>What the payer has sent after a block, less refunds.</summary>
-    public IEnumerable<(long Minor, long Index)> SentAfter(long block, LedgerState ledger) =>
-        from each in _transfers
-        where each.Index > block
-        let kept = ledger.FindRefundable(each.Id)?.Remaining.Minor ?? 0
-        where kept > 0
-        select (kept, each.Index);
-
-    /// <summary>The failures, oldest first, each with the block of a later transfer that may have paid it: one of the
-    /// same amount or of the total of several failures, or the installment that completes its amount or the total of
-    /// all. A transfer does not say what it pays, so it counts for every failure that it fits.</summary>
-    public (FailedCollection Failure, long? SentIn)[] Match(LedgerState ledger)
+    /// <summary>What the payer has sent since each failure, less refunds, by the failure's key.</summary>
+    public Dictionary<string, SentSince> SumTransfers(LedgerState ledger)
     {
-        (FailedCollection Failure, long? SentIn)[] rows = [.. Failures.Select(each => (each, (long?)null))];
-        long[] amounts = Array.ConvertAll(rows, row => row.Failure.Transfer.Amount.Minor);
-        decimal[] sentBefore = new decimal[rows.Length];
-        Dictionary<long, long> latestByAmount = [];
-        Dictionary<decimal, long> byRunningTotal = [];
-        Dictionary<long, int>? combinations = null;
-        (int earlier, decimal total, decimal running) = (0, 0, 0);
-        foreach ((long sent, long index) in SentAfter(_failures.Keys.FirstOrDefault(), ledger))
+        Dictionary<string, SentSince> sums = [];
+        (SentSince sent, int next) = (default, _transfers.Count - 1);
+        foreach (FailedCollection failure in Failures.Reverse())
         {
-            for (; earlier < rows.Length && rows[earlier].Failure.Index < index; earlier++)
+            for (; next >= 0 && _transfers[next].Index > failure.Index; next--)
             {
-                (sentBefore[earlier], total, combinations) = (running, total + amounts[earlier], null);
+                if (ledger.FindRefundable(_transfers[next].Id)?.Remaining.Minor is > 0 and long kept)
+                {
+                    sent = new SentSince(sent.Total + (kept / 100m), Math.Max(sent.Latest, _transfers[next].Index));
+                }
             }
 
-            running += sent;
-            latestByAmount[sent] = byRunningTotal[running] = index;
-            bool paysAll = sent == total || running == total;
-            int first = Math.Max(0, earlier - MaxCombined);
-            int fitting = (combinations ??= Combine(amounts[first..earlier])).GetValueOrDefault(sent);
-            for (int row = paysAll ? 0 : first; row < earlier; row++)
-            {
-                rows[row].SentIn = paysAll || (fitting & (1 << (row - first))) != 0 ? index : rows[row].SentIn;
-            }
-        }
-
-        for (int row = 0; row < earlier; row++)
-        {
-            if ((latestByAmount.TryGetValue(amounts[row], out long index) && index > rows[row].Failure.Index)
-                || byRunningTotal.TryGetValue(sentBefore[row] + amounts[row], out index))
-            {
-                rows[row].SentIn = index;
-            }
-        }
-
-        return rows;
-    }
-
-    /// <summary>Every subset sum, with a bit for each amount that can be part of it.</summary>
-    private static Dictionary<long, int> Combine(long[] amounts)
-    {
-        Dictionary<long, int> sums = new() { [0] = 0 };
-        foreach ((int bit, long amount) in amounts.Index())
-        {
-            foreach ((long sum, int parts) in sums.ToArray())
-            {
-                sums[sum + amount] = sums.GetValueOrDefault(sum + amount) | parts | (1 << bit);
-            }
+            sums[failure.Transfer.PaymentKey] = sent;
         }
 
         return sums;
     }
+}
+
+/// <summary>A payer's transfers to a collector after a collection failed.</summary>
+/// <param name="Latest">The block of the last one.</param>
+internal readonly record struct SentSince(decimal Total, long Latest)
+{
+    /// <summary>The last block if the transfers could have paid an amount; otherwise null. A transfer does not say
+    /// what it pays: it may be an installment, a rounded amount, or the total of several rows.</summary>
+    public long? Covering(Money amount) => Total >= amount.Minor / 100m ? Latest : null;
 }

@@ -12,7 +12,7 @@ public sealed record OwedAnswer(string Command, OwedRow[] Owed, OwedRow[] Claims
 /// <summary>An aborted collection whose idempotency key has not succeeded since.</summary>
 /// <param name="Reason">Why it was aborted.</param>
 /// <param name="Block">The block of its first failure.</param>
-/// <param name="SentIn">The block of a later transfer that may have paid it, which holds the row; null for none.
+/// <param name="SentIn">The block of the last of the transfers that may have paid it, and so hold it; null for none.
 /// </param>
 public sealed record OwedRow(
     string Payer, string Collector, string Amount, string Key, string Memo, string Reason, long Block, long? SentIn)
@@ -20,12 +20,14 @@ public sealed record OwedRow(
     internal static OwedRow[] All(LedgerState ledger, Func<CollectionHistory, bool> isWanted) =>
     [
         .. from history in ledger.Collections.Histories.Where(isWanted)
-           from row in history.Match(ledger)
-           let transfer = row.Failure.Transfer
-           orderby row.Failure.Index
+           let sent = history.SumTransfers(ledger)
+           from failure in history.Failures
+           let transfer = failure.Transfer
+           orderby failure.Index
            select new OwedRow(
                ledger.Find(transfer.From)!.Name, ledger.Find(transfer.To)!.Name, $"{transfer.Amount}",
-               transfer.PaymentKey, transfer.Memo, row.Failure.Outcome.Reason()!, row.Failure.Index, row.SentIn),
+               transfer.PaymentKey, transfer.Memo, failure.Outcome.Reason()!, failure.Index,
+               sent[transfer.PaymentKey].Covering(transfer.Amount)),
     ];
 }
 

@@ -65,14 +65,16 @@ public sealed class OwedTests
     }
 
     [Fact]
-    public async Task A_hold_needs_a_later_unrefunded_transfer_of_the_amount_or_the_total()
+    public async Task A_hold_needs_later_unrefunded_transfers_to_the_collector()
     {
         await using Club club = await StartAsync();
         await club.RunAsync("club", List(club, "ann,1,a1,"), exit: 1);
-        await club.RunAsync("ann", "t club 2; t ben 1");
+        await club.RunAsync("ann", "t club 0.50; t ben 1");
         await club.RunAsync("club", List(club, "ann,2,a2,"), exit: 1);
         await club.RunAsync("ben", "t club 1");
         (await OwedAsync(club)).Should().Be("a1 1.00, a2 2.00");
+        await club.RunAsync("ann", "t club 1.99");
+        (await OwedAsync(club)).Should().Be("a1 1.00 held, a2 2.00");
 
         JsonNode sent = JsonNode.Parse(await club.RunAsync("ann", "t club 3", json: true))!;
         (await OwedAsync(club)).Should().Be("a1 1.00 held, a2 2.00 held");
@@ -104,7 +106,7 @@ public sealed class OwedTests
 
         await club.RunAsync("ann", "t club 3");
         (await OwedAsync(club)).Should().Be("jan 4.00 held, feb 5.00");
-        await club.RunAsync("ann", "t club 2.50; t club 2.50");
+        await club.RunAsync("ann", "t club 0.30; t club 2.50");
         (await club.RunAsync("club", "collect --owed", exit: 1)).Should().Contain("2 HELD");
     }
 
@@ -161,7 +163,7 @@ public sealed class OwedTests
         await club.RunAsync("ann", "t club 2; t club 3; allow club 50");
 
         (await club.RunAsync("club", List(club, "ann,2,1,\nann,3,typo,\nben,1,other,"), exit: 1))
-            .Should().ContainAll("2 HELD", "SUCCESS (replaces the unpaid 40.00 from ann");
+            .Should().ContainAll("2 HELD", "add --allow-similar", "SUCCESS (replaces the unpaid 40.00 from ann");
         (await club.RunAsync("club", "t ben 1 --key last")).Should().Contain("replaces the unpaid 50.00 from ann");
         (await club.Site.BalancesAsync()).Should().Be("club 15.00, ann 5.00, ben 10.00");
     }
@@ -174,7 +176,7 @@ public sealed class OwedTests
         await club.RunAsync("ann", "allow club 50");
 
         (await club.RunAsync("club", "collect ann 2 --key dues-1; collect --owed", exit: 1))
-            .Should().Contain("HELD it seems to repeat the row 'dues-1'");
+            .Should().ContainAll("resembles that of the unpaid row 'Dues-1'", "HELD it seems to repeat the row");
         (await club.RunAsync("club", List(club, "ben,1,7", "to,amount,key", "pay")))
             .Should().Contain("replaces the unpaid 30.00 from ann");
     }
