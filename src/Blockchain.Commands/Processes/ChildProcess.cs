@@ -67,6 +67,9 @@ public sealed class ChildProcess : IAsyncDisposable
     /// <summary>What it is called when it fails.</summary>
     public string Title => _title;
 
+    /// <summary>The operating system's process id.</summary>
+    public int Id => _process.Id;
+
     /// <summary>Whether it stands still.</summary>
     public bool IsPaused { get; private set; }
 

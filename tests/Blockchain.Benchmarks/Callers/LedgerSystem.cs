@@ -1,7 +1,4 @@
-using System.Diagnostics;
-using System.Runtime.CompilerServices;
 using Blockchain.Benchmarks.Classes;
-using Blockchain.Commands.Processes;
 
 namespace Blockchain.Benchmarks.Callers;
 
@@ -12,7 +9,7 @@ internal sealed class LedgerSystem(ClassNetwork network) : IPaymentSystem
     private const int Clients = 3;
     private const int Deposit = 1_000_000_000;
 
-    public IReadOnlyList<int> ProcessIds => [.. network.Processes.Select(child => ProcessOf(child).Id)];
+    public IReadOnlyList<int> ProcessIds => [.. network.Processes.Select(child => child.Id)];
 
     public static async Task<LedgerSystem> StartAsync(ClassNetwork network, CancellationToken cancel)
     {
@@ -40,7 +37,4 @@ internal sealed class LedgerSystem(ClassNetwork network) : IPaymentSystem
 
     // Equal amounts would cancel out around the ring, and hide lost payments.
     private static decimal AmountOf(int caller) => 0.01m * (1 + (caller % Clients));
-
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_process")]
-    private static extern ref Process ProcessOf(ChildProcess child);
 }
