@@ -200,7 +200,7 @@ public static class ClientVerb
     /// <summary>Keeps the chain and takes part in the agreement until told to stop.</summary>
     private static async Task<int> StayAsync(ClientHost host, bool asJson, CancellationToken cancellation)
     {
-        using Broadcast<ClientEvent>.Listener events = host.Session.Events.Follow();
+        using Broadcast<ClientEvent>.Listener events = host.Session.Events.Follow(IsReported);
         string address = host.Address.GetLeftPart(UriPartial.Authority);
         string name = host.Name;
         Console.Out.WriteLine(asJson
@@ -220,6 +220,10 @@ public static class ClientVerb
 
         return ExitCode.Done;
     }
+
+    // Every other event would wake a thread for nothing, several times per transfer.
+    private static bool IsReported(ClientEvent happened) => StopReason.Of(happened) is not null || happened
+        is ClientEvent.Installed or ClientEvent.Following or ClientEvent.BankUnreachable or ClientEvent.Held;
 
     /// <summary>A service has nobody who could do something about these; whoever starts it shall see its end.</summary>
     private static async Task JudgeAsync(ClientEvent happened, IClientSession session, bool asJson)

@@ -128,7 +128,7 @@ internal sealed class BankWait(
         _waitingSince ??= startedAt;
         (long reachedAt, long reportedAt, long movedAt) = (startedAt, startedAt, startedAt);
         (string? state, string? stall) = (null, null);
-        while (await Task.WhenAny(done, Task.Delay(LookAgain, time, cancellationToken)) != done)
+        while (!await CompletesSoonAsync(done, cancellationToken))
         {
             cancellationToken.ThrowIfCancellationRequested();
             bool isReachable = session.BankReachable;
@@ -168,11 +168,23 @@ internal sealed class BankWait(
         return true;
     }
 
+    // Unlike a race with Task.Delay, this leaves no timer to fire after a transfer has settled.
+    private async ValueTask<bool> CompletesSoonAsync(Task done, CancellationToken cancellation)
+    {
+        await done.WaitAsync(LookAgain, time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return done.IsCompleted;
+    }
+
     /// <returns>Null once the client has what an operation needs. A follower joins the lock group only to pay.
     /// </returns>
     private async Task<ClientPhase?> UnreadyPhaseAsync(Needs needs, CancellationToken cancellation)
     {
         await (needs == Needs.Membership ? session.EnrollAsync(cancellation) : ValueTask.CompletedTask);
+        if (session.IsKnownMember)
+        {
+            return null;
+        }
+
         ClientStatus status = await _queries.StatusAsync();
 
         // Like a member, a follower that has lost the bank answers from what it has.

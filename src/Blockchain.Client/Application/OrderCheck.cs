@@ -15,6 +15,10 @@ internal sealed record OrderCheck(Transfer Transfer)
     /// <summary>Whether the payee is this account or an unknown account number.</summary>
     public bool HasInvalidPayee { get; private init; }
 
+    /// <summary>Whether to submit it. The event loop rejects an invalid payee itself, which reports it in the events
+    /// and the history file.</summary>
+    public bool IsNew => this is { Key.State: KeyState.New, Rejection: null } or { HasInvalidPayee: true };
+
     public string? Warning { get; init; }
 
     public string? PayeeWarning { get; private init; }

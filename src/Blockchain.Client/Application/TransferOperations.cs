@@ -27,11 +27,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         TransferResult? result;
         using (await keys.Locks.AcquireAsync([order.Key]))
         {
-            check = await CheckAsync(order);
-
-            // The event loop rejects an invalid payee itself, which reports it in the events and the history file.
-            bool isNew = check is { Key.State: KeyState.New, Rejection: null } or { HasInvalidPayee: true };
-            result = isNew ? await SubmitAsync(check.Transfer, cancellation) : null;
+            (check, result) = await CheckAndSubmitAsync(order, cancellation);
         }
 
         if (wait is not null && check.Key is { State: KeyState.Pending, First: { } first })
@@ -111,6 +107,13 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
     private static string[] Warnings(OrderCheck check) =>
         [.. new[] { check.Warning, check.PayeeWarning }.OfType<string>()];
 
+    private static TransferResult ResultOf(Transfer order, SubmitResult submitted) => submitted.Fault switch
+    {
+        null => new TransferResult.Accepted(submitted),
+        SubmitFault.Cancelled => new TransferResult.Cancelled(order with { Id = submitted.Id }),
+        { } fault => new TransferResult.Rejected(Rejection.Of(fault)),
+    };
+
     private TransferResult? FindUnrecorded(TransferId id, ClientProcess process)
     {
         if (session.IsCopied(id))
@@ -133,25 +136,54 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             ? new TransferResult.Rejected(Rejection.Of(SubmitFault.PayerSuspended))
             : null;
 
+    /// <returns>No result if the check has found a rejection or an earlier attempt.</returns>
+    private async Task<(OrderCheck Check, TransferResult? Result)> CheckAndSubmitAsync(
+        TransferOrder order, CancellationToken cancellation)
+    {
+        (OrderCheck check, bool hasFailed) = (null!, false);
+        SubmitResult? submitted = await session.TrySubmitAsync(process =>
+        {
+            (check, hasFailed) = Check(order, process);
+
+            // Terms and unpaid collections may need a call to the bank first.
+            return check.IsNew && order.Terms is null && !hasFailed ? PaymentOrder.Of(check.Transfer) : null;
+        });
+        if (submitted is not null)
+        {
+            return (check, ResultOf(check.Transfer, submitted));
+        }
+
+        check = hasFailed ? await CheckUnpaidAsync(check) : check;
+        return (check, check.IsNew ? await SubmitAsync(check.Transfer, cancellation) : null);
+    }
+
     private async Task<OrderCheck> CheckAsync(TransferOrder order, bool isListRow = false)
     {
-        (OrderCheck check, bool hasFailed) = await session.ReadAsync(process =>
+        (OrderCheck check, bool hasFailed) = await session.ReadAsync(process => Check(order, process));
+        return hasFailed && !isListRow ? await CheckUnpaidAsync(check) : check;
+    }
+
+    /// <returns>Also whether an unpaid collection has the order's key.</returns>
+    private (OrderCheck Check, bool HasFailed) Check(TransferOrder order, ClientProcess process)
+    {
+        if (order.Key.Length > 0)
         {
-            if (order.Key.Length > 0)
-            {
-                keys.Refresh(process);
-            }
+            keys.Refresh(process);
+        }
 
-            OrderCheck found = OrderCheck.Of(order, process, keys, KeyLookalikes.Typed);
-            if (found is { Transfer.Terms: TransferTerms.Collection, Key.State: KeyState.New, Warning: null })
-            {
-                CollectionCheck collections = new(process, session.Owed, keys);
-                found = found with { Warning = collections.DescribeLookalike(found.Transfer) };
-            }
+        OrderCheck check = OrderCheck.Of(order, process, keys, KeyLookalikes.Typed);
+        if (check is { Transfer.Terms: TransferTerms.Collection, Key.State: KeyState.New, Warning: null })
+        {
+            CollectionCheck collections = new(process, session.Owed, keys);
+            check = check with { Warning = collections.DescribeLookalike(check.Transfer) };
+        }
 
-            return (found, process.Ledger.Collections.FindFailure(process.Id, order.Key) is not null);
-        });
-        if (isListRow || !hasFailed || check is not { Key.State: KeyState.New, Rejection: null })
+        return (check, process.Ledger.Collections.FindFailure(process.Id, order.Key) is not null);
+    }
+
+    private async Task<OrderCheck> CheckUnpaidAsync(OrderCheck check)
+    {
+        if (check is not { Key.State: KeyState.New, Rejection: null })
         {
             return check;
         }
@@ -192,13 +224,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             }
         }
 
-        SubmitResult submitted = await session.SubmitAsync(PaymentOrder.Of(order));
-        return submitted.Fault switch
-        {
-            null => new TransferResult.Accepted(submitted),
-            SubmitFault.Cancelled => new TransferResult.Cancelled(order with { Id = submitted.Id }),
-            { } fault => new TransferResult.Rejected(Rejection.Of(fault)),
-        };
+        return ResultOf(order, await session.SubmitAsync(PaymentOrder.Of(order)));
     }
 
     private async Task<TransferResult> AwaitOutcomeAsync(

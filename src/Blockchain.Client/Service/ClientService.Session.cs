@@ -39,6 +39,9 @@ internal sealed partial class ClientService
     public bool BankReachable => bank.IsUp;
 
     /// <inheritdoc/>
+    public bool IsKnownMember => _isMember;
+
+    /// <inheritdoc/>
     public string? BankTrouble => _bankTrouble ?? bank.Trouble;
 
     /// <inheritdoc/>
@@ -81,10 +84,35 @@ internal sealed partial class ClientService
         SubmitAsync(new PaymentOrder(to, amount, memo, paymentKey));
 
     /// <inheritdoc/>
-    public Task<SubmitResult> SubmitAsync(PaymentOrder order)
+    public Task<SubmitResult> SubmitAsync(PaymentOrder order) => TrySubmitAsync(_ => order)!;
+
+    /// <inheritdoc/>
+    public Task<SubmitResult?> TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide)
     {
-        ClientInput.Submit submit = NewSubmits([order])[0];
-        return SubmitResult.FollowAsync(Events, submit.Id, () => inbox.PostAsync(submit, CancellationToken.None));
+        long now = time.GetUtcNow().ToUnixTimeMilliseconds();
+        TransferId id = TransferIds.Create(now, 1)[0];
+        return SubmitResult.TryFollowAsync(
+            Events, id, decline => inbox.PostAsync(process => Visit(process, decline), CancellationToken.None));
+
+        ClientInput? Visit(ClientProcess process, Action<Exception?> decline)
+        {
+            try
+            {
+                if (decide(process) is { } order)
+                {
+                    return NewSubmit(order, id, now);
+                }
+
+                decline(null);
+            }
+            catch (Exception fault)
+            {
+                // As with a query, the caller fails and the client goes on.
+                decline(fault);
+            }
+
+            return null;
+        }
     }
 
     /// <inheritdoc/>
@@ -318,18 +346,17 @@ internal sealed partial class ClientService
     {
         long now = time.GetUtcNow().ToUnixTimeMilliseconds();
         TransferId[] ids = TransferIds.Create(now, orders.Count);
-        ClientInput.Submit[] submits = new ClientInput.Submit[ids.Length];
-        for (int i = 0; i < ids.Length; i++)
-        {
-            PaymentOrder order = orders[i];
-            submits[i] = new(ids[i], order.To, order.Amount, order.Memo, now, order.PaymentKey)
-            {
-                Terms = order.Terms,
-                From = order.From,
-            };
-            history?.Invoked(submits[i], order.From ?? folder.Identity.Id);
-        }
+        return [.. ids.Zip(orders, (id, order) => NewSubmit(order, id, now))];
+    }
 
-        return submits;
+    private ClientInput.Submit NewSubmit(PaymentOrder order, TransferId id, long unixMs)
+    {
+        ClientInput.Submit submit = new(id, order.To, order.Amount, order.Memo, unixMs, order.PaymentKey)
+        {
+            Terms = order.Terms,
+            From = order.From,
+        };
+        history?.Invoked(submit, order.From ?? folder.Identity.Id);
+        return submit;
     }
 }

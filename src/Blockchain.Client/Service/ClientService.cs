@@ -49,6 +49,8 @@ internal sealed partial class ClientService(
     private ClientOutput.Sign? _unsigned;
     private ITimer _ticks = null!;
     private bool _isIdle;
+    private volatile bool _isMember;
+    private long _visits;
 
     /// <inheritdoc/>
     public Broadcast<ClientEvent> Events { get; } = new(MostEvents);
@@ -61,6 +63,10 @@ internal sealed partial class ClientService(
     public DelayLine Delays => delays;
 
     public WitnessLog Witnesses { get; } = new(folder.Path, folder.Ledger, time, logger);
+
+    /// <summary>The inbox items that the loop has handled, and the writes and flushes of the intent log.</summary>
+    public (long Visits, long Writes, long Flushes) Costs =>
+        (Volatile.Read(ref _visits), intents.Writes, intents.Flushes);
 
     /// <summary>The events with which a new listener's trace starts.</summary>
     public Task<IReadOnlyList<TraceEvent>> TraceStartAsync() => ReadAsync<IReadOnlyList<TraceEvent>>(
@@ -86,6 +92,8 @@ internal sealed partial class ClientService(
         }
         finally
         {
+            _isMember = false;
+            intents.WriteDeferred();
             inbox.Drop();
             Events.Complete();
             Steps.Complete();
@@ -141,6 +149,7 @@ internal sealed partial class ClientService(
         ClientInput Tick(ClientProcess process)
         {
             Volatile.Write(ref isWaiting, false);
+            intents.WriteDeferred();
             return new ClientInput.Tick((long)time.GetElapsedTime(startedAt).TotalMilliseconds);
         }
     }
@@ -151,6 +160,7 @@ internal sealed partial class ClientService(
         {
             for (int i = 0; i < MostBeforeFlush && inbox.Items.TryRead(out InboxItem? item); i++)
             {
+                _visits++;
                 if (item(_process) is { } input)
                 {
                     await StepAsync(input, stoppingToken).ConfigureAwait(false);
@@ -179,6 +189,7 @@ internal sealed partial class ClientService(
     {
         long before = _process.Clock;
         IReadOnlyList<ClientOutput> outputs = _process.Step(input);
+        _isMember = _process.Phase == ClientPhase.Member;
         Steps.Tell(_process, before, input, outputs);
         if (Trace.IsOn && ClientStep.Of(_process, Steps.NowMs, before, input, outputs) is { } step)
         {

@@ -65,6 +65,14 @@ public interface IClientSession
     /// <summary>Whether an accepted transfer is one of the <see cref="CopiedIds"/>.</summary>
     internal bool IsCopied(TransferId id) => false;
 
+    /// <summary>True if the event loop's last step left the client in the lock group.</summary>
+    internal bool IsKnownMember => false;
+
+    /// <summary>Decides on an order and submits it, in one visit to the event loop where possible.</summary>
+    /// <returns>Null if <paramref name="decide"/> returns no order.</returns>
+    internal async Task<SubmitResult?> TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide) =>
+        await ReadAsync(decide) is { } order ? await SubmitAsync(order) : null;
+
     /// <summary>Why the bank accepts no transfers, from the <see cref="BankProbe"/>.</summary>
     internal Task<BankRefusal?> ProbeBankAsync(TimeSpan maxAge) => Task.FromResult<BankRefusal?>(null);
 

@@ -16,15 +16,34 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
     private readonly Channel<Note> _notes = Channel.CreateUnbounded<Note>(
         new UnboundedChannelOptions { SingleReader = true });
 
-    /// <summary>Takes an accepted transfer, to be written and flushed.</summary>
+    private List<TransferId>? _deferred;
+
+    public long Writes { get; private set; }
+
+    public long Flushes { get; private set; }
+
+    /// <summary>Takes an accepted transfer, to be written and flushed. On the loop only.</summary>
     public void Accept(long number, Transfer transfer, BlockRef? anchor = null) =>
-        _notes.Writer.TryWrite(new Note(number, transfer, transfer.Id, Anchor: anchor));
+        _notes.Writer.TryWrite(new Note(number, transfer, TakeDeferred(), Anchor: anchor));
 
     /// <summary>Takes a settled transfer, to be noted. A crash may lose the note: the ledger says it, too.</summary>
-    public void Settle(TransferId id) => _notes.Writer.TryWrite(new Note(0, null, id));
+    public void Settle(TransferId id) => _notes.Writer.TryWrite(new Note(0, null, [id]));
+
+    /// <summary>The same without waking the writer: it goes with the next accepted transfer, or with
+    /// <see cref="WriteDeferred"/>. On the loop only.</summary>
+    public void SettleLater(TransferId id) => (_deferred ??= []).Add(id);
+
+    /// <summary>On the loop only.</summary>
+    public void WriteDeferred()
+    {
+        if (TakeDeferred() is { } settled)
+        {
+            _notes.Writer.TryWrite(new Note(0, null, settled));
+        }
+    }
 
     /// <summary>Takes cancelled transfers, whose removal is flushed before the process hears of it.</summary>
-    public void Erase(IReadOnlyList<TransferId> ids) => _notes.Writer.TryWrite(new Note(0, null, default, ids));
+    public void Erase(IReadOnlyList<TransferId> ids) => _notes.Writer.TryWrite(new Note(0, null, null, ids));
 
     /// <summary>Writes until told to stop, and then what was taken before.</summary>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -41,7 +60,9 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
             }
 
             erased.ForEach(folder.Intents.Settle);
-            folder.Intents.Flush(durably: upTo > 0 || erased.Count > 0);
+            bool durably = upTo > 0 || erased.Count > 0;
+            folder.Intents.Flush(durably);
+            (Writes, Flushes) = (Writes + 1, Flushes + (durably ? 1 : 0));
             if (erased.Count > 0)
             {
                 await inbox.PostAsync(new ClientInput.IntentsErased(erased), CancellationToken.None)
@@ -56,22 +77,21 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
         }
     }
 
+    private List<TransferId>? TakeDeferred() => Interlocked.Exchange(ref _deferred, null);
+
     /// <returns>The number of the intent; 0 when the note needs no flush.</returns>
     private long Write(Note note)
     {
+        note.Settled?.ForEach(folder.Intents.Settle);
         if (note.Transfer is { } transfer)
         {
             folder.Intents.Accept(transfer, note.Anchor);
-        }
-        else if (note.Erased is null)
-        {
-            folder.Intents.Settle(note.Id);
         }
 
         return note.Number;
     }
 
     private readonly record struct Note(
-        long Number, Transfer? Transfer, TransferId Id, IReadOnlyList<TransferId>? Erased = null,
+        long Number, Transfer? Transfer, List<TransferId>? Settled, IReadOnlyList<TransferId>? Erased = null,
         BlockRef? Anchor = null);
 }

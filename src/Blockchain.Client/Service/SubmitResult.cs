@@ -32,11 +32,29 @@ public sealed record SubmitResult(TransferId Id, SubmitFault? Fault, Task<Client
     /// <summary>Submits a transfer and follows what is told of it.</summary>
     /// <exception cref="OperationCanceledException">The client has stopped.</exception>
     public static async Task<SubmitResult> FollowAsync(
-        Broadcast<ClientEvent> events, TransferId id, Func<ValueTask> submit)
+        Broadcast<ClientEvent> events, TransferId id, Func<ValueTask> submit) =>
+        (await TryFollowAsync(events, id, _ => submit()).ConfigureAwait(false))!;
+
+    /// <summary>The same for a transfer that is decided on later.</summary>
+    /// <param name="submit">If it submits nothing, it calls its argument: with an exception to throw, or null.</param>
+    /// <returns>Null if nothing was submitted.</returns>
+    internal static async Task<SubmitResult?> TryFollowAsync(
+        Broadcast<ClientEvent> events, TransferId id, Func<Action<Exception?>, ValueTask> submit)
     {
         // Before the transfer is submitted, and of nothing but this transfer: so nothing is missed.
         Broadcast<ClientEvent>.Listener told = events.Follow(happened => IsAbout(happened, id));
-        await submit().ConfigureAwait(false);
+        bool isDeclined = false;
+        await submit(fault =>
+        {
+            isDeclined = true;
+            told.Dispose();
+            told.Complete(fault);
+        }).ConfigureAwait(false);
+        if (!await told.Reader.WaitToReadAsync().ConfigureAwait(false) && isDeclined)
+        {
+            return null;
+        }
+
         ClientEvent answer = await NextAsync(told).ConfigureAwait(false);
         if (answer is ClientEvent.Rejected rejected)
         {

@@ -131,6 +131,6 @@ public sealed class Broadcast<T>(int capacity = Broadcast<T>.Capacity)
 
         internal bool TryTell(T happened) => _hears?.Invoke(happened) == false || _channel.Writer.TryWrite(happened);
 
-        internal void Complete() => _channel.Writer.Complete();
+        internal void Complete(Exception? fault = null) => _channel.Writer.TryComplete(fault);
     }
 }

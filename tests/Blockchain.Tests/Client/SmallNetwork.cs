@@ -61,9 +61,9 @@ internal sealed class SmallNetwork : IAsyncDisposable
 
     public Task<ClientHost> ClientAsync(string? name) => ClientAsync(Options(name));
 
-    public async Task<ClientHost> ClientAsync(ClientOptions options)
+    public async Task<ClientHost> ClientAsync(ClientOptions options, TimeProvider? time = null)
     {
-        ClientHost client = await ClientHost.StartAsync(options, null, default);
+        ClientHost client = await ClientHost.StartAsync(options, null, default, time);
         _clients.Add(client);
         return client;
     }

@@ -1,5 +1,8 @@
+using Blockchain.Client;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Payments;
+using Blockchain.Tests.Client;
 
 namespace Blockchain.Tests.Network;
 
@@ -44,6 +47,39 @@ public sealed class CostTests
         (Messages(network) - messages).Should().BeLessThanOrEqualTo(2 * (clients - 1) * Sections);
         (network.Writes - writes).Should().BeLessThanOrEqualTo(11 * (clients - 1) * Sections / 10);
         (network.Commits - commits).Should().BeLessThanOrEqualTo(Sections);
+    }
+
+    /// <summary>The visits are the order, its flush, RECEIPT and DURABLE. Each peer would add its REPLY.</summary>
+    [Fact]
+    public async Task A_payment_over_HTTP_takes_four_inbox_visits_one_flushed_write_of_its_intent_and_one_commit()
+    {
+        PausableTime time = new();
+        await using SmallNetwork network = new();
+        await network.StartBankAsync(time);
+        await (await network.MemberAsync("bob")).LeaveAsync();
+        ClientHost alice = await network.ClientAsync(network.Options("alice"), time);
+        await SmallNetwork.UntilAsync(alice, own => own is { Phase: ClientPhase.Member, View.Members.Count: 1 });
+        await SmallNetwork.PayAsync(alice, 1, 1);
+        using IPaymentApi api =
+            PaymentApi.Connect(alice.Address.ToString(), Path.Combine(network.DataDirectory, "clients", "alice"));
+        time.IsPaused = true;
+        (var before, long commits) = (alice.Service.Costs, network.Bank.Service.Commits);
+
+        for (int i = 1; i <= Sections; i++)
+        {
+            (await api.PayAsync(new PaymentRequest("bob", "0.01"), key: $"k{i}")).Status.Should().Be("SUCCESS");
+            SpinWait.SpinUntil(() => alice.Service.Costs.Flushes >= before.Flushes + i, SmallNetwork.Patience)
+                .Should().BeTrue("every intent is flushed, even if the bank is faster");
+        }
+
+        // Rounding disregards a heartbeat or checkpoint that was under way at the start.
+        var after = alice.Service.Costs;
+        long[] totals =
+        [
+            after.Visits - before.Visits, after.Writes - before.Writes, after.Flushes - before.Flushes,
+            network.Bank.Service.Commits - commits,
+        ];
+        totals.Select(total => Math.Round((double)total / Sections)).Should().Equal(4, 1, 1, 1);
     }
 
     [Fact]
