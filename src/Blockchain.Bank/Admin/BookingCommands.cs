@@ -156,7 +156,8 @@ internal static class BookingCommands
                     $"the account of {result.Name} is closed   {Place(result)}",
                     .. (result.Unguarded ?? []).Select(ward => $"warning: {ward} now has too few guardians to recover"),
                     .. (result.Unpaid ?? []).Select(row =>
-                        $"warning: {row.Collector} could not collect {row.Amount} from {row.Payer}, block {row.Block}"),
+                        $"warning: {row.Collector} could not collect {row.Amount} from {row.Payer}, block {row.Block}"
+                            + (row.SentIn is null ? "" : "; it may have been paid by hand")),
                 ]);
         };
     }

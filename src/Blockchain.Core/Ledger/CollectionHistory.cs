@@ -62,5 +62,5 @@ internal readonly record struct SentSince(decimal Total, long Latest)
 {
     /// <summary>The last block if the transfers could have paid an amount; otherwise null. A transfer does not say
     /// what it pays: it may be an installment, a rounded amount, or the total of several rows.</summary>
-    public long? Covering(Money amount) => Total >= amount.Minor / 100m ? Latest : null;
+    public long? Covering(Money amount) => Total > 0 && Total >= amount.Minor / 100m ? Latest : null;
 }

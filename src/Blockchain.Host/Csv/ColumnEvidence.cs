@@ -87,8 +87,9 @@ internal sealed class ColumnEvidence(ListColumn column)
             || HoldsOnlyDirections());
 
     // Single letters could be grades. In a list of payments, DR and CR could be initials, and in and out attendance.
-    private bool HoldsOnlyDirections() => (IsDeposit || IsImport) && All(Sides)
-        && (Any(Sense.Unmistakable) || !_values.Any(value => value is [var only] && char.IsLetter(only)));
+    private bool HoldsOnlyDirections() => All(Sides) && (IsDeposit || IsImport
+        ? Any(Sense.Unmistakable) || !_values.Any(value => value is [var only] && char.IsLetter(only))
+        : Any(Sense.Outgoing | Sense.Unmistakable));
 
     private bool IsNamedAfterItsValues() => IsDeposit && _values.Length > 1
         && !_values.Except(ColumnWords.Split(column.Heading), StringComparer.OrdinalIgnoreCase).Any();

@@ -28,6 +28,7 @@ public sealed class UnusedColumnTests
     [InlineData("status", "failed|sent", "CCR")]
     [InlineData("status", "Pending|Denied|Canceled", "CCR")]
     [InlineData("for", "Deposit|Expense", "RCC")]
+    [InlineData("x", "Withdrawal|Received", "CCC")]
     [InlineData("surname", "Pence|Pence", "---")]
     [InlineData("x", "Soll|Haben", "CCC")]
     [InlineData("D/C", "D|C", "CCC")]

@@ -179,6 +179,7 @@ public sealed class OwedTests
             .Should().ContainAll("resembles that of the unpaid row 'Dues-1'", "HELD it seems to repeat the row");
         (await club.RunAsync("club", List(club, "ben,1,7", "to,amount,key", "pay")))
             .Should().Contain("replaces the unpaid 30.00 from ann");
+        (await club.RunAsync("club", "allow ann 0 --key Dues-1")).Should().Contain("replaces the unpaid 2.00");
     }
 
     [Fact]
