@@ -10,6 +10,9 @@ internal sealed class CallerLoad(string name, IPaymentSystem system)
     /// <summary>The PostgreSQL baseline has an account for each caller, and one more.</summary>
     public const int MaxCallers = 255;
 
+    // Each connection is a new PostgreSQL process, which plans a statement anew for its first five executions.
+    private const int WarmUpPayments = 10;
+
     private static readonly TimeSpan MeterInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly long[] _paid = new long[MaxCallers];
@@ -25,8 +28,11 @@ internal sealed class CallerLoad(string name, IPaymentSystem system)
                 connections.Add(system.Connect(caller));
             }
 
-            // The first payment on a connection is not measured.
-            await PayAsync(connections, TimeSpan.Zero, cancel);
+            for (int i = 0; i < WarmUpPayments; i++)
+            {
+                await PayAsync(connections, TimeSpan.Zero, cancel);
+            }
+
             CallerFigures figures = await MeasureAsync(connections, duration, cancel);
             return await system.HasBalancesAsync(_paid, cancel)
                 ? figures

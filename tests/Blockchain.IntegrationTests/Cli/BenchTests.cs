@@ -212,7 +212,7 @@ public sealed class BenchTests : IDisposable
         result.Errors.Should().StartWith($"blockchain: {expected}");
     }
 
-    [LongFact]
+    [PostgresFact]
     public async Task Callers_are_compared_with_PostgreSQL_and_with_another_program()
     {
         string built = Path.Combine(Path.GetDirectoryName(Program)!, "blockchain.dll");
@@ -234,7 +234,7 @@ public sealed class BenchTests : IDisposable
         }
     }
 
-    [LongFact]
+    [PostgresFact]
     public async Task Callers_fail_on_a_refused_payment_and_on_a_wrong_balance()
     {
         (await RunWithDepositAsync("0.01")).Should().Match<RunResult>(
