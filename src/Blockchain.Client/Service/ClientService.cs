@@ -93,7 +93,6 @@ internal sealed partial class ClientService(
         finally
         {
             _isMember = false;
-            intents.WriteDeferred();
             inbox.Drop();
             Events.Complete();
             Steps.Complete();
@@ -149,7 +148,6 @@ internal sealed partial class ClientService(
         ClientInput Tick(ClientProcess process)
         {
             Volatile.Write(ref isWaiting, false);
-            intents.WriteDeferred();
             return new ClientInput.Tick((long)time.GetElapsedTime(startedAt).TotalMilliseconds);
         }
     }

@@ -16,34 +16,19 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
     private readonly Channel<Note> _notes = Channel.CreateUnbounded<Note>(
         new UnboundedChannelOptions { SingleReader = true });
 
-    private List<TransferId>? _deferred;
-
     public long Writes { get; private set; }
 
     public long Flushes { get; private set; }
 
-    /// <summary>Takes an accepted transfer, to be written and flushed. On the loop only.</summary>
+    /// <summary>Takes an accepted transfer, to be written and flushed.</summary>
     public void Accept(long number, Transfer transfer, BlockRef? anchor = null) =>
-        _notes.Writer.TryWrite(new Note(number, transfer, TakeDeferred(), Anchor: anchor));
+        _notes.Writer.TryWrite(new Note(number, transfer, transfer.Id, Anchor: anchor));
 
     /// <summary>Takes a settled transfer, to be noted. A crash may lose the note: the ledger says it, too.</summary>
-    public void Settle(TransferId id) => _notes.Writer.TryWrite(new Note(0, null, [id]));
-
-    /// <summary>The same without waking the writer: it goes with the next accepted transfer, or with
-    /// <see cref="WriteDeferred"/>. On the loop only.</summary>
-    public void SettleLater(TransferId id) => (_deferred ??= []).Add(id);
-
-    /// <summary>On the loop only.</summary>
-    public void WriteDeferred()
-    {
-        if (TakeDeferred() is { } settled)
-        {
-            _notes.Writer.TryWrite(new Note(0, null, settled));
-        }
-    }
+    public void Settle(TransferId id) => _notes.Writer.TryWrite(new Note(0, null, id));
 
     /// <summary>Takes cancelled transfers, whose removal is flushed before the process hears of it.</summary>
-    public void Erase(IReadOnlyList<TransferId> ids) => _notes.Writer.TryWrite(new Note(0, null, null, ids));
+    public void Erase(IReadOnlyList<TransferId> ids) => _notes.Writer.TryWrite(new Note(0, null, default, ids));
 
     /// <summary>Writes until told to stop, and then what was taken before.</summary>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -77,21 +62,22 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
         }
     }
 
-    private List<TransferId>? TakeDeferred() => Interlocked.Exchange(ref _deferred, null);
-
     /// <returns>The number of the intent; 0 when the note needs no flush.</returns>
     private long Write(Note note)
     {
-        note.Settled?.ForEach(folder.Intents.Settle);
         if (note.Transfer is { } transfer)
         {
             folder.Intents.Accept(transfer, note.Anchor);
+        }
+        else if (note.Erased is null)
+        {
+            folder.Intents.Settle(note.Id);
         }
 
         return note.Number;
     }
 
     private readonly record struct Note(
-        long Number, Transfer? Transfer, List<TransferId>? Settled, IReadOnlyList<TransferId>? Erased = null,
+        long Number, Transfer? Transfer, TransferId Id, IReadOnlyList<TransferId>? Erased = null,
         BlockRef? Anchor = null);
 }

@@ -4,7 +4,7 @@ using Blockchain.Core.Ledger;
 namespace Blockchain.Client.Service;
 
 /// <summary>The payments of which the user has not been told what came of them. Each stays in the client's folder until
-/// then, so that the next start can tell it. Only <see cref="Settle"/> must be called on the loop.</summary>
+/// then, so that the next start can tell it. Any thread may call any member.</summary>
 /// <param name="earlier">What earlier runs have left.</param>
 internal sealed class UntoldPayments(IntentWriter intents, IEnumerable<Transfer> earlier)
 {
@@ -32,7 +32,7 @@ internal sealed class UntoldPayments(IntentWriter intents, IEnumerable<Transfer>
     {
         if (!_untold.ContainsKey(id))
         {
-            intents.SettleLater(id);
+            intents.Settle(id);
         }
     }
 

@@ -1,13 +1,10 @@
 using Blockchain.Client;
-using Blockchain.Client.Files;
 using Blockchain.Client.Service;
-using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Client;
 
-/// <summary>Submitting in one visit to the event loop, and the record that a transfer has settled.</summary>
+/// <summary>Submitting in one visit to the event loop.</summary>
 public sealed class SubmissionTests
 {
     [Fact]
@@ -27,33 +24,5 @@ public sealed class SubmissionTests
 
         Task<SubmitResult?> SubmitAsync(Func<ClientProcess, PaymentOrder?> decide) =>
             alice.Session.TrySubmitAsync(decide).WaitAsync(SmallNetwork.Patience);
-    }
-
-    [Fact]
-    public async Task A_settled_intent_is_closed_by_the_next_tick_the_next_transfer_or_the_stop()
-    {
-        PausableTime time = new();
-        await using SmallNetwork network = new();
-        await network.StartBankAsync(time);
-        await (await network.MemberAsync("bob")).LeaveAsync();
-        ClientHost alice = await network.ClientAsync(network.Options("alice"), time);
-        await SmallNetwork.UntilAsync(alice, own => own is { Phase: ClientPhase.Member, View.Members.Count: 1 });
-
-        await SmallNetwork.PayAsync(alice, 1, 1);
-        await SmallNetwork.UntilAsync(alice, _ => alice.Service.Costs.Flushes > 0 && ReadOpen().Count == 0);
-
-        time.IsPaused = true;
-        await SmallNetwork.PayAsync(alice, 1, 2);
-        await SmallNetwork.PayAsync(alice, 1, 3);
-        await alice.DisposeAsync();
-        ReadOpen().Should().BeEmpty();
-
-        IReadOnlyList<Transfer> ReadOpen()
-        {
-            string log = Path.Combine(ClientFolder.PathOf(network.DataDirectory, "alice"), "intents.log");
-            File.Copy(log, log + ".copy", overwrite: true);
-            IntentLog.Open(log + ".copy", out IReadOnlyList<Transfer> open).Dispose();
-            return open;
-        }
     }
 }

@@ -51,7 +51,7 @@ public sealed class CostTests
 
     /// <summary>The visits are the order, its flush, RECEIPT and DURABLE. Each peer would add its REPLY.</summary>
     [Fact]
-    public async Task A_payment_over_HTTP_takes_four_inbox_visits_one_flushed_write_of_its_intent_and_one_commit()
+    public async Task A_payment_over_HTTP_takes_four_inbox_visits_one_flush_of_its_intent_and_one_commit()
     {
         PausableTime time = new();
         await using SmallNetwork network = new();
@@ -72,14 +72,14 @@ public sealed class CostTests
                 .Should().BeTrue("every intent is flushed, even if the bank is faster");
         }
 
-        // Rounding disregards a heartbeat or checkpoint that was under way at the start.
         var after = alice.Service.Costs;
-        long[] totals =
-        [
-            after.Visits - before.Visits, after.Writes - before.Writes, after.Flushes - before.Flushes,
-            network.Bank.Service.Commits - commits,
-        ];
-        totals.Select(total => Math.Round((double)total / Sections)).Should().Equal(4, 1, 1, 1);
+        PerPayment(after.Visits - before.Visits).Should().Be(4);
+        PerPayment(after.Flushes - before.Flushes).Should().Be(1);
+        PerPayment(after.Writes - before.Writes).Should().BeInRange(1, 2, "its settlement can share a write");
+        PerPayment(network.Bank.Service.Commits - commits).Should().Be(1);
+
+        // Rounding disregards a heartbeat or checkpoint that was under way at the start.
+        static double PerPayment(long total) => Math.Round((double)total / Sections);
     }
 
     [Fact]
