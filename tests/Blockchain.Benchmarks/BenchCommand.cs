@@ -149,7 +149,7 @@ internal static class BenchCommand
     {
         Command command = Verb.Create(
             "scripts/bench",
-            "Benchmarks a bank and its clients against SQLite on the same disk, building them first if necessary. With "
+            "Benchmarks a bank and its clients against SQLite or PostgreSQL, building them first if necessary. With "
                 + "--clients above ten, ten share each process. See docs/speed.md.",
             """
             scripts/bench --quick

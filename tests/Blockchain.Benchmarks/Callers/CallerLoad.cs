@@ -38,6 +38,11 @@ internal sealed class CallerLoad(string name, IPaymentSystem system)
                 ? figures
                 : throw new CliException(ExitCode.Integrity, $"the balances of {name} do not match its payments.");
         }
+        catch (CliException) when (cancel.IsCancellationRequested)
+        {
+            // Ctrl-C also stops the servers.
+            throw new OperationCanceledException(cancel);
+        }
         catch (SocketException fault)
         {
             cancel.ThrowIfCancellationRequested();
