@@ -82,7 +82,7 @@ internal sealed class BankWait(
         while (await UnreadyPhaseAsync(needs, cancellationToken) is { } phase)
         {
             TimeSpan waited = time.GetElapsedTime(since);
-            if (phase == ClientPhase.Stopped)
+            if (phase is ClientPhase.Stopped or ClientPhase.Leaving)
             {
                 return needsBank ? throw new OperationCanceledException("the client has stopped") : null;
             }

@@ -71,6 +71,8 @@ internal sealed record BatchItem(int Line, TransferOrder Order, Transfer Transfe
     /// <summary>Why the client canceled or refused it.</summary>
     public string? Refusal { get; init; }
 
+    public RejectionCode RefusalCode { get; init; } = RejectionCode.Refused;
+
     /// <summary>Why it is not paid, for output.</summary>
     public string? Reason => Refusal ?? Outcome?.Reason();
 

@@ -106,6 +106,7 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
     {
         Status = fault == SubmitFault.Cancelled ? BatchStatus.Cancelled : BatchStatus.Refused,
         Refusal = Wording.Of(fault),
+        RefusalCode = Rejection.Of(fault).Code,
     };
 
     private async Task<Rejection?> UpgradeAsync(BatchPlan plan, CancellationToken cancellation) =>

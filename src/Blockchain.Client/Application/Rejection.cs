@@ -36,6 +36,9 @@ internal enum RejectionCode
 
     /// <summary>The idempotency key belongs to a held transfer.</summary>
     Held,
+
+    /// <summary>The client is stopping. Nothing was stored, so a retry is safe.</summary>
+    Stopping,
 }
 
 /// <summary>An operation that changed nothing: a code for programs and a message for people.</summary>
@@ -69,6 +72,7 @@ internal sealed record Rejection(RejectionCode Code, string Summary, Advice? Adv
     public static Rejection Of(SubmitFault fault) => fault switch
     {
         SubmitFault.Cancelled => new(RejectionCode.Cancelled, Wording.Of(fault)),
+        SubmitFault.Stopped => new(RejectionCode.Stopping, $"refused: {Wording.Of(fault)}"),
         SubmitFault.UnknownAccount => Refused("refused: there is no such client.", Advice.ListAccounts),
         _ => Refused($"refused: {Wording.Of(fault)}"),
     };

@@ -73,7 +73,7 @@ internal static class OwedText
         if (answer.Claims.Length > 0)
         {
             yield return "That is the collector's claim, not a debt in the ledger. It may be collected later, so "
-                + "if you pay it yourself, send the full amount.";
+                + "if you pay it yourself, your transfers must add up to the full amount.";
         }
 
         foreach (LowAllowance low in answer.LowAllowances)

@@ -105,7 +105,7 @@ internal static class BatchEndpoint
                 BatchStatus.Ready => await app.Transfers.PreviewAsync(item.Order, isListRow: true),
                 BatchStatus.Aborted when item is { Index: null, Outcome: { } why } =>
                     new TransferResult.Unrecorded(item.Transfer, why),
-                BatchStatus.Refused => new TransferResult.Rejected(new(RejectionCode.Refused, item.Reason!)),
+                BatchStatus.Refused => new TransferResult.Rejected(new(item.RefusalCode, item.Reason!)),
                 _ => await app.Transfers.StateOfAsync(item.Transfer) with { IsReplay = item.IsReplay },
             };
             if (result.ToProblem(http.Request) is { } problem)

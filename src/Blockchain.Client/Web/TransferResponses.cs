@@ -55,7 +55,7 @@ internal static partial class TransferResponses
     private static ProblemHttpResult ProblemOf(Rejection rejection) => rejection.Code switch
     {
         RejectionCode.Invalid => Problems.BadRequest(rejection.Message),
-        RejectionCode.Unreachable => Problems.Unavailable(rejection.Message),
+        RejectionCode.Unreachable or RejectionCode.Stopping => Problems.Unavailable(rejection.Message),
         RejectionCode.UpgradeRequired => Problems.Of(
             StatusCodes.Status409Conflict, ProblemTypes.Prefix + rejection.Kind, "The ledger needs an upgrade",
             rejection.Message),

@@ -1,5 +1,9 @@
+using System.Net;
+using System.Net.Http.Json;
 using Blockchain.Client;
+using Blockchain.Client.Application;
 using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 
 namespace Blockchain.Tests.Client;
@@ -24,5 +28,30 @@ public sealed class SubmissionTests
 
         Task<SubmitResult?> SubmitAsync(Func<ClientProcess, PaymentOrder?> decide) =>
             alice.Session.TrySubmitAsync(decide).WaitAsync(SmallNetwork.Patience);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_client_that_is_leaving_answers_503(bool holdsLock)
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        await network.MemberAsync("bob");
+        ClientHost alice = await network.ClientAsync(network.Options("alice") with { Hold = TimeSpan.FromMinutes(1) });
+        await SmallNetwork.UntilAsync(alice, own => own.Phase == ClientPhase.Member);
+        if (holdsLock)
+        {
+            await alice.Session.SubmitAsync(1, new Money(1), "");
+            await SmallNetwork.UntilAsync(alice, own => own.InCriticalSection);
+        }
+
+        // Without an answer, the request would hold up the stop until the server cut it off.
+        await alice.Service.LeaveAsync();
+        using HttpClient http = new() { BaseAddress = alice.Address, Timeout = BankWait.Patience / 2 };
+        http.DefaultRequestHeaders.Authorization =
+            new("Bearer", File.ReadAllText(Path.Combine(network.DataDirectory, "clients", "alice", "token")).Trim());
+
+        (await http.PostAsJsonAsync("/transfers", new { to = "bob", amount = "1.00" }))
+            .StatusCode.Should().Be(HttpStatusCode.ServiceUnavailable);
     }
 }

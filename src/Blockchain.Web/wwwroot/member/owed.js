@@ -9,7 +9,7 @@ import { amount, quoted, reason, sentence } from "./words.js";
 
 const MAX_ROWS_SHOWN = 500;
 const CLAIM = "That is the collector's claim, not a debt in the ledger. It may be collected later, so if you pay it "
-    + "yourself, send the full amount.";
+    + "yourself, your payments must add up to the full amount.";
 
 /** @param {{ amount: string }[]} rows */
 const total = rows => amount(money(sum(rows.map(row => cents(row.amount)))));
