@@ -8,6 +8,7 @@ using Blockchain.Client.Service;
 using Blockchain.Client.Web;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
+using Blockchain.Host.Loop;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -32,6 +33,8 @@ internal static class ClientServices
         services.AddSingleton(provider => provider.GetRequiredService<IMeterFactory>().Create(MeterName));
         services.AddSingleton<ClientMetrics>();
         services.AddFiles(options, folder);
+        services.AddSingleton<StepFeed>();
+        services.AddSingleton<IStepObserver>(provider => provider.GetRequiredService<StepFeed>());
         services.AddPart<ClientService>();
         services.AddSingleton(provider => new ClientApplication(provider.GetRequiredService<ClientService>(), time));
         services.AddSingleton<CommandServer>();

@@ -48,7 +48,7 @@ internal static class ClientEndpoints
         .MapWhen(
             context => context.Request.Path == ClientRoutes.Head && HttpMethods.IsPost(context.Request.Method),
             head => head.Run(async context =>
-                await (await CheckpointExchange.AnswerAsync(context.Request, inbox)).ExecuteAsync(context)));
+                await (await ExchangeCheckpointsAsync(context, inbox)).ExecuteAsync(context)));
 
     private static async Task<IResult> ChainAsync(
         HttpRequest request, ClientApplication app, long from = 0, int limit = DefaultLimit)
@@ -95,8 +95,8 @@ internal static class ClientEndpoints
             : TypedResults.Ok(checkpoint);
     }
 
-    private static IResult Steps(ClientService service, CancellationToken cancellationToken) =>
-        service.Steps.Follow(service.TraceStartAsync, cancellationToken);
+    private static IResult Steps(ClientService service, StepFeed steps, CancellationToken cancellationToken) =>
+        steps.Follow(service.TraceStartAsync, cancellationToken);
 
     private static IResult Events(ClientApplication app, CancellationToken cancellationToken) =>
         app.Session.Events.Subscribe() is { } listener
@@ -134,5 +134,19 @@ internal static class ClientEndpoints
             socket, context.UsesTls(), () => ConnectionRoom.Keep(context), context.RequestAborted)
             .ConfigureAwait(false);
         return TypedResults.Empty;
+    }
+
+    private static async Task<IResult> ExchangeCheckpointsAsync(HttpContext http, Inbox inbox)
+    {
+        try
+        {
+            return await CheckpointExchange.AnswerAsync(http.Request.Body, inbox, http.RequestAborted) is { } frame
+                ? TypedResults.Bytes(frame)
+                : Problems.Unavailable("the bank has not signed a checkpoint for this client yet.");
+        }
+        catch (Core.Bytes.FormatFaultException fault)
+        {
+            return Problems.BadRequest($"{fault.Message}.");
+        }
     }
 }

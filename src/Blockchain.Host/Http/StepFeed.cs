@@ -9,7 +9,7 @@ namespace Blockchain.Host.Http;
 
 /// <summary>The steps of a running process, for whoever draws them (<see cref="SharedRoutes.Steps"/>). The process
 /// never waits for a listener: one that falls behind is cut off.</summary>
-public sealed class StepFeed(TimeProvider time)
+public sealed class StepFeed(TimeProvider time) : IStepObserver
 {
     private readonly Broadcast<TraceEvent> _steps = new();
     private int _listeners;

@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Net.WebSockets;
-using System.Text.RegularExpressions;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Microsoft.AspNetCore.Http;
@@ -8,41 +6,25 @@ using Microsoft.AspNetCore.Http;
 namespace Blockchain.Host.Http;
 
 /// <summary>A <see cref="ProgramVersion"/> on the wire: <c>0.4.0; protocol=3; formats=1-2</c>.</summary>
-public static partial class VersionText
+public static class VersionText
 {
     /// <summary>The header that carries it in both directions when a link opens.</summary>
-    public const string Header = "Blockchain-Version";
+    public const string Header = VersionHeader.Name;
 
     /// <summary>Formats a version.</summary>
-    public static string Format(ProgramVersion version) =>
-        $"{version.Release}; protocol={version.Protocol}; formats={version.OldestFormat}-{version.NewestFormat}";
+    public static string Format(ProgramVersion version) => VersionHeader.Format(version);
 
     /// <summary>Parses a version, ignoring parameters that later releases append. Null is undeclared.</summary>
     /// <exception cref="FormatFaultException">The text is malformed.</exception>
-    public static ProgramVersion Read(string? text) =>
-        text is null ? ProgramVersion.Undeclared : TryRead(text) ?? throw Parse.Fault("version");
+    public static ProgramVersion Read(string? text) => VersionHeader.Read(text);
 
     /// <summary>Declares this program's version in the response and returns the caller's.</summary>
     public static ProgramVersion Exchange(HttpContext context)
     {
         context.Response.Headers[Header] = Format(ProgramVersion.Current);
-        return TryRead(context.Request.Headers[Header].ToString()) ?? ProgramVersion.Undeclared;
+        return VersionHeader.TryRead(context.Request.Headers[Header].ToString()) ?? ProgramVersion.Undeclared;
     }
 
     /// <summary>The version that the server declared when it accepted this connection.</summary>
-    public static ProgramVersion OfServer(WebSocket socket) =>
-        (socket as ClientWebSocket)?.HttpResponseHeaders?.GetValueOrDefault(Header)?.Select(TryRead).FirstOrDefault()
-            ?? ProgramVersion.Undeclared;
-
-    private static ProgramVersion? TryRead(string text)
-    {
-        Match match = Grammar().Match(text);
-        return match.Success ? new ProgramVersion(match.Groups[1].Value, Number(2), Number(3), Number(4)) : null;
-
-        int Number(int group) => int.Parse(match.Groups[group].ValueSpan, CultureInfo.InvariantCulture);
-    }
-
-    [GeneratedRegex(
-        @"\A([0-9A-Za-z.+-]{1,32}); protocol=([0-9]{1,3}); formats=([0-9]{1,3})-([0-9]{1,3})(;[ -~]{0,200})?\z")]
-    private static partial Regex Grammar();
+    public static ProgramVersion OfServer(WebSocket socket) => VersionHeader.OfServer(socket);
 }

@@ -19,6 +19,7 @@ public sealed class AdapterTests
     [InlineData("Csv", StateMachine)]
     [InlineData("Remote", StateMachine)]
     public void An_adapter_uses_neither_another_adapter_nor_the_state_machine(string folder, string forbidden) =>
-        Repository.Files($"src/Blockchain.Client/{folder}", "*.cs").Should().NotBeEmpty()
+        Repository.Files("src", "*.cs").Where(path => Regex.IsMatch(path, $@"Client[/\\]{folder}[/\\]"))
+            .Should().NotBeEmpty()
             .And.NotContain(path => Regex.IsMatch(File.ReadAllText(Repository.PathOf(path)), forbidden));
 }

@@ -10,7 +10,8 @@ public sealed partial class ArrowTests
     private static readonly Dictionary<string, string[]> Arrows = new()
     {
         ["Blockchain.Core"] = [],
-        ["Blockchain.Host"] = ["Blockchain.Core"],
+        ["Blockchain.Portable"] = ["Blockchain.Payments", "Blockchain.Core"],
+        ["Blockchain.Host"] = ["Blockchain.Portable", "Blockchain.Core"],
         ["Blockchain.Bank"] = ["Blockchain.Host", "Blockchain.Core"],
         ["Blockchain.Payments"] = [],
         ["Blockchain.Client"] = ["Blockchain.Host", "Blockchain.Core", "Blockchain.Payments"],
@@ -62,7 +63,12 @@ public sealed partial class ArrowTests
             Assembly.Load(AssemblyNameOf(path)).GetReferencedAssemblies()
                 .Select(reference => reference.Name!)
                 .Where(reference => reference.StartsWith("Blockchain.", StringComparison.Ordinal))
-                .Should().BeSubsetOf(Arrows[Path.GetFileNameWithoutExtension(path)], "of the arrows of {0}", path));
+                .Should().BeSubsetOf(AssembliesFor(path), "of the arrows of {0}", path));
+
+    [Fact]
+    public void The_portable_project_does_not_use_a_web_server() =>
+        Assembly.Load("Blockchain.Portable").GetReferencedAssemblies()
+            .Should().NotContain(each => each.Name!.StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal));
 
     [Fact]
     public void Core_uses_nothing_but_the_base_library()
@@ -97,6 +103,13 @@ public sealed partial class ArrowTests
 
         uses.Keys.Where(folder => Reaches(uses, folder, folder, []))
             .Should().BeEmpty("each of these folders uses one that uses it");
+    }
+
+    // Host brings its portable half with it.
+    private static string[] AssembliesFor(string project)
+    {
+        string[] allowed = Arrows[Path.GetFileNameWithoutExtension(project)];
+        return allowed.Contains("Blockchain.Host") ? [.. allowed, "Blockchain.Portable"] : allowed;
     }
 
     // A folder sees what the folder above declares without saying so.
@@ -137,7 +150,7 @@ public sealed partial class ArrowTests
         {
             text = Comment().Replace(text, string.Empty);
             Path = path;
-            Folder = System.IO.Path.GetDirectoryName(path)!.Replace('\\', '/')
+            Folder = System.IO.Path.GetDirectoryName(path)!.Replace('\\', '/').Replace(".Portable/", ".")
                 .Replace("src/Open/", string.Empty).Replace("src/", string.Empty).Replace('/', '.');
             Namespace = NamespaceLine().Match(text).Groups[1].Value;
             Sees = [.. UsingLine().Matches(text).Select(line => line.Groups[1].Value)];

@@ -117,7 +117,7 @@ internal sealed partial class BankLink(
             Trouble = null;
             backoff.Reset();
             LogUp();
-            ClientInput.BankConnected connected = new() { Version = VersionText.OfServer(socket) };
+            ClientInput.BankConnected connected = new() { Version = VersionHeader.OfServer(socket) };
             await inbox.PostAsync(_ => Hear(connection, connected), cancellationToken).ConfigureAwait(false);
             await connection.RunAsync(
                 frame => OnFrameAsync(frame, connection, cancellationToken), cancellationToken).ConfigureAwait(false);

@@ -20,7 +20,7 @@ public sealed record JoinBody(
     string Signature,
     CheckpointDto? Checkpoint = null)
 {
-    /// <summary>What the client supports (<see cref="VersionText"/>); absent before 0.4.0.</summary>
+    /// <summary>What the client supports (<see cref="VersionHeader"/>); absent before 0.4.0.</summary>
     public string? Version { get; init; }
 
     /// <summary>Signature over <see cref="JoinProof.VersionDigest"/>. It is separate so that a bank that ignores the
@@ -40,7 +40,7 @@ public sealed record JoinBody(
     public static JoinBody Signed(Hash ledger, JoinRequest request, Func<Hash, Signature> sign)
     {
         Hash join = JoinProof.Digest(ledger, request);
-        string version = VersionText.Format(request.Version);
+        string version = VersionHeader.Format(request.Version);
         return From(ledger, request, sign(join)) with
         {
             Version = version,
@@ -75,7 +75,7 @@ public sealed record JoinBody(
             Parse.Text(Endpoint, Limits.EndpointCharacters, "endpoint"),
             Checkpoint is null ? null : WireConvert.ToCheckpoint(Checkpoint))
         {
-            Version = VersionText.Read(Version),
+            Version = VersionHeader.Read(Version),
             UnixMs = UnixMs is { } time ? Math.Max(0, time) : null,
             Follows = Follows == true,
             KeyHandovers = KeyHandoverDto.Read(KeyHandovers, Limits.KeyHandovers),

@@ -4,7 +4,6 @@ using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
-using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Client.Links;
 
@@ -35,26 +34,18 @@ internal static class CheckpointExchange
         }
     }
 
-    public static async Task<IResult> AnswerAsync(HttpRequest request, Inbox inbox)
+    /// <returns>The response; null if this client has no checkpoint yet.</returns>
+    /// <exception cref="FormatFaultException">The request is not a HEAD frame.</exception>
+    public static async Task<byte[]?> AnswerAsync(Stream request, Inbox inbox, CancellationToken cancel)
     {
         byte[] body = new byte[MaxFrameBytes];
-        int length = await request.Body.ReadAtLeastAsync(body, body.Length, throwOnEndOfStream: false);
-        ClientInput.PeerCheckpoint shown;
-        try
-        {
-            shown = Decode(body.AsSpan(0, length));
-        }
-        catch (FormatFaultException fault)
-        {
-            return Problems.BadRequest($"{fault.Message}.");
-        }
+        int length = await request.ReadAtLeastAsync(body, body.Length, throwOnEndOfStream: false, cancel);
+        ClientInput.PeerCheckpoint shown = Decode(body.AsSpan(0, length));
 
         // Read first: the checkpoint that is shown may stop this client.
         (int self, Checkpoint? own) = await inbox.AskAsync(process => (process.Id, process.Checkpoint));
-        await inbox.PostAsync(shown, request.HttpContext.RequestAborted);
-        return own is null
-            ? Problems.Unavailable("the bank has not signed a checkpoint for this client yet.")
-            : TypedResults.Bytes(Encode(self, shown.Peer, own));
+        await inbox.PostAsync(shown, cancel);
+        return own is null ? null : Encode(self, shown.Peer, own);
     }
 
     private static async Task<Checkpoint?> PostAsync(Uri address, byte[] frame, KeyPair keys, CancellationToken cancel)

@@ -6,7 +6,6 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Core.Tracing;
-using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.Host.Loop;
 using Microsoft.Extensions.Hosting;
@@ -22,7 +21,8 @@ namespace Blockchain.Client.Service;
 internal sealed partial class ClientService(
     IOptions<ClientOptions> options, ClientFolder folder, Inbox inbox, BankLink bank, PeerLinks peers, BankCalls calls,
     ChainWriter chain, IntentWriter intents, ClientMetrics metrics, TimeProvider time, ILogger<ClientService> logger,
-    DelayLine delays, HistoryWriter? history = null, Host.IBufferedLog? log = null) : BackgroundService, IClientSession
+    DelayLine delays, HistoryWriter? history = null, Host.IBufferedLog? log = null, IStepObserver? steps = null)
+    : BackgroundService, IClientSession
 {
     private const int MostBeforeFlush = 64;
 
@@ -55,9 +55,6 @@ internal sealed partial class ClientService(
     /// <inheritdoc/>
     public Broadcast<ClientEvent> Events { get; } = new(MostEvents);
 
-    /// <summary>Each step of the algorithm, for whoever draws it.</summary>
-    public StepFeed Steps { get; } = new(time);
-
     public ProtocolTrace Trace { get; } = new(time) { IsOn = options.Value.Trace };
 
     public DelayLine Delays => delays;
@@ -68,9 +65,11 @@ internal sealed partial class ClientService(
     public (long Visits, long Writes, long Flushes) Costs =>
         (Volatile.Read(ref _visits), intents.Writes, intents.Flushes);
 
+    private double NowMs => (time.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalMilliseconds;
+
     /// <summary>The events with which a new listener's trace starts.</summary>
     public Task<IReadOnlyList<TraceEvent>> TraceStartAsync() => ReadAsync<IReadOnlyList<TraceEvent>>(
-        process => [TraceEvent.Started.Of(process, Steps.NowMs, Name)]);
+        process => [TraceEvent.Started.Of(process, NowMs, Name)]);
 
     /// <summary>Begins to take part.</summary>
     /// <param name="endpoint">Where the other members reach this client.</param>
@@ -95,7 +94,7 @@ internal sealed partial class ClientService(
             _isMember = false;
             inbox.Drop();
             Events.Complete();
-            Steps.Complete();
+            steps?.Complete();
             Trace.Complete();
             await (_forkReport ?? Task.CompletedTask).ConfigureAwait(false);
         }
@@ -188,8 +187,8 @@ internal sealed partial class ClientService(
         long before = _process.Clock;
         IReadOnlyList<ClientOutput> outputs = _process.Step(input);
         _isMember = _process.Phase == ClientPhase.Member;
-        Steps.Tell(_process, before, input, outputs);
-        if (Trace.IsOn && ClientStep.Of(_process, Steps.NowMs, before, input, outputs) is { } step)
+        steps?.Tell(_process, before, input, outputs);
+        if (Trace.IsOn && ClientStep.Of(_process, NowMs, before, input, outputs) is { } step)
         {
             Trace.Record(step, _wording);
         }

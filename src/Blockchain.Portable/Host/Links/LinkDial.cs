@@ -19,7 +19,7 @@ public static class LinkDial
         Uri address, CancellationToken cancellationToken, KeyPair? self = null)
     {
         ClientWebSocket socket = new() { Options = { CollectHttpResponseDetails = true } };
-        socket.Options.SetRequestHeader(VersionText.Header, VersionText.Format(ProgramVersion.Current));
+        socket.Options.SetRequestHeader(VersionHeader.Name, VersionHeader.Format(ProgramVersion.Current));
         try
         {
             using HttpMessageInvoker http = new(new DirectHandler(address, self));

@@ -1,0 +1,13 @@
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Host.Loop;
+
+/// <summary>Receives each step of a client, on its loop.</summary>
+internal interface IStepObserver
+{
+    /// <param name="process">The client after the step.</param>
+    void Tell(ClientProcess process, long clockBefore, ClientInput input, IReadOnlyList<ClientOutput> outputs);
+
+    /// <summary>Called when the loop has ended.</summary>
+    void Complete();
+}
