@@ -34,7 +34,7 @@ public sealed class ConfirmationTests(Chromium browser)
 
         await maria.Page.RouteAsync("**/page/state", route => route.FulfillAsync(new() { Body = $"{running.Root}" }));
 
-        await maria.SeeAsync("The computer of bob reports other records");
+        await maria.SeeAsync("The device of bob reports other records");
         await maria.CheckAsync("disputed");
         maria.ExpectNoErrors();
     }

@@ -146,7 +146,7 @@ public sealed class GroupAccountTests(Chromium browser)
         await club.StopBankAsync();
         await maria.SeeAsync("The bank cannot be reached.");
         await maria.Page.ReloadAsync();
-        await maria.SeeAsync("has verified");
+        await maria.SeeAsync("records verified");
         (await maria.Page.InnerTextAsync("#status")).Should().NotContain("Up to date");
 
         await maria.KillClientAsync();

@@ -21,7 +21,7 @@ public sealed class ReplaceKeyTests(Chromium browser)
         await maria.PressAsync("I have it in a safe place");
         await maria.SeeAsync("Your key is backed up.");
         (await PayAsync(other, "copy before")).ExitCode.Should().Be(0, "the copy works until the key is replaced");
-        await maria.OnAsync("Your account was opened on another computer");
+        await maria.OnAsync("Your account was opened somewhere else");
         await maria.PressAsync("Try again");
 
         await maria.PressAsync("Replace my key");

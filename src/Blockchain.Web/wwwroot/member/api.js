@@ -1,4 +1,5 @@
-// Requests to the client that serves this page.
+// Requests to the page's client.
+import { host } from "./host.js";
 import { explain } from "./words.js";
 
 const KEY = "access-key";
@@ -49,7 +50,7 @@ const bearer = key => ({ Authorization: `Bearer ${key}` });
  */
 export async function signIn() {
     const [, kind, secret] = /^#(key|ticket)=([\w-]+)$/.exec(location.hash) ?? [];
-    if (!kind) {
+    if (!kind || host.isTab) {
         return;
     }
     history.replaceState(null, "", "#/");
@@ -62,15 +63,15 @@ export async function signIn() {
 
 /** @param {string} path @param {RequestInit} [options] @returns {Promise<Blob>} */
 export async function send(path, options = {}) {
-    const headers = {
-        ...options.headers, ...bearer(localStorage.getItem(KEY) ?? ""), ...owner ? { "Expected-Account": owner } : {},
-    };
+    const access = host.isTab ? {} : bearer(localStorage.getItem(KEY) ?? "");
+    const headers = { ...options.headers, ...access, ...owner ? { "Expected-Account": owner } : {} };
     let response, content;
     try {
-        response = await fetch(path, { ...options, headers });
+        response = await host.fetch(path, { ...options, headers });
         content = await response.blob();
     } catch {
-        throw new Failure("the program that shows this page did not answer.", 0);
+        throw new Failure(
+            host.isTab ? "this page is not responding." : "the program that shows this page did not answer.", 0);
     }
     if (response.ok) {
         return content;

@@ -1,22 +1,25 @@
 // The account page: follows the client's state, and chooses the screen.
 import { $, h, show, tellStatus } from "../dom.js";
 import { allowancesScreen } from "./allowances.js";
-import { Failure, bind, explainOutage, get, isBound, post, signIn } from "./api.js";
+import { Failure, bind, explainOutage, get, isBound, signIn } from "./api.js";
 import { correctScreen, wardScreen } from "./approvals.js";
 import { entryScreen } from "./entry.js";
 import { guardiansScreen } from "./guardians.js";
+import { host } from "./host.js";
 import { listsScreen } from "./lists.js";
 import { newKeyScreen, replacingScreen } from "./newkey.js";
+import { openingScreen, tellProgress } from "./opening.js";
 import { overviewScreen } from "./overview.js";
 import { owedScreen } from "./owed.js";
-import { action, actions, failure, hint, link, note, page, replace } from "./parts.js";
+import { action, actions, failure, link, note, page, replace } from "./parts.js";
 import { payScreen } from "./pay.js";
 import { reviewScreen } from "./review.js";
 import { settingsScreen } from "./settings.js";
 import { startScreen, welcome } from "./setup.js";
 import { statementScreen } from "./statement.js";
 import { recoveryScreen, stoppedScreen } from "./stopped.js";
-import { sentence } from "./words.js";
+import { isStorageBlocked } from "./storage.js";
+import { here, onHere, runner, sentence } from "./words.js";
 
 /**
  * @typedef {import("./types.js").State} State
@@ -60,13 +63,11 @@ async function leaveAccount() {
 /** The screen of a client that this tab cannot use. @param {import("./types.js").Running} running */
 function unusable({ name, account, isReplacingKey }) {
     if (account) {
-        return page("Another account is open", note("plain", `The program has switched to ${name}. Nothing that you `
+        return page("Another account is open", note("plain", `The open account is now ${name}. Nothing that you `
             + "entered in this tab is carried out for that account. If you had just confirmed something, open your "
             + "earlier account again to see whether it went through."), action(`Continue as ${name}`, leaveAccount));
     }
-    return isReplacingKey ? replacingScreen()
-        : page("Opening your account…", hint("The first time, this computer downloads and checks the whole ledger."),
-            action("Start over", () => post("/page/close")));
+    return isReplacingKey ? replacingScreen() : openingScreen();
 }
 
 /** @param {string} [title] @param {string} [advice] */
@@ -75,7 +76,7 @@ const banner = (title, advice) => show($("#lost"), title && [h("b", {}, title), 
 /** The banner for a bank that answers but has stopped. @param {import("./types.js").Running | null} running */
 function outageOf(running) {
     if (running?.isBankRestoring) {
-        return ["The bank is being restored.", "Keep this program open: the bank may need the records on this computer. "
+        return ["The bank is being restored.", `Keep ${runner()} open: the bank may need the records ${onHere()}. `
             + "Until it has finished, your balance may be out of date, and payments have to wait."];
     }
 
@@ -90,7 +91,7 @@ function tellBank(running) {
     if (outage) {
         reachableMs = performance.now();
         banner(outage[0], outage[1]);
-        tellStatus(`This computer has verified ${running?.verified.toLocaleString()} records, and is waiting for the bank.`, "bad");
+        tellStatus(`Verified ${running?.verified.toLocaleString()} records. Waiting for the bank.`, "bad");
         return;
     }
 
@@ -110,8 +111,8 @@ function tellBank(running) {
     const records = `${running?.verified.toLocaleString()} records`;
     const isCurrent = running?.isCurrent && running.isBankReachable;
     tellStatus(!running ? ""
-        : isCurrent ? `Up to date. This computer has verified all ${records} in the ledger.`
-        : `This computer has verified ${records}, and ${isDown ? "cannot fetch" : "is looking for"} newer ones.`,
+        : isCurrent ? `Up to date. All ${records} verified by ${here()}.`
+        : `Verified ${records}. ${isDown ? "Cannot fetch" : "Looking for"} newer ones.`,
     isDown ? "bad" : isCurrent ? "good" : "");
 }
 
@@ -123,7 +124,7 @@ async function choose(now) {
             element: now.stopped ? stoppedScreen(now.stopped)
             : now.recovery ? recoveryScreen(now.recovery)
             : now.running ? unusable(now.running)
-            : welcome(now),
+            : welcome(now, drawings === 1),
         };
     }
     const [, name, ...parameters] = location.hash.split("/");
@@ -162,11 +163,14 @@ async function draw(now) {
 
 /** @param {unknown} error */
 function tellLost(error) {
-    const isLockedOut = error instanceof Failure && error.status === 401;
-    const title = isLockedOut ? "This page needs a new link." : "The program is not running.";
-    banner(title, isLockedOut
-        ? "Start the program again, or open the address that its window shows."
-        : "Start it again to continue. Payments that you have confirmed are never made twice.");
+    const safe = "Payments that you have confirmed are never made twice.";
+    if (host.isTab) {
+        banner("This page is not responding.", `If this lasts, reload it. ${safe}`);
+    } else if (error instanceof Failure && error.status === 401) {
+        banner("This page needs a new link.", "Start the program again, or open the address that its window shows.");
+    } else {
+        banner("The program is not running.", `Start it again to continue. ${safe}`);
+    }
     tellStatus("");
     document.body.classList.add("lost");
     reachableMs = performance.now();
@@ -194,6 +198,9 @@ async function refresh() {
     state = answer;
     document.body.classList.remove("lost");
     tellBank(state.running);
+    if (state.running) {
+        tellProgress(state.running);
+    }
     const open = openAccount();
     const subject = JSON.stringify(open ? [open.publicKey, open.account.publicKey, location.hash]
         : [state.running?.name, !state.running?.account, state.running?.isReplacingKey, state.recovery, state.stopped]);
@@ -206,6 +213,16 @@ async function refresh() {
 }
 
 const navigate = () => signIn().then(refresh);
-addEventListener("hashchange", navigate);
-document.addEventListener("visibilitychange", refresh);
-navigate();
+
+if (host.isInsecure) {
+    $("header").append(h("p", { class: "insecure" }, "Not encrypted (plain HTTP). Do not use it for real money."));
+}
+if (isStorageBlocked()) {
+    replace($("main"), page("Allow site data for this page", note("plain", "Your browser blocks cookies and site data "
+        + `for ${location.hostname}. This page needs site data so that it never makes a payment twice. Allow it in the `
+        + "browser's settings, and then reload."), action("Reload", async () => location.reload())));
+} else {
+    addEventListener("hashchange", navigate);
+    document.addEventListener("visibilitychange", refresh);
+    navigate();
+}

@@ -1,6 +1,7 @@
 // Every order that the member reviews is a draft with one idempotency key. Drafts are in local storage, so that the key
 // survives a reload, another tab and a restart of the client.
 import { Failure, address, get, ownerOf, post } from "./api.js";
+import { store } from "./storage.js";
 
 /**
  * @typedef {object} Order
@@ -20,6 +21,14 @@ import { Failure, address, get, ownerOf, post } from "./api.js";
 const PREFIX = "draft:";
 const KEEP_MS = 30 * 86_400_000;
 
+/** The keys that this tab is sending. Plain HTTP has no Web Locks, but there an account runs in only one tab.
+ * @type {Set<string>} */
+const sending = new Set();
+
+/** An idempotency key. Plain HTTP has no `crypto.randomUUID`. */
+export const newKey = () => "web-"
+    + Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, "0")).join("");
+
 /** @param {Draft} draft */
 const isFinal = draft => draft.status !== undefined && draft.status !== "PENDING";
 
@@ -37,18 +46,34 @@ const isSame = (a, b) => a.route === b.route && JSON.stringify(a.body) === JSON.
 export const find = (account, key) => all(account).find(draft => draft.key === key);
 
 /** @param {Draft} draft @param {Partial<Draft>} [changes] */
-export const save = (draft, changes) =>
-    localStorage.setItem(PREFIX + draft.key, JSON.stringify(Object.assign(draft, changes)));
+export const save = (draft, changes) => store(PREFIX + draft.key, JSON.stringify(Object.assign(draft, changes)));
+
+/** Saves what became of a draft, if there is room. @param {Draft} draft @param {Partial<Draft>} changes */
+export function record(draft, changes) {
+    try {
+        save(draft, changes);
+    } catch {
+        // The stored draft stays unanswered, so its result is looked up again.
+    }
+}
 
 /** Confirmed, but the member has not seen what became of them. @param {import("./types.js").Account} account */
 export const unanswered = account => all(account).filter(isUnanswered);
 
 /** Sends a draft under a lock that all tabs see. @param {Draft} draft @returns {Promise<import("./types.js").Payment>} */
-export const submit = async draft =>
-    await navigator.locks.request(draft.key, { mode: "shared" }, () => post(draft.route, { ...draft.body, key: draft.key }));
+export async function submit({ route, body, key }) {
+    const send = () => post(route, { ...body, key });
+    sending.add(key);
+    try {
+        return await (navigator.locks?.request(key, { mode: "shared" }, send) ?? send());
+    } finally {
+        sending.delete(key);
+    }
+}
 
 /** While it is, the client may not know the draft yet, and still accept it. @param {Draft} draft */
-export const isSending = async draft => (await navigator.locks.query()).held?.some(lock => lock.name === draft.key);
+export const isSending = async ({ key }) =>
+    sending.has(key) || (await navigator.locks?.query())?.held?.some(lock => lock.name === key);
 
 /** The client's record of a draft; null if it has none. @param {Draft} draft
  * @returns {Promise<import("./types.js").Payment | null>} */
@@ -74,7 +99,7 @@ export async function draftFor(account, order) {
     if (open && !isFinal(open)) {
         return open;
     }
-    const draft = { ...order, key: `web-${crypto.randomUUID()}`, owner: ownerOf(account), createdMs: Date.now() };
+    const draft = { ...order, key: newKey(), owner: ownerOf(account), createdMs: Date.now() };
     save(draft);
     return draft;
 }

@@ -45,7 +45,7 @@ export async function entryScreen(open, block) {
             ]),
             entry.refundable !== null && refund(open, entry, entry.refundable),
             entry.id && !entry.reason && section("Receipt",
-                hint("A signed file that proves this entry. Anyone can check it with the program's verify command."),
+                hint("A signed file that proves this entry. Your treasurer or an auditor can verify it."),
                 action("Download receipt", receipt)),
             link("#/", "Back to overview")),
     };

@@ -3,7 +3,8 @@ import { h, show } from "../dom.js";
 import { address, ownerOf, post } from "./api.js";
 import { backup } from "./backup.js";
 import { action, failure, form, hint, link, note, page, section } from "./parts.js";
-import { named } from "./words.js";
+import { store } from "./storage.js";
+import { named, runner } from "./words.js";
 
 /** @typedef {import("./types.js").Open} Open */
 
@@ -25,7 +26,7 @@ function ask(open) {
     const outcome = h("div", { role: "alert" });
 
     async function confirm() {
-        localStorage.setItem(slot(open), open.publicKey);
+        store(slot(open), open.publicKey);
         cause = null;
         show(outcome);
         await post(address("/page/new-key", { publicKey: open.publicKey })).catch(error => cause = error);
@@ -33,10 +34,9 @@ function ask(open) {
 
     return {
         element: page("Replace your key?",
-            h("p", {}, "This computer makes a new key for ", named(open.account.owner), ", and the ledger records the "
-                + "change."),
+            h("p", {}, "You get a new key for ", named(open.account.owner), ", and the ledger records the change."),
             h("ul", { class: "points" },
-                h("li", {}, "The old key stops working, on every computer that has a copy."),
+                h("li", {}, "The old key stops working, on every device that has a copy."),
                 h("li", {}, h("b", {}, "Your earlier backups stop working."), " You will need to save a new one."),
                 h("li", {}, "Your balance, history, guardians and allowances stay as they are."),
                 h("li", {}, "If you have approved a request as a guardian and it is still open, approve it again.")),
@@ -65,4 +65,4 @@ export function newKeyScreen(open) {
 }
 
 export const replacingScreen = () => page("Replacing your key…",
-    note("plain", "Keep the program running. This can take half a minute if the bank is busy."));
+    note("plain", `Keep ${runner()} open. This can take half a minute if the bank is busy.`));

@@ -4,9 +4,10 @@ import { count, h, show } from "../dom.js";
 import { cancel } from "./api.js";
 import { unanswered } from "./drafts.js";
 import { entryParts, historyList } from "./history.js";
+import { host } from "./host.js";
 import { owedNotices } from "./owed.js";
 import { action, actions, hint, link, note, page, section } from "./parts.js";
-import { HELD, amount, named, waiting, when } from "./words.js";
+import { HELD, amount, named, onHere, waiting, when } from "./words.js";
 
 /** @typedef {import("./types.js").Open} Open */
 
@@ -22,12 +23,19 @@ const figures = ({ balance, creditLimit, available, pendingCount }) => [
 /** @param {import("./drafts.js").Draft} draft */
 const describe = ({ title, payee, body }) => payee ? `${title} of ${amount(String(body.amount))} to ${payee}` : title;
 
+/** @param {import("./types.js").Account} account */
+function keyRisk({ isRecoverable }) {
+    const place = `Your key is only ${onHere()}${host.isTab ? ", which can clear its storage" : ""}.`;
+    return isRecoverable ? `${place} Without a backup, you would need your guardians to replace it.`
+        : `${place} If you lose the key, nobody can get this account back.`;
+}
+
 /** @param {Open} open */
 function notices({ account, lacksBackup, hasPageMoved, copy, owed }) {
-    /** @param {"bad" | "plain"} tone @param {string} text @param {string} href @param {string} label */
+    /** @param {import("./parts.js").Tone} tone @param {string} text @param {string} href @param {string} label */
     const notice = (tone, text, href, label) => note(tone, text, " ", h("a", { href }, label));
     return [
-        copy?.disputed && note("bad", `The computer of ${copy.disputed.by} reports other records than this one has. `
+        copy?.disputed && note("bad", `The device of ${copy.disputed.by} reports other records than this one has. `
             + "Either it or the bank is wrong. Before you rely on a payment, compare the ledger code below with "
             + "another member, and tell your treasurer."),
         account.owner.isClosed && note("bad", "This account is closed. You can still read its history."),
@@ -41,10 +49,8 @@ function notices({ account, lacksBackup, hasPageMoved, copy, owed }) {
             `You are asked to approve ${count(account.approvalsDue, "request")} as a guardian.`, "#/guardians",
             "Review"),
         owedNotices(owed),
-        lacksBackup && !account.owner.isClosed && notice("plain", account.isRecoverable
-            ? "Your key is only on this computer. Without a backup, you would need your guardians to replace it."
-            : "Your key is only on this computer. If you lose it, nobody can get this account back.",
-        "#/settings", "Save a backup"),
+        lacksBackup && !account.owner.isClosed && notice(host.isTab && !account.isRecoverable ? "warn" : "plain",
+            keyRisk(account), "#/settings", "Save a backup"),
     ];
 }
 

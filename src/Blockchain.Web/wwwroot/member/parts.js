@@ -1,8 +1,10 @@
 // Forms and other parts that the screens share.
 import { h, show } from "../dom.js";
+import { host } from "./host.js";
 import { fold, named, sentence } from "./words.js";
 
 /** @typedef {import("./types.js").Party} Party */
+/** @typedef {"good" | "warn" | "bad" | "plain"} Tone */
 
 const MAX_CHOICES = 200;
 let lastId = 0;
@@ -13,8 +15,11 @@ export const page = (title, ...children) => h("div", { class: "screen" }, h("h1"
 /** @param {string} title @param {...unknown} children */
 export const section = (title, ...children) => h("section", {}, h("h2", {}, title), children);
 
-/** @param {"good" | "bad" | "plain"} tone @param {...unknown} children */
+/** @param {Tone} tone @param {...unknown} children */
 export const note = (tone, ...children) => h("div", { class: `note note-${tone}` }, children);
+
+export const hostWarnings = () => host.warnings.length > 0
+    && note("plain", h("ul", { class: "stack" }, host.warnings.map(warning => h("li", {}, warning))));
 
 /** @param {string} text */
 export const hint = text => h("p", { class: "soft" }, text);

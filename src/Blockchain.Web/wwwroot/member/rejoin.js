@@ -1,8 +1,9 @@
 // Taking the bank's records after a fork: the comparison, and the member's confirmation.
 import { $, h } from "../dom.js";
 import { post } from "./api.js";
+import { host } from "./host.js";
 import { action, facts, field, form, hint, input, note, page, replace, section } from "./parts.js";
-import { amount, quoted, sentence, when } from "./words.js";
+import { amount, here, onHere, quoted, sentence, when } from "./words.js";
 
 /** @typedef {{ name: string, invitation?: string }} Request */
 
@@ -20,7 +21,7 @@ const entryList = (title, help, entries) => section(title, entries.length === 0 
 function invitationScreen({ name, invitation }) {
     const pasted = h("textarea", { required: true, rows: 4 });
     return page("The bank does not know your key",
-        note("plain", "It may have lost your account or your latest key, so this computer cannot read its records. "
+        note("plain", "It may have lost your account or your latest key, so you cannot read its records. "
             + "Nothing has been changed. Ask your treasurer for the group's general invitation."),
         invitation && note("bad", "The bank does not accept that invitation. Ask for the current general one."),
         form([field("Invitation", pasted)], "Compare", () => compare({ name, invitation: pasted.value }), back()));
@@ -36,10 +37,10 @@ const planScreen = (plan, hasChanged, confirm) => page("Use the bank's records?"
         ["Balance after", plan.balanceAfter === null ? "No account" : amount(plan.balanceAfter)],
     ])),
     plan.warnings.map(warning => note("plain", sentence(warning))),
-    entryList("Only on this computer", "These will no longer count. Agree with your treasurer which to repeat.", plan.lost),
+    entryList(`Only ${onHere()}`, "These will no longer count. Agree with your treasurer which to repeat.", plan.lost),
     entryList("Only at the bank", "These will be added to your history.", plan.gained),
     plan.held.length > 0 && entryList("Pending", "These will be held for you to review. They are not sent.", plan.held),
-    section("Evidence", hint(`Your present records will be kept in ${plan.evidence}`)),
+    section("Evidence", hint(`Your present records will be kept in ${host.isTab ? `${here()}.` : plan.evidence}`)),
     form([h("label", { class: "check" }, input({ type: "checkbox", required: true }),
         "I have checked with my treasurer and another member")], "Use the bank's records", confirm, back()));
 

@@ -1,7 +1,7 @@
 // Review, confirmation and result of any order. Only this screen sends one.
 import { h, show } from "../dom.js";
 import { Failure, address, cancel, get, post } from "./api.js";
-import { draftFor, find, isSending, lookUp, save, submit } from "./drafts.js";
+import { draftFor, find, isSending, lookUp, record, save, submit } from "./drafts.js";
 import { action, actions, facts, failure, form, hint, link, note, page, replace } from "./parts.js";
 import { HELD, amount, namedList, quoted, reason, sentence, waiting, when } from "./words.js";
 
@@ -105,7 +105,7 @@ export async function reviewScreen(open, key) {
         if (location.hash === `#/review/${key}`) {
             // A guardian's correction is a transfer of its own, without the draft's key.
             const isOwnTransfer = draft.route === "/approvals/correction" && payment.kind === "CORRECTION";
-            save(draft, { status: payment.status, id: isOwnTransfer ? payment.id : draft.id });
+            record(draft, { status: payment.status, id: isOwnTransfer ? payment.id : draft.id });
             if (payment.status === "HELD") {
                 return enter(page("Held for review", note("bad", HELD), summary(draft),
                     action("Cancel it", async () => result(await cancel(payment.id), false)), home()));
@@ -136,7 +136,7 @@ export async function reviewScreen(open, key) {
     const sending = () => page("Sending", note("plain", "This can take half a minute if the bank is busy."), summary(draft));
 
     const unknown = () => enter(page("Checking what happened", note("bad", draft.status === "SUCCESS"
-        ? "This went through, but this computer cannot find it in the ledger now. If that lasts, it may have been lost "
+        ? "This went through, but it cannot be found in the ledger now. If that lasts, it may have been lost "
             + "when the bank was restored. Ask your treasurer before you enter it again."
         : "There was no answer, so this may or may not have gone through. Do not enter it again: this page will show "
             + "the result as soon as it can."), summary(draft)),
@@ -164,7 +164,8 @@ export async function reviewScreen(open, key) {
                 if (!isRefusal(error)) {
                     throw error;
                 }
-                save(draft, { shortfall: `Your approval is recorded, but the correction was not made: ${error.message}` });
+                const shortfall = `Your approval is recorded, but the correction was not made: ${error.message}`;
+                record(draft, { shortfall });
                 return found;
             })
             : found;

@@ -3,8 +3,10 @@ import { h, show } from "../dom.js";
 import { post } from "./api.js";
 import { backup } from "./backup.js";
 import { replaceKeyButton } from "./newkey.js";
-import { action, actions, field, form, hint, input, note, page, section } from "./parts.js";
+import { action, actions, field, form, hint, hostWarnings, input, note, page, section } from "./parts.js";
 import { preview, review } from "./review.js";
+import { quitButton } from "./stopped.js";
+import { runner } from "./words.js";
 
 /** @param {import("./types.js").Open} open @returns {import("./types.js").Screen} */
 export function settingsScreen(open) {
@@ -18,16 +20,15 @@ export function settingsScreen(open) {
     }
 
     return {
-        element: page("Settings",
+        element: page("Settings", hostWarnings(),
             section("Key backup", backup(open)),
             section("A new key", hint("Replace your key if someone else may have it: for example, if you lost a backup "
-                + "or an old computer, or someone set up this account for you."), replaceKeyButton(open)),
+                + "or an old device, or someone set up this account for you."), replaceKeyButton(open)),
             section("Your name", form([
                 field("Display name", name, `Other members see it beside your account name, ${open.account.owner.name}.`),
             ], "Review", rename)),
-            section("Leave", hint("You receive money even while the program is not running."), waits,
-                actions(action("Quit the program", () => post("/page/quit")),
-                    action("Use another account", () => post("/page/close"))))),
+            section("Leave", hint(`You receive money even while ${runner()} is closed.`), waits,
+                actions(quitButton(), action("Use another account", () => post("/page/close"))))),
         update: now => show(waits, now.account.pendingCount > 0
             && note("plain", "You have pending payments. If you leave, they continue when you open this account again.")),
     };

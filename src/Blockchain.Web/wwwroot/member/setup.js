@@ -3,8 +3,11 @@ import { cents } from "../amounts.js";
 import { h, show } from "../dom.js";
 import { post, upload } from "./api.js";
 import { backup } from "./backup.js";
-import { action, actions, facts, field, form, hint, input, link, note, page, replace, section } from "./parts.js";
-import { amount, named, namedList } from "./words.js";
+import { host } from "./host.js";
+import {
+    action, actions, facts, failure, field, form, hint, hostWarnings, input, link, note, page, replace, section,
+} from "./parts.js";
+import { amount, here, named, namedList, onHere } from "./words.js";
 
 /** @typedef {import("./types.js").Terms} Terms */
 
@@ -30,7 +33,8 @@ const openOn = hash => history.replaceState(null, "", hash);
 /** @param {string} invitation @param {Terms} terms @param {unknown} back */
 const claim = (invitation, terms, back) => page("Is this your account?", describe(terms),
     terms.warnings.map(warning => note("plain", `Warning: ${warning} You can choose other guardians afterward.`)),
-    form([hint("Accepting makes a new key that only this computer has.")], "Accept and claim it", async () => {
+    hostWarnings(),
+    form([hint(`Accepting makes a new key that only ${here()} has.`)], "Accept and claim it", async () => {
         openOn("#/start");
         const now = (await post("/page/claim", { invitation })).terms;
         changedTerms = now && describe(now).textContent !== describe(terms).textContent ? now : null;
@@ -47,7 +51,7 @@ function choose(invitation, bank, accounts, back) {
             return post(route, { invitation, name: name.value });
         });
     }
-    return page("Are you new here?", hint(`This invitation is for the bank at ${bank}.`),
+    return page("Are you new here?", !host.isTab && hint(`This invitation is for the bank at ${bank}.`),
         accounts.length > 0 && section("I already use this bank here", actions(accounts.map(name =>
             action(`Continue as ${name}`, () => {
                 openOn("#/");
@@ -55,9 +59,10 @@ function choose(invitation, bank, accounts, back) {
             })))),
         section("I am new", nameForm("Choose an account name",
             "Up to 32 letters and digits, without spaces or accents, such as dana. It cannot be changed.",
-            "Open my account", "/page/join")),
+            "Open my account", "/page/join"), hostWarnings()),
         section("I have an account, but lost my key", nameForm("Your account name",
-            "This computer makes a new key, and your guardians approve it.", "Recover my account", "/page/recover")),
+            "You get a new key, and your guardians approve it.", "Recover my account", "/page/recover")),
+        host.isTab && section("I have a backup", restore()),
         actions(back));
 }
 
@@ -74,34 +79,46 @@ function restore() {
         });
 }
 
-/** @param {import("./types.js").State} state @returns {HTMLElement} */
-export function welcome(state) {
+/** @param {import("./types.js").State} state
+ * @param {boolean} isFirstScreen Only then is the link followed, or "Start over" would lead back to the same account.
+ * @returns {HTMLElement} */
+export function welcome(state, isFirstScreen) {
     const element = h("div");
-    const pasted = h("textarea", { required: true, rows: 3, spellcheck: "false" }, state.invitation ?? "");
+    const pasted = h("textarea", { required: true, rows: 3, spellcheck: "false" }, host.invitation ?? state.invitation);
     const back = () => h("button", { type: "button", onclick: () => replace(element, first) }, "Back");
     const accounts = state.accounts ?? [];
+    const refusal = h("div", { role: "alert" });
 
     async function submit() {
         const invitation = pasted.value;
+        show(refusal);
         const { bank, isPersonal, terms, accounts: known } = await post("/page/invitation", { invitation });
         if (terms || !isPersonal) {
             replace(element, terms ? claim(invitation, terms, back()) : choose(invitation, bank, known, back()));
         }
     }
 
-    const first = page("Welcome",
-        accounts.length > 0 && section("Accounts on this computer", actions(accounts.map(name =>
+    const first = page("Welcome", refusal,
+        accounts.length > 0 && section(`Accounts ${onHere()}`, actions(accounts.map(name =>
             action(`Open ${name}`, () => {
                 openOn("#/");
                 return post("/page/open", { name });
             })))),
         section("Start with an invitation", form([
-            field("Invitation", pasted, "Paste the whole line that your treasurer sent you."),
+            field("Invitation", pasted, `Paste the whole ${host.isTab ? "link" : "line"} that your treasurer sent you.`),
         ], "Continue", submit)),
-        section("Lost your key, or changed computers?", restore(),
+        section(`Lost your key, or changed ${host.isTab ? "devices" : "computers"}?`, restore(),
             hint("No backup? Ask your treasurer for the group's general invitation and paste it above. Your guardians "
-                + "can then give you a new key.")));
-    element.append(first);
+                + "can then give you a new key.")),
+        hostWarnings());
+    const followsLink = isFirstScreen && host.invitation !== null;
+    element.append(followsLink ? page("Checking your invitation…") : first);
+    if (followsLink) {
+        submit().catch(error => {
+            show(refusal, failure(error));
+            replace(element, first);
+        });
+    }
     return element;
 }
 

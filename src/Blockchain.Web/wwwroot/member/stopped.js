@@ -1,9 +1,10 @@
 // The screens of an account that cannot be used now: it is being recovered, or its client has stopped.
 import { h, list, show } from "../dom.js";
 import { post } from "./api.js";
+import { host } from "./host.js";
 import { action, actions, facts, field, failure, hint, link, note, page, section } from "./parts.js";
 import { rejoinSection } from "./rejoin.js";
-import { checkCode } from "./words.js";
+import { checkCode, here, onHere, runner } from "./words.js";
 
 const CHECK_MS = 3000;
 const KEY_GONE = "If it is your account, choose \"Start over\". Then paste your invitation again, restore a backup, or "
@@ -11,31 +12,35 @@ const KEY_GONE = "If it is your account, choose \"Start over\". Then paste your 
 
 /** A title and what to do, by cause. @type {Record<string, [string, string]>} */
 const CAUSES = {
-    "alarm": ["ALARM: the records disagree", "This computer holds verified records that the bank's ledger contradicts. "
+    "alarm": ["ALARM: the records disagree", "You hold verified records that the bank's ledger contradicts. "
         + "Payments may be missing at the bank. Do not pay anyone, and do not delete anything. Tell your treasurer now."],
     "forked": ["ALARM: the records disagree", "You or another member hold verified records that the bank's ledger "
         + "contradicts. Do not delete anything. Tell your treasurer, and try again when they say so."],
-    "damaged": ["The records on this computer are damaged",
+    "damaged": [`The records ${onHere()} are damaged`,
         "Your money is not affected. Show this page to your treasurer."],
     "unreachable": ["The bank cannot be reached", "Check your internet connection, and try again. Nothing is lost."],
     "suspended": ["Your account is suspended", "Ask your treasurer why. Try again when it has been resumed."],
     "revoked": ["Your account is closed, and its access has ended",
-        "The records that you already have stay on this computer. Ask your treasurer if you did not expect this."],
-    "invalid-key": ["The key on this computer no longer works",
+        `The records that you already have stay ${onHere()}. Ask your treasurer if you did not expect this.`],
+    "invalid-key": [`The key ${onHere()} no longer works`,
         "It has been replaced, so a backup from before that does not work either. If you did not expect this, tell your "
         + "treasurer at once. To restore a newer backup or to recover the account, choose \"Start over\"."],
-    "name-taken": ["This computer does not have the key of this account", KEY_GONE],
-    "superseded": ["Your account was opened on another computer",
-        "It works on one computer at a time. If that was not you, choose \"Try again\", replace your key under "
+    "name-taken": [`The key of this account is not ${onHere()}`, KEY_GONE],
+    "superseded": ["Your account was opened somewhere else",
+        "It works in one place at a time. If that was not you, choose \"Try again\", replace your key under "
         + "Settings, and tell your treasurer at once."],
-    "key-unconfirmed": ["The bank has not confirmed your new key yet", "This computer keeps both the old key and the "
-        + "new one, so do not delete anything. Your account opens by itself when the bank answers, even if you restart "
-        + "the program. Then save a new backup."],
+    "key-unconfirmed": ["The bank has not confirmed your new key yet", `For now, ${here()} keeps the old key and the `
+        + "new one, so do not delete anything. Your account opens by itself when the bank answers, even if you reopen "
+        + `${runner()}. Then save a new backup.`],
     "admission-closed": ["The bank is not opening new accounts", "Ask your treasurer for a personal invitation."],
     "uninvited": ["The invitation is no longer valid", "Ask your treasurer for the current one, and start over."],
-    "upgrade-required": ["This program is too old for the bank", "Install the new version. It keeps your account."],
-    "elsewhere": ["This account is already open", "Another window of the program is using it."],
+    "upgrade-required": host.isTab
+        ? ["This page is too old for the bank", "Reload it. If that does not help, tell your treasurer."]
+        : ["This program is too old for the bank", "Install the new version. It keeps your account."],
+    "elsewhere": ["This account is already open", `Another ${host.isTab ? "tab" : "window of the program"} is using it.`],
 };
+
+export const quitButton = () => !host.isTab && action("Quit the program", () => post("/page/quit"));
 
 const startOver = (label = "Start over") => action(label, () => post("/page/close"));
 
@@ -45,14 +50,15 @@ export function stoppedScreen({ name, cause, detail, folder, page: other }) {
         ?? ["Your account could not be opened", "Try again, or show this page to your treasurer. If your key is lost, "
             + "choose \"Start over\" to restore or recover it."];
     const isAlarm = cause === "alarm" || cause === "forked";
+    const evidence = host.isTab ? "The records in this browser. Do not clear its site data."
+        : `The files chain.log and checkpoint in ${folder}. The other files there are secret.`;
     const element = page(title, h("div", { role: "alert" }, note("bad", advice)),
         actions(other ? link(other, "Go to it", true) : action("Try again", () => post("/page/open", { name })),
-            startOver(isAlarm ? "Use another account" : undefined), action("Quit the program", () => post("/page/quit"))),
+            startOver(isAlarm ? "Use another account" : undefined), quitButton()),
         isAlarm && rejoinSection(name),
         !other && section("For your treasurer", facts([
             ["Account", name], ["Message", detail],
-            [isAlarm ? "Evidence" : "Folder", isAlarm
-                ? `The files chain.log and checkpoint in ${folder}. The other files there are secret.` : folder],
+            isAlarm ? ["Evidence", evidence] : ["Folder", !host.isTab && folder],
         ])));
     element.classList.toggle("alarm", isAlarm);
     return element;
@@ -64,14 +70,20 @@ export function recoveryScreen({ name, publicKey, threshold, guardians, approver
     const [copied, trouble] = [h("span", { role: "status" }), h("div", { role: "status" })];
     const element = page("Waiting for your guardians",
         note("plain", `${approvers.length} of ${threshold} have approved${approvers.length > 0 ? `: ${list(approvers)}` : ""}.`
-            + " Your account opens here by itself. You can close the program and come back later."), trouble,
+            + ` Your account opens here by itself. You can close ${runner()} and come back later.`), trouble,
         section("1. Send them this request", field("Recovery request", request, `Your guardians: ${list(guardians)}`),
-            actions(action("Copy", () => navigator.clipboard.writeText(request.value).then(() => show(copied, "Copied."))),
-                copied),
+            actions(action("Copy", copy), copied),
             hint("They paste it on their own page, under Guardians.")),
         section("2. Read them your check code", h("p", { class: "figure code" }, checkCode(publicKey)),
             hint("Do this in person or by phone, so that they know the request is yours.")),
         startOver());
+
+    async function copy() {
+        request.select();
+        // Plain HTTP has no clipboard.
+        await navigator.clipboard?.writeText(request.value);
+        show(copied, navigator.clipboard ? "Copied." : "It is selected. Copy it with your browser's menu.");
+    }
 
     async function check() {
         if (element.isConnected) {

@@ -1,6 +1,14 @@
 // Everyday words for what the ledger records.
 import { cents, money, signed } from "../amounts.js";
 import { h, list } from "../dom.js";
+import { host } from "./host.js";
+
+/** Where the key and the records are. */
+export const here = () => host.isTab ? "this browser" : "this computer";
+export const onHere = () => `${host.isTab ? "in" : "on"} ${here()}`;
+
+/** What must stay open for the client to run. */
+export const runner = () => host.isTab ? "this page" : "the program";
 
 /** @type {Record<string, string>} */
 const REASONS = {
@@ -40,7 +48,7 @@ const DATE = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle
 const ADVICE = {
     "copy-key-again": "Ask for the request again.",
     "recover-again": "Ask for a new request.",
-    "start-client": "Choose \"Try again\", and keep the program open, so that the bank can recover what it lacks. "
+    "start-client": "Choose \"Try again\", and keep your account open, so that the bank can recover what it lacks. "
         + "If it stops with an alarm, rejoin once the bank is serving.",
 };
 
@@ -109,8 +117,8 @@ export function subject(entry) {
 }
 
 /** @param {import("./types.js").Running} running */
-export const waiting = running =>
-    `Waiting for ${list(running.waitingFor ?? ["the bank"])}. It goes through by itself, as long as this program is running.`;
+export const waiting = running => `Waiting for ${list(running.waitingFor ?? ["the bank"])}. It goes through by itself, `
+    + `as long as ${runner()} is open.`;
 
 /** The end of a public key, to compare by phone. @param {string} key */
 export const checkCode = key => `${key.slice(-16).replace(/(.{4})(?!$)/g, "$1 ").toUpperCase()}`;

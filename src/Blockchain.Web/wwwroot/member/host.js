@@ -1,0 +1,18 @@
+// Where the page's client runs. The defaults suit `client --web`; a tab changes them before it imports app.js.
+
+export const host = {
+    /** Whether the client runs in this tab, and not in an installed program. */
+    isTab: false,
+
+    /** Sends a request to the client. @type {(path: string, options: RequestInit) => Promise<Response>} */
+    fetch: (path, options) => fetch(path, options),
+
+    /** The invitation in the link that opened the page. @type {string | null} */
+    invitation: null,
+
+    /** Sentences to show at setup and in Settings. @type {string[]} */
+    warnings: [],
+
+    /** Whether the page came from another machine over plain HTTP. */
+    isInsecure: false,
+};
