@@ -16,72 +16,21 @@ using Microsoft.Extensions.Options;
 
 namespace Blockchain.Client;
 
-/// <summary>The parts of a client. The host stops them in the reverse order, so each still has what it needs: the files
-/// are written when the loop has ended.</summary>
+/// <summary>The services of a client that is also a web server.</summary>
 internal static class ClientServices
 {
-    private const string MeterName = "Blockchain.Client";
-
     /// <summary>Adds the whole client.</summary>
     public static IServiceCollection AddClient(
         this IServiceCollection services, ClientOptions options, ClientFolder folder, TimeProvider time)
     {
-        services.AddSingleton(Options.Create(options));
-        services.AddSingleton(time);
-        services.AddSingleton<Inbox>();
-        services.AddLazyMetrics(MeterName);
-        services.AddSingleton(provider => provider.GetRequiredService<IMeterFactory>().Create(MeterName));
-        services.AddSingleton<ClientMetrics>();
-        services.AddFiles(options, folder);
+        services.AddClientParts(options, folder, time);
+        services.AddLazyMetrics(ClientParts.MeterName);
         services.AddSingleton<StepFeed>();
         services.AddSingleton<IStepObserver>(provider => provider.GetRequiredService<StepFeed>());
-        services.AddPart<ClientService>();
-        services.AddSingleton(provider => new ClientApplication(provider.GetRequiredService<ClientService>(), time));
         services.AddSingleton<CommandServer>();
         services.Configure<OpenApiOptions>("v1", ClientOpenApi.Describe);
-        services.AddLinks(options, folder);
         services.AddHealthChecks().AddCheck<MemberCheck>("member");
-        return services;
-    }
-
-    private static void AddFiles(this IServiceCollection services, ClientOptions options, ClientFolder folder)
-    {
-        services.AddSingleton(folder);
-        services.AddPart<ChainWriter>();
-        services.AddPart<IntentWriter>();
-        if (options.History is { } path)
-        {
-            services.AddSingleton(provider => OpenHistory(
-                path, folder, provider.GetRequiredService<TimeProvider>()));
-        }
-    }
-
-    private static void AddLinks(this IServiceCollection services, ClientOptions options, ClientFolder folder)
-    {
-        services.AddSingleton(folder.Keys);
-        services.AddSingleton(new BankAddresses(new Uri(folder.Identity.Bank)));
         services.AddSingleton<ReaderCheck>();
-        services.AddSingleton<BankCalls>();
-        services.AddSingleton(Pacing.ForDials(options.Follow));
-        services.AddSingleton<PeerLinks>();
-        services.AddSingleton(options.Delays);
-        services.AddSingleton<DelayLine>();
-        services.AddPart<BankLink>();
-    }
-
-    private static HistoryWriter OpenHistory(string path, ClientFolder folder, TimeProvider time)
-    {
-        HistoryWriter history = new(path, folder.Identity.Name, time);
-        history.Resolve(folder.Ledger, index => folder.Chain.Read(index, 1)[0], folder.Identity.Id);
-        return history;
-    }
-
-    // One that others use, and that runs beside them.
-    private static void AddPart<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] T>(
-        this IServiceCollection services)
-        where T : BackgroundService
-    {
-        services.AddSingleton<T>();
-        services.AddHostedService(static provider => provider.GetRequiredService<T>());
+        return services;
     }
 }

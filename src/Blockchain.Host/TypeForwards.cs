@@ -19,6 +19,7 @@ using System.Runtime.CompilerServices;
 [assembly: TypeForwardedTo(typeof(Blockchain.Host.Files.PrivateFile))]
 [assembly: TypeForwardedTo(typeof(Blockchain.Host.Files.StoreFaultException))]
 [assembly: TypeForwardedTo(typeof(Blockchain.Host.Files.StoreFaults))]
+[assembly: TypeForwardedTo(typeof(Blockchain.Host.Files.UserText))]
 [assembly: TypeForwardedTo(typeof(Blockchain.Host.Files.VersionedJson))]
 [assembly: TypeForwardedTo(typeof(Blockchain.Host.Http.AccountDto))]
 [assembly: TypeForwardedTo(typeof(Blockchain.Host.Http.AllAnswer))]

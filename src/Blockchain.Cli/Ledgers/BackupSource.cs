@@ -5,6 +5,7 @@ using Blockchain.Core.Ledger;
 using Blockchain.Host;
 using Blockchain.Host.Audit;
 using Blockchain.Host.Files;
+using Blockchain.Host.Keys;
 
 namespace Blockchain.Cli.Ledgers;
 
@@ -46,23 +47,34 @@ internal sealed class BackupSource(string title, string path) : LedgerSource(tit
     }
 
     /// <inheritdoc/>
+    /// <summary>Audits a bank's ledger, and checks its policy and key.</summary>
+    public static async Task<AuditReport> AuditBankAsync(
+        LedgerFolder backup, ParallelAudit audit, CancellationToken cancel)
+    {
+        AuditReport report = await StoredLedgerSource.Of(backup.Path, backup).AuditAsync(audit, cancel);
+        if (!report.Holds)
+        {
+            return report;
+        }
+
+        using SqliteLedger ledger = SqliteLedger.OpenStopped(backup);
+        StoredPolicy.Parse(ledger.ReadPolicy());
+        using KeyPair keys = BankKeys.LoadOrCreate(backup, isNew: false);
+        return keys.PublicKey == audit.Ledger.Ledger.BankKey
+            ? report
+            : throw new IntegrityException(-1, "bank.key is not the key of this ledger. Check --data and --store.");
+    }
+
     public override Task<LedgerSource> ResolveAsync(CancellationToken cancellation)
     {
         _ = Manifest;
         return Task.FromResult<LedgerSource>(this);
     }
 
-    /// <summary>Throws unless the backup can be restored for this owner.</summary>
-    /// <param name="client">The expected client; null for a bank.</param>
-    public async Task<AuditReport> EnsureUsableAsync(string? client, CancellationToken cancellation)
+    /// <summary>Throws unless a bank can be restored from the backup.</summary>
+    public async Task<AuditReport> EnsureUsableAsync(CancellationToken cancellation)
     {
-        if (Manifest.Client != client)
-        {
-            throw new CliException(ExitCode.Usage, Manifest.Client is { } name
-                ? $"{path} is a backup of a client. Restore it with --name {name}."
-                : $"{path} is a backup of a bank. Restore it without --name.");
-        }
-
+        Manifest.EnsureOwner(client: null, path);
         AuditReport report = await AuditAsync(new ParallelAudit(), cancellation);
         return report.Fault is { } fault ? throw new IntegrityException(fault.Index, fault.Explanation) : report;
     }
@@ -78,7 +90,7 @@ internal sealed class BackupSource(string title, string path) : LedgerSource(tit
         _isIntact = true;
         if (Manifest.Client is not { } name)
         {
-            return await BackupContents.AuditBankAsync(_folder, audit, cancellation);
+            return await AuditBankAsync(_folder, audit, cancellation);
         }
 
         BankKey = BackupContents.CheckClient(path).BankKey;

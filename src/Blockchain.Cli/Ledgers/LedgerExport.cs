@@ -25,10 +25,10 @@ public static class LedgerExport
         (long next, long written) = (0, 0);
         List<Block> group = [];
         LedgerState format1 = new();
-        await foreach (RawBlock raw in source.ReadAsync(Refuse, cancellation))
+        await foreach (RawBlock raw in source.ReadAsync(RawBlocks.Refuse, cancellation))
         {
             Hash hash = Check(raw, next, previous);
-            Block block = Decode(raw);
+            Block block = RawBlocks.Decode(raw);
             if (group.Count > 0 && !BlockGroup.Continues(group[0], block))
             {
                 WriteGroup();
@@ -127,20 +127,4 @@ public static class LedgerExport
                 expected, $"its stored hash is {stored.Beside(hash)} but its content hashes to {hash.Beside(stored)}")
             : hash;
     }
-
-    /// <summary>The block of a record.</summary>
-    internal static Block Decode(RawBlock raw)
-    {
-        try
-        {
-            return Block.Decode(raw.Canonical.Span);
-        }
-        catch (FormatFaultException fault) when (fault is not NewerFormatException)
-        {
-            throw new IntegrityException(raw.Index, $"its bytes are not a valid block: {fault.Message}");
-        }
-    }
-
-    /// <summary>Ends the reading of a damaged ledger.</summary>
-    internal static void Refuse(AuditFault fault) => throw new IntegrityException(fault.Index, fault.Explanation);
 }

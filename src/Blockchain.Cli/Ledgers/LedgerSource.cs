@@ -6,7 +6,7 @@ using Blockchain.Host.Audit;
 namespace Blockchain.Cli.Ledgers;
 
 /// <summary>Somewhere a ledger can be read from: a folder, a file, or a running process.</summary>
-public abstract class LedgerSource(string title) : IDisposable
+public abstract class LedgerSource(string title) : IDisposable, IBlockSource
 {
     // The bank signs twice a second, and updates its followers at least every two seconds.
     private static readonly TimeSpan CheckpointTimeout = TimeSpan.FromSeconds(3);
@@ -69,6 +69,9 @@ public abstract class LedgerSource(string title) : IDisposable
 
     /// <summary>Releases the credentials that were loaded for reading.</summary>
     public virtual void Dispose() => GC.SuppressFinalize(this);
+
+    Task<Checkpoint?> IBlockSource.RequestCheckpointAsync(long block, CancellationToken cancellation) =>
+        RequestCheckpointAsync(block, cancellation);
 
     /// <summary>Tries to get a checkpoint for a block that the source's own checkpoint does not cover.</summary>
     /// <returns>Null if there is none to be had. The caller checks that it is for this block.</returns>

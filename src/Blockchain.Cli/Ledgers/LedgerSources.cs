@@ -112,7 +112,7 @@ public static partial class LedgerSources
     {
         ExportFile file = new(path);
         byte[] first = file.Peek();
-        return Receipt.IsOne(first) ? new ReceiptSource(path, file)
+        return JsonValues.Has(first, "kind", Receipt.Kind) ? new ReceiptSource(path, file)
             : JsonValues.Has(first, "header") ? new NodeSource(path, ChainSource.From(file), file)
             : new ExportSource(path, file);
     }

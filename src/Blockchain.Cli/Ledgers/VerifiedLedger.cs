@@ -62,7 +62,7 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
     public async Task ReadAsync(PeriodReader[] readers, CancellationToken cancellation)
     {
         await using IAsyncEnumerator<RawBlock> blocks =
-            Source.ReadAsync(LedgerExport.Refuse, cancellation).GetAsyncEnumerator(cancellation);
+            Source.ReadAsync(RawBlocks.Refuse, cancellation).GetAsyncEnumerator(cancellation);
         foreach ((long from, int count) in readers[0].Ranges)
         {
             for (long index = from; index < from + count; index++)
@@ -81,7 +81,7 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
     private async Task<LedgerState> ReplayAsync(CancellationToken cancellation)
     {
         await using IAsyncEnumerator<RawBlock> blocks =
-            Source.ReadAsync(LedgerExport.Refuse, cancellation).GetAsyncEnumerator(cancellation);
+            Source.ReadAsync(RawBlocks.Refuse, cancellation).GetAsyncEnumerator(cancellation);
         LedgerState state = new();
         for (long index = 0; index < Count; index++)
         {
@@ -99,7 +99,7 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
         {
             if (raw.Index == index && Hash.Link(previous, raw.Canonical.Span) == State.HashAt(index))
             {
-                return LedgerExport.Decode(raw);
+                return RawBlocks.Decode(raw);
             }
         }
 

@@ -35,8 +35,8 @@ internal sealed class MemberServer(WebApplication app, Uri address) : IAsyncDisp
         builder.Logging.ClearProviders();
         builder.Services.AddOwnerApi(key.Value);
         builder.Services.ConfigureHttpJsonOptions(
-            static json => json.SerializerOptions.TypeInfoResolverChain.Add(MemberJson.Default));
-        builder.Services.AddSingleton(client).AddSingleton(new AccountSetup(client));
+            static json => json.SerializerOptions.TypeInfoResolverChain.Add(PageApi.Json));
+        builder.Services.AddSingleton(client);
         builder.Services.AddScoped<RequestAccount>();
         builder.Services.AddTransient(static scope => scope.GetRequiredService<RequestAccount>().Host.Application);
         WebApplication app = builder.Build();
@@ -44,13 +44,18 @@ internal sealed class MemberServer(WebApplication app, Uri address) : IAsyncDisp
         RequestGuard.Use(app);
         WebFiles.Use(app);
         app.Use((http, next) => GuardAsync(http, next, key));
+        PageApi api = new(client);
+        app.Use(async (http, next) =>
+        {
+            HttpRequest request = http.Request;
+            ApiResponse? response = await api.HandleAsync(request.Method, request.Path, request.ToApi());
+            await (response?.ToResult().ExecuteAsync(http) ?? next(http));
+        });
         app.MapGet("/", () => WebFiles.Document("member/index.html"));
         app.MapPost("/page/quit", () => quit());
-        app.MapSetup();
-        RouteGroupBuilder account = RequestAccount.MapGroup(app);
-        account.MapOwnerApi();
-        account.MapPage();
-        account.MapAccountKey();
+
+        // The rest of the client API, which the page does not use.
+        RequestAccount.MapGroup(app).MapOwnerApi();
         try
         {
             return new MemberServer(app, key.AddTo(await WebListening.StartAsync(app, listen.ToString(), cancel)));
@@ -79,15 +84,6 @@ internal sealed class MemberServer(WebApplication app, Uri address) : IAsyncDisp
                 "open the URL that 'blockchain client --web' prints.").ExecuteAsync(http);
     }
 
-    private static IResult? Explain(Exception? fault) => fault switch
-    {
-        null or BadHttpRequestException or OperationCanceledException => null,
-        FormatException or InvalidDataException => Problems.BadRequest(fault.Message),
-        WrongKeyException or CliException or StoreFaultException or IntegrityException or IOException
-            or UnauthorizedAccessException or FormatFaultException or ApiException => Problems.Of(
-                StatusCodes.Status422UnprocessableEntity, ProblemTypes.Prefix + "refused", "The request was refused",
-                Failures.Explain(fault).Line).With((fault as CliException)?.Summary, (fault as CliException)?.Advice),
-        HttpRequestException => Problems.Unavailable(fault.Message),
-        _ => Problems.Of(500, ProblemTypes.Prefix + "defect", "Internal error", Failures.Explain(fault).Line),
-    };
+    private static IResult? Explain(Exception? fault) =>
+        fault is null or BadHttpRequestException ? null : PageApi.Explain(fault).ToResult();
 }

@@ -38,7 +38,7 @@ internal static class BankBackup
 
             Array.ForEach(Directory.GetFiles(path, "lock*"), File.Delete);
             CopySecrets(bank, backup);
-            AuditReport report = await BackupContents.AuditBankAsync(backup, new ParallelAudit(), cancel);
+            AuditReport report = await BackupSource.AuditBankAsync(backup, new ParallelAudit(), cancel);
             return report.Fault is { } fault
                 ? throw new IntegrityException(fault.Index, fault.Explanation)
                 : ResultOf(path, report);
@@ -53,7 +53,7 @@ internal static class BankBackup
         bool closesAdmission = false)
     {
         LedgerFolder backup = new(path);
-        AuditReport report = await new BackupSource(path, path).EnsureUsableAsync(client: null, cancel);
+        AuditReport report = await new BackupSource(path, path).EnsureUsableAsync(cancel);
         BackupFolder.EnsureSameOrAbsent(backup.Key, bank.Key);
         using ILedgerReader source = SqliteLedger.OpenStopped(backup);
         using ILedgerStore target = await RestoreTarget.OpenAsync(bank, store, source, cancel);
@@ -84,7 +84,7 @@ internal static class BankBackup
     public static async Task<AuditReport> CopyLedgerAsync(
         string path, Func<Task<ILedgerStore>> openTarget, CancellationToken cancel)
     {
-        AuditReport report = await new BackupSource(path, path).EnsureUsableAsync(client: null, cancel);
+        AuditReport report = await new BackupSource(path, path).EnsureUsableAsync(cancel);
         using ILedgerReader source = SqliteLedger.OpenStopped(new LedgerFolder(path));
         using ILedgerStore target = await openTarget();
         LedgerCopy.ThrowIfUsed(target);
@@ -163,7 +163,7 @@ internal static class BankBackup
         return ledger;
     }
 
-    private static Block Decode(StoredRow row) => LedgerExport.Decode(new RawBlock(row.Index, row.Bytes, row.Hash));
+    private static Block Decode(StoredRow row) => RawBlocks.Decode(new RawBlock(row.Index, row.Bytes, row.Hash));
 
     private static void Append(ILedgerStore target, LedgerState ledger, IReadOnlyList<Block> blocks)
     {

@@ -28,7 +28,7 @@ internal static class BackupVerbs
         "restore",
         "Restores a backup of a bank or a client. It never overwrites data.",
         static (job, cancel) => job.Client is { } name
-            ? ClientBackup.RestoreAsync(job.Path, job.Data.Root, name, cancel)
+            ? Task.FromResult(ClientBackup.Restore(job.Path, job.Data.Root, name))
             : BankBackup.RestoreAsync(
                 job.Path, new LedgerFolder(job.Data.Bank), job.Store, cancel, job.Suspend, job.ClosesAdmission),
         static result => $"restored {Contents(result)} to {result.Path}"

@@ -114,7 +114,7 @@ public static class ClientVerb
         await using ClientHost host = await ClientHost.StartAsync(
             options, (logging, folder) => logs.Configure(logging, ClientHost.LogPathOf(folder)), context.Stopping);
         await manner.Started(host.Session);
-        if (host.KeyWarning is { } warning)
+        if (host.Running.KeyWarning is { } warning)
         {
             Console.Error.WriteLine($"warning: {warning}");
         }

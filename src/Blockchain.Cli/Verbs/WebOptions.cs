@@ -65,10 +65,11 @@ internal sealed class WebOptions
 
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(context.Stopping);
         using Logs logs = new(context.LogLevel, interactive: false) { AsJson = context.IsLogJson };
-        await using MemberClient client = new(options, logs, stop.Token);
+        ProgramPlatform platform = new(data, logs);
+        await using MemberClient client = new(options, platform, stop.Token);
         int[] ports = request.IsPortFixed ? [request.Port] : new PagePorts(data).Candidates(name, request.Port);
         await using MemberServer server = await ListenAsync(client, ports, () => _ = stop.CancelAsync(), stop.Token);
-        client.Page = server.Address;
+        platform.Page = server.Address;
         using FolderLock? published = TryPublish(shared, server.Address);
         Task opening = name is null ? Task.CompletedTask : client.SwitchAsync(name, options.Bank);
         Show(server.Address, request, "Keep this window open while you use it. Press Ctrl-C to stop.");

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
+using Blockchain.Client.Api;
 using Blockchain.Client.Application;
 using Blockchain.Host;
 using Blockchain.Host.Http;
@@ -46,7 +47,7 @@ internal static class AccountEndpoints
 
         if (await app.Wait().ReadyAsync(Needs.Bank, cancellation) is { } unreachable)
         {
-            return unreachable.ToProblem();
+            return unreachable.ToProblem().ToResult();
         }
 
         try
@@ -81,15 +82,11 @@ internal static class AccountEndpoints
             [.. found.Take(limit).Select(each => each.ToPayment())], found.ElementAtOrDefault(limit)?.Index));
     }
 
-    // The request delegate generator emits invalid code for [AsParameters] with nullable strings.
+    // The parameters are declared for the OpenAPI document.
     private static Task<IResult> StatementAsync(
         string? account, string? from, string? to, string? format, string? tz, HttpContext http,
         ClientApplication app) =>
-        new StatementRequest(account, from, to, format) { TimeZone = tz }.AnswerAsync(http, async period =>
-        {
-            await app.Wait().ReadyAsync(Needs.Chain, http.RequestAborted);
-            return await app.Statements.ReadAsync(account, period, http.RequestAborted);
-        });
+        AccountHandlers.StatementAsync(http.Request.ToApi(), app).ToResultAsync();
 
     // Last-Event-ID wins over 'from', because an SSE library that reconnects repeats its original URL.
     private static IResult Stream(

@@ -1,3 +1,4 @@
+using Blockchain.Client.Api;
 using Blockchain.Client.Application;
 using Blockchain.Host.Http;
 using Blockchain.Payments;
@@ -17,55 +18,14 @@ internal static class OwedEndpoints
             .WithSummary("The unpaid collections by and from this account.").Produces<OwedAnswer>();
         group.MapDelete("/notices", DismissAsync).WithName("dismissOwedNotices")
             .WithSummary("Ends the current notices about collections from this account.").Produces(204);
-        routes.MapOrder<OwedRequest, OwedAnswer>("/owed/forgive", ForgiveAsync).WithName("forgiveOwed")
+        routes.MapOrder<OwedRequest, OwedAnswer>("/owed/forgive").WithName("forgiveOwed")
             .WithSummary("Drops an unpaid collection.");
-        routes.MapOrder<OwedRequest, PaymentBatch>("/owed/collect", CollectAsync).WithName("collectOwed")
+        routes.MapOrder<OwedRequest, PaymentBatch>("/owed/collect").WithName("collectOwed")
             .WithSummary("Retries the unpaid collections, or one even if it is held.");
     }
 
-    private static async Task<IResult> ReadAsync(ClientApplication app, CancellationToken cancellation)
-    {
-        await app.Wait().ReadyAsync(Needs.Chain, cancellation);
-        return TypedResults.Ok(await app.Owed.ReadAsync());
-    }
+    private static Task<IResult> ReadAsync(ClientApplication app, CancellationToken cancellation) =>
+        OwedHandlers.ReadAsync(app, cancellation).ToResultAsync();
 
-    private static async Task<IResult> DismissAsync(ClientApplication app)
-    {
-        await app.Owed.DismissAsync();
-        return TypedResults.NoContent();
-    }
-
-    private static async Task<IResult> ForgiveAsync(HttpContext http, ClientApplication app)
-    {
-        RequestFields fields = await RequestFields.ReadAsync(http.Request, "row");
-        if (FindError(fields) is not null || fields.DryRun || fields["row"] is not { } key)
-        {
-            return Problems.BadRequest(FindError(fields) ?? "'row' is required, and there is no dry run.");
-        }
-
-        await app.Wait().ReadyAsync(Needs.Chain, http.RequestAborted);
-        return (await app.Owed.ForgiveAsync(key))?.ToProblem() ?? TypedResults.Ok(await app.Owed.ReadAsync());
-    }
-
-    private static async Task<IResult> CollectAsync(HttpContext http, ClientApplication app)
-    {
-        RequestFields fields = await RequestFields.ReadAsync(http.Request, "row");
-        if (FindError(fields) is { } error)
-        {
-            return Problems.BadRequest(error);
-        }
-
-        if (await TransferEndpoints.PrepareAsync(fields, http, app) is { } notReady)
-        {
-            return notReady;
-        }
-
-        return await app.Owed.PlanRetryAsync(fields["row"], fields.DryRun) is { } order
-            ? await BatchEndpoint.SubmitAsync(order, http, app, holdsRefused: true)
-            : OwedOperations.NotOwed(fields["row"]!).ToProblem();
-    }
-
-    private static string? FindError(RequestFields fields) => fields["key"] is null
-        ? fields.StrictError
-        : "this request has no idempotency key of its own. Give a collection's key as 'row'.";
+    private static Task<IResult> DismissAsync(ClientApplication app) => OwedHandlers.DismissAsync(app).ToResultAsync();
 }

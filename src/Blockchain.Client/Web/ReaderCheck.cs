@@ -70,7 +70,8 @@ internal sealed class ReaderCheck(ClientFolder folder, BankAddresses banks, Time
     private async Task<bool?> IsValidAtBankAsync(string right)
     {
         Uri address = banks.Current;
-        if (Pin.Of(address) is not Hash pin)
+        // A bank without TLS answers everyone. Its address has a pin if the account came from a browser.
+        if (address.Scheme != Uri.UriSchemeHttps || Pin.Of(address) is not Hash pin)
         {
             return null;
         }

@@ -43,24 +43,7 @@ public static class Texts
         : throw new FormatException("expected a port from 0 to 65535");
 
     /// <summary>"http://127.0.0.1:8000"; the scheme may be left out.</summary>
-    public static Uri Url(string text)
-    {
-        if (text.Contains(PersonalInvitation.Marker, StringComparison.Ordinal))
-        {
-            throw new FormatException("this is a personal invitation. Give it to 'client --claim'");
-        }
-
-        string full = text.Contains("://", StringComparison.Ordinal) ? text : $"http://{text}";
-        if (!Uri.TryCreate(full, UriKind.Absolute, out Uri? url) || url.Scheme is not ("http" or "https")
-            || url.PathAndQuery != "/")
-        {
-            throw new FormatException("expected a bank address as http://HOST:PORT, for example http://127.0.0.1:8000");
-        }
-
-        return url.Fragment.Length == 0 || Pin.Of(url) is not null
-            ? url
-            : throw new FormatException("the invitation is incomplete. Copy the whole line");
-    }
+    public static Uri Url(string text) => BankUrl.Parse(text);
 
     /// <summary>A file with an invitation in it.</summary>
     public static Uri Invitation(string path) => Url(ReadInvitation(path));

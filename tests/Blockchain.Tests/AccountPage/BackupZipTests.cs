@@ -19,9 +19,9 @@ public sealed class BackupZipTests
             [.. Directory.GetFiles(site.PathOf("unpacked")).Select(f => (Path.GetFileName(f), File.ReadAllText(f)))];
         byte[] repacked = Pack([.. files.Select(f => ($"ann/{f.Name}", f.Text)), ("__MACOSX/ann/._key.pem", "x")]);
 
-        (await ClientBackupZip.RestoreAsync(zip, site.PathOf("a"), default)).Should().Be("ann");
-        await ClientBackupZip.RestoreAsync(repacked, site.PathOf("b"), default);
-        await ClientBackup.RestoreAsync(site.PathOf("unpacked"), site.PathOf("c"), "ann");
+        (await ClientBackupZip.RestoreAsync(zip, site.PathOf("a"))).Should().Be("ann");
+        await ClientBackupZip.RestoreAsync(repacked, site.PathOf("b"));
+        ClientBackup.Restore(site.PathOf("unpacked"), site.PathOf("c"), "ann");
 
         foreach (string data in (string[])["a", "b", "c"])
         {
@@ -37,12 +37,12 @@ public sealed class BackupZipTests
         ];
         foreach (byte[] bad in unusable)
         {
-            await FluentActions.Awaiting(() => ClientBackupZip.RestoreAsync(bad, site.PathOf("d"), default))
+            await FluentActions.Awaiting(() => ClientBackupZip.RestoreAsync(bad, site.PathOf("d")))
                 .Should().ThrowAsync<InvalidDataException>().WithMessage("this is not a key backup*");
         }
 
         byte[] changed = Pack([.. files.Select(f => (f.Name, f.Name == "key.pem" ? f.Text[1..] : f.Text))]);
-        await FluentActions.Awaiting(() => ClientBackupZip.RestoreAsync(changed, site.PathOf("d"), default))
+        await FluentActions.Awaiting(() => ClientBackupZip.RestoreAsync(changed, site.PathOf("d")))
             .Should().ThrowAsync<IntegrityException>();
         Directory.GetFileSystemEntries(site.PathOf("d")).Should().BeEmpty();
     }

@@ -27,7 +27,7 @@ public sealed class KeyReplacementTests
             site.Data, "alice", BankAddresses.Join(stopped, [site.Invitation!.Authority]), default);
 
         using KeyPair keys = ClientFolder.ReadKeysOf(ClientFolder.PathOf(site.Data, "alice"));
-        site.Bank.Service.FindKey(1).Should().Be(keys.PublicKey).And.NotBe(alice.PublicKey);
+        site.Bank.Service.FindKey(1).Should().Be(keys.PublicKey).And.NotBe(alice.Running.PublicKey);
     }
 
     [Fact]

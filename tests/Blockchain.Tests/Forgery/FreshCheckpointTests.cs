@@ -39,7 +39,7 @@ public sealed class FreshCheckpointTests
         await Site.QuitAsync(await site.MemberAsync("alice"));
         (string folder, string file) = (site.PathOf("clients/alice"), site.PathOf("export"));
         Block[] blocks =
-            await Source(folder).ReadAsync(LedgerExport.Refuse, default).Select(LedgerExport.Decode).ToArrayAsync();
+            await Source(folder).ReadAsync(RawBlocks.Refuse, default).Select(RawBlocks.Decode).ToArrayAsync();
         Block.View last = (Block.View)blocks[^1];
         Block other = new Block.View(last.Epoch, last.Key, last.UnixMs + 1, last.Members, last.BankKey);
 

@@ -62,7 +62,7 @@ public sealed class ReinviteTests
             ? Club.ManageAsync(site.InvitationOf("bob"), site.Data)
             : Club.ClaimAsync(site.InvitationOf("bob"), site.Data));
         await using ClientHost bob = await Club.JoinAsync("bob", site.Data);
-        ClientFolder.FindIdentity(ClientFolder.PathOf(site.Data, "bob"))!.NamedKey.Should().Be(bob.PublicKey);
+        ClientFolder.FindIdentity(ClientFolder.PathOf(site.Data, "bob"))!.NamedKey.Should().Be(bob.Running.PublicKey);
         await SmallNetwork.PayAsync(bob, 1, 5_00);
         (await bob.Session.ReadBlocksAsync(result.Block, 1))[0].Block.Should().BeOfType<Block.KeyChange>();
         (await site.ManagedAsync()).Contains("bob").Should().Be(managesAgain);

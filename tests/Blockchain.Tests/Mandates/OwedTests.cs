@@ -55,7 +55,7 @@ public sealed class OwedTests
         byte[] backup = await ClientBackupZip.CreateAsync(club.Site.PathOf(""), "club");
         await Site.QuitAsync(club["club"]);
         Directory.Delete(club.Site.PathOf("clients/club"), recursive: true);
-        await ClientBackupZip.RestoreAsync(backup, club.Site.PathOf(""), default);
+        await ClientBackupZip.RestoreAsync(backup, club.Site.PathOf(""));
         await club.JoinAsync("club");
 
         (await club.RunAsync("club", $"{list}; collect --owed")).Should().ContainAll("1 FORGIVEN", "nothing is owed");

@@ -71,10 +71,10 @@ public sealed class BackupTests
         await site.StatusAsync(status => !status.Accounts[0].Connected);
 
         File.WriteAllText($"{folder}/key.pem", "another key");
-        await Assert.ThrowsAsync<CliException>(() => ClientBackup.RestoreAsync(backup, site.Data, "alice"));
-        await Assert.ThrowsAsync<CliException>(() => ClientBackup.RestoreAsync(backup, site.Data, "bob"));
+        Assert.Throws<CliException>(() => ClientBackup.Restore(backup, site.Data, "alice"));
+        Assert.Throws<CliException>(() => ClientBackup.Restore(backup, site.Data, "bob"));
         Directory.Delete(folder, recursive: true);
-        await ClientBackup.RestoreAsync(backup, site.Data, "alice");
+        ClientBackup.Restore(backup, site.Data, "alice");
 
         await site.MemberAsync("alice");
         (await site.BalancesAsync()).Should().Be("alice 10.00");

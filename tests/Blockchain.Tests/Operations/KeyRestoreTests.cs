@@ -22,12 +22,12 @@ public sealed class KeyRestoreTests
         await KeyReplacement.RunAsync(site.Data, "alice", null, default);
         await KeyReplacement.RunAsync(site.Data, "alice", null, default);
         byte[] zip = await ClientBackupZip.CreateAsync(site.Data, "alice");
-        await ClientBackupZip.RestoreAsync(zip, site.PathOf("laptop"), default);
+        await ClientBackupZip.RestoreAsync(zip, site.PathOf("laptop"));
         await RestoreAsync(site);
 
         await using ClientHost alice = await Club.JoinAsync("alice", site.PathOf("laptop"));
 
-        site.Bank.Service.FindKey(1).Should().Be(alice.PublicKey);
+        site.Bank.Service.FindKey(1).Should().Be(alice.Running.PublicKey);
     }
 
     [Fact]
@@ -90,8 +90,8 @@ public sealed class KeyRestoreTests
 
         ClientHost alice = await site.MemberAsync("alice");
 
-        alice.KeyWarning.Should().Match("alice keeps its old key*already been used*");
-        site.Bank.Service.FindKey(1).Should().Be(alice.PublicKey);
+        alice.Running.KeyWarning.Should().Match("alice keeps its old key*already been used*");
+        site.Bank.Service.FindKey(1).Should().Be(alice.Running.PublicKey);
         Directory.GetFiles(site.PathOf("clients/alice"), "key.*.pem").Should().ContainSingle()
             .Which.Should().Contain("key.refused-");
     }

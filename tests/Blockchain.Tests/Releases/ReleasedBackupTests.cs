@@ -18,7 +18,7 @@ public sealed class ReleasedBackupTests
         release.Unpack("backup-client.tar.gz", site.PathOf("saved"));
 
         await site.RestoreAsync();
-        await ClientBackup.RestoreAsync(site.PathOf("saved"), site.Data, "alice");
+        ClientBackup.Restore(site.PathOf("saved"), site.Data, "alice");
         await site.StartBankAsync();
         await site.AdminAsync("release");
         await SmallNetwork.PayAsync(await site.MemberAsync("alice"), 2, 10);

@@ -132,8 +132,8 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
 
         (await ShouldVerifyAsync(file))[0].Report!.Transfers.Should().Be(29);
         ShouldPassPython(file);
-        Block.Payment[] transfers = [.. await bank.ReadAsync(LedgerExport.Refuse, default)
-            .Select(LedgerExport.Decode).OfType<Block.Payment>().ToArrayAsync()];
+        Block.Payment[] transfers = [.. await bank.ReadAsync(RawBlocks.Refuse, default)
+            .Select(RawBlocks.Decode).OfType<Block.Payment>().ToArrayAsync()];
         int second = Array.FindIndex(transfers, block => block.Key.Seq == 1);
         foreach (Block.Payment block in (Block.Payment[])[transfers[^1], transfers[second - 1], transfers[second]])
         {
@@ -217,8 +217,8 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
             TransferId.TryParse($"{pending!["txid"]}", out TransferId id).Should().BeTrue();
             after.TryFind(id, out long index, out Outcome outcome).Should().BeTrue();
             outcome.Status().Should().Be($"{pending["status"]}");
-            Block block = LedgerExport.Decode(
-                await Source(store).ReadAsync(LedgerExport.Refuse, default).ElementAtAsync((int)index));
+            Block block = RawBlocks.Decode(
+                await Source(store).ReadAsync(RawBlocks.Refuse, default).ElementAtAsync((int)index));
             ((Block.Payment)block).Transfer.Memo.Should().Be($"{pending["memo"]}");
         }
 

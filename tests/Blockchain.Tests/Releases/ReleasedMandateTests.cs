@@ -43,7 +43,7 @@ public sealed class ReleasedMandateTests : IAsyncLifetime
         await StartBankAsync();
 
         await ClientBackupZip.RestoreAsync(
-            File.ReadAllBytes(Release.PathOf("backup-page.zip")), _elsewhere.Path, default);
+            File.ReadAllBytes(Release.PathOf("backup-page.zip")), _elsewhere.Path);
 
         await ShouldPayFromElsewhereAsync("maria", "-16.26");
     }

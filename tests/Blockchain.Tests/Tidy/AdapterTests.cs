@@ -9,12 +9,14 @@ public sealed class AdapterTests
 
     [Fact]
     public void The_account_page_does_not_use_the_state_machine() =>
-        Repository.Files("src/Blockchain.Cli/Member", "*.cs").Should().NotBeEmpty()
+        Repository.Files("src/Blockchain.Portable/Cli/Member", "*.cs").Should().NotBeEmpty()
             .And.NotContain(path => Regex.IsMatch(File.ReadAllText(Repository.PathOf(path)), StateMachine));
 
     [Theory]
     [InlineData("Web", @"\bPrompt[.;]")]
     [InlineData("Web", StateMachine)]
+    [InlineData("Api", @"\bPrompt[.;]")]
+    [InlineData("Api", StateMachine)]
     [InlineData("Prompt", StateMachine)]
     [InlineData("Csv", StateMachine)]
     [InlineData("Remote", StateMachine)]

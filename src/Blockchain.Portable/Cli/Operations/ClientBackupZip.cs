@@ -28,8 +28,7 @@ internal static class ClientBackupZip
     /// <returns>The client's name.</returns>
     /// <exception cref="InvalidDataException">It is not the backup of one client.</exception>
     public static Task<string> RestoreAsync(
-        byte[] zip, string dataDirectory, CancellationToken cancel,
-        Func<string, string, Task<bool>>? onConflict = null) =>
+        byte[] zip, string dataDirectory, Func<string, string, Task<bool>>? onConflict = null) =>
         InScratchAsync(dataDirectory, async scratch =>
         {
             string name = TryUnpack(zip, scratch) && BackupManifest.Read(scratch).Client is { } client
@@ -39,13 +38,13 @@ internal static class ClientBackupZip
                     "this is not a key backup. Choose the ZIP file that you saved from your account page.");
             try
             {
-                await ClientBackup.RestoreAsync(scratch, dataDirectory, name, cancel);
+                ClientBackup.Restore(scratch, dataDirectory, name);
             }
             catch (CliException) when (onConflict is not null)
             {
                 if (await onConflict(scratch, name))
                 {
-                    await ClientBackup.RestoreAsync(scratch, dataDirectory, name, cancel);
+                    ClientBackup.Restore(scratch, dataDirectory, name);
                 }
             }
 

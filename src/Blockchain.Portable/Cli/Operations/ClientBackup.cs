@@ -33,10 +33,16 @@ internal static class ClientBackup
     }
 
     /// <summary>Puts back the files that a client's folder lacks.</summary>
-    public static async Task<BackupResult> RestoreAsync(
-        string path, string dataDirectory, string name, CancellationToken cancel = default)
+    public static BackupResult Restore(string path, string dataDirectory, string name)
     {
-        await new BackupSource(path, path).EnsureUsableAsync(name, cancel);
+        BackupManifest manifest = BackupManifest.Read(path);
+        manifest.EnsureOwner(name, path);
+        if (manifest.FindChange(path) is { } change)
+        {
+            throw new IntegrityException(-1, change);
+        }
+
+        BackupContents.CheckClient(path);
         string folder = ClientFolder.PathOf(dataDirectory, name);
         using FolderLock held = FolderLock.Take(folder);
         BackupFolder.EnsureSameOrAbsent(Path.Combine(path, Key), Path.Combine(folder, Key));

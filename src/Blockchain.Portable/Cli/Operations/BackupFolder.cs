@@ -118,11 +118,3 @@ internal static class BackupFolder
         }
     }
 }
-
-[JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
-    RespectNullableAnnotations = true,
-    RespectRequiredConstructorParameters = true)]
-[JsonSerializable(typeof(BackupResult))]
-[JsonSerializable(typeof(LedgerDifference))]
-internal sealed partial class OperationsJson : JsonSerializerContext;

@@ -1,11 +1,10 @@
+using Blockchain.Client.Api;
 using Blockchain.Client.Application;
 using Blockchain.Client.Csv;
-using Blockchain.Client.Web;
 using Blockchain.Core;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
-using Microsoft.AspNetCore.Http;
 
 namespace Blockchain.Cli.Member;
 
@@ -15,31 +14,36 @@ internal static class ListEndpoint
     private const int MaxMenus = 100;
     private const int MaxValues = 12;
 
-    /// <param name="reviewed">The total that the member has confirmed; null for a dry run.</param>
-    /// <param name="key">The prefix of derived keys.</param>
-    public static async Task<IResult> RunAsync(
-        HttpContext http, ClientApplication app, bool collect, bool allowSimilar, decimal? reviewed, string? key)
+    public static async Task<ApiResponse> RunAsync(ApiRequest request, ClientApplication app)
     {
+        if ((request.Parameter<bool>("collect"), request.Parameter<bool>("allowSimilar"))
+            is not ({ } collect, { } allowSimilar))
+        {
+            return ApiResponse.BadRequest("'collect' and 'allowSimilar' are required.");
+        }
+
+        // The total that the member has confirmed.
+        decimal? reviewed = request.Parameter<decimal>("reviewed");
         bool dryRun = reviewed is null;
-        byte[] content = await Upload.ReadAsync(http.Request, ListFile.MaxBytes);
-        if (await app.Wait().ReadyAsync(dryRun ? Needs.Bank : Needs.Membership, http.RequestAborted) is { } down)
+        byte[] content = await request.ReadBytesAsync(ListFile.MaxBytes);
+        if (await app.Wait().ReadyAsync(dryRun ? Needs.Bank : Needs.Membership, request.Aborted) is { } down)
         {
             return down.ToProblem();
         }
 
-        ListOptions options = new(Chosen("column"), Chosen("where"), Chosen("ignore"), key);
+        ListOptions options = new(Chosen("column"), Chosen("where"), Chosen("ignore"), request.Parameter("key"));
         string text = ListText.Decode(content).Text;
         ListHeader header = ListHeader.FindLikeliest(text, TransferList.LayoutOf(collect), options);
         ListAnswer unread = new([], [], [], "0.00", []) { Columns = dryRun ? DescribeColumns(text, header) : [] };
         if (header.Missing.Any())
         {
-            return TypedResults.Ok(unread with { Missing = [.. header.Missing] });
+            return ApiResponse.Ok(unread with { Missing = [.. header.Missing] });
         }
 
         TransferList list = await TransferList.ReadAsync(app, content, collect, options, allowSimilar);
         if (list.Columns.Conflicts is [_, ..] conflicts)
         {
-            return TypedResults.Ok(unread with { Conflicts = conflicts.ConvertAll(conflict => conflict.Text) });
+            return ApiResponse.Ok(unread with { Conflicts = conflicts.ConvertAll(conflict => conflict.Text) });
         }
 
         BatchOrder order = new(list.Rows)
@@ -57,15 +61,15 @@ internal static class ListEndpoint
                 }
             },
         };
-        BatchResult result = await app.Batches.RunAsync(order, app.Wait(limit: BankWait.Patience), http.RequestAborted);
+        BatchResult result = await app.Batches.RunAsync(order, app.Wait(limit: BankWait.Patience), request.Aborted);
         ListAnswer answer = Describe(result, list, collect, await app.Accounts.PartiesAsync()) with
         {
             Columns = unread.Columns,
             Remarks = list.Columns.Remarks.ConvertAll(remark => remark.Text),
         };
-        return result.Rejection?.ToProblem() ?? TypedResults.Ok(answer);
+        return result.Rejection?.ToProblem() ?? ApiResponse.Ok(answer);
 
-        string[] Chosen(string option) => [.. http.Request.Query[option].OfType<string>()];
+        string[] Chosen(string option) => [.. request.Parameter(option).OfType<string>()];
     }
 
     private static ListAnswerColumn[] DescribeColumns(string text, ListHeader header)

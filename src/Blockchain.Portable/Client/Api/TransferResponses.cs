@@ -4,10 +4,8 @@ using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Payments;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Blockchain.Client.Web;
+namespace Blockchain.Client.Api;
 
 /// <summary>Renders the results of transfer operations for HTTP.</summary>
 internal static partial class TransferResponses
@@ -39,31 +37,31 @@ internal static partial class TransferResponses
     }
 
     /// <summary>The error response to a request that pays; null if the result is to be sent as a payment.</summary>
-    public static IResult? ToProblem(this TransferResult result, HttpRequest request) => result switch
+    public static ApiResponse? ToProblem(this TransferResult result, ApiRequest request) => result switch
     {
         TransferResult.Rejected rejected => rejected.Reason.ToProblem(),
 
         // A retry layer may take 409 for "still running" and repeat the request, which would pay after all.
-        TransferResult.Cancelled when !CancelledAsResult().IsMatch(request.Headers["Prefer"].ToString()) =>
+        TransferResult.Cancelled when !CancelledAsResult().IsMatch(request.Header("Prefer")) =>
             Rejection.Of(SubmitFault.Cancelled).ToProblem(),
         _ => null,
     };
 
-    public static IResult ToProblem(this Rejection rejection) =>
+    public static ApiResponse ToProblem(this Rejection rejection) =>
         ProblemOf(rejection).With(rejection.Summary, rejection.Advice);
 
-    private static ProblemHttpResult ProblemOf(Rejection rejection) => rejection.Code switch
+    private static ApiResponse ProblemOf(Rejection rejection) => rejection.Code switch
     {
-        RejectionCode.Invalid => Problems.BadRequest(rejection.Message),
-        RejectionCode.Unreachable or RejectionCode.Stopping => Problems.Unavailable(rejection.Message),
-        RejectionCode.UpgradeRequired => Problems.Of(
-            StatusCodes.Status409Conflict, ProblemTypes.Prefix + rejection.Kind, "The ledger needs an upgrade",
+        RejectionCode.Invalid => ApiResponse.BadRequest(rejection.Message),
+        RejectionCode.Unreachable or RejectionCode.Stopping => ApiResponse.Unavailable(rejection.Message),
+        RejectionCode.UpgradeRequired => ApiResponse.Problem(
+            409, rejection.Kind, "The ledger needs an upgrade",
             rejection.Message),
-        RejectionCode.TooLate or RejectionCode.Cancelled => Problems.Of(
-            StatusCodes.Status409Conflict, ProblemTypes.Prefix + rejection.Kind, "The transfer has changed state",
+        RejectionCode.TooLate or RejectionCode.Cancelled => ApiResponse.Problem(
+            409, rejection.Kind, "The transfer has changed state",
             rejection.Message),
-        _ => Problems.Of(
-            StatusCodes.Status422UnprocessableEntity, ProblemTypes.Prefix + rejection.Kind, "The transfer was refused",
+        _ => ApiResponse.Problem(
+            422, rejection.Kind, "The transfer was refused",
             rejection.Message),
     };
 

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Blockchain.Bank.Store;
 using Blockchain.Client.Files;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
@@ -10,7 +9,7 @@ using Blockchain.Host.Keys;
 
 namespace Blockchain.Cli.Ledgers;
 
-/// <summary>Checks that a bank or client could run on the files of a backup, whatever its manifest says.</summary>
+/// <summary>Checks that a client could run on the files of a backup, whatever its manifest says.</summary>
 internal static class BackupContents
 {
     public const string ClientKey = "key.pem";
@@ -20,24 +19,6 @@ internal static class BackupContents
     /// this order cannot miss it.</summary>
     public static readonly string[] ClientFiles =
         ["key.next.pem", ClientKey, ClientIdentityFile, "token", OwedFile.Name];
-
-    /// <summary>Audits a bank's ledger, and checks its policy and key.</summary>
-    public static async Task<AuditReport> AuditBankAsync(
-        LedgerFolder backup, ParallelAudit audit, CancellationToken cancel)
-    {
-        AuditReport report = await StoredLedgerSource.Of(backup.Path, backup).AuditAsync(audit, cancel);
-        if (!report.Holds)
-        {
-            return report;
-        }
-
-        using SqliteLedger ledger = SqliteLedger.OpenStopped(backup);
-        StoredPolicy.Parse(ledger.ReadPolicy());
-        using KeyPair keys = BankKeys.LoadOrCreate(backup, isNew: false);
-        return keys.PublicKey == audit.Ledger.Ledger.BankKey
-            ? report
-            : throw new IntegrityException(-1, "bank.key is not the key of this ledger. Check --data and --store.");
-    }
 
     /// <summary>Checks a client's key, and returns its identity.</summary>
     public static ClientIdentity CheckClient(string folder)

@@ -42,7 +42,7 @@ internal static partial class PastedInvitation
                 return 2;
             }
 
-            Uri address = Texts.Url(invitation);
+            Uri address = BankUrl.Parse(invitation);
             return Pin.RightOf(address) is not null ? 2 : Pin.Of(address) is not null ? 1 : 0;
         }
         catch (FormatException)

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Blockchain.Client;
 using Blockchain.Client.Files;
 using Blockchain.Client.Prompt;
-using Blockchain.Client.Remote;
 using Blockchain.Client.Service;
 using Blockchain.Commands;
 using Blockchain.Core.Protocol;
@@ -15,10 +14,10 @@ namespace Blockchain.Cli.Member;
 
 /// <summary>The client behind the account page. It starts once there is an account, and may stop and start again while
 /// the page stays.</summary>
-internal sealed class MemberClient(ClientOptions options, Logs logs, CancellationToken stopping) : IAsyncDisposable
+internal sealed class MemberClient(ClientOptions options, IPagePlatform platform, CancellationToken stopping)
+    : IAsyncDisposable
 {
     private readonly SemaphoreSlim _changing = new(1, 1);
-    private readonly ConcurrentDictionary<string, Lazy<bool>> _moved = new(StringComparer.OrdinalIgnoreCase);
     private volatile Stage? _stage;
     private Uri? _openedAt;
 
@@ -27,18 +26,15 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
     /// <summary>Cancelled when the program stops. A claim must not be cut short because a tab was closed.</summary>
     public CancellationToken Stopping => stopping;
 
-    /// <summary>The page's URL, which the client publishes for a second launch.</summary>
-    public Uri? Page { get; set; }
-
     /// <summary>The exit code of what has stopped the client; null if nothing has.</summary>
     public int? Failure => _stage?.Exit;
 
     /// <summary>The account that has stopped or failed to open; null if there is none.</summary>
     public string? StoppedName => _stage?.State.Stopped?.Name;
 
-    /// <summary>The running client. Endpoints get it from <see cref="RequestAccount"/>.</summary>
+    /// <summary>The running client. A request reads it once, since another tab can switch accounts.</summary>
     /// <exception cref="OperationCanceledException">No client is running.</exception>
-    public ClientHost Host => _stage?.Host ?? throw new OperationCanceledException("the client has stopped");
+    public RunningClient Host => _stage?.Host ?? throw new OperationCanceledException("the client has stopped");
 
     /// <summary>Stops the running client, runs a setup step, and opens the account that the step names. Steps never
     /// overlap. If one fails, the account that was running is opened again.</summary>
@@ -94,7 +90,7 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
 
     /// <summary>Stops a client, replaces its key as <c>client new-key</c> does, and starts it again whatever the
     /// outcome. If the bank's answer is lost, the folder keeps both keys, and the start finishes the job.</summary>
-    public async Task ReplaceKeyAsync(ClientHost host)
+    public async Task ReplaceKeyAsync(RunningClient host)
     {
         await _changing.WaitAsync(stopping);
         try
@@ -169,7 +165,7 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
             RunningState running = await RunningStates.ReadAsync(host.Application, isWatched);
             return new PageState(Running: running with
             {
-                HasPageMoved = HasPageMoved(host.FolderName),
+                HasPageMoved = platform.HasPageMoved(host.FolderName),
                 PublicKey = $"{host.PublicKey}",
             });
         }
@@ -186,10 +182,6 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
         await StopAsync();
         _changing.Release();
     }
-
-    // The port is recorded only once a browser asks, so that a restart before then does not lose the warning.
-    private bool HasPageMoved(string name) => Page is { } page && _moved
-        .GetOrAdd(name, _ => new(() => new PagePorts(options.DataDirectory).Remember(name, page.Port))).Value;
 
     private async Task StartAsync(string name, Uri? bank)
     {
@@ -211,7 +203,7 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
     private async Task<Stage> OpenAsync(string name, Uri? bank)
     {
         string folder = ClientFolder.PathOf(options.DataDirectory, name);
-        if (RunningAddress.Find(folder)?.Page is { } other)
+        if (platform.FindOtherPage(folder) is { } other)
         {
             return new Stage(new(Stopped: new(name, "elsewhere", $"{name} is already open.", folder, other)));
         }
@@ -223,9 +215,8 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
                 return new Stage(new(Recovery: recovery), name);
             }
 
-            ClientHost host = await ClientHost.StartAsync(
-                options with { Name = name, Bank = bank, Follow = true, Page = Page },
-                (logging, path) => logs.Configure(logging, ClientHost.LogPathOf(path)), stopping);
+            RunningClient host =
+                await platform.StartAsync(options with { Name = name, Bank = bank, Follow = true }, stopping);
             return new Stage(new(Running: new RunningState(name)), name, host);
         }
         catch (Exception fault) when (!stopping.IsCancellationRequested)
@@ -249,7 +240,7 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
         }
     }
 
-    private async Task WatchAsync(ClientHost host)
+    private async Task WatchAsync(RunningClient host)
     {
         ClientEvent? end;
         using (Broadcast<ClientEvent>.Listener ends = host.Session.Events.Follow(each => StopReason.Of(each) != null))
@@ -262,7 +253,7 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
         {
             if (_stage?.Host == host)
             {
-                await CloseAsync(host);
+                await platform.CloseAsync(host);
                 string name = host.FolderName;
                 _stage = end is not null && StopReason.Of(end) is { } reason
                     ? Stopped(name, CauseOf(end), reason.Lines[0], reason.Exit)
@@ -304,16 +295,9 @@ internal sealed class MemberClient(ClientOptions options, Logs logs, Cancellatio
         if (Interlocked.Exchange(ref _stage, next)?.Host is { } host)
         {
             await host.LeaveAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await CloseAsync(host);
+            await platform.CloseAsync(host);
         }
     }
 
-    // Windows cannot move a folder while its log is open.
-    private async Task CloseAsync(ClientHost host)
-    {
-        await host.DisposeAsync();
-        logs.Dispose();
-    }
-
-    private sealed record Stage(PageState State, string? Name = null, ClientHost? Host = null, int? Exit = null);
+    private sealed record Stage(PageState State, string? Name = null, RunningClient? Host = null, int? Exit = null);
 }

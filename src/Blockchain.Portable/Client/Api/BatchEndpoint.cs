@@ -2,27 +2,24 @@ using Blockchain.Client.Application;
 using Blockchain.Core;
 using Blockchain.Host.Http;
 using Blockchain.Payments;
-using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Features;
 
-namespace Blockchain.Client.Web;
+namespace Blockchain.Client.Api;
 
 /// <summary>The HTTP forms of <c>pay --atomic</c> and <c>collect FILE</c>.</summary>
 internal static class BatchEndpoint
 {
-    public const string Route = "/batches";
-
     private const int MaxBodyBytes = 2 << 20;
 
-    public static Task<IResult> PayAsync(HttpContext http, ClientApplication app) => RunAsync(http, app, false);
+    public static Task<ApiResponse> PayAsync(ApiRequest request, ClientApplication app) =>
+        RunAsync(request, app, false);
 
-    public static Task<IResult> CollectAsync(HttpContext http, ClientApplication app) => RunAsync(http, app, true);
+    public static Task<ApiResponse> CollectAsync(ApiRequest request, ClientApplication app) =>
+        RunAsync(request, app, true);
 
-    private static async Task<IResult> RunAsync(HttpContext http, ClientApplication app, bool isCollection)
+    private static async Task<ApiResponse> RunAsync(ApiRequest request, ClientApplication app, bool isCollection)
     {
-        http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = MaxBodyBytes;
         (string party, string[] own) = isCollection ? ("payer", []) : ("to", (string[])["from"]);
-        RequestFields fields = await RequestFields.ReadAsync(http.Request, ["transfers", .. own]);
+        RequestFields fields = await RequestFields.ReadAsync(request, ["transfers", .. own], MaxBodyBytes);
         BatchRow[] rows =
         [
             .. fields.ReadRows([party, "amount", "key", "memo", .. own]).Take(Limits.AtomicTransfers + 1)
@@ -30,28 +27,28 @@ internal static class BatchEndpoint
         ];
         if ((fields.StrictError ?? FindError(fields, rows)) is { } error)
         {
-            return Problems.BadRequest(error);
+            return ApiResponse.BadRequest(error);
         }
 
-        if (await TransferEndpoints.PrepareAsync(fields, http, app) is { } notReady)
+        if (await OrderHandler.PrepareAsync(fields, request, app) is { } notReady)
         {
             return notReady;
         }
 
         BatchOrder order = new(rows) { IsAtomic = !isCollection, IsCollection = isCollection, DryRun = fields.DryRun };
-        return await SubmitAsync(order, http, app);
+        return await SubmitAsync(order, request, app);
     }
 
     /// <param name="holdsRefused">Whether a refused row is reported as held, instead of failing the request.</param>
-    public static async Task<IResult> SubmitAsync(
-        BatchOrder order, HttpContext http, ClientApplication app, bool holdsRefused = false)
+    public static async Task<ApiResponse> SubmitAsync(
+        BatchOrder order, ApiRequest request, ClientApplication app, bool holdsRefused = false)
     {
         BatchResult result = await app.Batches.RunAsync(
-            order, app.Wait(limit: TransferEndpoints.WaitLimit(http.Request)), http.RequestAborted);
+            order, app.Wait(limit: OrderHandler.WaitLimit(request)), request.Aborted);
         Rejection? rejection = result.FaultOf("the batch") is { } fault
             ? new(RejectionCode.Refused, string.Join('\n', fault.Causes))
             : result.Rejection;
-        return rejection?.ToProblem() ?? await RespondAsync(result.Plan, http, app, holdsRefused);
+        return rejection?.ToProblem() ?? await RespondAsync(result.Plan, request, app, holdsRefused);
     }
 
     private static BatchRow ToRow(RequestFields row, int index, string party)
@@ -81,8 +78,8 @@ internal static class BatchEndpoint
         return Array.Find(rows, row => row.Error is not null) is { } bad ? $"line {bad.Line}: {bad.Error}" : null;
     }
 
-    private static async Task<IResult> RespondAsync(
-        BatchPlan plan, HttpContext http, ClientApplication app, bool holdsRefused)
+    private static async Task<ApiResponse> RespondAsync(
+        BatchPlan plan, ApiRequest request, ClientApplication app, bool holdsRefused)
     {
         List<Payment> transfers = [];
         foreach (BatchItem item in plan.Items)
@@ -108,7 +105,7 @@ internal static class BatchEndpoint
                 BatchStatus.Refused => new TransferResult.Rejected(new(item.RefusalCode, item.Reason!)),
                 _ => await app.Transfers.StateOfAsync(item.Transfer) with { IsReplay = item.IsReplay },
             };
-            if (result.ToProblem(http.Request) is { } problem)
+            if (result.ToProblem(request) is { } problem)
             {
                 return problem;
             }
@@ -122,6 +119,6 @@ internal static class BatchEndpoint
             ?? transfers.Find(each => each.Status is not ("SUCCESS" or "FORGIVEN"));
         string status = deciding?.Status ?? "SUCCESS";
         PaymentBatch batch = new(status, transfers, plan.Warnings.Lines);
-        return status == "PENDING" ? TypedResults.Accepted((string?)null, batch) : TypedResults.Ok(batch);
+        return new ApiResponse(status == "PENDING" ? 202 : 200, batch);
     }
 }

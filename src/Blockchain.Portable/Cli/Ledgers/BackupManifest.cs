@@ -49,6 +49,17 @@ internal sealed record BackupManifest(
         return Convert.ToHexStringLower(SHA256.HashData(stream));
     }
 
+    /// <param name="client">The expected client; null for a bank.</param>
+    public void EnsureOwner(string? client, string folder)
+    {
+        if (Client != client)
+        {
+            throw new CliException(ExitCode.Usage, Client is { } name
+                ? $"{folder} is a backup of a client. Restore it with --name {name}."
+                : $"{folder} is a backup of a bank. Restore it without --name.");
+        }
+    }
+
     /// <summary>Describes the first listed file that is missing or has changed; null if there is none.</summary>
     public string? FindChange(string folder) => Files
         .Select(entry => (Path: Path.Combine(folder, Path.GetFileName(entry.Key)), Digest: entry.Value))

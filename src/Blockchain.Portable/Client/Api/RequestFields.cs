@@ -1,10 +1,10 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Blockchain.Client.Application;
-using Microsoft.AspNetCore.Http;
+using Blockchain.Host.Http;
 using Microsoft.Extensions.Primitives;
 
-namespace Blockchain.Client.Web;
+namespace Blockchain.Client.Api;
 
 /// <summary>
 /// The fields of a request that moves money, from its JSON body, query and idempotency headers. Model binding drops
@@ -40,12 +40,12 @@ internal sealed partial class RequestFields
     public string? this[string name] => _values.GetValueOrDefault(name).Value;
 
     /// <param name="names">The route's fields besides <c>key</c> and <c>dryRun</c>.</param>
-    public static async Task<RequestFields> ReadAsync(HttpRequest request, params string[] names)
+    public static async Task<RequestFields> ReadAsync(ApiRequest request, string[] names, int? maxBytes = null)
     {
         RequestFields fields = new([.. names, "key", "dryrun"]);
         try
         {
-            JsonElement body = await request.ReadFromJsonAsync<JsonElement>(request.HttpContext.RequestAborted);
+            JsonElement body = await request.ReadJsonAsync(maxBytes);
             foreach (JsonProperty member in body.EnumerateObject())
             {
                 fields.AddMember(member);

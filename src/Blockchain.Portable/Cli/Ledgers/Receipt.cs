@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Blockchain.Commands.Json;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -21,7 +20,7 @@ internal sealed record Receipt(
     IReadOnlyList<Hash> Request, Signature Signature, IReadOnlyList<ReadOnlyMemory<byte>> Following,
     Checkpoint Checkpoint)
 {
-    private const string Kind = "RECEIPT";
+    public const string Kind = "RECEIPT";
 
     /// <summary>All transfers of a format 1 request, whose signature covers them and not their digests. Empty for
     /// later formats.</summary>
@@ -45,16 +44,16 @@ internal sealed record Receipt(
     /// <summary>Finds a payment and everything that shows it.</summary>
     /// <exception cref="CliException">The ledger does not hold it, or the bank has not signed for it yet.</exception>
     /// <exception cref="IntegrityException">The ledger is damaged.</exception>
-    public static async Task<Receipt> MakeAsync(LedgerSource source, TransferId id, CancellationToken cancellation)
+    public static async Task<Receipt> MakeAsync(IBlockSource source, TransferId id, CancellationToken cancellation)
     {
         Checkpoint? earlier = await source.ReadCheckpointAsync(null, cancellation);
         LedgerState ledger = new();
         List<Block.Payment> request = [];
         List<ReadOnlyMemory<byte>> following = [];
         Receipt? found = null;
-        await foreach (RawBlock raw in source.ReadAsync(LedgerExport.Refuse, cancellation))
+        await foreach (RawBlock raw in source.ReadAsync(RawBlocks.Refuse, cancellation))
         {
-            Block block = LedgerExport.Decode(raw);
+            Block block = RawBlocks.Decode(raw);
             (long index, Hash previous) = (ledger.Count, ledger.Head);
             if (ledger.TryAppend(block) is var fault && fault != LedgerFault.None)
             {
@@ -130,9 +129,6 @@ internal sealed record Receipt(
         }
     }
 
-    /// <summary>Whether a JSON object claims to be a receipt.</summary>
-    public static bool IsOne(ReadOnlySpan<byte> json) => JsonValues.Has(json, "kind", Kind);
-
     /// <summary>The receipt as JSON, on one line.</summary>
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(
         new ReceiptDto(
@@ -201,7 +197,7 @@ internal sealed record Receipt(
     }
 
     private static async Task<Checkpoint> FindCheckpointAsync(
-        LedgerSource source, Checkpoint? earlier, long index, Hash hash, CancellationToken cancellation)
+        IBlockSource source, Checkpoint? earlier, long index, Hash hash, CancellationToken cancellation)
     {
         // A running bank signs for just this block. Others have one that may be far behind it, or ahead of all they
         // give.

@@ -114,7 +114,7 @@ internal sealed class AccountSetup(MemberClient client)
 
     public Task RestoreAsync(byte[] zip) => client.SwitchAsync(
         async () =>
-            (await ClientBackupZip.RestoreAsync(zip, Data, client.Stopping, MakeRoomAsync), client.Options.Bank));
+            (await ClientBackupZip.RestoreAsync(zip, Data, MakeRoomAsync), client.Options.Bank));
 
     private static string? Find(AccountDto[] accounts, string name) =>
         Array.Find(accounts, account => account.Name.Equals(name, StringComparison.OrdinalIgnoreCase))?.Name;
@@ -148,7 +148,7 @@ internal sealed class AccountSetup(MemberClient client)
 
     private Uri General(string? pasted)
     {
-        ClientOptions options = client.Options with { Bank = Texts.Url(PastedInvitation.Extract(pasted)) };
+        ClientOptions options = client.Options with { Bank = BankUrl.Parse(PastedInvitation.Extract(pasted)) };
         return options.Faults().FirstOrDefault() is { } fault ? throw new FormatException(fault) : options.Bank;
     }
 

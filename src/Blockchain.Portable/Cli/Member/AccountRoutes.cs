@@ -1,0 +1,93 @@
+using Blockchain.Cli.Ledgers;
+using Blockchain.Cli.Operations;
+using Blockchain.Client;
+using Blockchain.Client.Api;
+using Blockchain.Client.Application;
+using Blockchain.Client.Files;
+using Blockchain.Core.Ledger;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Cli.Member;
+
+/// <summary>The page's routes that read or act as the open account.</summary>
+internal sealed class AccountRoutes(MemberClient client)
+{
+    public delegate Task<ApiResponse> Handler(ApiRequest request, RunningClient host);
+
+    /// <returns>Null if there is no such route.</returns>
+    public Handler? Find(string method, string path) => (method, path.Split('/')[1..]) switch
+    {
+        ("GET", ["page", "parties"]) => (_, host) => PartiesAsync(host.Application),
+        ("GET", ["page", "entries"]) => EntriesAsync,
+        ("GET", ["page", "receipts", var id]) => (request, host) => ReceiptAsync(id, host, request.Aborted),
+        ("POST", ["page", "lists"]) => (request, host) => ListEndpoint.RunAsync(request, host.Application),
+        ("POST", ["page", "backup"]) => async (_, host) => ApiResponse.Ok(
+            await ClientBackupZip.CreateAsync(client.Options.DataDirectory, host.FolderName), "application/zip"),
+        ("POST", ["page", "backed-up"]) => MarkBackedUpAsync,
+        ("POST", ["page", "new-key"]) => ReplaceKeyAsync,
+        _ when OwnerRoutes.Find(method, path) is { } owner => (request, host) => owner(request, host.Application),
+        _ => null,
+    };
+
+    // A follower learns of blocks up to two seconds late, and a payee may just have joined or changed its name.
+    private static async Task<ApiResponse> PartiesAsync(ClientApplication app)
+    {
+        await app.Session.SyncAsync();
+        return ApiResponse.Ok(await app.Accounts.PartiesAsync());
+    }
+
+    private static async Task<ApiResponse> EntriesAsync(ApiRequest request, RunningClient host)
+    {
+        long from = request.Parameter<long>("from") ?? 0, before = request.Parameter<long>("before") ?? long.MaxValue;
+        if (from < 0 || before < 0)
+        {
+            return ApiResponse.BadRequest("'from' and 'before' are block indexes.");
+        }
+
+        EntryFilter filter = new(
+            request.Parameter("account"), from, before, $"{request.Parameter("search")}", request.Parameter("kind"));
+        return await host.Application.Entries.ReadAsync(filter, request.Aborted) is { } page
+            ? ApiResponse.Ok(page)
+            : ApiResponse.NotFound("there is no such account.");
+    }
+
+    private static async Task<ApiResponse> ReceiptAsync(string txid, RunningClient host, CancellationToken cancel)
+    {
+        if (!TransferId.TryParse(txid, out TransferId id))
+        {
+            return ApiResponse.BadRequest(TransferHandlers.BadId);
+        }
+
+        Receipt receipt = await Receipt.MakeAsync(new OwnChainSource(host), id, cancel);
+        return ApiResponse.Ok((byte[])[.. receipt.ToBytes(), (byte)'\n'], "application/json");
+    }
+
+    // A repeated request must not replace the new key, and an old backup must not count as one of the new key.
+    private static void EnsureKey(string? publicKey, RunningClient host)
+    {
+        if (publicKey is not null && publicKey != $"{host.PublicKey}")
+        {
+            throw new CliException(ExitCode.Failed, "the key has been replaced since. Save a new backup.");
+        }
+    }
+
+    private Task<ApiResponse> MarkBackedUpAsync(ApiRequest request, RunningClient host)
+    {
+        EnsureKey(request.Parameter("publicKey"), host);
+        BackupMark.Write(ClientFolder.PathOf(client.Options.DataDirectory, host.FolderName));
+        return Task.FromResult(ApiResponse.Ok());
+    }
+
+    private async Task<ApiResponse> ReplaceKeyAsync(ApiRequest request, RunningClient host)
+    {
+        if ((string?)request.Parameter("publicKey") is not { } publicKey)
+        {
+            return ApiResponse.BadRequest("'publicKey' is required.");
+        }
+
+        EnsureKey(publicKey, host);
+        await client.ReplaceKeyAsync(host);
+        return ApiResponse.Ok();
+    }
+}

@@ -1,0 +1,19 @@
+using Blockchain.Client;
+using Blockchain.Client.Service;
+
+namespace Blockchain.Cli.Member;
+
+/// <summary>Where the account page's client runs: in the program, or in the browser tab itself.</summary>
+internal interface IPagePlatform
+{
+    Task<RunningClient> StartAsync(ClientOptions options, CancellationToken cancel);
+
+    /// <summary>Disposes of a client, and closes every file in its folder.</summary>
+    ValueTask CloseAsync(RunningClient client) => client.DisposeAsync();
+
+    /// <summary>The URL of another page that has this client folder open; null for none.</summary>
+    string? FindOtherPage(string folder) => null;
+
+    /// <summary>Whether the account's page was last at another origin, where its drafts remain.</summary>
+    bool HasPageMoved(string name) => false;
+}

@@ -1,0 +1,79 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Blockchain.Client.Application;
+using Blockchain.Core.Ledger;
+using Blockchain.Host.Http;
+using Blockchain.Host.Statements;
+using Blockchain.Payments;
+
+namespace Blockchain.Client.Api;
+
+/// <summary>The steps that every request that writes to the ledger takes.</summary>
+internal static partial class OrderHandler
+{
+    /// <summary>Waits until the client can pay, and checks the account that the caller expects to pay from.</summary>
+    /// <returns>Null to go ahead; otherwise the response.</returns>
+    public static async Task<ApiResponse?> PrepareAsync(RequestFields fields, ApiRequest request, ClientApplication app)
+    {
+        if (await app.Wait().ReadyAsync(fields.DryRun ? Needs.Bank : Needs.Membership, request.Aborted) is { } down)
+        {
+            return down.ToProblem();
+        }
+
+        return fields["from"] is { } from
+            && await app.Queries.ResolveAsync(from) != (await app.Queries.StatusAsync()).Id
+            ? ApiResponse.BadRequest(
+                $"'from' is {Rejection.Excerpt(from)}, but this client pays only from {app.Session.Name}'s account.")
+            : null;
+    }
+
+    /// <summary>The handler of a route that takes one order.</summary>
+    /// <param name="names">Its fields besides <c>key</c> and <c>dryRun</c>.</param>
+    /// <param name="required">The error if <paramref name="read"/> returns null.</param>
+    public static OwnerHandler Create(
+        string[] names, string required, Func<RequestFields, Order?> read, bool ignoresUnknown = false) =>
+        async (request, app) =>
+        {
+            RequestFields fields = await RequestFields.ReadAsync(request, names);
+            string? error = ignoresUnknown ? fields.Error : fields.StrictError;
+            if (error is not null || read(fields) is not { } order)
+            {
+                return ApiResponse.BadRequest(error ?? required);
+            }
+
+            order = order with { Memo = fields["memo"] ?? string.Empty, Key = fields["key"] };
+            BankWait wait = app.Wait(limit: WaitLimit(request));
+            return order.Invalid?.ToProblem() ?? await PrepareAsync(fields, request, app)
+                ?? Respond(await app.RunAsync(order, fields.DryRun, wait, request.Aborted), fields, request, app);
+        };
+
+    private static ApiResponse Respond(
+        TransferResult result, RequestFields fields, ApiRequest request, ClientApplication app)
+    {
+        if (result.ToProblem(request) is { } problem)
+        {
+            return problem;
+        }
+
+        if (result is TransferResult.Settled settled)
+        {
+            app.Session.Told(settled.Event.Block.Transfer.Id);
+        }
+
+        result = result with { Warnings = [.. fields.Warnings, .. result.Warnings] };
+        Payment payment = result.ToPayment() with { DryRun = fields.DryRun };
+        ApiResponse response = result is TransferResult.Pending
+            ? new ApiResponse(202, payment).WithHeader("Location", $"{ClientRoutes.Transfers}/{payment.Id}")
+            : ApiResponse.Ok(payment);
+        return result.IsReplay ? response.WithHeader("Idempotent-Replayed", "true") : response;
+    }
+
+    // RFC 7240, section 4.3.
+    public static TimeSpan WaitLimit(ApiRequest request) =>
+        PreferredWait().Match(request.Header("Prefer")) is { Success: true } match
+            ? TimeSpan.FromSeconds(int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture))
+            : BankWait.Patience;
+
+    [GeneratedRegex(@"\bwait\s*=\s*""?([0-9]{1,6})\b", RegexOptions.IgnoreCase)]
+    private static partial Regex PreferredWait();
+}

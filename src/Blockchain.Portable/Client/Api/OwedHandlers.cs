@@ -1,0 +1,57 @@
+using Blockchain.Client.Application;
+using Blockchain.Core.Ledger;
+using Blockchain.Host.Http;
+using Blockchain.Host.Statements;
+using Blockchain.Payments;
+
+namespace Blockchain.Client.Api;
+
+/// <summary>Lists, retries and forgives unpaid collections.</summary>
+internal static class OwedHandlers
+{
+    public static async Task<ApiResponse> ReadAsync(ClientApplication app, CancellationToken cancellation)
+    {
+        await app.Wait().ReadyAsync(Needs.Chain, cancellation);
+        return ApiResponse.Ok(await app.Owed.ReadAsync());
+    }
+
+    public static async Task<ApiResponse> DismissAsync(ClientApplication app)
+    {
+        await app.Owed.DismissAsync();
+        return new ApiResponse(204);
+    }
+
+    public static async Task<ApiResponse> ForgiveAsync(ApiRequest request, ClientApplication app)
+    {
+        RequestFields fields = await RequestFields.ReadAsync(request, ["row"]);
+        if (FindError(fields) is not null || fields.DryRun || fields["row"] is not { } key)
+        {
+            return ApiResponse.BadRequest(FindError(fields) ?? "'row' is required, and there is no dry run.");
+        }
+
+        await app.Wait().ReadyAsync(Needs.Chain, request.Aborted);
+        return (await app.Owed.ForgiveAsync(key))?.ToProblem() ?? ApiResponse.Ok(await app.Owed.ReadAsync());
+    }
+
+    public static async Task<ApiResponse> CollectAsync(ApiRequest request, ClientApplication app)
+    {
+        RequestFields fields = await RequestFields.ReadAsync(request, ["row"]);
+        if (FindError(fields) is { } error)
+        {
+            return ApiResponse.BadRequest(error);
+        }
+
+        if (await OrderHandler.PrepareAsync(fields, request, app) is { } notReady)
+        {
+            return notReady;
+        }
+
+        return await app.Owed.PlanRetryAsync(fields["row"], fields.DryRun) is { } order
+            ? await BatchEndpoint.SubmitAsync(order, request, app, holdsRefused: true)
+            : OwedOperations.NotOwed(fields["row"]!).ToProblem();
+    }
+
+    private static string? FindError(RequestFields fields) => fields["key"] is null
+        ? fields.StrictError
+        : "this request has no idempotency key of its own. Give a collection's key as 'row'.";
+}

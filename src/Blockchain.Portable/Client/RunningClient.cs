@@ -1,0 +1,143 @@
+using System.Runtime.ExceptionServices;
+using Blockchain.Client.Application;
+using Blockchain.Client.Files;
+using Blockchain.Client.Links;
+using Blockchain.Client.Service;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Loop;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace Blockchain.Client;
+
+/// <summary>Starts and stops a client in any host that has its <see cref="ClientParts"/>.</summary>
+internal sealed class RunningClient : IAsyncDisposable
+{
+    private readonly IHost _host;
+    private readonly IHostApplicationLifetime _lifetime;
+    private readonly ClientFolder _folder;
+
+    private RunningClient(IHost host, ClientFolder folder)
+    {
+        (_host, _folder) = (host, folder);
+        _lifetime = Services.GetRequiredService<IHostApplicationLifetime>();
+        Session = Services.GetRequiredService<ClientService>();
+        Application = Services.GetRequiredService<ClientApplication>();
+
+        // A web server waits for open event streams, so they must end first.
+        _lifetime.ApplicationStopping.Register(Session.Events.Complete);
+        Completion = RunAsync();
+    }
+
+    public event Action? Disposing;
+
+    public IServiceProvider Services => _host.Services;
+
+    public ClientService Session { get; }
+
+    public ClientApplication Application { get; }
+
+    public string Name => _folder.Identity.Name;
+
+    /// <summary>Completes when the client has stopped, and fails with the error that stopped it.</summary>
+    public Task Completion { get; }
+
+    /// <summary>What selects this client in its data directory. It differs from the name if the user has renamed the
+    /// folder.</summary>
+    public string FolderName => Path.GetFileName(_folder.Path);
+
+    public PublicKey PublicKey => _folder.Keys.PublicKey;
+
+    /// <summary>Whether it runs with a new key that the bank has not accepted yet.</summary>
+    public bool IsKeyUnconfirmed => _folder.HasNextKeys;
+
+    /// <summary>Why the start did not finish an interrupted key rotation; null if it did, or there was none.</summary>
+    public string? KeyWarning { get; private init; }
+
+    /// <summary>The bank, called with this account's key.</summary>
+    public Host.Http.IBankApi Bank => Services.GetRequiredService<BankCalls>().Bank;
+
+    /// <summary>Takes ownership of the folder, even if the start fails.</summary>
+    /// <param name="start">Starts the host, and returns its endpoint for peers; empty for none.</param>
+    public static async Task<RunningClient> StartAsync<THost>(
+        ClientFolder folder, Func<THost> build, Func<THost, Task<string>> start, CancellationToken cancel)
+        where THost : class, IHost
+    {
+        THost? host = null;
+        try
+        {
+            string? warning = folder.HasNextKeys
+                ? await KeyRotation.ResumeAsync(folder, cancel).ConfigureAwait(false)
+                : null;
+            host = build();
+            string endpoint = await start(host).ConfigureAwait(false);
+            RunningClient running = new(host, folder) { KeyWarning = warning };
+            running.Session.Begin(endpoint);
+            return running;
+        }
+        catch
+        {
+            if (host is IAsyncDisposable built)
+            {
+                await built.DisposeAsync().ConfigureAwait(false);
+            }
+
+            folder.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Leaves the view, runs <paramref name="last"/>, and stops.</summary>
+    public async Task LeaveAsync(Func<Task>? last = null)
+    {
+        try
+        {
+            await Session.LeaveAsync().ConfigureAwait(false);
+            await (last?.Invoke() ?? Task.CompletedTask).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException)
+        {
+            // It has stopped already.
+        }
+
+        _lifetime.StopApplication();
+        await Completion.ConfigureAwait(false);
+    }
+
+    /// <summary>Stops without leaving the view. It is idempotent.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        Disposing?.Invoke();
+        _lifetime.StopApplication();
+        await Completion.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((IAsyncDisposable)_host).DisposeAsync().ConfigureAwait(false);
+
+        // Who listens late is told first what stopped the client.
+        using Broadcast<ClientEvent>.Listener told = Session.Events.Follow();
+        if (_folder.IsNew && told.Reader.TryRead(out ClientEvent? first)
+            && first is ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken })
+        {
+            _folder.Discard();
+        }
+        else
+        {
+            _folder.Dispose();
+        }
+    }
+
+    /// <summary>Runs until the client is told to stop, or a part of it fails.</summary>
+    private async Task RunAsync()
+    {
+        await _host.WaitForShutdownAsync(CancellationToken.None)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        Task parts = Task.WhenAll(Services.GetServices<IHostedService>().OfType<BackgroundService>()
+            .Select(static part => part.ExecuteTask ?? Task.CompletedTask));
+        await parts.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (parts.Exception is { } faults)
+        {
+            ExceptionDispatchInfo.Throw(faults.InnerExceptions[0]);
+        }
+    }
+}
