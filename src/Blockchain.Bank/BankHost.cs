@@ -18,11 +18,13 @@ public sealed class BankHost : LoopHost
     private static readonly TimeSpan StopPatience = TimeSpan.FromSeconds(5);
 
     private readonly WebApplication _app;
+    private readonly WebListener? _web;
 
     private BankHost(WebApplication app)
         : base(app, app.Services.GetRequiredService<BankLoop>())
     {
         _app = app;
+        _web = app.Services.GetService<WebListener>();
         Service = app.Services.GetRequiredService<BankService>();
     }
 
@@ -34,6 +36,12 @@ public sealed class BankHost : LoopHost
 
     /// <summary>What others need to join, once the bank listens; null when everybody can who reaches it.</summary>
     public Uri? Invitation { get; private set; }
+
+    /// <summary>Where the web listener listens; null if there is none.</summary>
+    internal Uri? WebAddress => _web?.Address;
+
+    /// <summary>The current invitation as a link for a browser; null without a web listener.</summary>
+    internal Uri? WebLink => _app.Services.GetRequiredService<Invitation>().FindWebLink();
 
     /// <summary>Opens and checks the ledger, and prepares everything; nothing listens yet.</summary>
     /// <param name="logging">Says where logs go; null for nowhere.</param>
@@ -50,7 +58,7 @@ public sealed class BankHost : LoopHost
         builder.Logging.ClearProviders();
         logging?.Invoke(builder.Logging);
         builder.Services.AddSingleton(time ?? TimeProvider.System);
-        builder.Services.AddBankOptions(options).AddLedger(taken).AddBank();
+        builder.Services.AddBankOptions(options).AddLedger(taken).AddWebListener(options).AddBank();
 
         WebApplication app = builder.Build();
         try
@@ -81,16 +89,10 @@ public sealed class BankHost : LoopHost
             throw;
         }
 
-        if (Address.Scheme == Uri.UriSchemeHttps)
-        {
-            string? host = _app.Services.GetRequiredService<IOptions<BankOptions>>().Value.Advertise;
-            Invitation = _app.Services.GetRequiredService<Invitation>()
-                .Renew(WebListening.Advertise(Address, host), Service.BankKey);
-        }
-
-        _app.Services.GetRequiredService<PersonalInvitations>().Publish(Invitation ?? Address);
+        PublishInvitations();
         await UntilAsync(_app.Services.GetRequiredService<BankLoop>().Begun, cancel);
         _app.Services.GetRequiredService<AdminCredential>().Publish(Address, Service.BankKey);
+        _web?.Open(Invitation ?? Address, Service.BankKey);
     }
 
     /// <summary>What an operator can ask at the bank's terminal.</summary>
@@ -99,4 +101,23 @@ public sealed class BankHost : LoopHost
         {
             Admin = _app.Services.GetRequiredService<BankAdmin>(),
         };
+
+    private void PublishInvitations()
+    {
+        string? host = _app.Services.GetRequiredService<IOptions<BankOptions>>().Value.Advertise;
+        Invitation general = _app.Services.GetRequiredService<Invitation>();
+        Uri? site = _web?.FindSite(host);
+        if (Address.Scheme == Uri.UriSchemeHttps)
+        {
+            Invitation = general.Renew(WebListening.Advertise(Address, host), Service.BankKey);
+        }
+        else if (site is not null)
+        {
+            // Only browsers need it.
+            general.Renew(Address, Service.BankKey);
+        }
+
+        general.SetWebSite(site);
+        _app.Services.GetRequiredService<PersonalInvitations>().Publish(Invitation ?? Address, site);
+    }
 }

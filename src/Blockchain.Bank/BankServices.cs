@@ -50,7 +50,7 @@ public static class BankServices
         services.AddSingleton<ForkReceiver>();
         services.AddSingleton<ForkResolver>();
         services.AddSingleton<BankAdmin>();
-        services.AddSingleton<AccountLimit>();
+        services.AddSingleton(static provider => new AccountLimit(OptionsOf(provider).Web?.ClassSize ?? 0));
         services.AddSingleton<UnknownKeyJoins>();
         services.AddSingleton<BankMetrics>();
         services.ConfigureHttpJsonOptions(static json =>
@@ -63,6 +63,14 @@ public static class BankServices
         services.AddHealthChecks().AddCheck<BankHealth>("bank");
         return services;
     }
+
+    /// <summary>The listener for browsers, if the options ask for one. Add it before the loop, so that the loop never
+    /// starts if the address is taken.</summary>
+    internal static IServiceCollection AddWebListener(this IServiceCollection services, BankOptions options) =>
+        options.Web is { } web
+            ? services.AddSingleton(bank => new WebListener(bank, web, [options.Advertise, .. options.AllowedHosts]))
+                .AddHostedService(static provider => provider.GetRequiredService<WebListener>())
+            : services;
 
     private static BankOptions OptionsOf(IServiceProvider provider) =>
         provider.GetRequiredService<IOptions<BankOptions>>().Value;

@@ -66,7 +66,8 @@ internal static class AdminCommands
         return new(result,
         [
             $"the old invitation of {result.Name} is void   block {result.Block}",
-            $"the new one is in {result.Invitation}. Send it privately: whoever has it can claim the account.",
+            $"the new one is in {result.Invitation}. Send it privately: whoever has it can claim the account."
+                + (result.Link is null ? null : $" Its link for a browser is in {result.Link}."),
             .. result.Warnings.Select(warning => $"warning: {warning}"),
         ]);
     };

@@ -47,6 +47,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
                 [.. list.Notes], warnings, folder)
             {
                 Remarks = list.Columns.RemarkLines,
+                Links = body.DryRun ? null : invitations.Links,
             };
         }
     }

@@ -40,7 +40,8 @@ internal static class ListCommands
                 : open == 0 ? "no account is left to claim"
                 : $"{open} invitation{(open == 1 ? " is" : "s are")} in {result.Invitations}. Send each member their "
                     + "own, privately: whoever has it can claim the account. To run it in an unpacked archive, they "
-                    + @"type ./ before it (on Windows, .\).",
+                    + @"type ./ before it (on Windows, .\)."
+                    + (result.Links is null ? null : $" Their links for a browser are in {result.Links}."),
         ]);
     };
 

@@ -71,7 +71,7 @@ internal sealed class Revoker(BankService service, KeyPair keys, Invitation gene
                     + "repeat this command.");
         }
 
-        return result;
+        return result with { Link = personal.LinkPathOf(result.Name) };
 
         ReinvitationDto? Reinvite(BankProcess bank)
         {

@@ -10,7 +10,7 @@ namespace Blockchain.Bank.Service;
 /// it.</summary>
 internal sealed class ClientLink(
     int client, PublicKey key, LinkConnection connection, MessageCache cache, BankService service,
-    bool isEncrypted) : IBankLink
+    Func<string, string> reachable) : IBankLink
 {
     // Those of all members together fit into the inbox: who sends too much waits alone, and nobody is cut off for it.
     private const int MessagesAhead = BankService.InboxCapacity / Limits.Members / 2;
@@ -62,7 +62,7 @@ internal sealed class ClientLink(
 
         if (message is ToBank.Hello hello)
         {
-            message = hello with { Endpoint = LinkEndpoint.Reachable(hello.Endpoint, isEncrypted) };
+            message = hello with { Endpoint = reachable(hello.Endpoint) };
         }
 
         bool holds = message is ToBank.Apply { Request: var request }

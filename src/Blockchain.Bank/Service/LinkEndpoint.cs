@@ -15,10 +15,11 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
     private readonly MessageCache _cache = new();
 
     /// <summary>Where others reach a client. One without TLS listens for its own machine only, and its address would
-    /// have them call theirs.</summary>
-    /// <param name="isEncrypted">Whether the bank can be reached from other machines.</param>
-    public static string Reachable(string endpoint, bool isEncrypted) =>
-        isEncrypted && !endpoint.StartsWith("https://", StringComparison.OrdinalIgnoreCase) ? string.Empty : endpoint;
+    /// have them call theirs. A caller of the web listener has no address.</summary>
+    public static string Reachable(string endpoint, HttpContext context) => WebCaller.Of(context) is null
+        && (!context.UsesTls() || endpoint.StartsWith("https://", StringComparison.OrdinalIgnoreCase))
+        ? endpoint
+        : string.Empty;
 
     /// <summary>Serves a connection.</summary>
     /// <param name="stop">The bank stops; a link that is proven ends in good order.</param>
@@ -36,22 +37,27 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
         int client = 0;
         try
         {
+            if (WebCaller.Of(context) is not null)
+            {
+                version = await Handshake.ExchangeVersionsAsync(socket, stop);
+            }
+
             if (PublicKey.TryParse(context.Request.Query[BankRoutes.RecoveryKey].ToString(), out PublicKey offered))
             {
                 bool isWanted = await RecoveryLink.IsWantedAsync(service, offered, aborted);
-                await ProveAsync(socket, _ => isWanted ? offered : null, context.UsesTls(), aborted, stop);
+                await ProveAsync(socket, _ => isWanted ? offered : null, BindingOf(context), aborted, stop);
                 await RecoveryLink.RunAsync(service, offered, new LinkConnection(socket), aborted);
                 return;
             }
 
             // The account may get a new key during the handshake, and the link must keep the one that it proved.
             PublicKey? key = null;
-            client = await ProveAsync(socket, id => key = FindAdmittedKey(id), context.UsesTls(), aborted, stop);
+            client = await ProveAsync(socket, id => key = FindAdmittedKey(id), BindingOf(context), aborted, stop);
             ConnectionRoom.Keep(context);
             LogUp(client);
             ClientLink link = new(
                 client, key!.Value, new LinkConnection(socket, service.LinkCounters), _cache, service,
-                context.UsesTls())
+                endpoint => Reachable(endpoint, context))
             { Version = version };
 
             // When the bank stops, its loop closes the links, so that what it said last is still sent.
@@ -68,14 +74,25 @@ internal sealed partial class LinkEndpoint(BankService service, KeyPair keys, IL
     // A client that is refused as unknown asks to join, and the answer to that says why.
     private PublicKey? FindAdmittedKey(int account) => service.IsRevoked(account) ? null : service.FindKey(account);
 
+    private LinkBinding BindingOf(HttpContext context)
+    {
+        Hash pin = Pin.Of(keys.PublicKey);
+        if (WebCaller.Of(context) is not null)
+        {
+            return LinkBinding.Web(pin);
+        }
+
+        return LinkBinding.Direct(context.UsesTls() ? pin : null);
+    }
+
     private async Task<int> ProveAsync(
-        WebSocket socket, Func<int, PublicKey?> findKey, bool isEncrypted, CancellationToken aborted,
+        WebSocket socket, Func<int, PublicKey?> findKey, LinkBinding binding, CancellationToken aborted,
         CancellationToken stop)
     {
         using CancellationTokenSource ended = CancellationTokenSource.CreateLinkedTokenSource(aborted, stop);
         await service.Begun.WaitAsync(ended.Token);
         return await Handshake.AcceptAsync(
-            socket, service.LedgerId, Limits.Bank, keys, findKey, ended.Token, isEncrypted);
+            socket, service.LedgerId, Limits.Bank, keys, id => ValueTask.FromResult(findKey(id)), binding, ended.Token);
     }
 
     [LoggerMessage(1013, LogLevel.Information, "Client {Client} is connected", EventName = "ClientConnected")]

@@ -16,32 +16,43 @@ public sealed class Invitation(LedgerFolder folder)
 {
     /// <summary>The line; null when no bank has written one here.</summary>
     /// <exception cref="StoreFaultException">The file cannot be read.</exception>
-    public Uri? Find()
+    public Uri? Find() => Read(folder.Invitation) is { } line && Pin.RightOf(line) is not null ? line : null;
+
+    /// <summary>The invitation as a link for a browser; null if the bank last ran without a web listener.</summary>
+    /// <exception cref="StoreFaultException">A file cannot be read.</exception>
+    internal Uri? FindWebLink() =>
+        Read(folder.WebSite) is { } site && Find() is { } line ? new Uri(site, line.Fragment) : null;
+
+    /// <param name="site">Where links lead; null if there is no web listener.</param>
+    /// <exception cref="StoreFaultException">The file cannot be changed.</exception>
+    internal void SetWebSite(Uri? site)
     {
+        if (site is not null)
+        {
+            DurableFile.Replace(folder.WebSite, Encoding.UTF8.GetBytes($"{site}\n"));
+            return;
+        }
+
         try
         {
-            return File.Exists(folder.Invitation)
-                && Uri.TryCreate(File.ReadAllText(folder.Invitation).Trim(), UriKind.Absolute, out Uri? line)
-                && Pin.RightOf(line) is not null
-                    ? line
-                    : null;
+            File.Delete(folder.WebSite);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            throw StoreFaults.From(fault, folder.Invitation);
+            throw StoreFaults.From(fault, folder.WebSite);
         }
     }
 
     /// <summary>Writes it for the address and the key that the bank has now. Earlier ones stay good.</summary>
     /// <exception cref="StoreFaultException">The file cannot be read or written.</exception>
-    public Uri Renew(Uri address, PublicKey key) => Write(address.To(key, Find() is { } known
+    public Uri Renew(Uri address, PublicKey key) => Write(Pin.Attach(address, Pin.Of(key), Find() is { } known
         ? Base64Url.DecodeFromChars(Pin.RightOf(known))
         : RandomNumberGenerator.GetBytes(Pin.RightBytes)));
 
     /// <summary>Replaces a line by one with another right: earlier invitations are good no longer.</summary>
     /// <exception cref="StoreFaultException">The file cannot be written.</exception>
     public Uri Replace(Uri line) =>
-        Write(line.To(Pin.Of(line)!.Value, RandomNumberGenerator.GetBytes(Pin.RightBytes)));
+        Write(Pin.Attach(line, Pin.Of(line)!.Value, RandomNumberGenerator.GetBytes(Pin.RightBytes)));
 
     /// <summary>Names the current invitation without revealing it; null if there is none.</summary>
     /// <exception cref="StoreFaultException">The file cannot be read.</exception>
@@ -55,7 +66,7 @@ public sealed class Invitation(LedgerFolder folder)
     {
         while (Find() is { } line && revoked.Contains(FingerprintOf(line)))
         {
-            Write(line.To(bank.PublicKey, Pin.NextRight(bank, Pin.RightOf(line)!)));
+            Write(Pin.Attach(line, Pin.Of(bank.PublicKey), Pin.NextRight(bank, Pin.RightOf(line)!)));
         }
     }
 
@@ -63,6 +74,20 @@ public sealed class Invitation(LedgerFolder folder)
     /// <exception cref="StoreFaultException">The file cannot be read.</exception>
     public bool Admits(string? right) =>
         right is not null && Find() is { } line && PartyGuard.IsSame(right, Pin.RightOf(line));
+
+    private static Uri? Read(string path)
+    {
+        try
+        {
+            return File.Exists(path) && Uri.TryCreate(File.ReadAllText(path).Trim(), UriKind.Absolute, out Uri? line)
+                ? line
+                : null;
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            throw StoreFaults.From(fault, path);
+        }
+    }
 
     private static string FingerprintOf(Uri line) => Hash.Of(Encoding.ASCII.GetBytes(Pin.RightOf(line)!)).ToString();
 

@@ -16,16 +16,30 @@ internal sealed class PersonalInvitations(LedgerFolder folder, KeyPair bank)
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
     private readonly Lock _files = new();
     private readonly TaskCompletionSource<Uri> _address = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private Uri? _site;
 
     public string Folder { get; } = Path.GetFullPath(Path.Combine(folder.Path, "invitations"));
 
+    /// <summary>The folder of the links for browsers; null without a web listener.</summary>
+    public string? Links => _site is null ? null : LinkFolder;
+
+    // Links have their own files, because a file with two addresses is not a valid invitation.
+    private string LinkFolder => Path.Combine(Folder, "browser");
+
     /// <summary>Says where members reach the bank.</summary>
-    public void Publish(Uri address) => _address.TrySetResult(address);
+    /// <param name="site">Where links for browsers lead; null for none.</param>
+    public void Publish(Uri address, Uri? site)
+    {
+        _site = site;
+        _address.TrySetResult(address);
+    }
 
     /// <summary>Waits until the bank listens, and returns where.</summary>
     public Task<Uri> AddressAsync(CancellationToken cancel) => _address.Task.WaitAsync(cancel);
 
-    public string PathOf(string name) => Path.Combine(Folder, $"{name}.txt");
+    public string PathOf(string name) => PathIn(Folder, name);
+
+    public string? LinkPathOf(string name) => Links is { } links ? PathIn(links, name) : null;
 
     /// <summary>Waits until the bank listens, and returns the invitation for each name.</summary>
     public async Task<InvitationSource> ForLedgerAsync(Hash ledger, CancellationToken cancel)
@@ -34,35 +48,45 @@ internal sealed class PersonalInvitations(LedgerFolder folder, KeyPair bank)
         return (name, reinvitedAfter) => PersonalInvitation.Derive(address, bank, ledger, name, reinvitedAfter);
     }
 
-    /// <summary>Writes the line that a member pastes.</summary>
+    /// <summary>Writes the line that a member pastes, and the link for a browser.</summary>
     /// <exception cref="StoreFaultException">The file cannot be written.</exception>
-    public void Write(PersonalInvitation invitation) => Change(invitation.Name, path =>
+    public void Write(PersonalInvitation invitation)
     {
-        _ = OperatingSystem.IsWindows()
-            ? Directory.CreateDirectory(Folder)
-            : Directory.CreateDirectory(Folder, OwnerOnly);
-        using FileStream file = PrivateFile.Create(path);
-        file.Write(Encoding.UTF8.GetBytes($"blockchain client --claim \"{invitation.Reveal()}\"\n"));
-    });
+        string text = invitation.Reveal();
+        Store(Folder, invitation.Name, $"blockchain client --claim \"{text}\"");
+        Store(LinkFolder, invitation.Name, _site is null ? null : $"{_site}{text[text.IndexOf('#')..]}");
+    }
 
-    /// <summary>Deletes the file of an account that can no longer be claimed, if there is one.</summary>
+    /// <summary>Deletes the files of an account that can no longer be claimed.</summary>
     /// <exception cref="StoreFaultException">The file cannot be deleted.</exception>
-    public void Remove(string name) => Change(name, static path =>
+    public void Remove(string name)
     {
-        if (File.Exists(path))
-        {
-            File.Delete(path);
-        }
-    });
+        Store(Folder, name, line: null);
+        Store(LinkFolder, name, line: null);
+    }
 
-    private void Change(string name, Action<string> change)
+    private static string PathIn(string directory, string name) => Path.Combine(directory, $"{name}.txt");
+
+    /// <param name="line">Null deletes the file.</param>
+    private void Store(string directory, string name, string? line)
     {
-        string path = PathOf(name);
+        string path = PathIn(directory, name);
         try
         {
             lock (_files)
             {
-                change(path);
+                if (line is not null)
+                {
+                    _ = OperatingSystem.IsWindows()
+                        ? Directory.CreateDirectory(directory)
+                        : Directory.CreateDirectory(directory, OwnerOnly);
+                    using FileStream file = PrivateFile.Create(path);
+                    file.Write(Encoding.UTF8.GetBytes($"{line}\n"));
+                }
+                else if (File.Exists(path))
+                {
+                    File.Delete(path);
+                }
             }
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)

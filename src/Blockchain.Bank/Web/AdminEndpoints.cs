@@ -78,6 +78,11 @@ internal static class AdminEndpoints
             .WithSummary("Makes statements final up to a past day.");
         routes.MapPost(AdminRoutes.ConfirmDate, admin.ConfirmDateAsync).WithName("confirmDate")
             .WithSummary("Confirms a clock that the bank doubts.");
+    }
+
+    /// <summary>Adds the route that an account signs for, which needs no operator.</summary>
+    public static void MapUpgrade(this IEndpointRouteBuilder app)
+    {
         app.MapPost(BankRoutes.Upgrade, UpgradeForClientAsync).AddEndpointFilter(RunAsync).WithName("requestUpgrade")
             .WithSummary("Moves the ledger to format 3 or 4, unless that would lock out older clients.")
             .Produces(204).ProducesProblem(403).ProducesProblem(409).ProducesProblem(503);

@@ -53,7 +53,7 @@ internal static class MembershipEndpoints
             return refused;
         }
 
-        request = request with { Endpoint = LinkEndpoint.Reachable(request.Endpoint, context.UsesTls()) };
+        request = request with { Endpoint = LinkEndpoint.Reachable(request.Endpoint, context) };
         using CancellationTokenSource patience = new(JoinPatience, time);
         using CancellationTokenSource both = CancellationTokenSource.CreateLinkedTokenSource(cancel, patience.Token);
         IPAddress? caller = context.Connection.RemoteIpAddress;

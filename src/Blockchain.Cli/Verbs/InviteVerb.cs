@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Blockchain.Bank.Prompt;
 using Blockchain.Bank.Store;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
@@ -24,31 +25,78 @@ public static class InviteVerb
         {
             Description = "Replace the invitation and revoke earlier ones. Existing accounts are not affected.",
         };
+        Option<bool> web = new("--web") { Description = "Print only the link for browsers, for a bank with --web." };
         return Verb.Create(
             "invite",
             "Prints the command that other machines use to join the local bank.",
             "blockchain invite\nblockchain invite --new",
-            [isNew, data.Option],
+            [isNew, web, data.Option],
             context =>
             {
                 DataFolders folders = DataFolders.Find(context.Settings.Read(data));
                 bool replace = context.Settings.Read(isNew);
+                bool onlyLink = context.Settings.Read(web);
                 context.Settings.ThrowIfFaulty();
-                Invitation invitation = new(new LedgerFolder(folders.Bank));
-                Uri line = invitation.Find() ?? throw new CliException(
-                    ExitCode.Failed,
-                    $"no bank in {folders.Bank} can be reached from other machines. Start it with --listen "
-                        + "0.0.0.0:8000 --allow-remote.");
-                Console.Out.WriteLine(Explain(replace ? invitation.Replace(line) : line));
-                if (!Console.IsOutputRedirected)
-                {
-                    Console.Error.WriteLine(PathHint);
-                }
-
+                Run(new LedgerFolder(folders.Bank), replace, onlyLink);
                 return Task.FromResult(ExitCode.Done);
             });
     }
 
     /// <summary>What to do with an invitation: a line to paste on another machine.</summary>
     public static string Explain(Uri invitation) => $"blockchain client --bank \"{invitation}\"";
+
+    /// <summary>Shows the link and its QR code at a terminal.</summary>
+    internal static void ShowLink(Uri link)
+    {
+        if (link.IsLoopback)
+        {
+            Console.Out.WriteLine("This link works only on this machine. See --web and --web-url in 'bank --help'.");
+        }
+        else if (link.Scheme == Uri.UriSchemeHttp)
+        {
+            Console.Out.WriteLine("This link uses plain HTTP, so others on the network can read and change the page.");
+        }
+
+        Console.Out.WriteLine($"To join in a browser, open the link or scan the code:{Environment.NewLine}{link}");
+        QrCode.Print(link);
+    }
+
+    private static void Run(LedgerFolder folder, bool replace, bool onlyLink)
+    {
+        Invitation invitation = new(folder);
+        bool hasLink = invitation.FindWebLink() is not null;
+        if (onlyLink && !hasLink)
+        {
+            throw new CliException(
+                ExitCode.Failed, $"no bank in {folder.Path} serves browsers. Start it with --web ADDRESS.");
+        }
+
+        if (invitation.Find() is not { } line || (line.Scheme != Uri.UriSchemeHttps && !hasLink))
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                $"no bank in {folder.Path} can be reached from other machines. Start it with --listen "
+                    + "0.0.0.0:8000 --allow-remote.");
+        }
+
+        line = replace ? invitation.Replace(line) : line;
+        Uri? link = invitation.FindWebLink();
+        if (Console.IsOutputRedirected)
+        {
+            // 'client --invitation' reads this output, and accepts only one address.
+            Console.Out.WriteLine(onlyLink ? $"{link}" : Explain(line));
+            return;
+        }
+
+        if (!onlyLink && line.Scheme == Uri.UriSchemeHttps)
+        {
+            Console.Out.WriteLine(Explain(line));
+            Console.Error.WriteLine(PathHint);
+        }
+
+        if (link is not null)
+        {
+            ShowLink(link);
+        }
+    }
 }

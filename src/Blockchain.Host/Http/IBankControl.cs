@@ -37,4 +37,8 @@ public sealed record RevocationDto(int Id, string Name, bool Changed, bool Invit
 /// <param name="Block">The block that replaces the temporary key.</param>
 /// <param name="Invitation">The file that holds the new invitation, on the bank's machine.</param>
 /// <param name="Warnings">What the operator should check.</param>
-public sealed record ReinvitationDto(int Id, string Name, long Block, string Invitation, string[] Warnings);
+public sealed record ReinvitationDto(int Id, string Name, long Block, string Invitation, string[] Warnings)
+{
+    /// <summary>The file that holds it as a link for a browser; null without a web listener.</summary>
+    public string? Link { get; init; }
+}

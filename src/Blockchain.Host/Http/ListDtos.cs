@@ -24,6 +24,9 @@ public sealed record ImportDto(
 {
     /// <summary>Lines about unused columns that divide the rows into groups; null from a bank before 0.6.0.</summary>
     public string[]? Remarks { get; init; }
+
+    /// <summary>The folder that holds the invitations as links for browsers; null if none were written.</summary>
+    public string? Links { get; init; }
 }
 
 /// <summary>One member of an import, with the terms in the file.</summary>

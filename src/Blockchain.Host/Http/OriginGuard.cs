@@ -18,21 +18,17 @@ public static class OriginGuard
     public static void UseOriginGuard(this WebApplication app, string? advertised) => app.UseOriginGuard([advertised]);
 
     /// <summary>Checks every request, and accepts these host names besides the machine's own.</summary>
-    public static void UseOriginGuard(this WebApplication app, string?[] hosts) => app.Use(async (context, next) =>
-    {
-        if (FaultOf(context, hosts) is { } fault)
-        {
-            await fault.ExecuteAsync(context);
-            return;
-        }
+    public static void UseOriginGuard(this WebApplication app, string?[] hosts) => app.UseOriginGuard(hosts, []);
 
-        await next(context);
-    });
+    /// <summary>Also accepts requests from pages of these origins, and under their host names.</summary>
+    internal static void UseOriginGuard(this WebApplication app, string?[] hosts, string[] origins) =>
+        app.Use((context, next) => FaultOf(context, hosts, origins)?.ExecuteAsync(context) ?? next(context));
 
-    private static IResult? FaultOf(HttpContext context, string?[] hosts)
+    private static IResult? FaultOf(HttpContext context, string?[] hosts, string[] origins)
     {
         HttpRequest request = context.Request;
-        if (request.Host.HasValue && !IsOwn(request.Host.Host, context.Connection.LocalIpAddress, hosts))
+        if (request.Host.HasValue && !IsOwn(request.Host.Host, context.Connection.LocalIpAddress, hosts)
+            && !Array.Exists(origins, each => HostString.FromUriComponent(new Uri(each)).Host == request.Host.Host))
         {
             return Problems.Of(
                 StatusCodes.Status421MisdirectedRequest, ProblemTypes.Prefix + "wrong-host", "Unknown host",
@@ -41,7 +37,7 @@ public static class OriginGuard
         }
 
         string? origin = request.Headers.Origin;
-        return origin is null || origin == $"{request.Scheme}://{request.Host}"
+        return origin is null || origin == $"{request.Scheme}://{request.Host}" || origins.Contains(origin)
             ? null
             : Problems.Of(
                 StatusCodes.Status403Forbidden, ProblemTypes.Prefix + "forbidden", "Forbidden",

@@ -19,7 +19,8 @@ public static class PartyGuard
     private static readonly string[] Open =
     [
         SharedRoutes.Live, SharedRoutes.Ready, SharedRoutes.Metrics, SharedRoutes.Link, BankRoutes.Join,
-        BankRoutes.Leave, BankRoutes.Keys, BankRoutes.Upgrade, BankRoutes.ForkReport,
+        BankRoutes.Leave, BankRoutes.Keys, BankRoutes.Upgrade, BankRoutes.ForkReport, WebRoutes.Config,
+        WebRoutes.Challenge,
     ];
 
     private static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(1);
@@ -75,9 +76,9 @@ public static class PartyGuard
     public static bool IsSame(string? brought, string? secret) => brought is not null && secret is not null
         && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(brought), Encoding.UTF8.GetBytes(secret));
 
-    /// <summary>The key in the caller's certificate, which TLS has checked that it holds; null for none.</summary>
+    /// <summary>The key that the caller has proved, by its certificate or a signed challenge; null for none.</summary>
     public static PublicKey? KeyOf(HttpContext context) =>
-        context.Connection.ClientCertificate is X509Certificate2 shown ? Pin.KeyOf(shown) : null;
+        context.Connection.ClientCertificate is X509Certificate2 shown ? Pin.KeyOf(shown) : WebCaller.Of(context)?.Key;
 
     private static async Task ServeAsync(HttpContext context, RequestDelegate next, Func<Task<bool>> isParty)
     {

@@ -7,14 +7,19 @@ namespace Blockchain.Host.Http;
 /// What one address can have a process with TLS do for it before anybody there has proven who it is. Without limits a
 /// stranger keeps a processor busy: with the handshakes of TLS, or by asking for the counters.
 /// </summary>
-internal sealed class StrangerLimits : IDisposable
+/// <param name="classSize">How many people are expected to arrive together from one address.</param>
+internal sealed class StrangerLimits(int classSize = 0) : IDisposable
 {
     /// <summary>Requests of strangers that are answered at once.</summary>
     public const int Requests = 100;
 
+    // A tab asks for its configuration, a challenge and a link. The rest is for reloads and retries.
+    private const int RequestsPerPerson = 10;
+
     // A site with all members of a ledger behind one address connects at once when the bank starts.
     private readonly CallerLimit _handshakes = new(ServiceDefaults.UnprovenConnections, TimeSpan.FromMilliseconds(10));
-    private readonly CallerLimit _requests = new(Requests, TimeSpan.FromMilliseconds(50));
+    private readonly CallerLimit _requests =
+        new(Requests + (classSize * RequestsPerPerson), TimeSpan.FromMilliseconds(50));
 
     /// <summary>Called before a handshake costs anything.</summary>
     /// <exception cref="IOException">There were too many: the connection ends.</exception>

@@ -47,7 +47,12 @@ public static class WebListening
     /// <summary>Starts to serve.</summary>
     /// <returns>The address with the port that was taken.</returns>
     /// <exception cref="ListenFaultException">The address cannot be listened on.</exception>
-    public static async Task<Uri> StartAsync(WebApplication app, string listen, CancellationToken cancel)
+    public static Task<Uri> StartAsync(WebApplication app, string listen, CancellationToken cancel) =>
+        StartAsync(app, listen, "--listen", cancel);
+
+    /// <param name="option">The option that sets the address, for the error message.</param>
+    internal static async Task<Uri> StartAsync(
+        WebApplication app, string listen, string option, CancellationToken cancel)
     {
         try
         {
@@ -55,7 +60,7 @@ public static class WebListening
         }
         catch (Exception fault) when (fault is IOException or SocketException)
         {
-            throw Explain(fault, fault.InnerException is AddressInUseException, listen, "--listen");
+            throw Explain(fault, fault.InnerException is AddressInUseException, listen, option);
         }
 
         IServerAddressesFeature addresses = app.Services.GetRequiredService<IServer>().Features

@@ -111,13 +111,13 @@ internal sealed partial class BankLink(
     {
         try
         {
-            using WebSocket socket = await DialAsync(string.Empty, cancellationToken).ConfigureAwait(false);
-            LinkConnection connection = new(socket);
+            using DialedLink link = await DialAsync(string.Empty, cancellationToken).ConfigureAwait(false);
+            LinkConnection connection = new(link.Socket);
             _isUp = true;
             Trouble = null;
             backoff.Reset();
             LogUp();
-            ClientInput.BankConnected connected = new() { Version = VersionHeader.OfServer(socket) };
+            ClientInput.BankConnected connected = new() { Version = link.Version };
             await inbox.PostAsync(_ => Hear(connection, connected), cancellationToken).ConfigureAwait(false);
             await connection.RunAsync(
                 frame => OnFrameAsync(frame, connection, cancellationToken), cancellationToken).ConfigureAwait(false);
@@ -164,9 +164,9 @@ internal sealed partial class BankLink(
         using CancellationTokenSource idle = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         try
         {
-            using WebSocket socket = await DialAsync($"{BankRoutes.RecoveryKey}={folder.Keys.PublicKey}", idle.Token)
+            using DialedLink link = await DialAsync($"{BankRoutes.RecoveryKey}={folder.Keys.PublicKey}", idle.Token)
                 .ConfigureAwait(false);
-            LinkConnection connection = new(socket);
+            LinkConnection connection = new(link.Socket);
             Trouble = null;
             idle.CancelAfter(RecoveryIdleTimeout);
             await connection.RunAsync(
@@ -185,17 +185,23 @@ internal sealed partial class BankLink(
         }
     }
 
-    private async Task<WebSocket> DialAsync(string query, CancellationToken cancellationToken)
+    private async Task<DialedLink> DialAsync(string query, CancellationToken cancellationToken)
     {
+        if (!Transport.Current.ReachesPeers)
+        {
+            // Every address leads to the same listener, where one link would displace the other.
+            return await DialAtAsync(banks.Current, cancellationToken).ConfigureAwait(false);
+        }
+
         await banks.LookUpAsync(cancellationToken).ConfigureAwait(false);
-        (Uri address, WebSocket socket) = await FirstAnswer.TakeAsync(
-            banks.All,
-            (bank, found) => Dialing.DialAsync(
-                new UriBuilder(Dialing.LinkAddress(bank)) { Query = query }.Uri, folder, Limits.Bank,
-                folder.Identity.BankKey!.Value, time, found),
-            cancellationToken).ConfigureAwait(false);
+        (Uri address, DialedLink link) =
+            await FirstAnswer.TakeAsync(banks.All, DialAtAsync, cancellationToken).ConfigureAwait(false);
         banks.Find(address);
-        return socket;
+        return link;
+
+        Task<DialedLink> DialAtAsync(Uri bank, CancellationToken cancel) => Dialing.DialLinkAsync(
+            new UriBuilder(Dialing.LinkAddress(bank)) { Query = query }.Uri, folder, Limits.Bank,
+            folder.Identity.BankKey!.Value, time, cancel);
     }
 
     private ClientInput Hear(LinkConnection? connection, ClientInput input)

@@ -2,7 +2,6 @@ using System.Net.WebSockets;
 using Blockchain.Client.Files;
 using Blockchain.Core.Bytes;
 using Blockchain.Host.Http;
-using Blockchain.Host.Keys;
 using Blockchain.Host.Links;
 
 namespace Blockchain.Client.Links;
@@ -25,25 +24,19 @@ internal static class Dialing
     /// <returns>The connection, for the caller to dispose of.</returns>
     public static async Task<WebSocket> DialAsync(
         Uri address, ClientFolder self, int peer, PublicKey peerKey, TimeProvider time,
+        CancellationToken cancellationToken) =>
+        (await DialLinkAsync(address, self, peer, peerKey, time, cancellationToken).ConfigureAwait(false)).Socket;
+
+    /// <summary>The same, with the other side's version.</summary>
+    public static async Task<DialedLink> DialLinkAsync(
+        Uri address, ClientFolder self, int peer, PublicKey peerKey, TimeProvider time,
         CancellationToken cancellationToken)
     {
         using CancellationTokenSource patience = new(Patience, time);
         using CancellationTokenSource both =
             CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellationToken);
-        WebSocket socket = await LinkDial.ConnectAsync(address, both.Token, self.Keys).ConfigureAwait(false);
-        try
-        {
-            ClientIdentity identity = self.Identity;
-            await Handshake.ConnectAsync(
-                socket, identity.Ledger!.Value, identity.Id, self.Keys, peer, peerKey, both.Token, Pin.Of(address))
-                .ConfigureAwait(false);
-            return socket;
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
+        LinkParties parties = new(self.Identity.Ledger!.Value, self.Identity.Id, self.Keys, peer, peerKey);
+        return await Transport.Current.DialAsync(address, parties, both.Token).ConfigureAwait(false);
     }
 
     /// <summary>Whether this is how connections fail, and not a fault of this program.</summary>

@@ -12,6 +12,12 @@ public static class Rest
     private const int MaxAnswerBytes = 32 << 20;
     private static readonly TimeSpan OverallTimeout = TimeSpan.FromSeconds(15);
 
+    /// <summary>The HTTP half of <c>Transport.Current</c>, which sets it: this folder cannot depend on links.</summary>
+    internal static Func<Uri, KeyPair?, HttpMessageHandler> CreateHandler { private get; set; } =
+        static (address, self) => OperatingSystem.IsBrowser()
+            ? throw new InvalidOperationException("no transport is set")
+            : new DirectHandler(address, self);
+
     /// <summary>The bank at this address.</summary>
     /// <param name="self">The own key, to show that there is an account; null for none.</param>
     public static IBankApi Bank(Uri address, KeyPair? self = null) =>
@@ -54,7 +60,7 @@ public static class Rest
     {
         HttpMessageHandler handler = new WholeAnswerHandler(MaxAnswerBytes)
         {
-            InnerHandler = new RetryHandler { InnerHandler = new DirectHandler(address, self) },
+            InnerHandler = new RetryHandler { InnerHandler = CreateHandler(address, self) },
         };
         return new HttpClient(next is null ? handler : new FollowHandler(next) { InnerHandler = handler })
         {
@@ -64,7 +70,7 @@ public static class Rest
         };
     }
 
-    private static async Task<Exception> RefusedAsync(HttpResponseMessage answer)
+    internal static async Task<Exception> RefusedAsync(HttpResponseMessage answer)
     {
         ProblemDto? problem = null;
         try

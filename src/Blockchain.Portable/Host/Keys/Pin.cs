@@ -27,13 +27,12 @@ public static class Pin
         address.To(Of(key), right);
 
     /// <summary>The same, where only the pin of the key is known.</summary>
-    public static Uri To(this Uri address, Hash pin, ReadOnlySpan<byte> right)
-    {
-        if (address.Scheme != Uri.UriSchemeHttps)
-        {
-            return address;
-        }
+    public static Uri To(this Uri address, Hash pin, ReadOnlySpan<byte> right) =>
+        address.Scheme == Uri.UriSchemeHttps ? Attach(address, pin, right) : address;
 
+    /// <summary>The same for any scheme. The web listener needs an invitation even if the bank has no TLS.</summary>
+    internal static Uri Attach(Uri address, Hash pin, ReadOnlySpan<byte> right)
+    {
         Span<byte> bytes = stackalloc byte[Hash.Size + right.Length];
         pin.CopyTo(bytes);
         right.CopyTo(bytes[Hash.Size..]);

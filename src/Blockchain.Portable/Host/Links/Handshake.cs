@@ -1,7 +1,9 @@
 using System.Net.WebSockets;
 using System.Security.Cryptography;
 using System.Text;
+using Blockchain.Core;
 using Blockchain.Core.Bytes;
+using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 
 namespace Blockchain.Host.Links;
@@ -41,18 +43,28 @@ public static class Handshake
         KeyPair keys,
         Func<int, ValueTask<PublicKey?>> findKey,
         CancellationToken cancellationToken,
-        bool isEncrypted = false) => GuardAsync(socket, cancellationToken, async token =>
+        bool isEncrypted = false) => AcceptAsync(
+            socket, ledger, self, keys, findKey, LinkBinding.Direct(isEncrypted ? Pin.Of(keys.PublicKey) : null),
+            cancellationToken);
+
+    internal static Task<int> AcceptAsync(
+        WebSocket socket,
+        Hash ledger,
+        int self,
+        KeyPair keys,
+        Func<int, ValueTask<PublicKey?>> findKey,
+        LinkBinding binding,
+        CancellationToken cancellationToken) => GuardAsync(socket, cancellationToken, async token =>
         {
             (int peer, Hash theirs) = ReadHello(await ReceiveAsync(socket, token), ledger, self);
             PublicKey peerKey = await findKey(peer)
                 ?? throw new LinkFaultException($"client {peer}{Unknown}");
-            Hash? tlsKey = isEncrypted ? Pin.Of(keys.PublicKey) : null;
-            Exchange exchange = new(ledger, self, peer, theirs, Draw(), tlsKey);
+            Exchange exchange = new(ledger, self, peer, theirs, Draw(), binding.ServerPin);
             CanonicalWriter challenge = Start(ChallengeKind);
             challenge.Hash(exchange.AcceptNonce);
-            challenge.Signature(keys.Sign(exchange.Digest(AcceptDomain)));
+            challenge.Signature(keys.Sign(exchange.Digest(binding.AcceptDomain)));
             await SendAsync(socket, challenge, token);
-            Check(ReadProof(await ReceiveAsync(socket, token)), exchange.Digest(ConnectDomain), peerKey, peer);
+            Check(ReadProof(await ReceiveAsync(socket, token)), exchange.Digest(binding.ConnectDomain), peerKey, peer);
             await SendAsync(socket, Start(WelcomeKind), token);
             return peer;
         });
@@ -80,8 +92,14 @@ public static class Handshake
         int peer,
         PublicKey peerKey,
         CancellationToken cancellationToken,
-        Hash? tlsKey = null) => GuardAsync(socket, cancellationToken, async token =>
+        Hash? tlsKey = null) => ConnectAsync(
+            socket, new LinkParties(ledger, self, keys, peer, peerKey), LinkBinding.Direct(tlsKey), cancellationToken);
+
+    internal static Task ConnectAsync(
+        WebSocket socket, LinkParties parties, LinkBinding binding, CancellationToken cancellationToken) =>
+        GuardAsync(socket, cancellationToken, async token =>
         {
+            (Hash ledger, int self, KeyPair keys, int peer, PublicKey peerKey) = parties;
             Hash nonce = Draw();
             CanonicalWriter hello = Start(HelloKind);
             hello.Hash(ledger);
@@ -90,18 +108,29 @@ public static class Handshake
             hello.Hash(nonce);
             await SendAsync(socket, hello, token);
             (Hash theirs, Signature signature) = ReadChallenge(await ReceiveAsync(socket, token));
-            Exchange exchange = new(ledger, peer, self, nonce, theirs, tlsKey);
-            Check(signature, exchange.Digest(AcceptDomain), peerKey, peer);
+            Exchange exchange = new(ledger, peer, self, nonce, theirs, binding.ServerPin);
+            Check(signature, exchange.Digest(binding.AcceptDomain), peerKey, peer);
             CanonicalWriter proof = Start(ProofKind);
-            proof.Signature(keys.Sign(exchange.Digest(ConnectDomain)));
+            proof.Signature(keys.Sign(exchange.Digest(binding.ConnectDomain)));
             await SendAsync(socket, proof, token);
             CanonicalReader welcome = Open(await ReceiveAsync(socket, token), WelcomeKind);
             welcome.End();
             return peer;
         });
 
-    private static async Task<int> GuardAsync(
-        WebSocket socket, CancellationToken cancellationToken, Func<CancellationToken, Task<int>> exchange)
+    /// <summary>Precedes the handshake at the web listener, because a browser's WebSocket has no headers.</summary>
+    /// <returns>The other side's version.</returns>
+    internal static Task<ProgramVersion> ExchangeVersionsAsync(WebSocket socket, CancellationToken cancellationToken) =>
+        GuardAsync(socket, cancellationToken, async token =>
+        {
+            CanonicalWriter own = new();
+            own.Raw(Encoding.ASCII.GetBytes(VersionHeader.Format(ProgramVersion.Current)));
+            await SendAsync(socket, own, token);
+            return VersionHeader.Read(Encoding.UTF8.GetString(await ReceiveAsync(socket, token)));
+        });
+
+    private static async Task<T> GuardAsync<T>(
+        WebSocket socket, CancellationToken cancellationToken, Func<CancellationToken, Task<T>> exchange)
     {
         using CancellationTokenSource timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         timeout.CancelAfter(LinkLimits.HandshakeTimeout);
@@ -132,7 +161,7 @@ public static class Handshake
         using CancellationTokenSource timeout = new(LinkLimits.CloseTimeout);
         try
         {
-            await socket.CloseOutputAsync(WebSocketCloseStatus.PolicyViolation, LinkLimits.Cut(reason), timeout.Token);
+            await socket.CloseOutputAsync(LinkLimits.RefusalStatus, LinkLimits.Cut(reason), timeout.Token);
         }
         catch (Exception fault) when (fault is WebSocketException or OperationCanceledException)
         {

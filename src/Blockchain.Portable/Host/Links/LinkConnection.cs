@@ -157,7 +157,7 @@ public sealed class LinkConnection(
         {
             Volatile.Write(ref _fault, fault.Message);
             await SayGoodbyeAsync(
-                new Goodbye(WebSocketCloseStatus.PolicyViolation, fault.Message), cancellationToken);
+                new Goodbye(LinkLimits.RefusalStatus, fault.Message), cancellationToken);
             await DrainAsync(cancellationToken);
             throw fault as LinkFaultException ?? new LinkFaultException(fault.Message, fault);
         }

@@ -1,3 +1,4 @@
+using System.Net.WebSockets;
 using Blockchain.Core;
 
 namespace Blockchain.Host.Links;
@@ -26,6 +27,10 @@ public static class LinkLimits
 
     /// <summary>How long the other side may take to say goodbye too.</summary>
     public static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(2);
+
+    /// <summary>The close status after an error. A browser may send only 1000, and 3000 to 4999.</summary>
+    internal static WebSocketCloseStatus RefusalStatus =>
+        OperatingSystem.IsBrowser() ? (WebSocketCloseStatus)4008 : WebSocketCloseStatus.PolicyViolation;
 
     /// <summary>Cuts a reason to what a closing message can carry.</summary>
     public static string Cut(string reason)

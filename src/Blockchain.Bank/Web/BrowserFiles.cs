@@ -1,0 +1,90 @@
+using System.Text.RegularExpressions;
+using Blockchain.Core.Bytes;
+using Blockchain.Host.Files;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.StaticFiles;
+using Microsoft.Net.Http.Headers;
+
+namespace Blockchain.Bank.Web;
+
+/// <summary>Serves the browser client's static site. It is read once, so that no request reaches the file system, and
+/// an upgrade on disk cannot mix two versions.</summary>
+internal sealed partial class BrowserFiles
+{
+    private const string Variable = "BLOCKCHAIN_BROWSER_FILES";
+    private const string Index = "index.html";
+    private static readonly (string Name, string Suffix)[] Encodings = [("br", ".br"), ("gzip", ".gz")];
+
+    private readonly FileExtensionContentTypeProvider _types = new();
+    private readonly Dictionary<string, Content> _files = [];
+
+    /// <exception cref="StoreFaultException">A file cannot be read.</exception>
+    public BrowserFiles(string folder)
+    {
+        try
+        {
+            // These options skip hidden files.
+            EnumerationOptions visible = new() { RecurseSubdirectories = true, IgnoreInaccessible = false };
+            foreach (string path in Directory.EnumerateFiles(folder, "*", visible))
+            {
+                byte[] bytes = File.ReadAllBytes(path);
+                string name = Path.GetRelativePath(folder, path).Replace(Path.DirectorySeparatorChar, '/');
+                _files[$"/{name}"] = new Content(bytes, new EntityTagHeaderValue($"\"{Hash.Of(bytes)}\""));
+            }
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            throw new StoreFaultException($"cannot read the browser client in {folder}: {fault.Message}", fault);
+        }
+    }
+
+    public static string DefaultFolder => Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } chosen
+        ? chosen
+        : Path.Combine(AppContext.BaseDirectory, "browser");
+
+    /// <returns>Null if the folder holds a site.</returns>
+    public static string? FaultOf(string folder) => File.Exists(Path.Combine(folder, Index))
+        ? null
+        : $"the browser client is missing: there is no {Index} in {folder}. Keep a release's 'browser' folder beside "
+            + $"the program, or set {Variable} to that folder.";
+
+    /// <summary>Middleware for requests that match no route.</summary>
+    public Task ServeAsync(HttpContext context, RequestDelegate next)
+    {
+        HttpRequest request = context.Request;
+        string path = request.Path.Value is null or "/" ? $"/{Index}" : request.Path.Value;
+        if (context.GetEndpoint() is not null || request.Method is not ("GET" or "HEAD")
+            || !_files.ContainsKey(path))
+        {
+            return next(context);
+        }
+
+        (string? encoding, string? suffix) =
+            Array.Find(Encodings, each => Accepts(request, each.Name) && _files.ContainsKey(path + each.Suffix));
+        IHeaderDictionary headers = context.Response.Headers;
+        headers.ContentEncoding = encoding;
+        headers.Append(HeaderNames.Vary, HeaderNames.AcceptEncoding);
+        headers.CacheControl = Fingerprinted().IsMatch(path) ? "max-age=31536000, immutable" : "no-cache";
+        Content content = _files[path + suffix];
+        return TypedResults.Bytes(content.Bytes, TypeOf(path), entityTag: content.Tag).ExecuteAsync(context);
+    }
+
+    private static bool Accepts(HttpRequest request, string encoding) => request.GetTypedHeaders().AcceptEncoding
+        .Any(each => each.Value.Equals(encoding, StringComparison.OrdinalIgnoreCase) && each.Quality is not 0);
+
+    // The SDK puts a hash of the content into these names.
+    [GeneratedRegex(@"\A/_framework/.+\.[a-z0-9]{10}\.[a-z]+\z")]
+    private static partial Regex Fingerprinted();
+
+    private string TypeOf(string path)
+    {
+        if (!_types.TryGetContentType(path, out string? type))
+        {
+            return "application/octet-stream";
+        }
+
+        return type.StartsWith("text/", StringComparison.Ordinal) ? $"{type}; charset=utf-8" : type;
+    }
+
+    private sealed record Content(byte[] Bytes, EntityTagHeaderValue Tag);
+}

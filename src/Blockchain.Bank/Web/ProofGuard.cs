@@ -1,0 +1,59 @@
+using System.Security.Cryptography;
+using Blockchain.Bank.Service;
+using Blockchain.Core.Bytes;
+using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
+using Microsoft.AspNetCore.Http;
+
+namespace Blockchain.Bank.Web;
+
+/// <summary>Issues the web listener's challenges, and finds out which key a caller holds. A challenge is derived from
+/// the time and a secret of this run, so nothing is stored per caller. Access is decided afterward, on every request.
+/// </summary>
+internal sealed class ProofGuard(BankService service, KeyPair keys, TimeProvider time)
+{
+    /// <summary>A challenge is issued for one period, and accepted until the end of the next.</summary>
+    public static readonly TimeSpan Period = TimeSpan.FromMinutes(10);
+
+    private readonly byte[] _secret = RandomNumberGenerator.GetBytes(Hash.Size);
+    private readonly Hash _pin = Pin.Of(keys.PublicKey);
+
+    private long CurrentPeriod => time.GetUtcNow().UtcTicks / Period.Ticks;
+
+    public ChallengeDto Issue() => new($"{_pin}", $"{ChallengeOf(CurrentPeriod)}");
+
+    /// <summary>Middleware that sets <see cref="WebCaller"/>.</summary>
+    public Task IdentifyAsync(HttpContext context, RequestDelegate next)
+    {
+        context.Features.Set(new WebCaller(Key: null));
+        string? header = context.Request.Headers[KeyProof.Header];
+        if (header is null)
+        {
+            return next(context);
+        }
+
+        if (KeyProof.Read(header) is not { } proof)
+        {
+            return Problems.BadRequest($"the {KeyProof.Header} header is malformed.").ExecuteAsync(context);
+        }
+
+        long period = CurrentPeriod;
+        if (proof.Challenge != ChallengeOf(period) && proof.Challenge != ChallengeOf(period - 1))
+        {
+            context.Response.Headers.WWWAuthenticate = KeyProof.Header;
+            return Problems.Of(
+                StatusCodes.Status401Unauthorized, ProblemTypes.Prefix + "expired-challenge", "Expired challenge",
+                $"the challenge has expired. GET {WebRoutes.Challenge} gives a new one.").ExecuteAsync(context);
+        }
+
+        // A key without an account grants nothing, so its signature is not worth checking.
+        if (proof.Key is { } key && service.Knows(key) && proof.IsSignedFor(_pin))
+        {
+            context.Features.Set(new WebCaller(key));
+        }
+
+        return next(context);
+    }
+
+    private Hash ChallengeOf(long period) => new(HMACSHA256.HashData(_secret, BitConverter.GetBytes(period)));
+}

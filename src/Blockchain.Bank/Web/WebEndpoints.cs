@@ -1,0 +1,109 @@
+using System.Net;
+using Blockchain.Bank.Service;
+using Blockchain.Bank.Store;
+using Blockchain.Host.Http;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.HttpOverrides;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Net.Http.Headers;
+
+namespace Blockchain.Bank.Web;
+
+/// <summary>Everything that the web listener serves, and the order of its guards.</summary>
+internal static class WebEndpoints
+{
+    private const string ContentPolicy =
+        "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; manifest-src 'self'; "
+        + "style-src 'self'; img-src 'self' data: blob:; connect-src 'self'; base-uri 'none'; form-action 'none'; "
+        + "frame-ancestors 'none'";
+
+    // A route that is added to a group shared with the main listener stays closed here until it is listed.
+    private static readonly string[] Allowed =
+    [
+        WebRoutes.Config, WebRoutes.Challenge, SharedRoutes.Ready, BankRoutes.Accounts, BankRoutes.Account,
+        BankRoutes.Ledger, BankRoutes.Members, BankRoutes.Checkpoint, BankRoutes.Join, BankRoutes.Leave,
+        BankRoutes.Keys, BankRoutes.Upgrade, BankRoutes.ForkReport, BankRoutes.Link,
+    ];
+
+    /// <param name="hosts">Host names that it answers to, besides those of the machine.</param>
+    /// <param name="config">Completes when the bank has started. Requests wait for that.</param>
+    public static void MapWeb(
+        this WebApplication app, WebListenerOptions options, string?[] hosts, Task<ClientConfig> config)
+    {
+        CancellationToken stopping = app.Lifetime.ApplicationStopping;
+        BankService service = app.Services.GetRequiredService<BankService>();
+        ProofGuard proofs = app.Services.GetRequiredService<ProofGuard>();
+        LinkEndpoint links = app.Services.GetRequiredService<LinkEndpoint>();
+
+        ErrorPages.Use(app, app.Logger, BankProblems.Of, BankProblems.Expected);
+        app.Use(async (context, next) =>
+        {
+            AddHeaders(context.Response.Headers);
+            await config.WaitAsync(stopping);
+            await next(context);
+        });
+        app.UseProxies(options.Proxies);
+        app.UseOrigins(options, hosts);
+        app.Use(new BrowserFiles(options.Files).ServeAsync);
+        app.Use(RefuseUnlistedAsync);
+        app.Use(proofs.IdentifyAsync);
+        app.UseAccountGuard(service, app.Services.GetRequiredService<Invitation>().Admits);
+        app.Use(EmptyParameters.RejectAsync);
+        app.UseWebSockets(new WebSocketOptions { KeepAliveInterval = TimeSpan.Zero });
+
+        app.MapGet(WebRoutes.Config, () => config);
+        app.MapGet(WebRoutes.Challenge, proofs.Issue);
+        app.MapHealthChecks(SharedRoutes.Ready, ServiceDefaults.Readiness());
+        app.MapLedger();
+        app.MapMembership();
+        app.MapKeys();
+        app.MapForks();
+        app.MapUpgrade();
+        app.Map(BankRoutes.Link, context => links.ServeAsync(context, stopping));
+    }
+
+    private static void AddHeaders(IHeaderDictionary headers)
+    {
+        headers.ContentSecurityPolicy = ContentPolicy;
+        headers.XContentTypeOptions = "nosniff";
+        headers.CacheControl = "no-store";
+    }
+
+    private static void UseProxies(this WebApplication app, IReadOnlyList<IPAddress> proxies)
+    {
+        // The middleware believes loopback by default, and everyone if its lists are empty.
+        if (proxies.Count == 0)
+        {
+            return;
+        }
+
+        ForwardedHeadersOptions forwarded = new() { ForwardedHeaders = ForwardedHeaders.XForwardedFor };
+        forwarded.KnownIPNetworks.Clear();
+        forwarded.KnownProxies.Clear();
+        foreach (IPAddress proxy in proxies)
+        {
+            forwarded.KnownProxies.Add(Callers.Plain(proxy));
+        }
+
+        app.UseForwardedHeaders(forwarded);
+    }
+
+    private static void UseOrigins(this WebApplication app, WebListenerOptions options, string?[] hosts)
+    {
+        string[] origins =
+            [.. new[] { options.Url, options.Origin }.OfType<Uri>().Select(url => $"{url.Scheme}://{url.Authority}")];
+        app.UseOriginGuard(hosts, origins);
+        app.UseCors(policy => policy.WithOrigins(origins).WithMethods(HttpMethods.Get, HttpMethods.Post)
+            .WithHeaders(HeaderNames.Authorization, HeaderNames.ContentType, KeyProof.Header)
+            .WithExposedHeaders(BankStates.Header, HeaderNames.RetryAfter)
+            .SetPreflightMaxAge(TimeSpan.FromHours(1)));
+    }
+
+    private static Task RefuseUnlistedAsync(HttpContext context, RequestDelegate next) =>
+        context.GetEndpoint() is RouteEndpoint route && Allowed.Contains(route.RoutePattern.RawText)
+            ? next(context)
+            : Problems.NotFound("this address serves only the browser client and the requests that it makes.")
+                .ExecuteAsync(context);
+}

@@ -1,0 +1,67 @@
+using System.CommandLine;
+using System.Net;
+using Blockchain.Bank.Web;
+using Blockchain.Commands.Settings;
+
+namespace Blockchain.Cli.Verbs;
+
+/// <summary>Reads <c>bank --web</c> and the options that go with it.</summary>
+internal sealed class WebListenerSettings
+{
+    private readonly Setting<IPEndPoint> _listen = new(
+        "--web", "Also serve the browser client here, over plain HTTP. Beyond loopback, it needs --allow-remote.",
+        "ADDRESS", null, Texts.Endpoint);
+
+    private readonly Setting<Uri> _url = new(
+        "--web-url", "Public URL of --web behind a proxy or tunnel, such as https://bank.example.org.", "URL", null,
+        ParseOrigin);
+
+    private readonly Setting<IPAddress[]> _proxies = new(
+        "--web-proxy", "IP addresses of proxies whose X-Forwarded-For header is believed, separated by commas.", "IPS",
+        null, static text => [.. text.Split(',', StringSplitOptions.TrimEntries).Select(ParseProxy)]);
+
+    private readonly Setting<Uri> _origin = new(
+        "--web-origin", "Another site that hosts the browser client. It may call --web, and links lead there.", "URL",
+        null, ParseOrigin);
+
+    private readonly Setting<int> _class = new(
+        "--web-class", "Raise the rate limits so that this many people can join at once from one IP address.", "N",
+        null, Texts.Number(1, WebListenerOptions.MaxClassSize));
+
+    public IReadOnlyList<Symbol> Symbols =>
+        [_listen.Option, _url.Option, _proxies.Option, _origin.Option, _class.Option];
+
+    /// <summary>An origin, with its host in the ASCII form that browsers send.</summary>
+    public static Uri ParseOrigin(string text) => Uri.TryCreate(text, UriKind.Absolute, out Uri? url)
+        && url is { Scheme: "http" or "https", UserInfo: "", PathAndQuery: "/", Fragment: "" }
+        ? new UriBuilder(url) { Host = url.IdnHost }.Uri
+        : throw new FormatException("expected an http or https URL without a path, such as https://bank.example.org");
+
+    /// <returns>Null without <c>--web</c>.</returns>
+    public WebListenerOptions? Read(SettingsReader reader)
+    {
+        if (!reader.IsGiven(_listen))
+        {
+            if (reader.IsGiven(_url) || reader.IsGiven(_proxies) || reader.IsGiven(_origin) || reader.IsGiven(_class))
+            {
+                reader.Fault("--web-url, --web-proxy, --web-origin and --web-class need --web.");
+            }
+
+            return null;
+        }
+
+        return new WebListenerOptions($"{reader.Read(_listen)}")
+        {
+            Url = reader.Read(_url),
+            Origin = reader.Read(_origin),
+            Proxies = reader.Read(_proxies) ?? [],
+            ClassSize = reader.Read(_class),
+        };
+    }
+
+    // IPAddress alone would read "8080" and "10.1" as IPv4 addresses, and drop the port of "[::1]:80".
+    private static IPAddress ParseProxy(string text) => IPAddress.TryParse(text, out IPAddress? address)
+        && (text.Contains(':') ? !text.Contains("]:", StringComparison.Ordinal) : text == $"{address}")
+        ? address
+        : throw new FormatException("expected IP addresses without ports, such as 127.0.0.1");
+}

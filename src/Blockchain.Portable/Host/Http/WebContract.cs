@@ -1,0 +1,30 @@
+using System.Text.Json.Serialization;
+
+namespace Blockchain.Host.Http;
+
+/// <summary>The routes that only the bank's web listener has.</summary>
+internal static class WebRoutes
+{
+    /// <summary>GET: a <see cref="ClientConfig"/>.</summary>
+    public const string Config = "/client.json";
+
+    /// <summary>GET: a <see cref="ChallengeDto"/>.</summary>
+    public const string Challenge = "/challenge";
+}
+
+/// <summary>Tells a tab which bank its site belongs to. It is public.</summary>
+/// <param name="Bank">The address that the installed program would use, without a fragment.</param>
+/// <param name="Pin">The pin of the bank's key, in hexadecimal.</param>
+/// <param name="Api">The origin of the web listener; null for the site's own.</param>
+internal sealed record ClientConfig(string Bank, string Pin, string? Api);
+
+/// <summary>What a caller signs for a <see cref="KeyProof"/>, in hexadecimal.</summary>
+internal sealed record ChallengeDto(string Pin, string Challenge);
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(ClientConfig))]
+[JsonSerializable(typeof(ChallengeDto))]
+internal sealed partial class WebJson : JsonSerializerContext;

@@ -1,0 +1,114 @@
+using System.Net;
+using System.Net.Sockets;
+using Blockchain.Cli;
+using Blockchain.Cli.Verbs;
+using Blockchain.Host.Http;
+using Blockchain.Tests.Import;
+using Microsoft.Extensions.Options;
+
+namespace Blockchain.Tests.Listener;
+
+/// <summary>The web listener's files, options and links.</summary>
+public sealed class WebSiteTests : IAsyncLifetime
+{
+    private readonly WebBank _bank = new();
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public Task DisposeAsync() => _bank.DisposeAsync().AsTask();
+
+    [Fact]
+    public async Task Files_have_their_type_encoding_and_lifetime()
+    {
+        const string Module = WebBank.Module, Wasm = "application/wasm|max-age=31536000, immutable";
+        await _bank.StartAsync();
+
+        (await GetAsync("")).Should().Be("index.html||text/html; charset=utf-8|no-cache");
+        (await GetAsync("_framework/dotnet.js")).Should().EndWith("|text/javascript; charset=utf-8|no-cache");
+        (await GetAsync("_framework/icudt.dat")).Should().Contain("application/octet-stream");
+        (await GetAsync("manifest.webmanifest")).Should().Contain("application/manifest+json");
+        (await GetAsync(Module)).Should().Be($"{Module}.br|br|{Wasm}");
+        (await GetAsync(Module, "gzip, br;q=0")).Should().Be($"{Module}.gz|gzip|{Wasm}");
+        (await GetAsync(Module, "identity")).Should().Be($"{Module}||{Wasm}");
+        (await _bank.StatusAsync("GET /.hidden")).Should().Be(404);
+        (await _bank.StatusAsync("GET /..%2Fbank%2Fbank.key")).Should().Be(404);
+
+        async Task<string> GetAsync(string path, string accepted = "gzip, br")
+        {
+            (string line, string accept) = ($"GET /{path}", $"Accept-Encoding: {accepted}");
+            using HttpResponseMessage answer = await _bank.SendAsync(line, accept);
+            answer.Headers.Vary.Should().Contain("Accept-Encoding");
+            answer.Headers.GetValues("Content-Security-Policy").Should().ContainMatch("default-src 'none'*wasm*");
+            (await _bank.StatusAsync(line, accept, $"If-None-Match: {answer.Headers.ETag}")).Should().Be(304);
+            return string.Join(
+                '|', await answer.Content.ReadAsStringAsync(), answer.Content.Headers.ContentEncoding,
+                answer.Content.Headers.ContentType, answer.Headers.CacheControl);
+        }
+    }
+
+    [Fact]
+    public async Task The_configuration_is_public_and_has_no_secret()
+    {
+        _bank.Tls = true;
+        await _bank.StartAsync();
+
+        using HttpResponseMessage answer = await _bank.SendAsync("GET /client.json");
+
+        answer.Headers.CacheControl!.NoStore.Should().BeTrue();
+        (await answer.Content.ReadAsStringAsync())
+            .Should().Be($$"""{"bank":"{{_bank.Site.Bank.Address}}","pin":"{{_bank.BankPin}}","api":null}""");
+    }
+
+    [Fact]
+    public async Task Links_follow_the_invitations_and_end_with_the_listener()
+    {
+        await _bank.StartAsync();
+        $"{_bank.Site.Bank.WebLink}".Should().Be($"{_bank.Listener}{_bank.Invited.Fragment}");
+        string folder = (await _bank.Site.ImportAsync()).Links!;
+
+        string file = ((ReinvitationDto)(await _bank.Site.AdminAsync("reinvite", "bob")).Json).Link!;
+        File.ReadAllText(file)
+            .Should().Be($"{_bank.Listener}#{_bank.Site.InvitationOf("bob").Reveal().Split('#')[1]}\n");
+        await _bank.RunAsync(() => Club.ClaimAsync(_bank.Site.InvitationOf("bob"), _bank.Site.Data));
+        Directory.GetFiles(folder).Select(Path.GetFileName).Should().BeEquivalentTo("club.txt", "maria.txt");
+
+        await _bank.Site.StopBankAsync();
+        await _bank.Site.StartBankAsync(bank => bank.Tls = false);
+        _bank.Site.Bank.WebLink.Should().BeNull();
+        (await CommandLine.RunAsync(["invite", "--data", _bank.Site.Data])).Should().Be(1);
+    }
+
+    [Fact]
+    public async Task A_missing_site_or_a_remote_address_is_refused_before_the_ledger_is_opened()
+    {
+        (_bank.Options with { Listen = "0.0.0.0:0" }).Faults(allowRemote: false)
+            .Should().ContainSingle().Which.Should().Contain("--allow-remote");
+        Directory.Delete(_bank.Options.Files, recursive: true);
+
+        (await Assert.ThrowsAsync<OptionsValidationException>(_bank.StartAsync)).Failures
+            .Should().ContainSingle().Which.Should().StartWith("the browser client is missing");
+        Directory.Exists(_bank.Site.Folder.Path).Should().BeFalse();
+    }
+
+    [Fact]
+    public async Task A_taken_port_names_the_option_and_starts_no_ledger()
+    {
+        using TcpListener taken = new(IPAddress.Loopback, 0);
+        taken.Start();
+        _bank.Options = _bank.Options with { Listen = $"{taken.LocalEndpoint}" };
+
+        (await Assert.ThrowsAsync<ListenFaultException>(_bank.StartAsync)).Message.Should().EndWith("with --web.");
+        File.Exists(_bank.Site.Folder.Key).Should().BeFalse();
+    }
+
+    [Fact]
+    public void An_origin_is_normalized_and_has_nothing_after_its_port()
+    {
+        $"{WebListenerSettings.ParseOrigin("HTTPS://Bücher.test:443")}".Should().Be("https://xn--bcher-kva.test/");
+        $"{WebListenerSettings.ParseOrigin("http://[::1]:81/")}".Should().Be("http://[::1]:81/");
+        foreach (string text in new[] { "*", "a.test", "https://a.test/bank", "https://a.test/#x", "http://u@a.test" })
+        {
+            Assert.Throws<FormatException>(() => WebListenerSettings.ParseOrigin(text));
+        }
+    }
+}
