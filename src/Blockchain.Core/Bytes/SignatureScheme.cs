@@ -23,7 +23,7 @@ public sealed class EcdsaP256 : ISignatureScheme
     private readonly Dictionary<PublicKey, ECDsa> _keys = [];
 
     /// <summary>Imports a key into the platform's cryptography.</summary>
-    internal Func<ECParameters, ECDsa> Import { get; init; } = ECDsa.Create;
+    internal Func<ECParameters, ECDsa> Import { get; init; } = PlatformEcdsa.Create;
 
     /// <inheritdoc/>
     public bool Verify(PublicKey key, Hash digest, Signature signature)

@@ -101,7 +101,8 @@ public sealed class OutputReferenceTests
         ReferencePage page = new("logs");
         string source = Source("ClientLog.cs");
         IEnumerable<string[]> declared =
-            from type in typeof(BankHost).Assembly.GetTypes().Concat(typeof(ClientHost).Assembly.GetTypes())
+            from type in new[] { typeof(BankHost), typeof(ClientHost), typeof(WireJson) }
+                .SelectMany(each => each.Assembly.GetTypes())
             from method in type.GetTypeInfo().DeclaredMethods
             from log in method.GetCustomAttributes<LoggerMessageAttribute>()
             where log.EventId > 0

@@ -35,7 +35,7 @@ internal sealed class AccountSetup(MemberClient client)
     /// <returns>The terms; after accepting them, as they are then.</returns>
     public async Task<InvitationAnswer> ClaimAsync(string? invitation, bool accept)
     {
-        PersonalInvitation personal = PersonalInvitation.Parse(PastedInvitation.Extract(invitation));
+        PersonalInvitation personal = PersonalInvitation.Parse(Extract(invitation));
         ClaimTerms? terms = null;
         await client.SwitchAsync(async () =>
         {
@@ -146,9 +146,11 @@ internal sealed class AccountSetup(MemberClient client)
         return true;
     }
 
+    private string Extract(string? pasted) => client.Platform.Readdress(PastedInvitation.Extract(pasted));
+
     private Uri General(string? pasted)
     {
-        ClientOptions options = client.Options with { Bank = BankUrl.Parse(PastedInvitation.Extract(pasted)) };
+        ClientOptions options = client.Options with { Bank = BankUrl.Parse(Extract(pasted)) };
         return options.Faults().FirstOrDefault() is { } fault ? throw new FormatException(fault) : options.Bank;
     }
 

@@ -11,6 +11,9 @@ internal interface IPagePlatform
     /// <summary>Disposes of a client, and closes every file in its folder.</summary>
     ValueTask CloseAsync(RunningClient client) => client.DisposeAsync();
 
+    /// <summary>The invitation as this client stores it.</summary>
+    string Readdress(string invitation) => invitation;
+
     /// <summary>The URL of another page that has this client folder open; null for none.</summary>
     string? FindOtherPage(string folder) => null;
 

@@ -23,6 +23,8 @@ internal sealed class MemberClient(ClientOptions options, IPagePlatform platform
 
     public ClientOptions Options => options;
 
+    public IPagePlatform Platform => platform;
+
     /// <summary>Cancelled when the program stops. A claim must not be cut short because a tab was closed.</summary>
     public CancellationToken Stopping => stopping;
 

@@ -40,6 +40,11 @@ public sealed class BankAddresses
     /// leads to first may hang.</summary>
     public async Task LookUpAsync(CancellationToken cancellationToken)
     {
+        if (!Host.Links.Transport.Current.ReachesPeers)
+        {
+            return;
+        }
+
         List<Uri> all = [.. _named];
         foreach (Uri bank in _named.Where(static bank => bank.HostNameType == UriHostNameType.Dns))
         {

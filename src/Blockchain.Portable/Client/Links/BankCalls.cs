@@ -5,6 +5,7 @@ using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
+using Blockchain.Host.Links;
 
 namespace Blockchain.Client.Links;
 
@@ -21,6 +22,10 @@ internal sealed class BankCalls : IDisposable
         (_banks, _keys, _bank) = (banks, keys, Rest.Bank(banks.Current, keys));
         banks.Moved += Renew;
     }
+
+    /// <summary>Blocks per download. A tab verifies each page on its only thread, and answers nobody meanwhile.
+    /// </summary>
+    public static int PageBlocks => OperatingSystem.IsBrowser() ? 100 : Limits.FetchBlocks;
 
     /// <summary>Where it is called.</summary>
     public Uri Address => _banks.Current;
@@ -93,10 +98,10 @@ internal sealed class BankCalls : IDisposable
     public async Task<ClientInput> FetchAsync(
         ClientOutput.Fetch fetch, PublicKey source, CancellationToken cancellationToken)
     {
-        if (fetch.Source == Limits.Bank)
+        if (fetch.Source == Limits.Bank || !Transport.Current.ReachesPeers)
         {
             return new ClientInput.Fetched(fetch.From, await _bank.GetBlocksAsync(
-                fetch.From, Limits.FetchBlocks, cancellationToken).ConfigureAwait(false));
+                fetch.From, PageBlocks, cancellationToken).ConfigureAwait(false));
         }
 
         Uri endpoint = Pin.Member(fetch.Endpoint, source)

@@ -4,6 +4,7 @@ using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
+using Blockchain.Host.Links;
 
 namespace Blockchain.Client.Links;
 
@@ -20,6 +21,11 @@ internal static class CheckpointExchange
         ClientOutput.CompareCheckpoints compare, int self, PublicKey peerKey, KeyPair keys, CancellationToken stop)
     {
         int peer = compare.Peer.Id;
+        if (!Transport.Current.ReachesPeers)
+        {
+            return new ClientInput.PeerCheckpoint(peer, null);
+        }
+
         using CancellationTokenSource timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
         timeout.CancelAfter(Timeout);
         try

@@ -162,7 +162,7 @@ internal sealed partial class PeerLinks
     {
         CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(_stop);
         _dials.Add(peer, (endpoint, stop));
-        if (Pin.Member(endpoint, key) is { } address)
+        if (Transport.Current.ReachesPeers && Pin.Member(endpoint, key) is { } address)
         {
             _ = Task.Run(
                 () => DialAsync(peer, Dialing.LinkAddress(address), key, wait, stop.Token), CancellationToken.None);

@@ -1,4 +1,3 @@
-using Blockchain.Core;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -35,12 +34,12 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
         do
         {
             long from = State.Count;
-            page = await api.GetBlocksAsync(from, Limits.FetchBlocks, cancel).ConfigureAwait(false);
+            page = await api.GetBlocksAsync(from, BankCalls.PageBlocks, cancel).ConfigureAwait(false);
             _audit.Run(page.Select((block, i) => new RawBlock(from + i, block.Canonical, null)), cancel);
             ThrowIf(_audit.Ledger.Fault);
             Downloaded?.Invoke(from, page);
         }
-        while (page.Count == Limits.FetchBlocks);
+        while (page.Count == BankCalls.PageBlocks);
 
         if (State.Count == 0 || Pin.Of(State.BankKey) != bankPin)
         {

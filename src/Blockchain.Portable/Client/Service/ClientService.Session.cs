@@ -33,7 +33,8 @@ internal sealed partial class ClientService
     }
 
     /// <inheritdoc/>
-    public bool LacksBackup => calls.Address.Scheme == Uri.UriSchemeHttps && !Files.BackupMark.IsCurrent(folder.Path);
+    public bool LacksBackup => (calls.Address.Scheme == Uri.UriSchemeHttps || OperatingSystem.IsBrowser())
+        && !Files.BackupMark.IsCurrent(folder.Path);
 
     /// <inheritdoc/>
     public bool BankReachable => bank.IsUp;

@@ -3,13 +3,14 @@ using Blockchain.Client.Files;
 using Blockchain.Client.Links;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Files;
 using Microsoft.Extensions.Hosting;
 
 namespace Blockchain.Client.Service;
 
 /// <summary>Writes intents beside the loop, since a flush blocks. One flush covers whatever was accepted since the
 /// last.</summary>
-internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : BackgroundService
+internal sealed class IntentWriter(ClientFolder folder, Inbox inbox, IFolderStore? store = null) : BackgroundService
 {
     // Not bounded here but by the process, which takes 100,000 transfers at most: waiting for room could lock the loop
     // and this writer, which posts to the loop, into each other.
@@ -47,6 +48,11 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox) : Backgroun
             erased.ForEach(folder.Intents.Settle);
             bool durably = upTo > 0 || erased.Count > 0;
             folder.Intents.Flush(durably);
+            if (durably && store is not null)
+            {
+                await store.CommitAsync().ConfigureAwait(false);
+            }
+
             (Writes, Flushes) = (Writes + 1, Flushes + (durably ? 1 : 0));
             if (erased.Count > 0)
             {

@@ -126,7 +126,7 @@ public sealed class DurableFile : IDisposable
     /// <exception cref="StoreFaultException">The disk is full or broken.</exception>
     public void Reserve(int bytes)
     {
-        if (_length + bytes <= _reserved || bytes > ReserveBytes)
+        if (_length + bytes <= _reserved || bytes > ReserveBytes || OperatingSystem.IsBrowser())
         {
             return;
         }
@@ -194,7 +194,7 @@ public sealed class DurableFile : IDisposable
 
     private static void FlushFolder(string folder, OSPlatform platform)
     {
-        if (platform == OSPlatform.Windows)
+        if (platform == OSPlatform.Windows || OperatingSystem.IsBrowser())
         {
             return;
         }
@@ -220,6 +220,12 @@ public sealed class DurableFile : IDisposable
 
     private static void Flush(SafeFileHandle handle, string path)
     {
+        if (OperatingSystem.IsBrowser())
+        {
+            // See IFolderStore.
+            return;
+        }
+
         if (OperatingSystem.IsWindows())
         {
             if (!FlushFileBuffers(handle))

@@ -33,14 +33,14 @@ public sealed class KeyPair : IDisposable
     public PublicKey PublicKey { get; }
 
     /// <summary>Makes a new pair from the platform's source of randomness.</summary>
-    public static KeyPair Create() => new(ECDsa.Create(ECCurve.NamedCurves.nistP256));
+    public static KeyPair Create() => new(PlatformEcdsa.Create(ECCurve.NamedCurves.nistP256));
 
     /// <summary>Reads what <see cref="ExportPem"/> wrote.</summary>
     /// <param name="pem">A private key in PEM form (PKCS #8, or SEC 1).</param>
     /// <exception cref="FormatFaultException">The text is no private P-256 key.</exception>
     public static KeyPair Load(string pem)
     {
-        ECDsa ecdsa = ECDsa.Create();
+        ECDsa ecdsa = PlatformEcdsa.Create();
         try
         {
             ecdsa.ImportFromPem(pem);
@@ -118,7 +118,7 @@ public sealed class KeyPair : IDisposable
         secret.ContainsAnyExcept((byte)0) && secret.SequenceCompareTo(CurveOrder) < 0;
 
     internal static KeyPair FromSecret(byte[] secret) =>
-        new(ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = secret }));
+        new(PlatformEcdsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = secret }));
 
     /// <summary>Another private key, which says nothing about this one (HKDF-SHA-256, RFC 5869).</summary>
     internal byte[] DeriveSecret(byte[] context)

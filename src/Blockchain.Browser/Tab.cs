@@ -1,0 +1,90 @@
+using System.Runtime.InteropServices.JavaScript;
+using System.Text;
+using System.Text.Json;
+using Blockchain.Cli.Member;
+using Blockchain.Cli.Operations;
+using Blockchain.Client.Files;
+using Blockchain.Client.Service;
+using Blockchain.Core.Bytes;
+using Blockchain.Host.Http;
+using Blockchain.Host.Links;
+
+namespace Blockchain.Browser;
+
+/// <summary>What <c>tab/worker.js</c> calls.</summary>
+internal static partial class Tab
+{
+    private static readonly JsonSerializerOptions Json =
+        new(JsonSerializerDefaults.Web) { TypeInfoResolver = PageApi.Json };
+
+    private static MemberClient? _client;
+    private static PageApi? _api;
+
+    private static string Data => _client!.Options.DataDirectory;
+
+    /// <param name="args">The data folder, the web listener, the bank's own address, and the pin of its key.</param>
+    public static void Main(string[] args)
+    {
+        if (args is not [var data, var listener, var bank, var hex] || !Hash.TryParse(hex, out Hash pin))
+        {
+            throw new FormatException("client.json does not name a bank.");
+        }
+
+        IndexedDbStore store = new();
+        PlatformEcdsa.Substitute = static () => new ManagedEcdsa();
+
+        // The bank must never hear of a key that a reload would lose.
+        Transport.Current = new WebTransport(new Uri(listener), pin, store.CommitAsync);
+        _client = new MemberClient(
+            new ClientOptions { DataDirectory = data }, new TabPlatform(new Uri(bank), store), CancellationToken.None);
+        _api = new PageApi(_client);
+    }
+
+    /// <param name="response">Receives <c>status</c>, <c>type</c> and <c>body</c>.</param>
+    [JSExport]
+    public static async Task HandleAsync(
+        string method, string path, string[] query, string[] headers, byte[] body, JSObject response)
+    {
+        ApiResponse result;
+        try
+        {
+            result = await RouteAsync(method, path, new TabRequest(query, headers, body));
+        }
+        catch (Exception fault)
+        {
+            result = PageApi.Explain(fault);
+        }
+
+        response.SetProperty("status", result.Status);
+        response.SetProperty("type", result.ContentType ?? "application/json");
+        response.SetProperty("body", result.Body switch
+        {
+            null => null,
+            byte[] bytes => bytes,
+            string text => Encoding.UTF8.GetBytes(text),
+            var value => JsonSerializer.SerializeToUtf8Bytes(value, Json.GetTypeInfo(value.GetType())),
+        });
+    }
+
+    /// <summary>Stops the client.</summary>
+    /// <returns>The accounts that the bank knows, one per line.</returns>
+    [JSExport]
+    public static async Task<string> StopAsync()
+    {
+        await _client!.DisposeAsync();
+        return string.Join('\n', LocalAccounts.In(Data)
+            .Where(name => LocalAccounts.Read(ClientFolder.PathOf(Data, name)) is { Ledger: not null }));
+    }
+
+    private static async Task<ApiResponse> RouteAsync(string method, string path, ApiRequest request)
+    {
+        // When storage has failed, no client runs, and the only copy of a key may be in memory.
+        if (path == "/tab/backup")
+        {
+            string name = LocalAccounts.Resolve(Data, request.Parameter("name"));
+            return ApiResponse.Ok(await ClientBackupZip.CreateAsync(Data, name), "application/zip");
+        }
+
+        return await _api!.HandleAsync(method, path, request) ?? ApiResponse.NotFound($"{path} was not found.");
+    }
+}

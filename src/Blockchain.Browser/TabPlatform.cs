@@ -1,0 +1,39 @@
+using Blockchain.Cli.Member;
+using Blockchain.Client;
+using Blockchain.Client.Files;
+using Blockchain.Client.Service;
+using Blockchain.Host.Files;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace Blockchain.Browser;
+
+/// <summary>Runs a client that has no endpoint, so the bank relays its messages.</summary>
+/// <param name="bank">The address that the installed program uses.</param>
+internal sealed class TabPlatform(Uri bank, IFolderStore store) : IPagePlatform
+{
+    public async Task<RunningClient> StartAsync(ClientOptions options, CancellationToken cancel)
+    {
+        ClientFolder folder = ClientFolder.Open(options.DataDirectory, options.Name!, options.Bank?.ToString());
+        return await RunningClient.StartAsync(folder, Build, BeginAsync, cancel);
+
+        IHost Build()
+        {
+            HostApplicationBuilder builder = Microsoft.Extensions.Hosting.Host.CreateEmptyApplicationBuilder(null);
+            builder.Services.AddSingleton(store).AddClientParts(options, folder, TimeProvider.System);
+            return builder.Build();
+        }
+
+        async Task<string> BeginAsync(IHost host)
+        {
+            await store.CommitAsync();
+            await host.StartAsync(cancel);
+            return string.Empty;
+        }
+    }
+
+    // With this address, the account's backup also works in the program. The transport checks the pin.
+    public string Readdress(string invitation) => invitation.Split('#', 2) is [_, { Length: > 0 } fragment]
+        ? $"{bank.GetLeftPart(UriPartial.Authority)}/#{fragment}"
+        : throw new FormatException("the invitation is incomplete. Copy the whole link");
+}

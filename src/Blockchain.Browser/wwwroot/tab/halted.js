@@ -1,0 +1,26 @@
+// The screen of a tab whose client cannot run.
+import { h } from "../dom.js";
+import { action, actions, hint, note, page } from "../member/parts.js";
+
+const RETRY = "Payments that you have confirmed are never made twice. Check your history before you enter one again.";
+
+/** @type {Record<string, [title: string, text: string, button: string]>} */
+const REASONS = {
+    elsewhere: ["Open in another tab", "Your account runs in one tab at a time.", "Use it here"],
+    unavailable: ["This browser cannot store your key", "No account was opened. Allow cookies and site data for this "
+        + "address, or use another browser.", "Try again"],
+    full: ["This browser's storage is full", `Free some space, but keep this site's data. ${RETRY}`, "Try again"],
+    lost: ["This browser's storage was cleared or has failed", "Your key may now exist only in this tab. Save a backup "
+        + `before you leave, and restore it if your account is gone. ${RETRY}`, "Start again"],
+    failed: ["The client could not run", "Check your connection. This page needs a current browser with WebAssembly.",
+        "Try again"],
+};
+
+/** @param {import("./worker.js").Halt} halt @param {(name: string) => Promise<void>} saveBackup */
+export function haltedScreen({ reason, detail, accounts = [] }, saveBackup) {
+    const [title, text, button] = REASONS[reason];
+    const isElsewhere = reason === "elsewhere";
+    const backups = isElsewhere ? [] : accounts.map(name => action(`Save a backup of ${name}`, () => saveBackup(name)));
+    return h("main", {}, page(title, note(isElsewhere ? "plain" : "bad", text),
+        actions(backups, action(button, async () => location.reload())), reason === "failed" && hint(detail)));
+}

@@ -1,0 +1,110 @@
+// Starts the client in a worker, and then the account page on top of it.
+import { download } from "../export.js";
+import { host } from "../member/host.js";
+import { isStorageBlocked } from "../member/storage.js";
+import { haltedScreen } from "./halted.js";
+
+const INVITATION = "invitation";
+const CLOSED = "closed";
+
+/** @type {Map<number, (response: Response) => void>} */
+const waiting = new Map();
+let calls = 0;
+let isHalted = false;
+/** @type {Worker} */
+let worker;
+
+/** @param {string} path @param {RequestInit} [options] @returns {Promise<Response>} */
+async function call(path, { method = "GET", headers, body } = {}) {
+    const [id, url] = [++calls, new URL(path, location.origin)];
+    worker.postMessage({
+        id, method, path: url.pathname, query: [...url.searchParams].flat(), headers: [...new Headers(headers)].flat(),
+        body: body instanceof Blob ? new Uint8Array(await body.arrayBuffer()) : new TextEncoder().encode(`${body ?? ""}`),
+    });
+    return new Promise(resolve => waiting.set(id, resolve));
+}
+
+/** @param {string} name */
+async function saveBackup(name) {
+    const response = await call(`/tab/backup?${new URLSearchParams({ name })}`);
+    if (!response.ok) {
+        throw new Error((await response.json()).detail);
+    }
+    download(`${name}-key-backup.zip`, await response.blob());
+}
+
+/** Replaces the account page, whose requests then stay unanswered. @param {import("./worker.js").Halt} cause */
+function halt(cause) {
+    isHalted = true;
+    waiting.clear();
+    document.body.replaceChildren(haltedScreen(cause, saveBackup));
+}
+
+/** @type {typeof host.fetch} */
+async function request(path, options) {
+    if (isHalted) {
+        return new Promise(() => {});
+    }
+    if (path === "/page/close") {
+        sessionStorage.setItem(CLOSED, "true");
+    }
+    const response = await call(path, options);
+    if (response.ok && /^\/page\/(join|claim|recover|restore|open)$/.test(path)) {
+        sessionStorage.removeItem(CLOSED);
+        if (path === "/page/claim") {
+            sessionStorage.removeItem(INVITATION);
+        }
+        navigator.storage?.persist?.().catch(() => {});
+    }
+    return response;
+}
+
+/** Moves the invitation out of the address bar, and keeps it for a reload. @returns {boolean} Whether there was one. */
+function takeInvitation() {
+    if (!/^#[^/]/.test(location.hash)) {
+        return false;
+    }
+    sessionStorage.setItem(INVITATION, `${location.origin}/${location.hash}`);
+    history.replaceState(null, "", "#/");
+    return true;
+}
+
+/** Opens the browser's only account, unless the member has closed it or is claiming another. */
+async function openStored() {
+    const { accounts } = await (await request("/page/state", {})).json();
+    if (accounts.length === 1 && !sessionStorage.getItem(CLOSED) && !host.invitation?.includes("#claim:")) {
+        await request("/page/open", { method: "POST", body: JSON.stringify({ name: accounts[0] }) });
+    }
+}
+
+async function start() {
+    if (isStorageBlocked()) {
+        return halt({ reason: "unavailable", detail: "" });
+    }
+    takeInvitation();
+    addEventListener("hashchange", () => takeInvitation() && location.reload());
+    worker = new Worker("/tab/worker.js", { type: "module" });
+    worker.onerror = event => isHalted || halt({ reason: "failed", detail: event.message ?? "A download failed." });
+    worker.onmessage = ({ data }) => {
+        if (data.halt) {
+            return halt(data.halt);
+        }
+        const { status, type, body } = data.response;
+        waiting.get(data.id)?.(new Response(body, { status, headers: { "Content-Type": type } }));
+        waiting.delete(data.id);
+    };
+    Object.assign(host, {
+        isTab: true, fetch: request, invitation: sessionStorage.getItem(INVITATION), isInsecure: !isSecureContext,
+        warnings: [
+            `Whoever runs ${location.host} can change this page and take your key.`,
+            "A private window forgets your key when you close it.",
+        ],
+    });
+    const [markup] = await Promise.all([fetch("/member/index.html").then(response => response.text()), openStored()]);
+    if (!isHalted) {
+        document.body = new DOMParser().parseFromString(markup, "text/html").body;
+        await import("../member/app.js");
+    }
+}
+
+start().catch(error => halt({ reason: "failed", detail: String(error) }));
