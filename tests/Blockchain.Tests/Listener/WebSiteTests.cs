@@ -60,6 +60,15 @@ public sealed class WebSiteTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_main_listener_explains_an_invitation_that_is_opened_in_a_browser()
+    {
+        await _bank.Site.StartBankAsync();
+        using HttpClient browser = new(new DirectHandler(_bank.Uninvited));
+
+        (await browser.GetStringAsync(_bank.Site.Bank.Address)).Should().StartWith("This is the address of a bank");
+    }
+
+    [Fact]
     public async Task Links_follow_the_invitations_and_end_with_the_listener()
     {
         await _bank.StartAsync();
@@ -81,7 +90,7 @@ public sealed class WebSiteTests : IAsyncLifetime
     [Fact]
     public async Task A_missing_site_or_a_remote_address_is_refused_before_the_ledger_is_opened()
     {
-        (_bank.Options with { Listen = "0.0.0.0:0" }).Faults(allowRemote: false)
+        (_bank.Options with { Listen = "192.0.2.1:0" }).Faults(allowRemote: false)
             .Should().ContainSingle().Which.Should().Contain("--allow-remote");
         Directory.Delete(_bank.Options.Files, recursive: true);
 

@@ -1,0 +1,61 @@
+using Blockchain.IntegrationTests.Support;
+
+namespace Blockchain.IntegrationTests.Cli;
+
+public sealed class WebListenerTests
+{
+    [Fact]
+    public async Task A_service_prints_no_secret_and_invite_prints_one_address()
+    {
+        using TempFolder data = new();
+        await using ProcessRunner bank = await StartAsync(data);
+
+        Uri link = new((await ProcessRunner.RunAsync(data, "invite", "--web")).Output);
+        RunResult command = await ProcessRunner.RunAsync(data, "invite");
+
+        using HttpClient http = new();
+        (await http.GetStringAsync(link)).Should().Be("page");
+        (await http.GetStringAsync(new Uri(link, "/client.json"))).Should().Contain("\"bank\":\"https://127.0.0.1:");
+        command.Lines.Should().ContainSingle().Which.Should().Contain("https://").And.Contain(link.Fragment);
+        bank.Kill();
+        $"{await bank.WaitForExitAsync()}".Should().Contain(link.Authority).And.NotContain(link.Fragment[1..]);
+    }
+
+    [TerminalFact]
+    public async Task At_a_terminal_invite_draws_the_code()
+    {
+        using TempFolder data = new();
+        await using ProcessRunner bank = await StartAsync(data);
+
+        await using PseudoTerminal invite = PseudoTerminal.Start(data, "xterm", "invite");
+
+        (await invite.WaitForExitAsync()).Should().Be(0);
+        await invite.Screen.UntilRowAsync("client --bank");
+        await invite.Screen.UntilRowAsync("████ ▄▄▄▄▄ █");
+    }
+
+    [Theory]
+    [InlineData("--web-class 100", "need --web.")]
+    [InlineData("--web 127.0.0.1:0 --web-proxy 8080", "expected IP addresses")]
+    [InlineData("--web 127.0.0.1:0 --web-url https://bank.test/path", "without a path")]
+    public async Task A_wrong_option_is_refused(string options, string error)
+    {
+        using TempFolder data = new();
+
+        RunResult run = await ProcessRunner.RunAsync(data, ["bank", "--listen", "127.0.0.1:0", .. options.Split(' ')]);
+
+        run.ExitCode.Should().Be(2);
+        run.Errors.Should().Contain(error);
+    }
+
+    private static async Task<ProcessRunner> StartAsync(TempFolder data)
+    {
+        string site = Directory.CreateDirectory(data.Sub("site")).FullName;
+        await File.WriteAllTextAsync(Path.Combine(site, "index.html"), "page");
+        ProcessRunner bank = ProcessRunner.Start(
+            data, new Dictionary<string, string> { ["BLOCKCHAIN_BROWSER_FILES"] = site },
+            "bank", "--listen", "127.0.0.1:0", "--tls", "--web", "127.0.0.1:0");
+        await bank.WaitForOutputAsync("invite --web");
+        return bank;
+    }
+}
