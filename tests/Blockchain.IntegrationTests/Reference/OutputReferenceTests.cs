@@ -30,7 +30,7 @@ public sealed class OutputReferenceTests
         string[] contexts =
         [
             @"\bPrefix \+", @"\.Error\([^;""]*,", @"\bConflict\(", @"(?:Rejection|Exit)Code\.\w+ =>", "Unconfirmed =",
-            @"KindOf\(int[^;]*_ =>",
+            @"KindOf\(int[^;]*_ =>", @"\bProblem\(\s*\d+,",
         ];
         Dictionary<string, string> rules = Enum.GetValues<NodeRefusal>().Where(rule => rule != NodeRefusal.None)
             .ToDictionary(rule => JsonNamingPolicy.KebabCaseLower.ConvertName($"{rule}"), rule => rule.Describe());
@@ -82,7 +82,8 @@ public sealed class OutputReferenceTests
                 .Concat(typeof(IBankControl).GetMethods())
                 .Select(method => method.ReturnType.GenericTypeArguments[0])
                 .Except([typeof(SnapshotDto), typeof(DepositBatchDto)]),
-            .. typeof(CommandLine).Assembly.GetTypes().Where(type => type.Name is "BackupResult" or "LedgerDifference"),
+            .. typeof(CommandLine).Assembly.GetTypes().Concat(typeof(WireJson).Assembly.GetTypes())
+                .Where(type => type.Name is "BackupResult" or "LedgerDifference"),
         ];
 
         page.Set("client", ["Object", "Fields", "`command`"], Objects(client));

@@ -50,6 +50,21 @@ public sealed class Chromium : IAsyncLifetime
         return tab;
     }
 
+    /// <summary>Starts another browser, with its profile on disk. It resolves only *.test, to loopback, and accepts
+    /// any certificate.</summary>
+    public Task<IBrowserContext> LaunchAsync(string profile) => _playwright!.Chromium.LaunchPersistentContextAsync(
+        profile, new()
+        {
+            ExecutablePath = Find(),
+            Locale = "en-US",
+            TimezoneId = "Europe/Berlin",
+            Args =
+            [
+                "--host-resolver-rules=MAP *.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--no-proxy-server",
+                "--ignore-certificate-errors",
+            ],
+        });
+
     private static string? Find() =>
         (from folder in (Environment.GetEnvironmentVariable("PATH") ?? string.Empty).Split(Path.PathSeparator)
          from name in Names

@@ -80,13 +80,17 @@ export class Store {
         return this.#transact(transaction => {
             const owner = transaction.objectStore(META).get(OWNER);
             owner.onsuccess = () => {
-                if (owner.result !== this.#token) {
-                    this.#fail(new StoreError(owner.result ? "elsewhere" : "lost"));
-                    return transaction.abort();
+                try {
+                    if (owner.result !== this.#token) {
+                        throw new StoreError(owner.result ? "elsewhere" : "lost");
+                    }
+                    const chunks = transaction.objectStore(CHUNKS);
+                    changes.forEach((bytes, key) => bytes ? chunks.put(bytes, key) : chunks.delete(key));
+                    transaction.commit();
+                } catch (error) {
+                    transaction.abort();
+                    this.#fail(error instanceof StoreError ? error : new StoreError("lost", error));
                 }
-                const chunks = transaction.objectStore(CHUNKS);
-                changes.forEach((bytes, key) => bytes ? chunks.put(bytes, key) : chunks.delete(key));
-                transaction.commit();
             };
         });
     }

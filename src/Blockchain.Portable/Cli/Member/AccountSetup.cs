@@ -22,7 +22,7 @@ internal sealed class AccountSetup(MemberClient client)
     /// </summary>
     public async Task<InvitationAnswer> InspectAsync(string? invitation)
     {
-        if (invitation?.Contains(PersonalInvitation.Marker, StringComparison.Ordinal) != true)
+        if (!Extract(invitation).Contains(PersonalInvitation.Marker, StringComparison.Ordinal))
         {
             Uri bank = General(invitation);
             await AccountsAsync(bank);

@@ -17,6 +17,9 @@ namespace Blockchain.Cli.Member;
 internal sealed class MemberClient(ClientOptions options, IPagePlatform platform, CancellationToken stopping)
     : IAsyncDisposable
 {
+    // Short, because a phone soon freezes a hidden tab, and every payer would then wait for its lease to expire.
+    private const int LingerMs = 3_000;
+
     private readonly SemaphoreSlim _changing = new(1, 1);
     private volatile Stage? _stage;
     private Uri? _openedAt;
@@ -217,8 +220,8 @@ internal sealed class MemberClient(ClientOptions options, IPagePlatform platform
                 return new Stage(new(Recovery: recovery), name);
             }
 
-            RunningClient host =
-                await platform.StartAsync(options with { Name = name, Bank = bank, Follow = true }, stopping);
+            RunningClient host = await platform.StartAsync(
+                options with { Name = name, Bank = bank, Follow = true, LingerMs = LingerMs }, stopping);
             return new Stage(new(Running: new RunningState(name)), name, host);
         }
         catch (Exception fault) when (!stopping.IsCancellationRequested)

@@ -65,6 +65,9 @@ public sealed record ClientOptions : ICheckedOptions
         init => (field, Delay) = (value, value.All.GetValueOrDefault());
     } = PeerDelays.None;
 
+    /// <summary>How long an idle follower stays in the lock group; null for the default.</summary>
+    internal int? LingerMs { get; init; }
+
     /// <summary>Whether the protocol trace is on from the start.</summary>
     internal bool Trace { get; init; }
 

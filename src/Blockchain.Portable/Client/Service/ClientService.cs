@@ -126,7 +126,7 @@ internal sealed partial class ClientService(
             Follows = options.Value.Follow,
             DelayMs = (int)options.Value.Delays.Longest.TotalMilliseconds,
         };
-        return new ClientProcess(state, _signatures);
+        return new ClientProcess(state with { LingerMs = options.Value.LingerMs ?? state.LingerMs }, _signatures);
     }
 
     // At most one tick waits in the inbox. A backlog of ticks would expire timeouts before any answer could arrive.

@@ -32,7 +32,7 @@ internal sealed partial record ListText(string Text, bool IsAssumed)
         catch (DecoderFallbackException error)
         {
             if (encoding is UTF8Encoding && !HasUtf8Sequence(bytes)
-                && Normalize(CodePagesEncodingProvider.Instance.GetEncoding(Assumed)!.GetString(bytes)) is var text
+                && Normalize(DecodeAssumed(bytes)) is var text
                 && !NotWestern().IsMatch(text))
             {
                 return new ListText(text, IsAssumed: true);
@@ -41,6 +41,14 @@ internal sealed partial record ListText(string Text, bool IsAssumed)
             int line = bytes[..Math.Clamp(error.Index, 0, bytes.Length)].Count((byte)'\n') + 1;
             throw new InvalidDataException($"it is not UTF-8 or UTF-16 (line {line}). Save it as 'CSV UTF-8'.");
         }
+    }
+
+    /// <summary>Latin-1, except for 32 bytes. The code pages of .NET would add 0.5 MB to a tab's download.</summary>
+    internal static string DecodeAssumed(ReadOnlySpan<byte> bytes)
+    {
+        const string From0x80 = "€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ";
+        return string.Concat(Encoding.Latin1.GetString(bytes)
+            .Select(each => each is >= '\u0080' and <= '\u009f' ? From0x80[each - 0x80] : each));
     }
 
     private static string Normalize(string text) =>

@@ -1,0 +1,98 @@
+using System.IO.Compression;
+using System.Text;
+using System.Text.RegularExpressions;
+using Blockchain.IntegrationTests.Support;
+using Blockchain.WebTests.Support;
+
+namespace Blockchain.IntegrationTests.Tabs;
+
+/// <summary>The parts of the account page that depend on the platform: keys, files, encodings and zones.</summary>
+[Collection(BrowserTests.Name)]
+public sealed class TabAccountTests(Chromium browser)
+{
+    [TabFact]
+    public async Task A_member_claims_pays_replaces_the_key_and_moves_to_the_program_and_back()
+    {
+        await using WebBank bank = await WebBank.CreateAsync("--tls");
+        await File.WriteAllTextAsync(
+            bank.Office.Sub("m.csv"), "name,display name,balance\nmaria,María García,42.50\n");
+        await bank.RunAsync("admin", "import", bank.Office.Sub("m.csv"));
+        string link = await File.ReadAllTextAsync(bank.Office.Sub("bank", "invitations", "browser", "maria.txt"));
+        await using Phone maria = new(browser);
+        await maria.OpenAsync(link.Trim());
+        await maria.SeeAsync("42.50");
+        maria.Page.Url.Should().NotContain("claim");
+        await maria.CheckAsync("tab-terms");
+        await maria.PressAsync("Accept and claim it");
+        await maria.OnAsync("Your account is ready");
+        await maria.CheckAsync("tab-start");
+        await maria.PayAliceAsync("très bon");
+        await DownloadAndUploadAsync(bank, maria);
+
+        await maria.GoAsync("Settings", "Settings");
+        await maria.CheckAsync("tab-settings");
+        await maria.PressAsync("Replace my key");
+        await maria.PressAsync("Confirm");
+        await maria.OnAsync("Your key has been replaced");
+        await maria.Page.ReloadAsync();
+        using TempFolder laptop = new();
+        await ZipFile.ExtractToDirectoryAsync(await maria.DownloadAsync("Save a backup", laptop), laptop.Sub("in"));
+        maria.ExpectNoErrors();
+        await maria.QuitAsync();
+
+        string[] commands = ["restore|in", "client|-c|t alice 1 there", "client|new-key", "backup|out"];
+        foreach (string command in commands)
+        {
+            RunResult result = await ProcessRunner.RunAsync(laptop, [.. command.Split('|'), "--name", "maria"]);
+            result.ExitCode.Should().Be(0, result.ToString());
+        }
+
+        await ZipFile.CreateFromDirectoryAsync(laptop.Sub("out"), laptop.Sub("out.zip"));
+        await using Phone next = new(browser);
+        await next.OpenAsync(bank.Link.Split('#')[0]);
+        await next.RestoreAsync(laptop.Sub("out.zip"));
+        await next.PayAliceAsync("back");
+        (await bank.MemosAsync()).Should().Equal("très bon", "café", "there", "back");
+    }
+
+    [TabFact]
+    public async Task Guardians_recover_an_account_whose_browser_was_lost()
+    {
+        await using WebBank bank = await WebBank.CreateAsync();
+        await bank.RunAsync("client", "--bank", bank.Address, "--name", "bob", "-c", "guardians 1 alice");
+        await using Phone bob = new(browser);
+        await bob.OpenAsync(bank.Link);
+        await bob.TypeAsync("Your account name", "bob");
+        await bob.PressAsync("Recover my account");
+        string request = await bob.Page.GetByLabel("Recovery request").InputValueAsync();
+        await bob.Page.ReloadAsync();
+        await bob.SeeAsync("0 of 1");
+
+        await bank.AsAliceAsync(request);
+
+        await bob.PayAliceAsync("recovered");
+        (await bank.MemosAsync()).Should().Equal("recovered");
+    }
+
+    private static async Task DownloadAndUploadAsync(WebBank bank, Phone maria)
+    {
+        await maria.PressAsync("Details and receipt");
+        (await bank.RunAsync("verify", await maria.DownloadAsync("Download receipt", bank.Office)))
+            .Should().Contain("good");
+
+        await maria.GoAsync("Overview", "María García");
+        await maria.PressAsync("Download a statement");
+        await maria.OnAsync("Download a statement");
+        (await File.ReadAllTextAsync(await maria.DownloadAsync("Download", bank.Office)))
+            .Should().Contain("très bon").And.MatchRegex(@"Europe/Berlin|\+0[12]:00");
+
+        await File.WriteAllTextAsync(
+            bank.Office.Sub("l.csv"), "to;amount;key;memo\nalice;2;k;café\n", Encoding.Latin1);
+        await maria.GoAsync("Lists", "Lists");
+        await maria.Page.Locator("input[type=file]").SetInputFilesAsync(bank.Office.Sub("l.csv"));
+        await maria.Page.GetByLabel("What do you want to do?").SelectOptionAsync("pay");
+        await maria.PressAsync("Check the list");
+        await maria.PressAsync("Pay 2.00");
+        await maria.Page.Locator("h2:text-is('Result')").WaitForAsync();
+    }
+}

@@ -1,0 +1,214 @@
+using Blockchain.IntegrationTests.Support;
+using Blockchain.WebTests.Support;
+using Microsoft.Playwright;
+
+namespace Blockchain.IntegrationTests.Tabs;
+
+/// <summary>Nothing is lost or paid twice, whatever happens to the tab, its network or its storage.</summary>
+[Collection(BrowserTests.Name)]
+public sealed class TabDurabilityTests(Chromium browser) : IAsyncLifetime
+{
+    private readonly Phone _bob = new(browser);
+    private WebBank _bank = null!;
+
+    public async Task InitializeAsync() => _bank = await WebBank.CreateAsync();
+
+    public async Task DisposeAsync()
+    {
+        await _bob.DisposeAsync();
+        await _bank.DisposeAsync();
+    }
+
+    [TabFact]
+    public async Task A_pending_payment_survives_a_reload_a_second_tab_and_a_closed_browser()
+    {
+        await _bob.JoinAsync(_bank, "bob");
+        await using ProcessRunner alice = await PayAndStayPendingAsync();
+
+        await _bob.Page.ReloadAsync();
+        await _bob.OnAsync("Waiting");
+        IPage first = _bob.Page;
+        await _bob.OpenAsync(first.Url);
+        await _bob.OnAsync("Waiting");
+        await first.GetByText("Open in another tab").WaitForAsync();
+        await first.GetByText("Use it here").ClickAsync();
+        await _bob.SeeAsync("Open in another tab");
+        await _bob.CheckAsync("tab-elsewhere");
+        await _bob.QuitAsync();
+        await alice.SendLineAsync("delay off");
+        (await _bank.MemosAsync()).Should().BeEmpty();
+
+        await _bob.OpenAsync(_bank.Link);
+        await ExpectPaidOnceAsync();
+    }
+
+    [TabFact]
+    public async Task A_payment_whose_result_is_lost_with_the_connection_is_paid_once()
+    {
+        await _bob.JoinAsync(_bank, "bob");
+        await _bob.ReviewPaymentAsync("alice", "1", "once");
+        await _bob.OnAsync("Review this");
+
+        // The network fails just after the request to the bank, which is the first frame with the memo.
+        await _bob.Page.Workers.Single().EvaluateAsync<object>("""
+            () => {
+                const send = WebSocket.prototype.send;
+                WebSocket.prototype.send = function (bytes) {
+                    send.call(this, bytes);
+                    if (new TextDecoder().decode(bytes).includes("once")) {
+                        this.close();
+                        WebSocket.prototype.send = function () { this.close(); };
+                    }
+                };
+                globalThis.reconnect = () => { WebSocket.prototype.send = send; };
+            }
+            """);
+        await _bob.ConfirmAsync("Waiting");
+        _bank.Network.Refuse(true);
+        _bank.Network.Cut();
+        (await _bank.MemosAsync()).Should().Equal("once");
+        await _bob.SeeAsync("cannot be reached");
+        await _bob.CheckAsync("tab-offline");
+
+        await _bob.Page.Workers.Single().EvaluateAsync<object>("reconnect()");
+        _bank.Network.Refuse(false);
+        await _bob.OnAsync("Paid");
+        await ExpectPaidOnceAsync();
+    }
+
+    [TabFact]
+    public async Task A_frozen_tab_blocks_nobody_and_pays_when_it_wakes()
+    {
+        await _bob.JoinAsync(_bank, "bob");
+        await using ProcessRunner alice = await PayAndStayPendingAsync();
+        int[] frozen = await FreezeAsync();
+
+        await alice.SendLineAsync("delay off\nt bob 2 meanwhile");
+        await alice.WaitForOutputAsync("SUCCESS");
+        (await _bank.MemosAsync()).Should().Equal("meanwhile");
+        Array.ForEach(frozen, id => UnixSignals.Send(id, UnixSignal.Continue));
+
+        await _bob.OnAsync("Paid");
+        (await _bank.MemosAsync()).Should().Equal("meanwhile", "once");
+    }
+
+    [TabFact]
+    public async Task Full_storage_stops_the_client_and_the_payment_is_still_made_once()
+    {
+        await _bob.JoinAsync(_bank, "bob");
+        await _bob.ReviewPaymentAsync("alice", "1", "once");
+        await _bob.OnAsync("Review this");
+
+        // Chromium caches the free space, so a lower quota would take effect at an unknown time.
+        await _bob.Page.Workers.Single().EvaluateAsync<object>("""
+            () => {
+                const put = IDBObjectStore.prototype.put;
+                IDBObjectStore.prototype.put = function (value, key) {
+                    if (key.endsWith("intents.log")) {
+                        throw new DOMException("full", "QuotaExceededError");
+                    }
+                    return put.call(this, value, key);
+                };
+            }
+            """);
+        await _bob.PressAsync("Confirm");
+        await _bob.OnAsync("This browser's storage is full");
+        await _bob.SeeAsync("Save a backup of bob");
+        await _bob.CheckAsync("tab-full");
+
+        // The request may have reached the bank before the write failed.
+        await _bob.PressAsync("Try again");
+        await ((await _bank.MemosAsync()) is [] ? _bob.ConfirmAsync("Paid") : _bob.SeeAsync("already paid"));
+        await ExpectPaidOnceAsync();
+    }
+
+    [TabFact]
+    public async Task When_storage_is_cleared_the_key_can_still_be_saved_and_restored()
+    {
+        await _bob.JoinAsync(_bank, "bob");
+        await _bob.PayAliceAsync("once");
+
+        await (await _bob.DevToolsAsync()).SendAsync(
+            "Storage.clearDataForOrigin", new() { ["origin"] = _bob.Origin, ["storageTypes"] = "all" });
+        await _bob.OnAsync("This browser's storage was cleared");
+        string backup = await _bob.DownloadAsync("Save a backup of bob", _bank.Office);
+        await _bob.CheckAsync("tab-cleared");
+
+        await _bob.OpenAsync(_bob.Origin);
+        await _bob.RestoreAsync(backup);
+        await ExpectPaidOnceAsync();
+    }
+
+    [TabFact]
+    public async Task A_browser_that_cannot_store_the_key_opens_no_account()
+    {
+        await _bob.OpenAsync(new Uri(new Uri(_bank.Link), "/icon.svg").ToString());
+        await (await _bob.DevToolsAsync()).SendAsync(
+            "Storage.overrideQuotaForOrigin", new() { ["origin"] = _bob.Origin, ["quotaSize"] = 1 });
+        await _bob.Page.GotoAsync(_bank.Link);
+        await _bob.OnAsync("This browser's storage is full");
+
+        await using Phone blocking = new(browser);
+        await File.WriteAllTextAsync(
+            Path.Combine(Directory.CreateDirectory(blocking.Profile.Sub("Default")).FullName, "Preferences"),
+            """{"profile":{"default_content_setting_values":{"cookies":2}}}""");
+        await blocking.OpenAsync(_bank.Link);
+        await blocking.OnAsync("This browser cannot store your key");
+        await blocking.CheckAsync("tab-blocked");
+
+        await using Phone failing = new(browser);
+        await failing.OpenAsync(_bank.Link);
+        await failing.TypeAsync("Choose an account name", "bob");
+        await failing.CheckAsync("tab-name");
+
+        // The write fails late enough for a client that did not wait for it to have joined.
+        await failing.Page.Workers.Single().EvaluateAsync<object>("""
+            () => {
+                IDBTransaction.prototype.commit = function () {
+                    const end = Date.now() + 4000;
+                    const stall = () => Date.now() < end
+                        ? this.objectStore("meta").count().addEventListener("success", stall) : this.abort();
+                    stall();
+                };
+            }
+            """);
+        await failing.PressAsync("Open my account");
+        await failing.OnAsync("has failed");
+        (await _bank.AsAliceAsync("balance all")).Should().NotContain("bob");
+    }
+
+    /// <summary>Stops the browser's renderer processes, as a phone does with a background tab.</summary>
+    private async Task<int[]> FreezeAsync()
+    {
+        ICDPSession tools = await _bob.Page.Context.Browser!.NewBrowserCDPSessionAsync();
+        int[] renderers =
+        [
+            .. (await tools.SendAsync("SystemInfo.getProcessInfo"))!.Value.GetProperty("processInfo").EnumerateArray()
+                .Where(each => each.GetProperty("type").ValueEquals("renderer"))
+                .Select(each => each.GetProperty("id").GetInt32()),
+        ];
+        Array.ForEach(renderers, id => UnixSignals.Send(id, UnixSignal.Stop));
+        return renderers;
+    }
+
+    /// <returns>The member whose reply the payment waits for.</returns>
+    private async Task<ProcessRunner> PayAndStayPendingAsync()
+    {
+        ProcessRunner alice = ProcessRunner.Start(_bank.Office, "client", "--name", "alice", "--delay", "60s");
+        await alice.SendLineAsync("peers\nbalance");
+        await alice.WaitForOutputAsync("10.00");
+        await _bob.ReviewPaymentAsync("alice", "1", "once");
+        await _bob.ConfirmAsync("Waiting");
+        return alice;
+    }
+
+    private async Task ExpectPaidOnceAsync()
+    {
+        await _bob.GoAsync("Overview", "bob");
+        await _bob.Page.Locator(".figure:text-is('9.00')").First.WaitForAsync();
+
+        // Transfers are sent in order, so a duplicate would come before this one.
+        await _bob.PayAliceAsync("next");
+        (await _bank.MemosAsync()).Should().Equal("once", "next");
+    }
+}

@@ -1,0 +1,84 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Blockchain.IntegrationTests.Support;
+
+namespace Blockchain.IntegrationTests.Tabs;
+
+/// <summary><c>bank --web</c>, with the account alice. Unless the options name another URL, tabs reach it as in a
+/// classroom: over plain HTTP, on a host that is not a secure context.</summary>
+internal sealed class WebBank : IAsyncDisposable
+{
+    private readonly int _port = Ports.Free();
+    private readonly string[] _options;
+    private ProcessRunner? _process;
+
+    private WebBank(string[] options)
+    {
+        Network = new CutProxy(new(IPAddress.Loopback, 0), new(IPAddress.Loopback, WebPort), seed: 1);
+        _options = options.Contains("--web-url")
+            ? options
+            : [.. options, "--web-url", $"http://class.test:{Network.EndPoint.Port}"];
+    }
+
+    public TempFolder Office { get; } = new();
+
+    public int WebPort { get; } = Ports.Free();
+
+    /// <summary>Between the tabs and the bank.</summary>
+    public CutProxy Network { get; }
+
+    public string Link { get; private set; } = null!;
+
+    public string Address { get; private set; } = null!;
+
+    public static async Task<WebBank> CreateAsync(params string[] options)
+    {
+        WebBank bank = new(options);
+        await bank.StartAsync();
+        bank.Link = (await bank.RunAsync("invite", "--web")).Trim();
+        await bank.RunAsync("client", "--bank", bank.Address, "--name", "alice", "-c", "balance");
+        return bank;
+    }
+
+    public async Task StartAsync()
+    {
+        _process = ProcessRunner.Start(
+            Office, ["bank", "--json", "--listen", $"127.0.0.1:{_port}", "--web", $"127.0.0.1:{WebPort}", .. _options]);
+        JsonNode listening = JsonNode.Parse(await _process.WaitForOutputAsync("\"address\""))!;
+        Address = _options.Contains("--tls")
+            ? (await File.ReadAllTextAsync(Office.Sub("bank", "invitation"))).Trim()
+            : $"{listening["address"]}";
+    }
+
+    /// <summary>Kills the bank, and starts it from the folder "backup".</summary>
+    public async Task RestoreAsync()
+    {
+        await _process!.DisposeAsync();
+        Directory.Delete(Office.Sub("bank"), recursive: true);
+        await RunAsync("restore", Office.Sub("backup"));
+        await StartAsync();
+    }
+
+    public async Task<string> RunAsync(params string[] arguments)
+    {
+        RunResult result = await ProcessRunner.RunAsync(Office, arguments);
+        result.ExitCode.Should().Be(0, result.ToString());
+        return result.Output;
+    }
+
+    public Task<string> AsAliceAsync(string commands) => RunAsync("client", "--name", "alice", "-c", commands);
+
+    /// <summary>The memos of alice's transfers, from the bank.</summary>
+    public async Task<string[]> MemosAsync() =>
+    [
+        .. JsonNode.Parse(await RunAsync("statement", "alice", Address, "--format", "json"))!["entries"]!.AsArray()
+            .Where(entry => (string?)entry!["operation"] != "OPEN").Select(entry => (string)entry!["memo"]!),
+    ];
+
+    public async ValueTask DisposeAsync()
+    {
+        await (_process?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await Network.DisposeAsync();
+        Office.Dispose();
+    }
+}
