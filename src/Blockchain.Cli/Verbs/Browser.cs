@@ -18,11 +18,20 @@ internal static class Browser
     {
         try
         {
-            Process.Start(new ProcessStartInfo(address.ToString()) { UseShellExecute = true })?.Dispose();
+            Process.Start(Opener(address.ToString()))?.Dispose();
         }
         catch (Win32Exception)
         {
             // There is no browser here; the address is printed.
         }
     }
+
+    // xdg-open may become the browser. In this terminal's session, Ctrl-C would end it with all its tabs.
+    private static ProcessStartInfo Opener(string address) =>
+        OperatingSystem.IsLinux() && Find("setsid") is { } setsid && Find("xdg-open") is { } open
+            ? new(setsid, [open, address])
+            : new(address) { UseShellExecute = true };
+
+    private static string? Find(string program) => Environment.GetEnvironmentVariable("PATH")?.Split(':')
+        .Where(Path.IsPathRooted).Select(folder => Path.Combine(folder, program)).FirstOrDefault(File.Exists);
 }

@@ -66,7 +66,7 @@ public sealed class PageAccessTests(Chromium browser)
     {
         await using Visit maria = await Visit.StartAsync(browser);
         string opener = Path.Combine(Directory.CreateDirectory(maria.Home.Sub("bin")).FullName, "xdg-open");
-        await File.WriteAllTextAsync(opener, "#!/bin/sh\necho \"opened $1\"\n");
+        await File.WriteAllTextAsync(opener, "#!/bin/sh\necho \"opened $1 $$ $(cut -d' ' -f6 /proc/$$/stat)\"\n");
         if (!OperatingSystem.IsWindows())
         {
             File.SetUnixFileMode(opener, UnixFileMode.UserRead | UnixFileMode.UserExecute);
@@ -78,8 +78,10 @@ public sealed class PageAccessTests(Chromium browser)
             ["PATH"] = $"{maria.Home.Sub("bin")}:{Environment.GetEnvironmentVariable("PATH")}",
         };
         await using ProcessRunner again = ProcessRunner.Start(maria.Home, desktop, "client", "--web");
-        Uri opened = new((await again.WaitForOutputAsync("opened ")).Split(' ')[1]);
+        string[] words = (await again.WaitForOutputAsync("opened ")).Split(' ');
+        Uri opened = new(words[1]);
 
+        words[3].Should().Be(words[2], "the browser must lead its own session, or Ctrl-C would end it");
         (await again.WaitForExitAsync()).ExitCode.Should().Be(0);
         opened.ToString().Should().NotContain(maria.Url.Fragment["#key=".Length..]);
         await using Tab first = await browser.OpenAsync(opened);
