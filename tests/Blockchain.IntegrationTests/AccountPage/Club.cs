@@ -28,11 +28,12 @@ internal sealed class Club : IAsyncDisposable
 
     public string Address => $"https://127.0.0.1:{_port}";
 
-    public static async Task<Club> StartAsync()
+    /// <param name="members">The lines of another list to import.</param>
+    public static async Task<Club> StartAsync(string[]? members = null)
     {
         Club club = new();
         await club.StartBankAsync();
-        await File.WriteAllLinesAsync(club.Office.Sub("members.csv"), Members);
+        await File.WriteAllLinesAsync(club.Office.Sub("members.csv"), members ?? Members);
         await club.RunAsync("admin", "import", club.Office.Sub("members.csv"));
         foreach (string file in Directory.GetFiles(club.Office.Sub("bank", "invitations")))
         {

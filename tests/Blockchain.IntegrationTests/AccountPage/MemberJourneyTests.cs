@@ -117,9 +117,12 @@ public sealed class MemberJourneyTests(Chromium browser)
         await maria.CheckAsync("no-entry");
 
         // The state of a client that has no blocks yet is too brief to catch.
-        string starting = """{"running": {"name": "maria", "account": null, "verified": 0, "isBankReachable": true}}""";
+        string starting = """
+            {"running": {"name": "maria", "account": null, "verified": 4096, "total": 10000, "isBankReachable": true}}
+            """;
         await maria.Page.RouteAsync("**/page/state", route => route.FulfillAsync(new() { Body = starting }));
         await maria.OnAsync("Opening your account");
+        await maria.SeeAsync("4,096 of 10,000");
         await maria.CheckAsync("opening");
 
         (await club.MemosOfAsync("maria")).Should().BeEmpty();

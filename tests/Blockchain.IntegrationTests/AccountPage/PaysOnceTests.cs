@@ -65,6 +65,7 @@ public sealed class PaysOnceTests(Chromium browser)
         await maria.SeeAsync("Your earlier confirmation did not go through.");
         await (await ConfirmAndHoldAsync(maria)).FulfillAsync(new() { Status = 503 });
         await maria.SeeAsync("The bank is busy or cannot be reached.");
+        await Assertions.Expect(maria.Page.Locator(".note")).ToHaveCountAsync(1);
         await maria.CheckAsync("retry");
         await maria.ConfirmAsync("Paid");
 

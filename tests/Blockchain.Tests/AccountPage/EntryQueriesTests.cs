@@ -23,6 +23,9 @@ public sealed class EntryQueriesTests
             .Should().Equal(
                 "COLLECTION cem -2.00", "REFUND ben -1.00", "TRANSFER cem -99.00 INSUFFICIENT_FUNDS",
                 "TRANSFER ben 3.00 2.00", "OPEN  10.00");
+        (await ReadAsync(club, All)).Entries.Select(each => each.Balance)
+            .Should().Equal("10.00", "12.00", "13.00", "13.00", "10.00");
+        (await ReadAsync(club, All with { Search = "creme" })).Entries.Single().Balance.Should().Be("13.00");
         (await ReadAsync(club, All with { Search = " CREME benedicte 3,00 transfer" })).Entries
             .Select(each => each.Block).Should().Equal(income);
         (await ReadAsync(club, All with { Account = "cem", Kind = "TRANSFER" })).Entries.Select(each => each.Amount)
@@ -34,7 +37,8 @@ public sealed class EntryQueriesTests
     public async Task Pages_neither_skip_nor_repeat_entries()
     {
         await using Club club = await Club.StartAsync("ann", "ben");
-        string[] memos = [.. Enumerable.Range(0, 600).Select(i => $"m{i}")];
+        await club.RunAsync("ben", "t ann 1 income");
+        string[] memos = [.. Enumerable.Range(0, 1_100).Select(i => $"m{i}")];
         File.WriteAllLines(
             club.Site.PathOf("l.csv"), ["to,amount,key,memo", .. memos.Select(m => $"ben,0.01,{m},{m}")]);
         await club.RunAsync("ann", $"pay '{club.Site.PathOf("l.csv")}'");
@@ -48,7 +52,9 @@ public sealed class EntryQueriesTests
             before = page.Next;
         }
 
-        entries.Select(each => each.Memo).Should().Equal(memos.Reverse());
+        entries.Select(each => each.Memo).Should().Equal(memos.Reverse().Append("income"));
+        entries.Select(each => each.Balance)
+            .Should().Equal(Enumerable.Range(0, 1_101).Select(cents => $"{cents / 100}.{cents % 100:00}"));
         (await ReadAsync(club, All with { From = entries[1].Block!.Value })).Entries.Should().Equal(entries[..2]);
     }
 

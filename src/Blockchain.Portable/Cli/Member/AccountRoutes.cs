@@ -4,6 +4,7 @@ using Blockchain.Client;
 using Blockchain.Client.Api;
 using Blockchain.Client.Application;
 using Blockchain.Client.Files;
+using Blockchain.Client.Prompt;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
 using Blockchain.Host.Http;
@@ -26,6 +27,9 @@ internal sealed class AccountRoutes(MemberClient client)
             await ClientBackupZip.CreateAsync(client.Options.DataDirectory, host.FolderName), "application/zip"),
         ("POST", ["page", "backed-up"]) => MarkBackedUpAsync,
         ("POST", ["page", "new-key"]) => ReplaceKeyAsync,
+        ("GET", ["page", "algorithm"]) => async (request, host) =>
+            ApiResponse.Ok(await AlgorithmView.Of(host.Application).ReadAsync(request.Aborted)),
+        ("POST", ["page", "algorithm"]) => RunLineAsync,
         _ when OwnerRoutes.Find(method, path) is { } owner => (request, host) => owner(request, host.Application),
         _ => null,
     };
@@ -61,6 +65,13 @@ internal sealed class AccountRoutes(MemberClient client)
 
         Receipt receipt = await Receipt.MakeAsync(new OwnChainSource(host), id, cancel);
         return ApiResponse.Ok((byte[])[.. receipt.ToBytes(), (byte)'\n'], "application/json");
+    }
+
+    private static async Task<ApiResponse> RunLineAsync(ApiRequest request, RunningClient host)
+    {
+        TypedLine line = await request.ReadAsync(AlgorithmJson.Default.TypedLine);
+        await AlgorithmView.Of(host.Application).RunAsync(line, request.Aborted);
+        return ApiResponse.Ok();
     }
 
     // A repeated request must not replace the new key, and an old backup must not count as one of the new key.

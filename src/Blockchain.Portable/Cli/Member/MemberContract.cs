@@ -40,6 +40,9 @@ internal sealed record RunningState(
     /// <summary>Whether other members have the same chain.</summary>
     public CopyStatus? Copy { get; init; }
 
+    /// <summary>While the client catches up with the bank's latest view, the number of blocks up to it.</summary>
+    public long? Total { get; init; }
+
     public OwedNotices? Owed { get; init; }
 
     /// <summary>The key on this machine; null while the client starts.</summary>

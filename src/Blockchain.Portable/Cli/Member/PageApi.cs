@@ -3,6 +3,7 @@ using System.Text.Json.Serialization.Metadata;
 using Blockchain.Cli.Operations;
 using Blockchain.Client;
 using Blockchain.Client.Api;
+using Blockchain.Client.Prompt;
 using Blockchain.Commands;
 using Blockchain.Core.Bytes;
 using Blockchain.Host;
@@ -17,7 +18,7 @@ internal sealed class PageApi(MemberClient client)
 {
     /// <summary>Every type that a response may hold.</summary>
     public static readonly IJsonTypeInfoResolver Json =
-        JsonTypeInfoResolver.Combine(MemberJson.Default, PaymentJson.Default, WireJson.Default);
+        JsonTypeInfoResolver.Combine(MemberJson.Default, AlgorithmJson.Default, PaymentJson.Default, WireJson.Default);
 
     private readonly AccountSetup _setup = new(client);
     private readonly AccountRoutes _account = new(client);

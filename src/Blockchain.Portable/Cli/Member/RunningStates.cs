@@ -33,6 +33,7 @@ internal static class RunningStates
             session.BankReachable ? reason : session.BankTrouble,
             isWaiting ? await app.Queries.WaitingForAsync() : null, session.LacksBackup)
         {
+            Total = await app.Accounts.BlocksToOpenAsync(),
             Copy = await CopyStatus.ReadAsync(session),
             Owed = new(owed.Owed.Length, owed.Claims.Length, [.. owed.Claims.TakeLast(MaxClaims)], owed.LowAllowances),
             IsBankRestoring = refusal is { IsRestoring: true },

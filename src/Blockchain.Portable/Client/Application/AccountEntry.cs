@@ -12,6 +12,9 @@ internal sealed record AccountEntry(string? Id, long UnixMs, string Kind, Party?
     /// <summary>Null while it is pending.</summary>
     public long? Block { get; init; }
 
+    /// <summary>The account's balance after it; null while it is pending.</summary>
+    public string? Balance { get; init; }
+
     /// <summary>Why it aborted, so that no money moved; null otherwise.</summary>
     public string? Reason { get; init; }
 

@@ -20,10 +20,11 @@ internal sealed record Party(string Name, string Reference, string DisplayName, 
 /// <param name="Held">The earliest of the <paramref name="HeldCount"/> held transfers.</param>
 /// <param name="HasApprovals">Whether a guardian has approved a new key or a correction for this account.</param>
 /// <param name="ApprovalsDue">How many open approvals this account could join or complete as a guardian.</param>
+/// <param name="Bank">The host and port of the group's bank.</param>
 internal sealed record AccountOverview(
     string Ledger, Party Owner, string Balance, string CreditLimit, string Available,
     IReadOnlyList<AccountEntry> Pending, int PendingCount, bool IsRecoverable, bool HasApprovals, int ApprovalsDue,
-    string PublicKey, IReadOnlyList<AccountEntry> Held, int HeldCount);
+    string PublicKey, IReadOnlyList<AccountEntry> Held, int HeldCount, string Bank);
 
 /// <summary>Snapshots of the accounts, for people.</summary>
 internal sealed class AccountQueries(IClientSession session)
@@ -33,6 +34,10 @@ internal sealed class AccountQueries(IClientSession session)
     /// <summary>All accounts. Account N is at index N - 1.</summary>
     public Task<Party[]> PartiesAsync() =>
         session.ReadAsync(process => process.Ledger.Accounts.Select(Party.Of).ToArray());
+
+    /// <summary>The length of the chain up to the bank's latest view; null once the client has that much.</summary>
+    public Task<long?> BlocksToOpenAsync() => session.ReadAsync<long?>(
+        process => process.View is { } view && view.Index >= process.Ledger.Count ? view.Index + 1 : null);
 
     /// <returns>Null until the chain has the account.</returns>
     public Task<AccountOverview?> OverviewAsync() => session.ReadAsync(process =>
@@ -47,7 +52,7 @@ internal sealed class AccountQueries(IClientSession session)
                     .. ForeignTransfer.All(process, session).Where(each => each.IsHeld).Take(MaxPendingShown)
                         .Select(each => each.ToEntry()),
                 ],
-                process.Held.Count)
+                process.Held.Count, session.BankAddress)
             : null);
 
     private static AccountEntry Describe(Transfer pending, ClientProcess process) =>

@@ -43,6 +43,7 @@ internal sealed class EntryQueries(IClientSession session, AccountQueries accoun
         string[] words = Fold(filter.Search).Split(' ', StringSplitOptions.RemoveEmptyEntries);
         List<AccountEntry> found = [];
         long next = end;
+        long balance = await BalanceBeforeAsync(account, end);
         while (next > filter.From && found.Count < PageEntries && end - next < BlocksPerPage)
         {
             cancellation.ThrowIfCancellationRequested();
@@ -54,13 +55,23 @@ internal sealed class EntryQueries(IClientSession session, AccountQueries accoun
                 if (Describe(block, account, parties) is { } entry && (filter.Kind ?? entry.Kind) == entry.Kind
                     && Matches(entry, words))
                 {
-                    found.Add(entry with { Block = next - 1, UnixMs = times.Of(block, next - 1) });
+                    found.Add(entry with
+                    {
+                        Block = next - 1,
+                        UnixMs = times.Of(block, next - 1),
+                        Balance = $"{new Money(balance)}",
+                    });
                 }
+
+                balance -= ChangeOf(account, block);
             }
         }
 
         return new EntryPage(await AddRefundableAsync(found, account), next > filter.From ? next : null, end);
     }
+
+    private static long ChangeOf(int account, Block block) =>
+        block.Postings.Where(posting => posting.Account == account).Sum(posting => posting.Amount.Minor);
 
     private static AccountEntry? Describe(Block block, int account, Party[] parties)
     {
@@ -87,6 +98,22 @@ internal sealed class EntryQueries(IClientSession session, AccountQueries accoun
     // Ignores case and accents.
     private static string Fold(string text) => string.Concat(KeyForms.Visible(text.ToLowerInvariant())
         .Where(each => char.GetUnicodeCategory(each) != UnicodeCategory.NonSpacingMark));
+
+    // For a period after all bookings, the index gives its last stored balance and the few blocks since.
+    private async Task<long> BalanceBeforeAsync(int account, long end)
+    {
+        (IReadOnlyList<(long, int)> ranges, Money earlier) = await session.ReadAsync(process =>
+            end == process.Ledger.Count
+                ? ([], process.Ledger.Find(account)!.Balance)
+                : process.Ledger.Bookings.Find(account, end, long.MaxValue, long.MaxValue));
+        long balance = earlier.Minor;
+        foreach ((long from, int count) in ranges)
+        {
+            balance += (await session.ReadBlocksAsync(from, count)).Sum(stored => ChangeOf(account, stored.Block));
+        }
+
+        return balance;
+    }
 
     private Task<List<AccountEntry>> AddRefundableAsync(List<AccountEntry> entries, int account) =>
         session.ReadAsync(process => entries.ConvertAll(entry =>

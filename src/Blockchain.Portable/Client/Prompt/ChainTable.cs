@@ -5,6 +5,18 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
+/// <summary>A block, or consecutive membership blocks from <paramref name="Index"/> on, in words.</summary>
+internal sealed record ChainRow(
+    long Index, string Block, string Timestamp, string Entry, string Status, string Previous, string Hash,
+    bool IsSettled)
+{
+    /// <summary>Whether it was inserted before blocks that had arrived earlier.</summary>
+    public bool IsLate { get; init; }
+
+    /// <summary>Its hash until a late block was inserted before it; null if none was.</summary>
+    public string? FormerHash { get; init; }
+}
+
 /// <summary>Blocks as tables for people, at the prompt and in the demo. The entry column wraps to fit.</summary>
 internal static class ChainTable
 {
@@ -15,7 +27,10 @@ internal static class ChainTable
     public static IEnumerable<string> Chain(IReadOnlyCollection<StoredBlock> blocks, Wording names, int columns) =>
         Fit(
             [">block", "timestamp", "entry", "status", "previous", "hash"],
-            [.. Fold(blocks).Select(run => ChainRow(run, names))], columns).Concat(Footnote(blocks));
+            [.. Rows(blocks, names).Select(Cells)], columns).Concat(Footnote(blocks));
+
+    public static IEnumerable<ChainRow> Rows(IEnumerable<StoredBlock> blocks, Wording names) =>
+        Fold(blocks).Select(run => RowOf(run, names));
 
     public static IEnumerable<string> History(
         IReadOnlyCollection<StoredBlock> blocks, Wording names, int columns, Func<StoredBlock, DateOnly> dateOf)
@@ -30,17 +45,17 @@ internal static class ChainTable
         ];
     }
 
-    private static string[] ChainRow(List<StoredBlock> run, Wording names) => run is [var one]
-        ?
-        [
-            IndexOf(one), Wording.Of(one.Block.Key), Entry(one.Block, names),
+    private static string[] Cells(ChainRow row) =>
+        [row.Block, row.Timestamp, row.Entry, row.Status, row.Previous, row.Hash];
+
+    private static ChainRow RowOf(List<StoredBlock> run, Wording names) => run is [var one]
+        ? new(
+            one.Index, IndexOf(one), Wording.Of(one.Block.Key), Entry(one.Block, names),
             (one.Block as Block.Payment)?.Outcome.Status() ?? string.Empty, one.Previous.Short, one.Hash.Short,
-        ]
-        :
-        [
-            $"{run[0].Index}-{IndexOf(run[^1])}", string.Empty, $"{run.Count} membership blocks", string.Empty,
-            run[0].Previous.Short, run[^1].Hash.Short,
-        ];
+            one.Settled)
+        : new(
+            run[0].Index, $"{run[0].Index}-{IndexOf(run[^1])}", string.Empty, $"{run.Count} membership blocks",
+            string.Empty, run[0].Previous.Short, run[^1].Hash.Short, run[^1].Settled);
 
     private static string Entry(Block block, Wording names) => block switch
     {

@@ -1,7 +1,7 @@
 // Every order that the member reviews is a draft with one idempotency key. Drafts are in local storage, so that the key
 // survives a reload, another tab and a restart of the client.
 import { Failure, address, get, ownerOf, post } from "./api.js";
-import { store } from "./storage.js";
+import { store, storeIfRoom } from "./storage.js";
 
 /**
  * @typedef {object} Order
@@ -48,14 +48,10 @@ export const find = (account, key) => all(account).find(draft => draft.key === k
 /** @param {Draft} draft @param {Partial<Draft>} [changes] */
 export const save = (draft, changes) => store(PREFIX + draft.key, JSON.stringify(Object.assign(draft, changes)));
 
-/** Saves what became of a draft, if there is room. @param {Draft} draft @param {Partial<Draft>} changes */
-export function record(draft, changes) {
-    try {
-        save(draft, changes);
-    } catch {
-        // The stored draft stays unanswered, so its result is looked up again.
-    }
-}
+/** Saves what became of a draft. Without room, it stays unanswered, so that its result is looked up again.
+ * @param {Draft} draft @param {Partial<Draft>} changes */
+export const record = (draft, changes) =>
+    storeIfRoom(PREFIX + draft.key, JSON.stringify(Object.assign(draft, changes)));
 
 /** Confirmed, but the member has not seen what became of them. @param {import("./types.js").Account} account */
 export const unanswered = account => all(account).filter(isUnanswered);

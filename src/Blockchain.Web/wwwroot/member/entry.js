@@ -40,7 +40,8 @@ export async function entryScreen(open, block) {
         element: page(subject(entry),
             entry.reason && note("bad", `Not paid: ${reason(entry.reason)}. No money has moved.`),
             facts([
-                ["Amount", effect(entry)], ["Date", when(entry.unixMs)],
+                ["Amount", effect(entry)], ["Balance after", entry.balance && amount(entry.balance)],
+                ["Date", when(entry.unixMs)],
                 ["Memo", entry.memo && quoted(entry.memo)], ["Ledger record", block],
             ]),
             entry.refundable !== null && refund(open, entry, entry.refundable),

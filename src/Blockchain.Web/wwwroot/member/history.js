@@ -3,7 +3,7 @@ import { cents } from "../amounts.js";
 import { count, h, show } from "../dom.js";
 import { address, get } from "./api.js";
 import { action, failure, input } from "./parts.js";
-import { effect, quoted, reason, subject, when } from "./words.js";
+import { amount, effect, month, quoted, reason, subject, when } from "./words.js";
 
 /** @typedef {import("./types.js").Entry} Entry */
 
@@ -18,8 +18,10 @@ export const entryParts = (entry, state) => [
         h("span", { class: "soft" }, when(entry.unixMs)),
         entry.reason && h("span", { class: "bad" }, `Not paid: ${reason(entry.reason)}`),
         state),
-    cents(entry.amount) !== 0n && h(entry.reason ? "s" : "b",
-        { class: `sum${cents(entry.amount) > 0n && !entry.reason ? " good" : ""}` }, effect(entry)),
+    cents(entry.amount) !== 0n && h("span", { class: "amounts" },
+        h(entry.reason ? "s" : "b",
+            { class: `sum${cents(entry.amount) > 0n && !entry.reason ? " good" : ""}` }, effect(entry)),
+        entry.balance && h("span", { class: "soft" }, `Balance ${amount(entry.balance)}`)),
 ];
 
 /** One entry; null if the block has none for the account. @param {number} block @param {string} [account]
@@ -40,7 +42,8 @@ export function historyList(target, filter = {}) {
     let timer = 0;
 
     /** @param {Entry} entry */
-    const row = entry => h("li", {}, h("a", { href: target(entry) }, entryParts(entry)));
+    const row = entry => h("li", {}, h("h3", { hidden: true }, month(entry.unixMs)),
+        h("a", { href: target(entry) }, entryParts(entry)));
 
     /** @param {typeof cursor} own @param {{ from?: number, before?: number }} range
      * @returns {Promise<import("./types.js").EntryPage>} */
@@ -48,6 +51,8 @@ export function historyList(target, filter = {}) {
 
     function describe() {
         const found = list.childElementCount;
+        const months = [...list.querySelectorAll("h3")];
+        months.forEach((heading, i) => heading.hidden = heading.textContent === months[i - 1]?.textContent);
         more.hidden = !cursor.next;
         show(status, cursor.text ? `${count(found, "match", "matches")}${cursor.next ? " so far" : ""}.`
             : found === 0 && "Nothing yet.");

@@ -43,8 +43,11 @@ const summary = draft => h("div", { class: "card" }, facts(draft.facts.map(([lab
     [label, typeof value === "string" ? value && quoted(value) : namedList(value)])));
 
 /** @param {Payment} payment */
-const remarks = payment => [...payment.warnings ?? [], ...payment.note ? [payment.note] : []]
-    .map(text => note("plain", text));
+const remarks = payment => [...payment.warnings ?? [], payment.note];
+
+/** All that there is to say, in one note.
+ * @param {import("./parts.js").Tone} tone @param {(string | undefined)[]} texts */
+const notice = (tone, texts) => texts.some(Boolean) && note(tone, texts.filter(Boolean).map(text => h("p", {}, text)));
 
 const home = () => link("#/", "Back to overview");
 
@@ -74,7 +77,7 @@ function finished(draft, payment, isEarlier) {
     return page(isPayment(draft) ? "Paid" : "Done",
         draft.shortfall && payment.kind !== "CORRECTION" ? note("bad", draft.shortfall)
         : note("good", isEarlier ? earlier : now),
-        remarks(payment), summary(draft),
+        notice("plain", remarks(payment)), summary(draft),
         actions(isPayment(draft) && link(`#/entry/${payment.block}`, "Details and receipt"), home()));
 }
 
@@ -205,15 +208,17 @@ export async function reviewScreen(open, key) {
         const twin = await findTwin(open, draft);
         const discard = h("button", { type: "button", onclick: () => abandon().catch(unknown) }, "Cancel");
         const edit = draft.route === "/transfers" && draft.sentMs === undefined && link(`#/pay/${key}`, "Change");
-        enter(page(`Review this ${draft.title}`, summary(draft), remarks(payment),
-            draft.caution && note("plain", draft.caution),
-            draft.sentMs !== undefined && note("plain", "Your earlier confirmation did not go through."),
-            cause && failure(cause),
-            twin && note("bad", `You already sent this amount to this account on ${when(twin.unixMs)}. Confirm only if `
-                + "you want to pay again."),
-            payment.status === "READY"
-                ? form([hint("Nothing happens until you confirm.")], "Confirm", confirm, edit, discard)
-                : [note("bad", sentence(reason(payment.reason))), actions(edit, discard)]));
+        const isReady = payment.status === "READY";
+        const problems = [
+            draft.sentMs !== undefined && "Your earlier confirmation did not go through.",
+            isReady ? cause && sentence(cause.message) : sentence(reason(payment.reason)),
+            twin && `You already sent this amount to this account on ${when(twin.unixMs)}.`,
+            twin && isReady && "Confirm only if you want to pay again.",
+        ].filter(Boolean).join(" ");
+        enter(page(`Review this ${draft.title}`, summary(draft),
+            notice(problems ? "bad" : "plain", [problems, ...remarks(payment), draft.caution]),
+            isReady ? form([hint("Nothing happens until you confirm.")], "Confirm", confirm, edit, discard)
+            : actions(edit, discard)));
     }
 
     async function load() {

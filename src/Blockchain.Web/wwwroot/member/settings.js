@@ -3,10 +3,10 @@ import { h, show } from "../dom.js";
 import { post } from "./api.js";
 import { backup } from "./backup.js";
 import { replaceKeyButton } from "./newkey.js";
-import { action, actions, field, form, hint, hostWarnings, input, note, page, section } from "./parts.js";
+import { action, actions, facts, field, form, hint, hostWarnings, input, note, page, section } from "./parts.js";
 import { preview, review } from "./review.js";
 import { quitButton } from "./stopped.js";
-import { runner } from "./words.js";
+import { bankOf, runner } from "./words.js";
 
 /** @param {import("./types.js").Open} open @returns {import("./types.js").Screen} */
 export function settingsScreen(open) {
@@ -27,6 +27,7 @@ export function settingsScreen(open) {
             section("Your name", form([
                 field("Display name", name, `Other members see it beside your account name, ${open.account.owner.name}.`),
             ], "Review", rename)),
+            section("Your group", facts([["Bank", bankOf(open.account)], ["Ledger ID", open.account.ledger]])),
             section("Leave", hint(`You receive money even while ${runner()} is closed.`), waits,
                 actions(quitButton(), action("Use another account", () => post("/page/close"))))),
         update: now => show(waits, now.account.pendingCount > 0

@@ -16,3 +16,12 @@ export function store(name, value) {
         throw new Error("this browser's storage is full. Free some space, but keep this site's data.", { cause });
     }
 }
+
+/** For what the page can do without. @param {string} name @param {string} value */
+export function storeIfRoom(name, value) {
+    try {
+        store(name, value);
+    } catch {
+        // The earlier value stays.
+    }
+}

@@ -4,11 +4,12 @@
  * @typedef {{ name: string, reference: string, displayName: string, isManaged: boolean, isClosed: boolean }} Party
  * @typedef {{ party: Party, amount: string, reasons: string[] | null }} PartyAmount
  * @typedef {{ id: string | null, unixMs: number, kind: string, other: Party | null, amount: string, memo: string,
- *     block: number | null, reason: string | null, refundable: string | null, canCancel: boolean }} Entry
+ *     block: number | null, reason: string | null, refundable: string | null, canCancel: boolean,
+ *     balance: string | null }} Entry
  * @typedef {{ entries: Entry[], next: number | null, end: number }} EntryPage
  * @typedef {{ ledger: string, owner: Party, balance: string, creditLimit: string, available: string, pending: Entry[],
  *     pendingCount: number, isRecoverable: boolean, hasApprovals: boolean, approvalsDue: number,
- *     publicKey: string, held: Entry[], heldCount: number }} Account
+ *     publicKey: string, held: Entry[], heldCount: number, bank: string }} Account
  * @typedef {{ name: string, account: Account | null, verified: number, isCurrent: boolean, isBankReachable: boolean,
  *     trouble: string | null, waitingFor: string[] | null, lacksBackup: boolean, hasPageMoved: boolean,
  *     copy: Copy | null, publicKey: string | null, isReplacingKey: boolean, isBankRestoring: boolean,
@@ -38,6 +39,12 @@
  * @typedef {{ line: number, party: Party, amount: string, memo: string, status: string, reason: string | null,
  *     note: string | null, isSubmitted: boolean }} Row
  * @typedef {{ errors: string[], warnings: string[], rows: Row[], unpaid: string, owing: PartyAmount[] }} List
+ * @typedef {{ index: number, block: string, timestamp: string, entry: string, status: string, previous: string,
+ *     hash: string, isSettled: boolean, isLate: boolean, formerHash: string | null }} ChainRow
+ * @typedef {{ id: number, clock: number, view: number, members: string[], request: string, missing: string[],
+ *     pending: number, queue: { clock: number, client: number, first: string, count: number }[] }} LockStatus
+ * @typedef {{ lock: LockStatus, delays: string | null, chain: ChainRow[], trace: string[],
+ *     output: string[] }} AlgorithmState
  */
 
 /**

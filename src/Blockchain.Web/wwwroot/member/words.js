@@ -10,6 +10,9 @@ export const onHere = () => `${host.isTab ? "in" : "on"} ${here()}`;
 /** What must stay open for the client to run. */
 export const runner = () => host.isTab ? "this page" : "the program";
 
+/** A ledger has no name, so a group is known by its bank's address. @param {import("./types.js").Account} account */
+export const bankOf = account => host.isTab ? location.host : account.bank;
+
 /** @type {Record<string, string>} */
 const REASONS = {
     INSUFFICIENT_FUNDS: "there is not enough money in the account",
@@ -43,6 +46,7 @@ export const HELD = "Entered before the bank's records changed, so this will not
     + "if it is still due.";
 
 const DATE = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
+const MONTH = new Intl.DateTimeFormat(undefined, { year: "numeric", month: "long" });
 
 /** The page's words for a problem's advice code. The other codes need none here. @type {Record<string, string>} */
 const ADVICE = {
@@ -74,7 +78,11 @@ export const reason = code => REASONS[code ?? ""] ?? (code ?? "").toLowerCase().
 export const kind = code => KINDS[code] ?? code;
 
 /** In local time. A payer's clock can be beyond what a date holds. @param {number} unixMs */
-export const when = unixMs => Number.isNaN(new Date(unixMs).getTime()) ? "Unknown date" : DATE.format(unixMs);
+export const when = (unixMs, style = DATE) =>
+    Number.isNaN(new Date(unixMs).getTime()) ? "Unknown date" : style.format(unixMs);
+
+/** @param {number} unixMs */
+export const month = unixMs => when(unixMs, MONTH);
 
 /** @param {string} text */
 const group = text => text.replace(/\B(?=(\d{3})+\.)/g, "\u202f");

@@ -1,0 +1,184 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Blockchain.Client.Application;
+using Blockchain.Client.Links;
+using Blockchain.Client.Service;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Loop;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary>The client's side of the Algorithm screen. Reading it keeps a follower in the lock group, and tracing.
+/// All of that lapses when the reads stop, because a page that is closed or frozen cannot say so.</summary>
+internal sealed class AlgorithmView
+{
+    private const int MaxKept = 100;
+    private const int BlocksRead = 64;
+    private const int RowsShown = 8;
+    private const int Columns = 80;
+
+    private static readonly TimeSpan ClosesAfter = TimeSpan.FromSeconds(3);
+    private static readonly ConditionalWeakTable<ClientApplication, AlgorithmView> ByClient = [];
+    private static readonly string[] Offered = ["balance", "transfer", "delay", "cancel", "why", "queue", "clock"];
+
+    private readonly ConcurrentQueue<string> _traced = new();
+    private readonly ConcurrentQueue<string> _output = new();
+    private readonly ConcurrentQueue<ClientEvent.Reordered> _late = new();
+    private readonly ClientApplication _app;
+    private readonly CommandRunner _runner;
+    private readonly ProtocolTrace _trace;
+    private readonly DelayLine _delays;
+    private readonly ITimer _closing;
+    private volatile Tail? _tail;
+
+    private AlgorithmView(ClientApplication app)
+    {
+        _app = app;
+        _runner = new CommandRunner(app, Print, columns: () => Columns);
+        _trace = app.Session.Trace ?? throw new NotSupportedException();
+        _delays = app.Session.Delays ?? throw new NotSupportedException();
+        PeerDelays configured = _delays.Delays;
+        _closing = TimeProvider.System.CreateTimer(
+            state => _ = CloseAsync(configured), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _ = ListenAsync();
+    }
+
+    /// <summary>The client's only view, which all its pages share.</summary>
+    public static AlgorithmView Of(ClientApplication app) => ByClient.GetValue(app, static owner => new(owner));
+
+    public async Task<AlgorithmState> ReadAsync(CancellationToken cancellation)
+    {
+        KeepOpen();
+        await _app.Session.EnrollAsync(cancellation);
+        ChainRow[] chain = await ReadChainAsync();
+        LockStatus status = await LockStatus.ReadAsync(_app.Session);
+        string? delays = await _delays.DescribeAsync() is (true, var text) ? text : null;
+        _trace.Flush(line => Keep(_traced, line));
+        return new(status, delays, Array.ConvertAll(chain, MarkIfMoved), _traced.ToArray(), _output.ToArray());
+    }
+
+    /// <summary>Runs a line, or none of it if a command is invalid. It waits only until a transfer is stored.</summary>
+    /// <exception cref="FormatException">Nothing was run.</exception>
+    public async Task RunAsync(TypedLine typed, CancellationToken cancellation)
+    {
+        if (typed is not { Line: { } line, Key.Length: > 0 })
+        {
+            throw new FormatException("'line' and 'key' are required.");
+        }
+
+        IReadOnlyList<ReadResult> commands = CommandParser.Parse(line);
+        if (commands.Select(FindObjection).OfType<string>().FirstOrDefault() is { } objection)
+        {
+            throw new FormatException(objection);
+        }
+
+        Print($"> {Wording.Plain(line)}");
+        foreach ((int place, ReadResult read) in commands.Index())
+        {
+            Print(read.Warning?.Insert(0, "warning: "));
+            await _runner.RefreshFollowerAsync(read.Command);
+            KeepOpen();
+            Reply? reply = await RunAsync(read.Command!, $"{typed.Key}-{place}", cancellation);
+            Print(reply is null ? null : string.Join('\n', reply.Lines));
+        }
+    }
+
+    // A list of what is allowed, so that a new command cannot give the page access to files.
+    private static string? FindObjection(ReadResult read) => read.Command switch
+    {
+        null => read.Fault!.Message,
+        Command.Transfer { Wait: true, DryRun: false } => "omit --wait. The result appears here when it is known.",
+        Command.Balance or Command.Balances or Command.Transfer or Command.Delay or Command.Cancel or Command.Why
+            or Command.Queue or Command.Clock or Command.Help => null,
+        _ => $"that is not available on this screen. Its commands are {string.Join(", ", Offered)} and help.",
+    };
+
+    private static string Describe(ClientEvent happened, Wording names) => happened switch
+    {
+        ClientEvent.Reordered late => Notices.Resorted(late, names),
+        ClientEvent.Accepted accepted => $"{names.Of(accepted.Transfer)}: queued",
+        _ => names.Of(happened),
+    };
+
+    private static void Keep<T>(ConcurrentQueue<T> latest, T item)
+    {
+        latest.Enqueue(item);
+        if (latest.Count > MaxKept)
+        {
+            latest.TryDequeue(out _);
+        }
+    }
+
+    /// <returns>Null for a transfer that was accepted, of which events tell.</returns>
+    private async Task<Reply?> RunAsync(Command command, string key, CancellationToken cancellation) => command switch
+    {
+        Command.Transfer { PaymentKey: "", DryRun: false } unkeyed =>
+            (await _runner.SubmitAsync(unkeyed with { PaymentKey = key })).Answered,
+        Command.Transfer transfer => (await _runner.SubmitAsync(transfer)).Answered,
+        Command.Help { Topic: null } => Replies.Text(
+            "help", [.. Offered.Select(name => $"{name}: {CommandTable.Find(name)!.Summary}")]),
+        _ => await _runner.RunAsync(command, cancellation),
+    };
+
+    private void Print(string? text)
+    {
+        if (text is not null)
+        {
+            Keep(_output, text);
+        }
+    }
+
+    private void KeepOpen()
+    {
+        _closing.Change(ClosesAfter, Timeout.InfiniteTimeSpan);
+        _trace.IsOn = true;
+    }
+
+    // A forgotten delay would hold up the whole group at this client's next payment.
+    private async Task CloseAsync(PeerDelays configured)
+    {
+        _trace.IsOn = false;
+        await _delays.ChangeAsync(configured with { All = configured.All ?? TimeSpan.Zero });
+    }
+
+    // Until the client stops, so that a result is there when the user comes back for it.
+    private async Task ListenAsync()
+    {
+        using Broadcast<ClientEvent>.Listener events = _app.Session.Events.Follow(happened => happened
+            is not (ClientEvent.Requested or ClientEvent.ReplyHeard or ClientEvent.Entered or ClientEvent.Left
+                or ClientEvent.Installed or ClientEvent.Following));
+        await foreach (ClientEvent happened in events.Reader.ReadAllAsync())
+        {
+            if (happened is ClientEvent.Reordered late)
+            {
+                Keep(_late, late);
+            }
+
+            Print(Describe(happened, await _app.Session.NamesAsync()));
+        }
+    }
+
+    private async Task<ChainRow[]> ReadChainAsync()
+    {
+        ClientStatus now = await _app.Queries.StatusAsync();
+        if (_tail is { } known && (known.At.Settled, known.At.Head) == (now.Settled, now.Head))
+        {
+            return known.Rows;
+        }
+
+        StoredBlock[] blocks = await _app.Session.ReadBlocksAsync(Math.Max(0, now.Blocks - BlocksRead), BlocksRead);
+        ChainRow[] rows = [.. ChainTable.Rows(blocks, await _app.Session.NamesAsync()).TakeLast(RowsShown)];
+        _tail = new Tail(now, rows);
+        return rows;
+    }
+
+    private ChainRow MarkIfMoved(ChainRow row) => row with
+    {
+        IsLate = _late.Any(late => late.Index == row.Index),
+        FormerHash = _late.SelectMany(late => late.Rehashed).Where(change => change.Index == row.Index)
+            .Select(change => change.Before.Short).LastOrDefault(),
+    };
+
+    private sealed record Tail(ClientStatus At, ChainRow[] Rows);
+}

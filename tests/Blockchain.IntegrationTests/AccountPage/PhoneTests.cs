@@ -1,0 +1,105 @@
+using System.Text.Json.Nodes;
+using Blockchain.WebTests.Support;
+using static Microsoft.Playwright.Assertions;
+
+namespace Blockchain.IntegrationTests.AccountPage;
+
+/// <summary>The page on a small screen, and in a browser that withholds some of its features.</summary>
+[Collection(BrowserTests.Name)]
+public sealed class PhoneTests(Chromium browser)
+{
+    [BrowserFact]
+    public async Task The_header_is_short_and_the_history_has_months_and_balances()
+    {
+        await using Club club = await Club.StartAsync();
+        await club.ActAsAsync("bob", "t maria 1 Seeds; t maria 2 Compost");
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        JsonNode page = JsonNode.Parse((await maria.SendAsync("GET /page/entries")).Body)!;
+        foreach ((JsonNode? entry, int month) in page["entries"]!.AsArray().Zip([3, 3, 1]))
+        {
+            entry!["unixMs"] = new DateTimeOffset(2026, month, 15, 12, 0, 0, TimeSpan.Zero).ToUnixTimeMilliseconds();
+        }
+
+        await maria.Page.RouteAsync("**/page/entries?", route => route.FulfillAsync(new() { Body = $"{page}" }));
+        await maria.Page.SetViewportSizeAsync(390, 800);
+        await maria.Page.ReloadAsync();
+
+        await maria.SeeAsync($"Bank: {new Uri(club.Address).Authority}");
+        await Expect(maria.Page.Locator("h3:visible")).ToHaveTextAsync(["March 2026", "January 2026"]);
+        await Expect(maria.Page.Locator(".amounts .soft"))
+            .ToHaveTextAsync(["Balance 45.50", "Balance 43.50", "Balance 42.50"]);
+        (await maria.Page.Locator("header").BoundingBoxAsync())!.Height.Should().BeLessThan(70);
+        (await maria.Page.Locator("nav").BoundingBoxAsync())!.Height.Should().BeLessThan(70);
+        await maria.GoAsync("More", "More");
+        await maria.PressAsync("Settings");
+        await maria.OnAsync("Settings");
+        await maria.GoAsync("More", "More");
+        await maria.CheckAsync("more");
+        maria.ExpectNoErrors();
+    }
+
+    [BrowserFact]
+    public async Task Full_or_blocked_site_data_is_explained_and_pays_nothing()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        await maria.ReviewPaymentAsync("bob", "1", "no room");
+
+        await maria.Page.EvaluateAsync("void (Storage.prototype.setItem = () => { throw new DOMException(); })");
+        await maria.PressAsync("Confirm");
+        await maria.SeeAsync("This browser's storage is full.");
+        await maria.Page.AddInitScriptAsync(
+            "Object.defineProperty(window, 'localStorage', { get() { throw new DOMException(); } })");
+        await maria.Page.ReloadAsync();
+        await maria.OnAsync("Allow site data");
+        await maria.CheckAsync("blocked");
+
+        (await club.MemosOfAsync("maria")).Should().BeEmpty();
+        maria.ExpectNoErrors();
+    }
+
+    [BrowserFact]
+    public async Task As_a_tab_on_plain_HTTP_it_follows_its_link_pays_and_mentions_no_program()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit cy = await Visit.StartAsync(browser);
+        string host = $$"""
+            delete Navigator.prototype.locks;
+            delete Crypto.prototype.randomUUID;
+            export const host = {
+                isTab: true, isInsecure: true, warnings: ["Whoever serves this page could take your key."],
+                invitation: `{{club.InvitationOf("cy")}}`,
+                fetch: (path, options) => fetch(path, {
+                    ...options,
+                    headers: { Authorization: "Bearer {{cy.Url.Fragment["#key=".Length..]}}", ...options.headers },
+                }),
+            };
+            """;
+        await club.ActAsAsync("bob", "t cy 5");
+        await cy.OnAsync("Welcome");
+        await cy.Page.EvaluateAsync("localStorage.clear()");
+        await cy.Page.RouteAsync(
+            "**/host.js", route => route.FulfillAsync(new() { Body = host, ContentType = "text/javascript" }));
+        await cy.Page.ReloadAsync();
+
+        await cy.OnAsync("Is this your account?");
+        await CheckAsync("tab-claim", "could take your key");
+        await cy.PressAsync("Accept and claim it");
+        await CheckAsync("tab-ready", "A browser can clear its storage");
+        await cy.ReviewPaymentAsync("bob", "1", "plain");
+        await cy.ConfirmAsync("Paid");
+        await cy.GoAsync("Overview", "Cy Young");
+        await CheckAsync("tab-overview", "Your key is only in this browser");
+        await cy.GoAsync("Settings", "Settings");
+        await CheckAsync("tab-settings", "could take your key");
+        cy.ExpectNoErrors();
+
+        async Task CheckAsync(string screen, string text)
+        {
+            await cy.SeeAsync(text);
+            (await cy.Page.InnerTextAsync("body")).Should().Contain("Not encrypted")
+                .And.NotContainAny("program", "computer", "Quit");
+            await cy.CheckAsync(screen);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+using Blockchain.Client.Application;
+using Blockchain.Client.Prompt;
+using Blockchain.Tests.Client;
+using Blockchain.Tests.Mandates;
+
+namespace Blockchain.Tests.AccountPage;
+
+public sealed class AlgorithmViewTests
+{
+    [Fact]
+    public async Task A_repeated_line_pays_once_whether_it_is_pending_or_settled()
+    {
+        await using Club club = await Club.StartAsync("ann", "ben");
+        AlgorithmView view = AlgorithmView.Of(club["ann"].Application);
+        TypedLine line = new("t ben 1; t ben 1", "first");
+        await club.RunAsync("ben", "delay 60s");
+        await SmallNetwork.UntilAsync(club["ann"], process => process.View!.Members.Count == 2);
+
+        await view.RunAsync(line, default);
+        await view.RunAsync(line, default);
+
+        LockStatus waiting = (await view.ReadAsync(default)).Lock;
+        waiting.Pending.Should().Be(2);
+        waiting.Missing.Should().Equal("ben");
+        waiting.Queue.Should().ContainSingle().Which.First.Should().Be("ann pays ben 1.00");
+        await club.RunAsync("ben", "delay off");
+        await SmallNetwork.UntilAsync(club["ann"], process => process.Pending.Count == 0);
+        await view.RunAsync(line, default);
+        await view.RunAsync(new("t ben 3 --key own", "second"), default);
+        await view.RunAsync(new("t ben 3 --key own", "third"), default);
+        await SmallNetwork.UntilAsync(club["ann"], process => process.Pending.Count == 0);
+        (await club.RunAsync("ann", "balance")).Should().Contain("ann  5.00");
+    }
+
+    [Fact]
+    public async Task A_line_with_a_file_a_wait_or_a_mistake_is_not_run_at_all()
+    {
+        await using Club club = await Club.StartAsync("ann");
+        AlgorithmView view = AlgorithmView.Of(club["ann"].Application);
+
+        foreach (string bad in (string[])["pay l.csv", "collect l.csv", "log", "exit", "t ben 1 --wait", "blance"])
+        {
+            await view.Awaiting(each => each.RunAsync(new($"delay 5s; {bad}", "key"), default))
+                .Should().ThrowAsync<FormatException>(bad);
+        }
+
+        await view.Awaiting(each => each.RunAsync(new("delay 5s", null), default))
+            .Should().ThrowAsync<FormatException>();
+        (await view.ReadAsync(default)).Delays.Should().BeNull();
+    }
+}
