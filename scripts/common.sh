@@ -3,6 +3,7 @@ root=$(CDPATH='' cd -- "$(dirname -- "$0")/.." && pwd)
 precompiled="$root/artifacts/program"
 cli="$precompiled/blockchain.dll"
 native="$root/artifacts/native/blockchain"
+browser="$root/artifacts/browser"
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_SKIP_FIRST_TIME_EXPERIENCE=1
 
 fail() {
@@ -86,11 +87,46 @@ precompile() {
     mv "$next" "$precompiled"
 }
 
+# checksums PATH...: identifies the content of these sources and of the settings that every build shares.
+checksums() {
+    (cd "$root" && find "$@" Directory.*.props global.json LICENSE \( -name bin -o -name obj \) -prune \
+        -o -type f -exec cksum {} + | sort)
+}
+
+# Builds the browser client's static site in $browser if its sources have changed, and points the program to it.
+need_browser() {
+    export BLOCKCHAIN_BROWSER_FILES="$browser"
+    notices=src/Blockchain.Cli/THIRD-PARTY-NOTICES.txt
+    browser_sources=$(checksums src/Blockchain.Browser src/Blockchain.Portable src/Blockchain.Core \
+        src/Blockchain.Payments src/Blockchain.Web/wwwroot src/Directory.Build.props scripts/common.sh \
+        src/Blockchain.Cli/Notices.targets "$notices")
+    ! is_browser_built || return 0
+    need_sdk
+    lock_build
+    if ! is_browser_built; then
+        [ ! -t 2 ] || echo "${0##*/}: building the browser client, which takes a minute or two" >&2
+        rm -rf "$browser.next" "$browser.built"
+        publish "$root/src/Blockchain.Browser" "$browser.next" -p:RunAnalyzers=false
+        # The site can be hosted without the program, so it has its own notices.
+        mv "$browser.next/licenses" "$browser.next/wwwroot"
+        cp "$root/$notices" "$browser.next/wwwroot"
+        cp "$root/LICENSE" "$browser.next/wwwroot/LICENSE.txt"
+        rm -rf "$browser"
+        mv "$browser.next/wwwroot" "$browser"
+        rm -rf "$browser.next"
+        printf '%s\n' "$browser_sources" >"$browser.built"
+    fi
+    unlock_build
+}
+
+is_browser_built() {
+    [ -f "$browser/index.html" ] && [ "$browser_sources" = "$(cat "$browser.built" 2>/dev/null)" ]
+}
+
 # Builds the native program, unless the sources and scripts are the same as when this function last did.
 need_native() {
     stamp="$root/artifacts/native.built"
-    sources=$(cd "$root" && find src scripts Directory.*.props global.json LICENSE \( -name bin -o -name obj \) -prune \
-        -o -type f -exec cksum {} + | sort)
+    sources=$(checksums src scripts)
     if [ -x "$native" ] && [ "$sources" = "$(cat "$stamp" 2>/dev/null)" ]; then
         return
     fi

@@ -3,10 +3,12 @@ import js from "@eslint/js";
 import globals from "globals";
 
 const browserFiles = ["**/wwwroot/**", "tests/Blockchain.WebTests/**"];
+const workerFiles = ["**/wwwroot/**/worker.js"];
 
 export default [
     js.configs.recommended,
     { rules: { eqeqeq: ["error", "smart"], "no-var": "error", "prefer-const": "error" } },
-    { files: browserFiles, languageOptions: { globals: globals.browser } },
+    { files: browserFiles, ignores: workerFiles, languageOptions: { globals: globals.browser } },
+    { files: workerFiles, languageOptions: { globals: globals.worker } },
     { ignores: browserFiles, languageOptions: { globals: globals.node } },
 ];

@@ -22,6 +22,7 @@ public sealed class InstallTests
         string demo = await RunAsync(folder, Path.Combine(folder.Path, "tools", "blockchain"), "demo", "--port", "0");
 
         demo.Should().Contain("verified: ").And.Contain("balances sum to 30.00");
+        await BundledSite.CheckAsync(Path.Combine(folder.Path, "tools", "blockchain"));
     }
 
     private static async Task<string> RunAsync(TempFolder folder, string program, params string[] arguments)

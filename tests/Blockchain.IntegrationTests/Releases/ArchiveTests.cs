@@ -19,7 +19,7 @@ public sealed class ArchiveTests
         string archive = Repository.PathOf("artifacts", "release", $"{name}.tar.gz");
         File.ReadAllText($"{archive}.sha256").Should()
             .Be($"{Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(archive)))}  {name}.tar.gz\n");
-        new FileInfo(archive).Length.Should().BeLessThan(30_000_000);
+        new FileInfo(archive).Length.Should().BeLessThan(45_000_000, "the program may take 30 MB, and the site 15 MB");
 
         await using ProcessRunner shell = ProcessRunner.StartFile("sh", data, NoVariables, "-ec", $"""
             mkdir 'a folder' bin
@@ -37,8 +37,13 @@ public sealed class ArchiveTests
             [
                 "LICENSE.txt", "THIRD-PARTY-NOTICES.txt", "licenses/libsodium/LICENSE.txt",
                 "licenses/Microsoft.NETCore.App/LICENSE.txt", "licenses/Microsoft.AspNetCore.App/LICENSE.txt",
+                "browser/THIRD-PARTY-NOTICES.txt", "browser/licenses/BouncyCastle.Cryptography/LICENSE.txt",
+                "browser/licenses/Microsoft.NETCore.App/LICENSE.txt",
             ]);
     }
+
+    [NativeFact]
+    public Task The_program_serves_the_browser_client_beside_it() => BundledSite.CheckAsync(TestedProgram.Native!);
 
     [NativeFact]
     public async Task The_launcher_serves_the_account_page_through_a_link()

@@ -15,6 +15,21 @@ public sealed class NoticesTests
         The release archives also contain the .NET runtime and ASP.NET Core, by the
         .NET Foundation and Contributors, under the MIT license. Their license and
         notice files are in the same folder.
+
+        The browser client, in the folder "browser" or hosted as a site, has its own
+        folder "licenses". It contains some of the packages below, and also:
+
+        The .NET runtime for WebAssembly
+        Microsoft.Extensions.Hosting
+        The Microsoft.Extensions packages that it depends on
+            Copyright (c) .NET Foundation and Contributors
+            MIT: https://spdx.org/licenses/MIT.html
+
+        BouncyCastle.Cryptography
+            Copyright © Legion of the Bouncy Castle Inc. 2000-2026
+            MIT: https://spdx.org/licenses/MIT.html
+
+        The packages of the program:
         """;
 
     private static readonly string[] Permissive =
@@ -34,6 +49,13 @@ public sealed class NoticesTests
 
         File.ReadAllText(path).Should().Be(expected, "BLOCKCHAIN_UPDATE=1 rewrites the file");
     }
+
+    // The quick tier does not restore that project, so its packages are listed in the preamble.
+    [Fact]
+    public void The_notices_name_the_packages_of_the_browser_client() =>
+        XDocument.Load(Repository.PathOf("src", "Blockchain.Browser", "Blockchain.Browser.csproj"))
+            .Descendants("PackageReference").Select(package => package.Attribute("Include")!.Value).Should()
+            .BeSubsetOf(File.ReadLines(Repository.PathOf("src", "Blockchain.Cli", "THIRD-PARTY-NOTICES.txt")));
 
     private static string Terms(XElement package)
     {
