@@ -48,6 +48,9 @@ public sealed record UiOptions : ICheckedOptions
     /// <summary>Where to serve a read-only view that other machines may reach; null for none.</summary>
     public IPEndPoint? Classroom { get; init; }
 
+    /// <summary>If set, both servers show the invitation that this finds.</summary>
+    internal Func<JoinCode?>? FindJoinCode { get; init; }
+
     /// <inheritdoc/>
     public IEnumerable<string> Faults() => IPAddress.IsLoopback(Listen.Address)
         ? []
@@ -156,6 +159,7 @@ public sealed class UiHost : IAsyncDisposable
         UseGuards(_classroom);
         key.Use(_classroom);
         MapReadOnly(_classroom, _app.Services, About(options) with { HasOwn = false, Program = "blockchain" });
+        MapJoinCode(_classroom, options);
         try
         {
             Uri address = await WebListening.StartAsync(_classroom, listen.ToString(), cancel);
@@ -206,6 +210,23 @@ public sealed class UiHost : IAsyncDisposable
 
         MapReadOnly(app, app.Services, About(options));
         app.Services.GetService<ProcessEndpoints>()?.Map(app, guard);
+        MapJoinCode(app, options)?.AddEndpointFilter(guard.DemandKeyAsync);
+    }
+
+    private static RouteHandlerBuilder? MapJoinCode(WebApplication app, UiOptions options)
+    {
+        if (options.FindJoinCode is not { } find)
+        {
+            return null;
+        }
+
+        return app.MapGet("/api/join", IResult (HttpResponse response) =>
+        {
+            response.Headers.CacheControl = "no-store";
+            return find() is { } code
+                ? TypedResults.Ok(code)
+                : Problems.Unavailable("the bank is not serving browsers.");
+        });
     }
 
     private static void UseGuards(WebApplication app)
@@ -228,7 +249,7 @@ public sealed class UiHost : IAsyncDisposable
     private static AboutDto About(UiOptions options) => new(
         Path.GetFileName(options.File), options.Bank.GetLeftPart(UriPartial.Authority),
         options.Node.GetLeftPart(UriPartial.Authority), options.Own is not null,
-        Invocation.Command());
+        Invocation.Command(), options.FindJoinCode is not null);
 
     private static void MapPages(WebApplication app)
     {

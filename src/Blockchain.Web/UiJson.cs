@@ -13,7 +13,10 @@ namespace Blockchain.Web;
 /// <param name="Node">Address of the node of the open network that is asked first.</param>
 /// <param name="HasOwn">Whether there are processes that the pages may steer.</param>
 /// <param name="Program">How the program is called in a terminal here.</param>
-internal sealed record AboutDto(string? File, string Bank, string Node, bool HasOwn, string Program);
+internal sealed record AboutDto(string? File, string Bank, string Node, bool HasOwn, string Program, bool CanJoin);
+
+/// <summary>The link with which a browser joins the bank, and its QR code.</summary>
+internal sealed record JoinCode(string Url, string Svg);
 
 /// <summary>What crosses HTTP between the pages and their server.</summary>
 [JsonSourceGenerationOptions(
@@ -24,6 +27,7 @@ internal sealed record AboutDto(string? File, string Bank, string Node, bool Has
 [JsonSerializable(typeof(AddressDto))]
 [JsonSerializable(typeof(BlockPageDto))]
 [JsonSerializable(typeof(FoundDto))]
+[JsonSerializable(typeof(JoinCode))]
 [JsonSerializable(typeof(JudgementDto))]
 [JsonSerializable(typeof(LedgerDto))]
 [JsonSerializable(typeof(LessonDto[]))]

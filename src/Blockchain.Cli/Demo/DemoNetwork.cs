@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
+using Blockchain.Bank.Web;
 using Blockchain.Client.Service;
 using Blockchain.Commands.Processes;
 using Blockchain.Core.Ledger;
@@ -25,6 +26,9 @@ internal sealed record DemoOptions(
 
     /// <summary>Whether the data is deleted afterward, so the processes need not stop cleanly.</summary>
     public bool IsThrowaway { get; init; }
+
+    /// <summary>If set, the bank also serves browsers, including those on other machines.</summary>
+    public WebListenerOptions? Web { get; init; }
 }
 
 /// <summary>A bank and its clients, each a process of its own.</summary>
@@ -46,10 +50,12 @@ internal sealed class DemoNetwork : IAsyncDisposable
     private readonly DemoOptions _options;
     private readonly TimeSpan _patience;
     private ChildProcess? _bank;
+    private WebListenerOptions? _web;
 
     private DemoNetwork(DemoOptions options)
     {
         _options = options;
+        _web = options.Web;
         _patience = Patience + (options.Delay * DelaysPerAnswer);
     }
 
@@ -206,12 +212,32 @@ internal sealed class DemoNetwork : IAsyncDisposable
     private async Task LaunchBankAsync(int port, CancellationToken cancellation)
     {
         _bank = ChildProcess.Start(
-            "the bank", "bank", "--with-parent", "--json", "--data", _options.Data,
-            "--listen", string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}"),
-            "--deposit", _options.Deposit.ToString());
+            "the bank",
+            [
+                "bank", "--with-parent", "--json", "--data", _options.Data,
+                "--listen", string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}"),
+                "--deposit", _options.Deposit.ToString(), .. WebArguments(),
+            ]);
         string line = await _bank.ReadAsync(_patience, cancellation);
         using JsonDocument announced = JsonDocument.Parse(line);
         Bank = new Uri(announced.RootElement.GetProperty("address").GetString()!);
+        if (_web is not null)
+        {
+            // Open tabs must find a restarted bank, even if it first took any free port.
+            Uri bound = new(announced.RootElement.GetProperty("web").GetString()!);
+            _web = _web with { Listen = $"{new IPEndPoint(IPEndPoint.Parse(_web.Listen).Address, bound.Port)}" };
+        }
+    }
+
+    private string[] WebArguments()
+    {
+        if (_web is null)
+        {
+            return [];
+        }
+
+        string[] arguments = ["--allow-remote", "--web", _web.Listen, "--web-class", $"{_web.ClassSize}"];
+        return _web.Url is { } url ? [.. arguments, "--web-url", url.AbsoluteUri] : arguments;
     }
 
     private static string Text(TimeSpan duration) =>

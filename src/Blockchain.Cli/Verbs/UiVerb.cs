@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Net;
+using Blockchain.Bank.Web;
 using Blockchain.Cli.Demo;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
@@ -57,6 +58,10 @@ public static class UiVerb
     private static readonly Setting<string> ExportLessons = new(
         "--export-lessons", "Write all lessons to this folder as a static site, and exit.", "DIR", null, Texts.Path);
 
+    private static readonly Setting<string> ExportClient = new(
+        "--export-client", "Write the browser client to this new folder, and exit. --bank is the link for browsers.",
+        "DIR", null, Texts.Path);
+
     private static readonly Option<bool> NoBrowser = Browser.Option();
 
     /// <summary>Makes the command.</summary>
@@ -64,10 +69,11 @@ public static class UiVerb
         "ui",
         "Serves the web UI: a live space-time diagram, the chain and lessons.",
         "blockchain ui\nblockchain ui --bank http://127.0.0.1:9000\nblockchain ui --record steps.jsonl\n"
-            + "blockchain ui --open steps.jsonl\nblockchain ui --node http://127.0.0.1:8100",
+            + "blockchain ui --open steps.jsonl\nblockchain ui --node http://127.0.0.1:8100\n"
+            + "blockchain ui --allow-remote --join",
         [
             Bank.Option, Node.Option, Listen.Option, Open.Option, Record.Option, AllowRemote, Classroom.Option,
-            ExportLessons.Option, NoBrowser,
+            .. JoinSettings.Symbols, ExportLessons.Option, ExportClient.Option, NoBrowser,
         ],
         RunAsync);
 
@@ -85,11 +91,9 @@ public static class UiVerb
             Record = settings.Read(Record),
             Classroom = settings.Read(AllowRemote) ? settings.Read(Classroom) : null,
         };
-        if (settings.IsGiven(Classroom) && !settings.Read(AllowRemote))
-        {
-            settings.Fault("--classroom requires --allow-remote.");
-        }
-
+        WebListenerOptions? web = JoinSettings.Read(settings, options.Classroom);
+        CheckCombinations(settings, isJoining: web is not null);
+        string? client = settings.Read(ExportClient);
         string? site = settings.Read(ExportLessons);
         bool isFixed = settings.IsGiven(Listen);
         bool isBrowserWanted = !settings.Read(NoBrowser) && Prompting.IsTerminal;
@@ -97,6 +101,12 @@ public static class UiVerb
         if (site is not null)
         {
             Console.Out.WriteLine($"Exported the lessons. Open {LessonSite.Write(site, context.Stopping)}");
+            return ExitCode.Done;
+        }
+
+        if (client is not null)
+        {
+            await ClientExport.RunAsync(client, options.Bank, context.Stopping);
             return ExitCode.Done;
         }
 
@@ -108,6 +118,7 @@ public static class UiVerb
         if (await WatchedBank.FindAsync(options, isTold, DataFolders.Find(null), context.Stopping) is { } watching)
         {
             using KeyPair? key = watching.Key;
+            watching = web is null ? watching : await JoinRunningBankAsync(watching, context);
             return await ServeAsync(watching, page, isFixed, isBrowserWanted, context);
         }
 
@@ -115,16 +126,65 @@ public static class UiVerb
         Console.Out.WriteParagraph(
             $"No bank is running at {options.Bank}; starting one with clients. The ledger is kept in "
                 + $"{folders.Root} and resumes next time; 'fresh' starts over.");
-        await using DemoNetwork network = await DemoNetwork.StartAsync(
-            new DemoOptions(folders.Root, NamesIn(folders), Deposit, Pace, Pace, options.Bank.Port, false),
-            Console.Out.WriteLine,
-            context.Stopping);
+        DemoOptions demo = new(folders.Root, NamesIn(folders), Deposit, Pace, Pace, options.Bank.Port, false);
+        await using DemoNetwork network =
+            await DemoNetwork.StartAsync(demo with { Web = web }, Console.Out.WriteLine, context.Stopping);
+        options = web is null ? options : JoinCodes.Offer(options, folders);
         return await ServeAsync(
             options with { Bank = network.Bank, Own = new DemoControl(network) },
             page,
             isFixed,
             isBrowserWanted,
             context);
+    }
+
+    private static void CheckCombinations(SettingsReader settings, bool isJoining)
+    {
+        if (settings.IsGiven(Classroom) && !settings.Read(AllowRemote))
+        {
+            settings.Fault("--classroom requires --allow-remote.");
+        }
+
+        bool hasOtherJob = settings.IsGiven(Open) || settings.IsGiven(ExportLessons);
+        if (isJoining && hasOtherJob)
+        {
+            settings.Fault("--join cannot be combined with --open or --export-lessons.");
+        }
+
+        if (isJoining && settings.IsGiven(Node) && !settings.IsGiven(Bank))
+        {
+            settings.Fault("with --node, no bank is started, so --join requires --bank.");
+        }
+
+        if (settings.IsGiven(ExportClient) && (isJoining || hasOtherJob || settings.IsGiven(Record)))
+        {
+            settings.Fault("--export-client cannot be combined with --join, --open, --record or --export-lessons.");
+        }
+
+        if (settings.IsGiven(ExportClient) && !settings.IsGiven(Bank))
+        {
+            settings.Fault("--export-client requires --bank with the link that 'blockchain invite --web' prints.");
+        }
+    }
+
+    private static async Task<UiOptions> JoinRunningBankAsync(UiOptions options, VerbContext context)
+    {
+        if (!context.Settings.IsGiven(Bank))
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                $"a bank is already running at {options.Bank.Authority}. To invite the class to that ledger, add "
+                    + $"--bank {options.Bank.GetLeftPart(UriPartial.Authority)}. Otherwise stop it first.");
+        }
+
+        if (JoinSettings.ConfiguresBank(context.Settings))
+        {
+            throw new CliException(ExitCode.Usage, "with --bank, give --web and --web-url to that bank, not to 'ui'.");
+        }
+
+        DataFolders folders = DataFolders.Find(null);
+        await JoinCodes.CheckAsync(options, folders, context.Stopping);
+        return JoinCodes.Offer(options, folders);
     }
 
     /// <summary>Whoever took part before does so again.</summary>
@@ -151,7 +211,13 @@ public static class UiVerb
         Console.Out.WriteLine($"Web UI: {address}");
         if (host.ClassroomAddress is { } classroom)
         {
-            Console.Out.WriteParagraph($"Classroom URL (read-only, unencrypted): {new Uri(classroom, page)}");
+            string access = options.FindJoinCode is null ? "read-only" : "shows the link to join";
+            Console.Out.WriteParagraph($"Classroom URL ({access}, unencrypted): {new Uri(classroom, page)}");
+        }
+
+        if (options.FindJoinCode?.Invoke() is { } code)
+        {
+            Console.Out.WriteLine($"Link to join: {code.Url}");
         }
 
         Console.Out.WriteLine("Press Ctrl-C to stop.");

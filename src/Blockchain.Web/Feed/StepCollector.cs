@@ -28,6 +28,7 @@ internal sealed class StepCollector(
     private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(500);
 
     private readonly Stroboscope _stroboscope = new(log.Add);
+    private readonly RelayedClients _relayed = new(log);
     private readonly ConcurrentDictionary<Uri, Task> _followed = [];
     private readonly ConcurrentDictionary<int, TaskCompletionSource> _subscribed = [];
     private readonly Dictionary<int, PublicKey> _keys = [];
@@ -113,14 +114,16 @@ internal sealed class StepCollector(
         {
             ViewDto view = await api.GetMembersAsync(cancel);
             TellFollowers([.. view.Followers?.Select(follower => follower.Id) ?? []]);
-            MemberDto[] shown = [.. view.Members, .. view.Followers?.Take(MostFollowers) ?? []];
-            view = view with { Members = [.. shown.DistinctBy(client => client.Id)] };
-            await LearnKeysAsync(api, view, cancel);
-            Members = view.Members
+            IEnumerable<MemberDto> followers =
+                view.Followers?.Where(follower => follower.Endpoint.Length > 0).Take(MostFollowers) ?? [];
+            ViewDto shown = view with { Members = [.. view.Members.UnionBy(followers, client => client.Id)] };
+            await LearnKeysAsync(api, shown, cancel);
+            Members = shown.Members
                 .Select(member => (member.Id, At: Bank.ToMember(member.Endpoint, _keys.GetValueOrDefault(member.Id))))
                 .Where(member => member.At is not null)
                 .ToDictionary(member => member.Id, member => member.At!);
             await TellBalancesAsync(api, cancel);
+            await _relayed.PollAsync(api, view, NowMs, cancel);
             return true;
         }
         catch (Exception fault) when (fault is HttpRequestException or ApiException or OperationCanceledException)
@@ -171,6 +174,7 @@ internal sealed class StepCollector(
         _balancesOf = accounts;
         log.Add(EventJson.Write(
             ("event", "balances"), ("t", ordered > 0 ? ordered : NowMs), ("accounts", accounts),
+            ("names", found.Select(account => account.Name)),
             ("balances", found.Select(account => account.Balance))));
     }
 

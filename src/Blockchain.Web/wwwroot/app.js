@@ -1,7 +1,8 @@
 // One document serves all pages; the address says which.
 import { $ } from "./dom.js";
+import { JOIN_KEY, offerJoining } from "./join.js";
 import { listenForKeys } from "./keys.js";
-import { keepKey, learn } from "./server.js";
+import { about, canAct, keepKey, learn } from "./server.js";
 
 const PAGES = {
     "": ["Live", "./live.js"],
@@ -19,5 +20,8 @@ document.title = `${title} · Blockchain`;
 document.body.className = name || "live";
 document.querySelector(`nav a[href="${name || "./"}"]`)?.setAttribute("aria-current", "page");
 const { open, keys } = await import(module);
-listenForKeys(keys ?? []);
+listenForKeys([...keys ?? [], ...about.canJoin ? [JOIN_KEY] : []]);
+if (about.canJoin) {
+    offerJoining(canAct());
+}
 await open($("main"));

@@ -5,12 +5,15 @@ import { burstStart } from "./fit.js";
 import { countUntil } from "./history.js";
 import { placeLabels } from "./labels.js";
 import { stackOverlaps } from "./overlap.js";
+import { relayWeight } from "./relayed.js";
 import {
     TOP_ROW, blockWidth, clockWidth, drawBlock, drawCut, drawGap, drawLabel, drawLost, drawMessage, drawNote, drawStep,
     drawTurn, drawView, viewWidth,
 } from "./shapes.js";
 
 const FIRST_LINE = 84;
+/** Where a client without a line is drawn, so that only its part of the top row shows. */
+const OUT_OF_SIGHT = -1000;
 const BELOW_LAST_LINE = 34;
 const HEAD_WIDTH = 116;
 const SMALL_HEAD_WIDTH = 36;
@@ -75,19 +78,23 @@ export class Diagram {
     }
 
     #y(p) {
-        return FIRST_LINE + this.order.indexOf(p) * this.lane;
+        return this.order.includes(p) ? FIRST_LINE + this.order.indexOf(p) * this.lane : OUT_OF_SIGHT;
+    }
+
+    #hasLanes({ from, to }) {
+        return this.order.includes(from) && this.order.includes(to);
     }
 
     /** Measures; draws lines and names only when the size or the processes have changed. */
-    layout() {
+    layout(order) {
         const { run, host } = this;
-        const key = [run.generation, ...[...run.processes.values()].flatMap(one => [one.p, one.name])].join(" ");
+        const key = [run.generation, ...order.flatMap(p => [p, run.name(p)])].join(" ");
         if (key === this.#layout) {
             return;
         }
         this.#layout = key;
         this.#shown = "";
-        this.order = [...run.processes.keys()];
+        this.order = order;
         const count = Math.max(2, this.order.length);
         this.lane = isSmall() ? 62 : Math.max(66, Math.min(92, 430 / (count - 0.4)));
         const margins = FIRST_LINE + (this.grid.isSlide ? SLIDE.belowLastLine : BELOW_LAST_LINE);
@@ -149,9 +156,10 @@ export class Diagram {
      * @param edge What stands at the right end.
      * @param at The moment; what is later than it is pale.
      * @param isLaterHidden Whether it is not drawn at all.
+     * @param order The processes that get a line.
      */
-    frame(edge, at, isLaterHidden = false) {
-        this.layout();
+    frame(edge, at, isLaterHidden = false, order = [...this.run.processes.keys()]) {
+        this.layout(order);
         const until = isLaterHidden ? at : Infinity;
         const shown = `${edge} ${at} ${until} ${this.run.version}`;
         if (shown === this.#shown) {
@@ -194,7 +202,9 @@ export class Diagram {
         this.#wantGaps(wanted, first, last);
         this.#wantTurns(wanted, first, last);
         this.#wantViewsAndBlocks(wanted, first, last);
-        const steps = countUntil(this.run.times, last, t => t) - countUntil(this.run.times, first, t => t);
+        const { times } = this.run;
+        const steps = times.slice(countUntil(times, first, t => t), countUntil(times, last, t => t))
+            .reduce((sum, t) => sum + relayWeight(this.run, t), 0);
         this.svg.classList.toggle("crowded", steps > MOST_STEPS);
         if (steps <= MOST_STEPS) {
             this.#wantMessages(wanted, first, last);
@@ -260,7 +270,7 @@ export class Diagram {
         const { messages } = this.run;
         const near = messages.slice(countUntil(messages, first - LONGEST_WAY), countUntil(messages, last));
         for (const message of near) {
-            if (message.sent <= last && message.received >= first) {
+            if (message.sent <= last && message.received >= first && this.#hasLanes(message)) {
                 const until = Math.min(message.received, this.#until);
                 wanted.set(`message ${message.key}|${until}`, ["messages", () => this.#drawUntil(message, until)]);
             }
@@ -342,6 +352,7 @@ export class Diagram {
     #drawUnderWay(edge, right) {
         const { messages } = this.run;
         const open = messages.slice(countUntil(messages, this.axis.t(this.#from)))
+            .filter(message => this.#hasLanes(message))
             .filter(message => message.sent <= edge && message.received === undefined && !this.run.isCut(message.sent, edge));
         return open.slice(-MOST_TURNS).map(message => {
             if (this.#isLost(message, edge)) {
@@ -414,8 +425,9 @@ export class Diagram {
 
     #labelHead(head, p, t) {
         const gap = this.run.gapOf(p, t);
-        head.classList.toggle("off", gap !== undefined);
-        const clock = this.run.isLab ? "" : `clock ${this.run.snapshotOf(p, t)?.c ?? this.run.processes.get(p).clock ?? "–"}`;
+        head.classList.toggle("off", !this.run.isPresent(p, t));
+        const known = this.run.snapshotOf(p, t)?.c ?? this.run.processes.get(p).clock;
+        const clock = this.run.isLab ? "" : `clock ${known && this.run.isRelayed(p) ? "≥ " : ""}${known ?? "–"}`;
         const words = gap ? gap.isPaused ? "paused" : "not running" : p === 0 ? "ledger" : clock;
         const balance = this.run.balanceOf(p, t);
         for (const [name, text] of [["clock", words], ["balance", balance ? `has ${balance}` : ""]]) {

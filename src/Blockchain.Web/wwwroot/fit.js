@@ -1,5 +1,6 @@
 // Chooses the width of a step so that the latest activity fills the diagram.
 import { countUntil } from "./history.js";
+import { relayWeight } from "./relayed.js";
 import { spaceSteps } from "./spacing.js";
 
 /** A longer pause ends a burst of activity. */
@@ -58,7 +59,8 @@ export function burstStart({ turns }, until) {
  */
 function latestBurst(run, until) {
     const start = burstStart(run, until);
-    const steps = run.times.filter(t => t >= start && t <= until).length;
+    const steps = run.times.filter(t => t >= start && t <= until).reduce((sum, t) => sum + relayWeight(run, t), 0);
     const requests = run.turns.filter(turn => turn.t >= start && turn.t <= until).length;
-    return Math.max(steps, Math.max(1, requests) * (STEPS_PER_CLIENT * run.clients.length + 1));
+    const followed = run.clients.filter(one => !one.isRelayed).length;
+    return Math.max(steps, Math.max(1, requests) * (STEPS_PER_CLIENT * followed + 1));
 }

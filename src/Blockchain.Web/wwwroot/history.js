@@ -29,12 +29,14 @@ const bySequence = (a, b) => a.token.c - b.token.c || a.p - b.p;
  * @typedef {{ c: number, p: number }} Token
  * @typedef {{ t: number, p: number, token: Token, key: string, pays?: { to: number, amount: string }[], count?: number,
  *     entered?: number, ordered?: number, left?: number, epoch?: number, index?: number, status?: string,
- *     hash?: string, refused?: number }} Turn One request, from asking to leaving; `t` is when it was asked for.
+ *     hash?: string, refused?: number, isBroken?: boolean }} Turn
+ *     One request, from asking to leaving; `t` is when it was asked for.
  * @typedef {{ t: number, key: string, kind: string, from: number, to: number, token: Token, epoch?: number,
  *     sent?: number, received?: number, isLate?: boolean }} Message
  */
 export class History {
-    /** @type {Map<number, { p: number, name: string, epoch?: number, steps: any[], snapshots: any[], gaps: any[] }>} */
+    /** @type {Map<number, { p: number, name: string, epoch?: number, steps: any[], snapshots: any[], gaps: any[],
+     *     isRelayed?: boolean }>} */
     processes = new Map();
     /** @type {Turn[]} */
     turns = [];
@@ -48,6 +50,8 @@ export class History {
     balances = [];
     /** The followers outside the lock group, whenever they change: { t, accounts }. */
     followers = [];
+    /** The balances of the connected relayed clients, by account: { t, of }. See relayed.js. */
+    relayed = [];
     /** What was left out of a ledger that is too busy to show: { t, to, turns, shown }. */
     cuts = [];
     /** What somebody saw or found out: { t, p, text }. */
@@ -73,6 +77,26 @@ export class History {
 
     name(p) {
         return this.processes.get(p)?.name ?? (p === 0 ? "bank" : `client ${p}`);
+    }
+
+    /**
+     * Whether a client is known only from the bank's steps.
+     * @param {number} p
+     */
+    isRelayed(p) {
+        return this.processes.get(p)?.isRelayed === true;
+    }
+
+    /**
+     * Whether a client is running or, if it is relayed, connected to the bank.
+     * @param {number} p
+     * @param {number} t
+     */
+    isPresent(p, t) {
+        if (!this.isRelayed(p)) {
+            return !this.gapOf(p, t);
+        }
+        return this.balanceOf(p, t) !== undefined || this.viewAt(t)?.members.includes(p) === true;
     }
 
     #turnsUntil(t) {
@@ -136,7 +160,8 @@ export class History {
 
     /** What an account held at a moment, as text; undefined when nobody has said. */
     balanceOf(p, t) {
-        return this.balances[countUntil(this.balances, t) - 1]?.of[p];
+        const balances = this.isRelayed(p) ? this.relayed : this.balances;
+        return balances[countUntil(balances, t) - 1]?.of[p];
     }
 
     /** The bank is polled for them, so one that the view already has is left out. */

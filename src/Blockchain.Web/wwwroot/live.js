@@ -2,6 +2,7 @@
 import { controls, raceButton } from "./controls.js";
 import { $, count, disc, h, payment, show, tellStatus } from "./dom.js";
 import { Feed } from "./feed.js";
+import { tellJoined } from "./join.js";
 import { PLAYER_KEYS, Player } from "./player.js";
 import { Processes } from "./processes.js";
 import { Run } from "./run.js";
@@ -58,6 +59,9 @@ function follow(processes) {
             run.clear();
         } else if (line.event !== "now") {
             run.add(line);
+            if (line.event === "relayed") {
+                tellJoined(line.accounts.length);
+            }
         } else if (!player && run.clients.length > 0) {
             player = new Player($("#player"), run, {
                 present: () => feed.now - LAG_MS,
@@ -85,7 +89,7 @@ function tell(run, t) {
 
 function tellMembers(run, t) {
     const followers = run.followersAt(t);
-    const here = run.clients.filter(one => !run.gapOf(one.p, t) && !followers.includes(one.p)).length;
+    const here = run.clients.filter(one => run.isPresent(one.p, t) && !followers.includes(one.p)).length;
     const clients = followers.length ? `${count(here, "member")}, ${count(followers.length, "follower")}` : count(here, "client");
     const isGone = run.gapOf(0, t) !== undefined;
     tellStatus(`${clients}, bank ${isGone ? "down" : "up"}`, isGone ? "bad" : "good");

@@ -9,7 +9,12 @@ export class Notes {
 
     /** @param cut What was left out of a ledger that is too busy to show; undefined for nothing. */
     tell(cut) {
-        show(this.element, cut && this.#tellCut(cut), this.#tellClocks());
+        show(this.element, cut && this.#tellCut(cut), this.#tellClocks(), this.#tellRelayed());
+    }
+
+    #tellRelayed() {
+        return this.run.relayed.length > 0 && h("p", {}, "Relayed clients, such as browser tabs, are drawn as the bank "
+            + "sees them: their arrows start and end when the bank passes the message on.");
     }
 
     #tellCut({ turns, shown }) {

@@ -6,8 +6,10 @@ import { h } from "./dom.js";
 import { fitScenario, stepWidth } from "./fit.js";
 import { countUntil } from "./history.js";
 import { onKeys } from "./keys.js";
+import { Lanes } from "./lanes.js";
 import { Notes } from "./notes.js";
 import { Overview } from "./overview.js";
+import { relayWeight } from "./relayed.js";
 import { Replicas, lateMessages } from "./replicas.js";
 import { Rows } from "./rows.js";
 import { saveMenu } from "./saving.js";
@@ -120,6 +122,7 @@ export class Player {
         this.picture = h("div", { class: "picture" });
         this.rows = new Rows(run, options.actions);
         this.overview = new Overview(run, part => this.go(run.first + part * (this.edge - run.first)));
+        this.lanes = new Lanes(run, () => this.rescale());
         this.notes = new Notes(run);
         this.replicas = new Replicas(run);
         this.steps = stepTable(run);
@@ -132,7 +135,8 @@ export class Player {
                 h("span", { class: "legend" }, Object.entries(words).map(([kind, text]) => h("span", { class: `key ${kind}` }, text))),
                 this.gaps, saveMenu(options.content, () => this.diagram)),
             h("div", { class: "stage" }, this.picture, h("div", { class: "knows" }, h("h2", {}, run.isLab ? "Each node's latest note and stderr" : "Request queues (clock, client)"), this.rows.element)),
-            h("div", { class: "below" }, this.overview.element, this.steps.details), this.notes.element, this.replicas.element);
+            h("div", { class: "below" }, this.overview.element, this.steps.details),
+            this.lanes.element, this.notes.element, this.replicas.element);
     }
 
     #listen() {
@@ -197,9 +201,9 @@ export class Player {
         const fit = this.#fit;
         this.#stepWidth = fit.width;
         const width = this.#scale * this.#stepWidth;
-        const axis = this.gaps.value === "even" ? new Axis(perSecond, width, width, fit.weightOf) : new Axis(perSecond);
+        const weightOf = fit.weightOf ?? (t => relayWeight(this.run, t));
+        const axis = this.gaps.value === "even" ? new Axis(perSecond, width, width, weightOf) : new Axis(perSecond);
         this.diagram = new Diagram(this.picture, this.run, axis, this.#isSlide);
-        this.diagram.layout();
         this.#known = "";
         this.#drawn = 0;
         this.#draw(performance.now()); // it is empty, and the next frame can take a while
@@ -321,7 +325,7 @@ export class Player {
         const { edge } = this;
         const t = Math.min(this.#at ?? edge, edge);
         this.#isLaterHidden &&= t < this.run.times.at(-1);
-        this.diagram.frame(edge, t, this.#isLaterHidden);
+        this.diagram.frame(edge, t, this.#isLaterHidden, this.lanes.at(t));
         if (isNew || now - this.#looked > LOOK_MS) {
             this.#looked = now;
             this.time.textContent = this.#timeText(t);
@@ -338,13 +342,15 @@ export class Player {
     #look(t) {
         const { run } = this;
         const stopped = [...run.processes.keys()].filter(p => run.gapOf(p, t));
-        const known = [run.version, countUntil(run.times, t, time => time), countUntil(run.balances, t), run.lastBlockAt(t), stopped, t >= run.verdict?.t].join(" ");
+        const known = [run.version, countUntil(run.times, t, time => time), countUntil(run.balances, t), run.lastBlockAt(t), stopped, t >= run.verdict?.t,
+            countUntil(run.relayed, t), this.diagram.order].join(" ");
         if (known !== this.#known) {
             this.#known = known;
             this.diagram.light(t);
             this.rows.tell(this.diagram.order, t);
             this.steps.update(t);
-            this.replicas.update(t);
+            this.lanes.update(this.diagram.order, t);
+            this.replicas.update(this.diagram.order, t);
             this.notes.tell(this.isLive ? this.#cutAt(this.options.present()) : undefined);
             this.options.onMoment?.(t);
         }

@@ -49,10 +49,14 @@ export class Replicas {
         this.element = h("section", { class: "replicas", "aria-label": "Each client's chain" });
     }
 
-    /** @param {number} t */
-    update(t) {
+    /**
+     * @param {number[]} order The processes that have a line in the diagram.
+     * @param {number} t
+     */
+    update(order, t) {
         const before = new Map(this.#cards().map(card => [card.dataset.block, card.offsetLeft]));
-        const rows = this.run.clients.filter(client => (client.snapshots[0] ?? client.steps[0])?.chain)
+        const rows = this.run.clients.filter(client => order.includes(client.p) && !client.isRelayed)
+            .filter(client => (client.snapshots[0] ?? client.steps[0])?.chain)
             .map(client => drawChain(this.run, client, t));
         show(this.element, rows.length > 0 && h("h2", {}, "Each client's chain (dashed blocks are provisional)"), rows);
         if (matchMedia("(prefers-reduced-motion: reduce)").matches) {

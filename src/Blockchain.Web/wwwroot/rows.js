@@ -58,6 +58,9 @@ export class Rows {
             const output = nodeOutput(this.run.stateOf(p, t)).join("\n");
             return h("samp", { title: output }, output);
         }
+        if (this.run.isRelayed(p)) {
+            return h("span", { class: "soft" }, "relayed; queue not visible");
+        }
         const queue = this.run.stateOf(p, t)?.queue ?? [];
         const inside = this.run.insideAt(t).map(turn => turn.key);
         const shown = queue.length > MOST_TOKENS ? queue.filter((token, i) => i < MOST_TOKENS - 1 || token.p === p) : queue;

@@ -2,6 +2,7 @@
 // time.
 import { Clocks } from "./clocks.js";
 import { History, countUntil, insert, keyOf } from "./history.js";
+import { advanceRelayed } from "./relayed.js";
 
 const KEPT_STEPS = 12_000;
 const DROPPED_STEPS = 3_000;
@@ -11,6 +12,8 @@ const LONGEST_WORLD_MS = 1e11;
 /** Whether a message of a step was sent before: it has an older clock than a new one would. Perhaps nobody listened yet when
  * it was sent, and it has arrived since. */
 const isRepeated = (message, step) => !step.node && step.in === null && message.c <= step.c0;
+
+const balancesIn = line => Object.fromEntries(line.accounts.map((p, i) => [p, line.balances[i]]));
 
 export class Run extends History {
     /** Changes with every line. */
@@ -22,6 +25,8 @@ export class Run extends History {
     #clocks = new Clocks();
     #turnsByKey = new Map();
     #messagesByKey = new Map();
+    /** The "block" lines by index. One may arrive before the bank's step that ordered it. */
+    #relayedBlocks = new Map();
     #isWhole;
     #latest = 0;
 
@@ -45,6 +50,8 @@ export class Run extends History {
         for (const items of [this.turns, this.messages, this.views, this.blocks, this.balances, this.followers, this.cuts, this.notes, this.times]) {
             items.length = 0;
         }
+        this.relayed.length = 0;
+        this.#relayedBlocks.clear();
         this.#turnsByKey.clear();
         this.#messagesByKey.clear();
         this.#clocks = new Clocks();
@@ -86,7 +93,13 @@ export class Run extends History {
             case "clock":
                 return this.#clocks.hear(line) && this.#setClocks();
             case "balances":
-                return insert(this.balances, { t, of: Object.fromEntries(line.accounts.map((p, i) => [p, line.balances[i]])) });
+                line.names?.forEach((name, i) => this.#recallName(line.accounts[i], name));
+                return insert(this.balances, { t, of: balancesIn(line) });
+            case "relayed":
+                return this.#listRelayed(line, t);
+            case "block":
+                this.#relayedBlocks.set(line.index, line);
+                return this.#settleRelayed(line.index);
             case "followers":
                 this.#mark(t);
                 return insert(this.followers, { t, accounts: line.accounts });
@@ -119,6 +132,7 @@ export class Run extends History {
         const one = this.process(line.p);
         one.name = line.name || one.name;
         one.clock = line.c;
+        one.isRelayed = false;
         if (line.chain || line.index !== undefined) {
             insert(one.snapshots, { ...line, t });
         }
@@ -127,6 +141,84 @@ export class Run extends History {
             gap.to = t;
             this.#mark(t);
         }
+    }
+
+    /** In a long run, the server's log no longer has the client's hello. */
+    #recallName(p, name) {
+        const one = this.processes.get(p);
+        if (one && one.clock === undefined) {
+            one.name = name;
+        }
+    }
+
+    /** The bank is polled for this list, so a new client's first messages may already have passed. */
+    #listRelayed(line, t) {
+        insert(this.relayed, { t, of: balancesIn(line) });
+        const bank = this.process(0);
+        const added = line.accounts.filter(p => !this.isRelayed(p));
+        for (const p of added) {
+            const one = this.process(p);
+            const since = one.gaps.at(-1)?.from ?? -Infinity;
+            this.#begin({ p, name: line.names[line.accounts.indexOf(p)] }, t);
+            Object.assign(one, { isRelayed: true, shift: bank.shift });
+            bank.steps.filter(step => step.t > since).forEach(step => this.#observe(step, other => other === p));
+        }
+    }
+
+    /** Takes from a step of the bank what it shows of the relayed clients that `isMeant` selects. */
+    #observe({ t, in: received, out, tell }, isMeant) {
+        if (received && isMeant(received.from)) {
+            this.#send(received, t);
+            this.#observeTurn(received.from, received, t);
+            const { snapshots } = this.process(received.from);
+            if (received.c > (snapshots.at(-1)?.c ?? 0)) {
+                insert(snapshots, { t, c: received.c });
+            }
+        }
+        for (const message of out.filter(one => isMeant(one.to))) {
+            this.#receive(message, t);
+            this.#observeTurn(message.to, message, t);
+        }
+        for (const { k: kind, index, epoch } of tell) {
+            if (kind === "ordered") {
+                this.#settleRelayed(index);
+            } else if (kind === "view") {
+                this.clients.filter(one => isMeant(one.p)).forEach(one => Object.assign(one, { epoch }));
+                this.#breakOff(turn => isMeant(turn.p), t);
+            }
+        }
+    }
+
+    /** A view voids earlier requests, and a client has at most one open. */
+    #observeTurn(p, { m: kind, from, token, e: epoch }, t) {
+        if (token.p !== p || epoch < this.viewAt(t)?.epoch) {
+            return;
+        }
+        let turn = this.#turnsByKey.get(keyOf(token));
+        if (from === p && turn?.epoch !== epoch) {
+            this.#breakOff(other => other.p === p, t);
+            this.#turnsByKey.delete(keyOf(token));
+            turn = Object.assign(this.#turn(p, token, t), { epoch });
+        }
+        if (turn) {
+            advanceRelayed(this, turn, kind, t);
+        }
+    }
+
+    #settleRelayed(index) {
+        const line = this.#relayedBlocks.get(index);
+        const turn = line && this.turns.findLast(one => one.index === index);
+        if (turn) {
+            const { hash, status, to, amount } = line;
+            const count = this.blocks.findLast(block => block.index === index)?.count;
+            Object.assign(turn, { settled: turn.ordered, hash, status, count, pays: [{ to, amount }] });
+            this.#relayedBlocks.delete(index);
+        }
+    }
+
+    /** The process by whose clock another one is drawn. */
+    #clockOf(p) {
+        return this.isRelayed(p) ? 0 : p;
     }
 
     #end(line, t) {
@@ -159,7 +251,11 @@ export class Run extends History {
         }
         step.out.filter(message => message.from === step.p && !isRepeated(message, step)).forEach(message => this.#send(message, step.t));
         step.tell.forEach(told => this.#tell(one, told, step));
-        step.p > 0 && this.#compareQueue(step);
+        if (step.p > 0) {
+            this.#compareQueue(step);
+        } else {
+            this.#observe(step, p => this.isRelayed(p));
+        }
         if (this.times.length > KEPT_STEPS) {
             this.#forget();
         }
@@ -227,8 +323,10 @@ export class Run extends History {
         return added;
     }
 
-    #compareClocks({ from, to, sent, received }) {
-        if (!this.#isWhole && sent !== undefined && received !== undefined) {
+    #compareClocks(message) {
+        const { sent, received } = message;
+        const [from, to] = [this.#clockOf(message.from), this.#clockOf(message.to)];
+        if (!this.#isWhole && from !== to && sent !== undefined && received !== undefined) {
             const [sender, receiver] = [this.process(from), this.process(to)];
             const took = received - receiver.shift - (sent - sender.shift);
             if (this.#clocks.see(from, to, took, sent)) {
@@ -254,7 +352,7 @@ export class Run extends History {
 
     #setClocks() {
         for (const one of this.processes.values()) {
-            const by = (this.#isCorrecting ? this.#clocks.shiftOf(one.p) : 0) - one.shift;
+            const by = (this.#isCorrecting ? this.#clocks.shiftOf(this.#clockOf(one.p)) : 0) - one.shift;
             if (by !== 0) {
                 one.shift += by;
                 this.#move(one, by);
@@ -373,6 +471,8 @@ export class Run extends History {
         this.cuts = this.cuts.filter(isKept);
         this.views = this.views.filter(isKeptOrLast);
         this.balances = this.balances.filter(isKeptOrLast);
+        this.relayed = this.relayed.filter(isKeptOrLast);
+        this.#relayedBlocks.clear();
         this.followers = this.followers.filter(isKeptOrLast);
         this.#turnsByKey = new Map(this.turns.map(turn => [turn.key, turn]));
         for (const [key, message] of this.#messagesByKey) {

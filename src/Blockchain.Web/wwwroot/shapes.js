@@ -8,6 +8,7 @@ const BAND = 19;
 const BELOW_LINE = 7;
 const LETTER = 6.3;
 const LEAST_WIDTH = 3;
+const MOST_LISTED = 8;
 /** Students name their own messages, and those names must not become CSS classes. */
 const STYLED_KINDS = ["REPLY", "RELEASE", "APPLY", "RECEIPT", "REFUSED"];
 
@@ -153,7 +154,8 @@ export function drawView(grid, view, row) {
         row >= 0 && s("text", { x: x + 5, y: 44 + row * 13 * grid.textScale }, viewWords(view)));
 }
 
-const viewWords = view => `view ${view.epoch}: ${view.members.join(" ") || "empty"}`;
+const viewWords = ({ epoch, members }) =>
+    `view ${epoch}: ${members.length > MOST_LISTED ? `${members.length} members` : members.join(" ") || "empty"}`;
 export const viewWidth = (grid, view) => textWidth(grid, viewWords(view)) + 8;
 
 /** The time in which a process does not run. */

@@ -8,11 +8,15 @@ import { reorderStory } from "./replicas.js";
 const MANY = 2;
 /** Of those who wait behind the first. */
 const MOST_NAMED = 2;
+const MOST_LISTED = 4;
 
 /** "bob and carol", or "all others" when it is more than two and everybody. */
 function names(run, members, t) {
     const others = (run.viewAt(t)?.members.length ?? run.clients.length) - 1;
-    return members.length > MANY && members.length >= others ? "all others" : list(members.map(p => run.name(p)));
+    if (members.length > MANY && members.length >= others) {
+        return "all others";
+    }
+    return members.length > MOST_LISTED ? `${members.length} others` : list(members.map(p => run.name(p)));
 }
 
 /** " pays 5.00 to bob": what a request is for, behind a name. */
@@ -68,7 +72,7 @@ function lockStory(run, t) {
         return { isBad: true, head: [named(run, waiting[0]), " is next, but is paused."], rest: ["The others continue once the bank removes it from the view."] };
     }
     if (waiting.length) {
-        const isSure = missingFor(run, waiting[0], undefined, t).unheard.length === 0;
+        const isSure = !run.isRelayed(waiting[0].p) && missingFor(run, waiting[0], undefined, t).unheard.length === 0;
         return { head: [named(run, waiting[0]), isSure ? " is next." : " is first in line."], rest };
     }
     return run.turns.length
@@ -131,7 +135,8 @@ function tellWaiting(run, [first, ...later], inside, t) {
         gone.length > 0 && ` ${name} is waiting for a RELEASE from ${names(run, gone, t)}.`,
         dead.length > 0 && ` ${names(run, dead, t)} ${dead.length > 1 ? "are" : "is"} not running: ${name} waits until the bank removes ${dead.length > 1 ? "them" : "it"} from the view.`,
         unheard.length > 0 && tellUnheard(run, first, unheard, inside, t),
-        !inside && !gone.length && !dead.length && !unheard.length && ` All others have replied, so ${name} enters now.`,
+        !inside && !gone.length && !dead.length && !unheard.length && !run.isRelayed(first.p)
+            && ` All others have replied, so ${name} enters now.`,
         ...order, more ? `, and then ${more} others` : "", later.length ? "." : "",
     ].filter(Boolean);
 }
@@ -176,6 +181,9 @@ export function state(run, p, t) {
     if (gap) {
         return { kind: "bad", text: gap.isPaused ? "paused" : "not running" };
     }
+    if (!run.isPresent(p, t)) {
+        return { kind: "idle", text: "not connected" };
+    }
     const inside = run.insideAt(t).find(turn => turn.p === p);
     if (inside && isOutdated(run, inside, t)) {
         return { kind: "wait", text: "believes it holds the lock" };
@@ -189,6 +197,9 @@ export function state(run, p, t) {
     }
     if (run.isLab) {
         return { kind: "wait", text: "waiting" };
+    }
+    if (run.isRelayed(p)) {
+        return { kind: "wait", text: "has requested the lock" };
     }
     const { there, gone, dead } = aheadOf(run, p, t);
     const unheard = run.missingAt(p, t).unheard.filter(other => ![...there, ...gone, ...dead].includes(other));

@@ -1,6 +1,7 @@
 using System.Net;
 using Blockchain.Web;
 using Blockchain.WebTests.Support;
+using Microsoft.Playwright;
 
 namespace Blockchain.WebTests.Access;
 
@@ -8,6 +9,9 @@ namespace Blockchain.WebTests.Access;
 public sealed class ClassroomTests(Chromium browser)
 {
     private static readonly UiOptions Shared = new() { Classroom = new IPEndPoint(IPAddress.Loopback, 0) };
+
+    private static readonly JoinCode Code =
+        new("http://bank.example/#secret", """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 1 1"/>""");
 
     [Fact]
     public async Task The_classroom_needs_its_key_and_can_neither_act_nor_reveal_the_invitation()
@@ -33,6 +37,40 @@ public sealed class ClassroomTests(Chromium browser)
             .StatusCode.Should().Be(HttpStatusCode.Forbidden);
         own.Asked.Should().BeEmpty();
         (await student.GetStringAsync("api/about")).Should().Contain("\"hasOwn\":false").And.NotContain("secret");
+        (await student.GetAsync("api/join")).StatusCode.Should().Be(HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task The_link_to_join_needs_a_key_on_both_servers()
+    {
+        await using FakeBank bank = await FakeBank.StartAsync();
+        await using Site site = await Site.StartAsync(Shared with { Bank = bank.Address, FindJoinCode = () => Code });
+        using HttpClient student = new() { BaseAddress = site.Classroom };
+
+        (await site.Http.GetAsync("/api/join")).StatusCode.Should().Be(HttpStatusCode.Forbidden);
+        (await student.GetAsync("/api/join")).StatusCode.Should().Be(HttpStatusCode.Forbidden);
+        (await student.GetStringAsync("api/join")).Should().Contain(Code.Url);
+    }
+
+    [BrowserFact]
+    public async Task The_projector_shows_a_large_code_until_it_is_put_away()
+    {
+        await using FakeBank bank = await FakeBank.StartAsync();
+        await using Site site = await Site.StartAsync(Shared with { Bank = bank.Address, FindJoinCode = () => Code });
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/"), 1280, 720);
+        ILocator link = tab.Page.GetByText(Code.Url);
+
+        await link.WaitForAsync();
+        (await tab.Page.GetByAltText("QR code").BoundingBoxAsync())!.Width.Should().BeGreaterThan(600);
+        await tab.Page.Keyboard.PressAsync("j");
+        await link.WaitForAsync(new() { State = WaitForSelectorState.Hidden });
+        await tab.Page.Locator("nav").GetByText("Chain").ClickAsync();
+        await tab.Page.Locator(".chain-table").WaitForAsync();
+        (await link.IsVisibleAsync()).Should().BeFalse();
+        await tab.Page.GetByRole(AriaRole.Button, new() { Name = "Join" }).ClickAsync();
+        await link.WaitForAsync();
+
+        tab.Complaints.Should().BeEmpty();
     }
 
     [BrowserFact]

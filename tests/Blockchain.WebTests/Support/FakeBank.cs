@@ -1,6 +1,7 @@
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
 using Blockchain.Tests.Audit;
@@ -46,14 +47,32 @@ internal sealed class FakeBank : IAsyncDisposable
         return _server.DisposeAsync();
     }
 
+    /// <summary>The ledger as JSON.</summary>
+    public LedgerPageDto Page(long from)
+    {
+        List<BlockDto> all = [];
+        Hash head = Hash.Empty;
+        foreach (Block block in Blocks.SkipLast(WithheldBlocks))
+        {
+            all.Add(BlockJson.From(block, all.Count, head, block.HashAfter(head), settled: true));
+            head = block.HashAfter(head);
+        }
+
+        return new LedgerPageDto([.. all.Skip((int)from)], all.Count, $"{head}");
+    }
+
+    private static AccountDto Account(int id) => new(id, $"client-{id}", "7.50", new string('0', 130));
+
     private void Map(WebApplication app)
     {
         app.MapGet("/members", () => TypedResults.Ok(new ViewDto(
             2, 4, new string('0', 64), 5, [new MemberDto(1, "http://127.0.0.1:1")]) with { Followers = Followers }));
-        app.MapGet("/accounts/{id}", (int id) => TypedResults.Ok(
-            new AccountDto(id, $"client-{id}", "7.50", new string('0', 130))));
-        app.MapGet("/ledger", (long from) => TypedResults.Bytes(
-            BlockStream.Write([.. Blocks.SkipLast(WithheldBlocks).Skip((int)from)]), BlockStream.ContentType));
+        app.MapGet("/accounts/{id}", (int id) => TypedResults.Ok(Account(id)));
+        app.MapGet("/accounts", () => TypedResults.Ok(Enumerable.Range(1, 200).Select(Account).ToArray()));
+        app.MapGet("/ledger", (long from, HttpRequest request) => request.Headers.Accept == BlockStream.ContentType
+            ? Results.Bytes(
+                BlockStream.Write([.. Blocks.SkipLast(WithheldBlocks).Skip((int)from)]), BlockStream.ContentType)
+            : Results.Ok(Page(from)));
         app.MapGet("/checkpoint", () => TypedResults.Ok(WireConvert.ToDto(
             Ledger.CheckpointAt(10), Ledger.LedgerId, SampleLedger.Public(Ledger.BankKey))));
         app.MapGet("/steps", (CancellationToken cancel) => TypedResults.ServerSentEvents(FollowAsync(cancel)));

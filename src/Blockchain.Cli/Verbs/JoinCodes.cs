@@ -1,0 +1,37 @@
+using Blockchain.Bank.Prompt;
+using Blockchain.Bank.Store;
+using Blockchain.Commands.Settings;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
+using Blockchain.Web;
+
+namespace Blockchain.Cli.Verbs;
+
+/// <summary>Finds the link that <c>ui --join</c> shows.</summary>
+internal static class JoinCodes
+{
+    /// <summary>Makes the web UI show the current link of the bank in this data directory.</summary>
+    public static UiOptions Offer(UiOptions options, DataFolders folders) => options with
+    {
+        FindJoinCode = () => FindLink(folders) is { } link ? new JoinCode(link.AbsoluteUri, QrCode.Svg(link)) : null,
+    };
+
+    /// <summary>Keeps the invitation of some other ledger off the projector.</summary>
+    /// <exception cref="CliException">The data directory has no link to the bank that the web UI shows.</exception>
+    public static async Task CheckAsync(UiOptions options, DataFolders folders, CancellationToken cancel)
+    {
+        using IBankApi bank = Rest.Bank(options.Bank, options.Key);
+        if (FindLink(folders) is not { } link
+            || Pin.Of(link) != Pin.Of(WireConvert.ToCheckpoint(await bank.GetCheckpointAsync(cancel)).BankKey))
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                $"{folders.Bank} has no browser link for the bank at {options.Bank.Authority}. Start that bank with "
+                    + "--web, and set BLOCKCHAIN_DATA to its data directory. Or stop it and omit --bank, so that 'ui' "
+                    + "starts its own.");
+        }
+    }
+
+    private static Uri? FindLink(DataFolders folders) => new Invitation(new LedgerFolder(folders.Bank)).FindWebLink();
+}

@@ -1,0 +1,98 @@
+// Chooses the clients that get a line in the diagram when there are too many, and lists all of them below it.
+import { h, show, who } from "./dom.js";
+import { countUntil } from "./history.js";
+
+/** @typedef {import("./history.js").History} History */
+
+const MIN_LANES = 5;
+const MAX_LANES = 16;
+const LANE_HEIGHT = 66;
+/** The header, the caption, the bank's line and the first rows of the list. */
+const OTHER_HEIGHT = 540;
+
+export class Lanes {
+    /** @type {Set<number>} */
+    #pinned = new Set();
+    /** @type {Map<number, HTMLElement>} Kept, so that a button does not vanish under a finger. */
+    #buttons = new Map();
+
+    /**
+     * @param {History} run
+     * @param {() => void} onPin
+     */
+    constructor(run, onPin) {
+        this.run = run;
+        this.onPin = onPin;
+        this.heading = h("h2");
+        this.list = h("div");
+        this.element = h("section", { class: "roster", "aria-label": "All clients", hidden: true },
+            this.heading, this.list);
+    }
+
+    /** A class is shown on a projector, where nobody scrolls. Simulations show every client. */
+    get #limit() {
+        if (this.run.relayed.length === 0) {
+            return this.run.verdict ? Infinity : MAX_LANES;
+        }
+        return Math.max(MIN_LANES, Math.min(MAX_LANES, Math.floor((innerHeight - OTHER_HEIGHT) / LANE_HEIGHT)));
+    }
+
+    /**
+     * The processes that have a line at a moment, from top to bottom.
+     * @param {number} t
+     */
+    at(t) {
+        const { run } = this;
+        const all = [...run.processes.keys()];
+        if (run.clients.length <= this.#limit) {
+            return all;
+        }
+        const served = run.turns.slice(0, countUntil(run.turns, t))
+            .flatMap(({ p, entered }) => entered !== undefined && entered <= t ? [{ p, entered }] : [])
+            .sort((a, b) => b.entered - a.entered);
+        const present = run.clients.filter(({ p }) => run.isPresent(p, t));
+        const ranked = [...served.slice(0, 2), ...run.waitingAt(t), ...served, ...present, ...run.clients];
+        const chosen = [...new Set([...this.#pinned, ...ranked.map(one => one.p)])]
+            .slice(0, Math.max(this.#limit, this.#pinned.size + 1));
+        return all.filter(p => p === 0 || chosen.includes(p));
+    }
+
+    /**
+     * @param {number[]} order The processes that have a line.
+     * @param {number} t
+     */
+    update(order, t) {
+        const { run } = this;
+        this.element.hidden = order.length === run.processes.size && this.#pinned.size === 0;
+        if (this.element.hidden) {
+            return;
+        }
+        show(this.heading, `The diagram shows ${order.filter(p => p > 0).length} of ${run.clients.length} clients `
+            + "and the messages between them. Select a client to keep its line.");
+        const buttons = run.clients.map(({ p, name }) => {
+            const button = this.#buttonOf(p);
+            button.setAttribute("aria-pressed", String(this.#pinned.has(p)));
+            const detail = run.isPresent(p, t) ? run.balanceOf(p, t) : "away";
+            show(button, who(p, name), h("span", { class: "soft" }, detail));
+            return button;
+        });
+        if (buttons.length !== this.list.children.length) {
+            this.list.replaceChildren(...buttons);
+        }
+    }
+
+    /** @param {number} p */
+    #buttonOf(p) {
+        const button = this.#buttons.get(p) ?? h("button", { onclick: () => this.#toggle(p) });
+        this.#buttons.set(p, button);
+        return button;
+    }
+
+    /** @param {number} p */
+    #toggle(p) {
+        if (!this.#pinned.delete(p)) {
+            this.#pinned.add(p);
+        }
+        this.onPin();
+    }
+}
