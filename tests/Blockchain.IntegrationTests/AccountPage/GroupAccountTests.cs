@@ -124,7 +124,7 @@ public sealed class GroupAccountTests(Chromium browser)
 
         await club.StopBankAsync();
         await maria.SeeAsync("The bank cannot be reached.");
-        await maria.SeeAsync("This page last reached it on");
+        await maria.SeeAsync("It last reached the bank on");
         await Assertions.Expect(maria.Page.Locator("#lost")).Not.ToHaveClassAsync("urgent");
         await maria.CheckAsync("unreachable");
         (await maria.Page.InnerTextAsync("#lost")).Should().NotContain("pending", "nothing will be sent by itself");

@@ -75,7 +75,10 @@ export function form(children, label, submit, ...more) {
         isBusy = true;
         button.setAttribute("aria-disabled", "true");
         show(error);
-        await submit().catch(cause => show(error, failure(cause)));
+        await submit().catch(cause => {
+            show(error, failure(cause));
+            error.scrollIntoView({ block: "nearest" });
+        });
         button.removeAttribute("aria-disabled");
         isBusy = false;
     };

@@ -105,7 +105,8 @@ export function welcome(state, isFirstScreen) {
                 return post("/page/open", { name });
             })))),
         section("Start with an invitation", form([
-            field("Invitation", pasted, `Paste the whole ${host.isTab ? "link" : "line"} that your treasurer sent you.`),
+            field("Invitation", pasted,
+                `Paste the whole ${host.isTab ? "link" : "line"} that your treasurer sent you.`),
         ], "Continue", submit)),
         section(`Lost your key, or changed ${host.isTab ? "devices" : "computers"}?`, restore(),
             hint("No backup? Ask your treasurer for the group's general invitation and paste it above. Your guardians "

@@ -60,11 +60,11 @@ export function tellBank(running) {
         return tellStatus(`${verified} Waiting for the bank.`, "warn");
     }
     if (performance.now() - reachableMs > CONNECTING_MS) {
-        const last = contactMs ? `This page last reached it on ${when(contactMs)}.` : "This page may be out of date.";
+        const last = contactMs ? ` It last reached the bank on ${when(contactMs)}.` : "";
         const pending = running.account?.pendingCount
             ? " Your pending payments are saved, so do not pay them another way." : "";
-        banner("The bank cannot be reached.", `${last} Wait until it is back to make payments.${pending} `
-            + `Check your internet connection, then tell your treasurer.${cause}`);
+        banner("The bank cannot be reached.", `This page may be out of date.${last} Wait until the bank is back to `
+            + `make payments.${pending} Check your internet connection, then tell your treasurer.${cause}`);
         return tellStatus(`Offline. ${verified}`, "warn");
     }
 

@@ -37,7 +37,8 @@ const CAUSES = {
     "upgrade-required": host.isTab
         ? ["This page is too old for the bank", "Reload it. If that does not help, tell your treasurer."]
         : ["This program is too old for the bank", "Install the new version. It keeps your account."],
-    "elsewhere": ["This account is already open", `Another ${host.isTab ? "tab" : "window of the program"} is using it.`],
+    "elsewhere": ["This account is already open",
+        `Another ${host.isTab ? "tab" : "window of the program"} is using it.`],
 };
 
 export const quitButton = () => !host.isTab && action("Quit the program", () => post("/page/quit"));
@@ -50,14 +51,16 @@ export function stoppedScreen({ name, cause, detail, folder, page: other }) {
         ?? ["Your account could not be opened", "Try again, or show this page to your treasurer. If your key is lost, "
             + "choose \"Start over\" to restore or recover it."];
     const isAlarm = cause === "alarm" || cause === "forked";
+    // The client's own words may name commands and files, which a tab does not have.
+    const message = host.isTab ? h("details", {}, h("summary", {}, "Technical details"), detail) : detail;
     const evidence = host.isTab ? "The records in this browser. Do not clear its site data."
         : `The files chain.log and checkpoint in ${folder}. The other files there are secret.`;
-    const element = page(title, h("div", { role: "alert" }, note("bad", advice)),
+    const element = page(title, h("div", { role: "alert" }, note(cause === "unreachable" ? "warn" : "bad", advice)),
         actions(other ? link(other, "Go to it", true) : action("Try again", () => post("/page/open", { name })),
             startOver(isAlarm ? "Use another account" : undefined), quitButton()),
         isAlarm && rejoinSection(name),
         !other && section("For your treasurer", facts([
-            ["Account", name], ["Message", detail],
+            ["Account", name], ["Message", message],
             isAlarm ? ["Evidence", evidence] : ["Folder", !host.isTab && folder],
         ])));
     element.classList.toggle("alarm", isAlarm);
