@@ -108,8 +108,10 @@ public sealed class UiHost : IAsyncDisposable
             ? new StepRecorder(app.Services.GetRequiredService<StepLog>(), file)
             : null;
         UiHost host = new(app, recorder);
+        RequestGuard guard = app.Services.GetRequiredService<RequestGuard>();
+        host.MapJoinCode(app, options)?.AddEndpointFilter(guard.DemandKeyAsync);
         Uri address = await WebListening.StartAsync(app, options.Listen.ToString(), cancel);
-        host.Address = new Uri(address, $"/#key={app.Services.GetRequiredService<RequestGuard>().Key}");
+        host.Address = new Uri(address, $"/#key={guard.Key}");
         if (options.Classroom is { } classroom)
         {
             await host.StartClassroomAsync(options, classroom, cancel);
@@ -210,10 +212,9 @@ public sealed class UiHost : IAsyncDisposable
 
         MapReadOnly(app, app.Services, About(options));
         app.Services.GetService<ProcessEndpoints>()?.Map(app, guard);
-        MapJoinCode(app, options)?.AddEndpointFilter(guard.DemandKeyAsync);
     }
 
-    private static RouteHandlerBuilder? MapJoinCode(WebApplication app, UiOptions options)
+    private RouteHandlerBuilder? MapJoinCode(WebApplication app, UiOptions options)
     {
         if (options.FindJoinCode is not { } find)
         {
@@ -224,7 +225,7 @@ public sealed class UiHost : IAsyncDisposable
         {
             response.Headers.CacheControl = "no-store";
             return find() is { } code
-                ? TypedResults.Ok(code)
+                ? TypedResults.Ok(code with { Classroom = ClassroomAddress })
                 : Problems.Unavailable("the bank is not serving browsers.");
         });
     }

@@ -16,7 +16,8 @@ namespace Blockchain.Web;
 internal sealed record AboutDto(string? File, string Bank, string Node, bool HasOwn, string Program, bool CanJoin);
 
 /// <summary>The link with which a browser joins the bank, and its QR code.</summary>
-internal sealed record JoinCode(string Url, string Svg);
+/// <param name="Classroom">The classroom URL, which leads to the link and is short enough to type.</param>
+internal sealed record JoinCode(string Url, string Svg, Uri? Classroom = null);
 
 /// <summary>What crosses HTTP between the pages and their server.</summary>
 [JsonSourceGenerationOptions(

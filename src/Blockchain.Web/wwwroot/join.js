@@ -11,7 +11,7 @@ const WAS_SHOWN = "join-code-shown";
  */
 export function offerJoining(isProjector) {
     const code = h("div", { class: "code" });
-    const link = h("p", { class: "link" });
+    const link = h("div", { class: "links" });
     const dialog = h("dialog", { class: "invitation", "aria-label": "Join" }, code,
         h("form", { method: "dialog" }, h("h2", {}, "Scan to join"),
             h("p", {}, "Your browser becomes a client with its own account. There is nothing to install."), link,
@@ -35,9 +35,10 @@ export function offerJoining(isProjector) {
             return;
         }
         try {
-            const { url, svg } = await get("api/join");
+            const { url, svg, classroom } = await get("api/join");
             show(code, h("img", { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt: "QR code of the link" }));
-            show(link, h("a", { href: url, target: "_blank" }, url));
+            show(link, h("a", { href: url, target: "_blank" }, url),
+                isProjector && h("p", {}, "No camera? Open this and press Join: ", h("code", {}, classroom)));
         } catch (fault) {
             show(code);
             show(link, h("span", { class: "bad" }, /** @type {Error} */ (fault).message));

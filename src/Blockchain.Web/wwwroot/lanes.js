@@ -51,7 +51,15 @@ export class Lanes {
             .flatMap(({ p, entered }) => entered !== undefined && entered <= t ? [{ p, entered }] : [])
             .sort((a, b) => b.entered - a.entered);
         const present = run.clients.filter(({ p }) => run.isPresent(p, t));
-        const ranked = [...served.slice(0, 2), ...run.waitingAt(t), ...served, ...present, ...run.clients];
+        const view = run.viewAt(t);
+        const members = present.filter(({ p }) => view?.members.includes(p));
+        // One member whose queue is known stays in sight.
+        const witness = members.filter(one => !one.isRelayed).slice(0, 1);
+        // So does the client that was stopped last, with the button that starts it again.
+        const stopped = run.clients.filter(({ p }) => run.gapOf(p, t))
+            .sort((a, b) => run.gapOf(b.p, t).from - run.gapOf(a.p, t).from).slice(0, 1);
+        const ranked =
+            [served.slice(0, 2), witness, stopped, run.waitingAt(t), members, served, present, run.clients].flat();
         const chosen = [...new Set([...this.#pinned, ...ranked.map(one => one.p)])]
             .slice(0, Math.max(this.#limit, this.#pinned.size + 1));
         return all.filter(p => p === 0 || chosen.includes(p));

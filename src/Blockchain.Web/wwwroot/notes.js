@@ -19,7 +19,9 @@ export class Notes {
 
     #tellCut({ turns, shown }) {
         const share = Math.round(turns / Math.max(1, shown));
-        return h("p", {}, `This ledger is too busy to show in full. A short sample appears every 2 seconds, about 1 request in ${share}.`);
+        // The requests of relayed clients are not counted.
+        const rate = this.run.relayed.length > 0 ? "" : `, about 1 request in ${share}`;
+        return h("p", {}, `This ledger is too busy to show in full. A short sample appears every 2 seconds${rate}.`);
     }
 
     #tellClocks() {

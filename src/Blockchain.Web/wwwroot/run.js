@@ -191,7 +191,8 @@ export class Run extends History {
 
     /** A view voids earlier requests, and a client has at most one open. */
     #observeTurn(p, { m: kind, from, token, e: epoch }, t) {
-        if (token.p !== p || epoch < this.viewAt(t)?.epoch) {
+        // A view that this very step makes comes after its message.
+        if (token.p !== p || epoch < this.views.findLast(view => view.t < t)?.epoch) {
             return;
         }
         let turn = this.#turnsByKey.get(keyOf(token));

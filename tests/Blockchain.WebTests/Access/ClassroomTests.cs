@@ -49,7 +49,7 @@ public sealed class ClassroomTests(Chromium browser)
 
         (await site.Http.GetAsync("/api/join")).StatusCode.Should().Be(HttpStatusCode.Forbidden);
         (await student.GetAsync("/api/join")).StatusCode.Should().Be(HttpStatusCode.Forbidden);
-        (await student.GetStringAsync("api/join")).Should().Contain(Code.Url);
+        (await student.GetStringAsync("api/join")).Should().ContainAll(Code.Url, $"{site.Classroom}");
     }
 
     [BrowserFact]

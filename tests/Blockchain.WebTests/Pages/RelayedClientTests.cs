@@ -95,6 +95,22 @@ public sealed class RelayedClientTests(Chromium browser)
         (await tab.Page.Locator("#blocks .block").InnerTextAsync()).Should().ContainAll(paid.Amount, paid.Hash[..8]);
     }
 
+    [BrowserFact]
+    public async Task A_payment_is_shown_with_its_lock_group_even_if_its_step_also_changes_the_view()
+    {
+        await using FakeBank bank = await FakeBank.StartAsync();
+        bank.Followers = [.. Enumerable.Range(2, 30).Select(id => new MemberDto(id, ""))];
+        await using Site site = await Site.StartAsync(new UiOptions { Bank = bank.Address });
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/"));
+
+        TellStep(
+            bank, """{"m":"APPLY","from":2,"to":0,"e":2,"token":{"c":7,"p":2}}""", sent: "",
+            """{"k":"view","epoch":3,"members":[2,25]}""");
+
+        await tab.Page.Locator(".turn .inside").First.WaitForAsync();
+        await tab.Page.Locator(".heads [data-process='25']").WaitForAsync();
+    }
+
     private static void TellRequest(FakeBank bank, int from, int to)
     {
         string frame = $$"""
