@@ -10,6 +10,7 @@ using Blockchain.Benchmarks.Network;
 using Blockchain.Benchmarks.Peers;
 using Blockchain.Benchmarks.Recovery;
 using Blockchain.Benchmarks.Strangers;
+using Blockchain.Benchmarks.Tabs;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Core;
@@ -114,6 +115,10 @@ internal static class BenchCommand
         "--page", "Measure how long the account page takes to open with this many entries, against 100.", "N", null,
         Texts.Number(PageRun.FewEntries, 100_000));
 
+    private static readonly Setting<int> Tabs = new(
+        "--tabs", "Measure the client in Chromium, and this many tabs that join and pay at once.", "N", null,
+        Texts.Number(1, MostClients));
+
     private static readonly Setting<int> Class = new(
         "--class", "Measure a class of this many clients that start together and then pay at once.", "N", null,
         Texts.Number(FewestClients, Limits.Followers));
@@ -175,13 +180,14 @@ internal static class BenchCommand
             scripts/bench --deposits 1500
             scripts/bench --list 100000 --against ../older
             scripts/bench --page 100000
+            scripts/bench --tabs 20
             scripts/bench --micro --filter '*HashLink*' --job short   (microbenchmarks, with BenchmarkDotNet)
             """,
             [
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
-                Callers.Option, Quick, Program.Option, Native, Json,
+                Tabs.Option, Callers.Option, Quick, Program.Option, Native, Json,
             ],
             RunAsync);
         command.Options.Add(new HelpOption());
@@ -206,14 +212,14 @@ internal static class BenchCommand
         bool asJson = settings.Read(Json);
         (bool isPow, bool isRecovery) = (settings.Read(Pow), settings.Read(Recovery));
         (int backup, int imported, int entries) = (settings.Read(Backup), settings.Read(Import), settings.Read(Page));
-        (int deposits, int rows) = (settings.Read(Deposits), ReadList(settings));
+        (int deposits, int rows, int tabs) = (settings.Read(Deposits), ReadList(settings), settings.Read(Tabs));
         (int members, int slowdown, bool follow) = ReadClass(settings);
         (bool IsGiven, string Name)[] kinds =
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
             (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
             (options.Logging, "--logging"), (imported > 0, "--import"), (entries > 0, "--page"),
-            (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0, "--class"),
+            (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0, "--class"), (tabs > 0, "--tabs"),
             (settings.IsGiven(Callers), "--callers"), (settings.Read(Quick), "--quick"),
             (members == 0 && rows == 0 && callers is null && settings.IsGiven(Against), "--against"),
         ];
@@ -236,6 +242,11 @@ internal static class BenchCommand
             if (callers is not null)
             {
                 return await CallerRun.RunAsync(options, callers, other, asJson, context.Stopping);
+            }
+
+            if (tabs > 0)
+            {
+                return await TabRun.RunAsync(options, tabs, asJson, context.Stopping);
             }
 
             return isGrowth ? await GrowAsync(options, blocks, asJson, context.Stopping)

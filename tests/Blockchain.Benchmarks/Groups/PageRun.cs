@@ -19,9 +19,7 @@ internal static class PageRun
     /// <returns>Failed if the long history takes more than twice as long to show.</returns>
     public static async Task<int> RunAsync(BenchOptions options, int entries, bool asJson, CancellationToken cancel)
     {
-        string chromium = Environment.GetEnvironmentVariable("PATH")?.Split(Path.PathSeparator)
-            .Select(folder => Path.Combine(folder, "chromium")).FirstOrDefault(File.Exists)
-            ?? throw new CliException(ExitCode.Failed, "--page needs chromium on the PATH.");
+        string chromium = Browsers.FindChromium("--page");
         using IPlaywright playwright = await Playwright.CreateAsync();
         await using IBrowser browser =
             await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--no-sandbox"] });

@@ -190,6 +190,7 @@ public sealed class BenchTests : IDisposable
     [InlineData("--class 3 --simulate 1 --peers postgres", "--simulate: needs --class, and cannot")]
     [InlineData("--class 3 --clients 5", "--clients: cannot be combined")]
     [InlineData("--class 3 --tls", "--tls: cannot be combined with --class")]
+    [InlineData("--class 3 --tabs 2", "--class: cannot be combined with --tabs")]
     [InlineData("--class 256", "--class: at most 255")]
     public async Task Class_options_that_conflict_are_refused(string arguments, string expected)
     {

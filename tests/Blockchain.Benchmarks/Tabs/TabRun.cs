@@ -1,0 +1,150 @@
+using System.Diagnostics;
+using Blockchain.Benchmarks.Network;
+using Blockchain.Host;
+using Microsoft.Playwright;
+
+namespace Blockchain.Benchmarks.Tabs;
+
+/// <summary><c>scripts/bench --tabs</c>: the client in a browser tab.</summary>
+internal sealed class TabRun(IPlaywright playwright, BenchOptions options, CancellationToken cancel)
+{
+    private const int WarmUpPayments = 500;
+    private const int PaymentsPerRound = 50;
+    private const int ShortLedger = 100;
+    private const int LongLedger = 10_000;
+
+    private readonly TabFigures _figures = new();
+
+    /// <returns>Failed if a target is missed.</returns>
+    public static async Task<int> RunAsync(BenchOptions options, int tabs, bool asJson, CancellationToken cancel)
+    {
+        Browsers.FindChromium("--tabs");
+        using IPlaywright playwright = await Playwright.CreateAsync();
+
+        // The processes are killed, so they leave their diagnostic sockets behind. This directory is deleted.
+        Environment.SetEnvironmentVariable("TMPDIR", options.Data);
+        TabRun run = new(playwright, options, cancel);
+        await run.MeasureAsync("download", (_, link) => run.DownloadAsync(link));
+        await run.MeasureAsync("payment", run.PayAsync);
+        await run.MeasureAsync("class", (bank, link) => run.GatherAsync(bank, link, tabs));
+        await run.MeasureAsync("synchronization", run.SynchronizeAsync);
+        Console.Out.WriteLine(run._figures.Format(asJson));
+        return run._figures.AreMet ? ExitCode.Done : ExitCode.Failed;
+    }
+
+    /// <summary>Runs a stage at a new bank. If it fails, the other stages still report.</summary>
+    private async Task MeasureAsync(string stage, Func<TabBank, Uri, Task> measure)
+    {
+        Console.Error.WriteLine($"bench: measuring the {stage}");
+        await using TabBank bank = new(Path.Combine(options.Data, stage), cancel);
+        Uri link = await bank.StartAsync();
+        try
+        {
+            await measure(bank, link);
+        }
+        catch (Exception fault) when (fault is PlaywrightException or TimeoutException or CliException)
+        {
+            cancel.ThrowIfCancellationRequested();
+            Console.Error.WriteLine($"bench: the {stage} failed: {fault.Message}");
+            _figures.Fail(stage);
+        }
+    }
+
+    private async Task DownloadAsync(Uri link)
+    {
+        foreach ((string encoding, string host) in new[] { ("br", link.Host), ("gzip", TabBrowser.PlainHost) })
+        {
+            await using TabBrowser tab = await LaunchAsync(encoding);
+            int bytes = await tab.DownloadAsync(new UriBuilder(link) { Host = host }.Uri, encoding);
+            _figures.Add($"{encoding}_bytes", $"download with {encoding}, bytes", bytes, "under 4 MB", bytes < 4e6);
+        }
+    }
+
+    private async Task PayAsync(TabBank bank, Uri link)
+    {
+        await bank.PayAsync(WarmUpPayments);
+        await using TabBrowser tab = await LaunchAsync("payer");
+        await tab.JoinAsync(link);
+        await tab.PayAsync(WarmUpPayments);
+        (double terminal, double inTab) =
+            await AlternateAsync(() => RoundAsync(bank.PayAsync), () => RoundAsync(tab.PayAsync));
+        _figures.Add("terminal_payment_ms", "payment of a relayed terminal client, ms", terminal);
+        _figures.Add("tab_payment_ms", "payment of a tab, ms", inTab);
+        _figures.Add("payment_ratio", "ratio of these", inTab / terminal, "at most 5", inTab <= 5 * terminal);
+
+        // Neither payer may wait for the other's replies.
+        async Task<double> RoundAsync(Func<int, Task<double[]>> pay)
+        {
+            await bank.WaitUntilPayeeIsAloneAsync();
+            return Stats.Median(await pay(PaymentsPerRound));
+        }
+    }
+
+    private async Task GatherAsync(TabBank bank, Uri link, int count)
+    {
+        List<TabBrowser> tabs = [];
+        try
+        {
+            while (tabs.Count < count)
+            {
+                tabs.Add(await LaunchAsync($"student{tabs.Count}"));
+            }
+
+            _figures.Add("join_s", $"{count} tabs all join, s", await TimeAsync(tab => tab.JoinAsync(link)));
+            _figures.Add("pay_s", "and then all pay, s", await TimeAsync(tab => tab.PayAsync(1)));
+            await Task.WhenAll(tabs.Select(tab => tab.ExpectBalanceAsync(TabBank.Deposit - TabBank.Amount)));
+            int paid = await bank.CountReceivedAsync();
+            _figures.Add("paid", "payments received", paid, $"{count}", paid == count);
+        }
+        finally
+        {
+            await Task.WhenAll(tabs.Select(tab => tab.DisposeAsync().AsTask()));
+        }
+
+        async Task<double> TimeAsync(Func<TabBrowser, Task> act)
+        {
+            long start = Stopwatch.GetTimestamp();
+            await Task.WhenAll(tabs.Select(act)).WaitAsync(cancel);
+            return Stopwatch.GetElapsedTime(start).TotalSeconds;
+        }
+    }
+
+    private async Task SynchronizeAsync(TabBank longBank, Uri longLink)
+    {
+        await using TabBank shortBank = new(Path.Combine(options.Data, "short"), cancel);
+        Uri shortLink = await shortBank.StartAsync();
+        await shortBank.PayAsync(ShortLedger);
+        await longBank.PayAsync(LongLedger);
+        await VisitAsync("short", tab => tab.JoinAsync(shortLink));
+        (double seconds, int steps) = await VisitAsync("long", tab => tab.JoinAsync(longLink));
+        _figures.Add("synchronization_s", $"first synchronization of {LongLedger} transfers, s", seconds);
+        _figures.Add("progress_steps", "steps of progress shown", steps, "at least 2", steps >= 2);
+
+        (double few, double many) = await AlternateAsync(
+            () => VisitAsync("short", tab => tab.ReturnAsync(shortLink)),
+            () => VisitAsync("long", tab => tab.ReturnAsync(longLink)));
+        _figures.Add("short_return_s", $"return visit with {ShortLedger} transfers, s", few);
+        _figures.Add("long_return_s", $"return visit with {LongLedger} transfers, s", many);
+        _figures.Add("return_ratio", "ratio of these", many / few, "at most 2", many <= 2 * few);
+    }
+
+    private async Task<(double First, double Second)> AlternateAsync(
+        Func<Task<double>> first, Func<Task<double>> second)
+    {
+        List<(double First, double Second)> rounds = [];
+        while (rounds.Count < options.Rounds)
+        {
+            rounds.Add((await first(), await second()));
+        }
+
+        return (Stats.Median(rounds.Select(round => round.First)), Stats.Median(rounds.Select(round => round.Second)));
+    }
+
+    private async Task<T> VisitAsync<T>(string name, Func<TabBrowser, Task<T>> act)
+    {
+        await using TabBrowser tab = await LaunchAsync(name);
+        return await act(tab).WaitAsync(cancel);
+    }
+
+    private Task<TabBrowser> LaunchAsync(string name) => TabBrowser.LaunchAsync(playwright, options.Data, name);
+}
