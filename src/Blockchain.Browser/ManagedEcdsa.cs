@@ -22,6 +22,9 @@ internal sealed class ManagedEcdsa : ECDsa
 
     public ManagedEcdsa() => KeySizeValue = 8 * ScalarBytes;
 
+    /// <summary>Called before each verification.</summary>
+    public Action? Verifying { get; init; }
+
     private ECPublicKeyParameters Public => _public ?? throw new CryptographicException("there is no key");
 
     private ECPrivateKeyParameters Private => _private ?? throw new CryptographicException("there is no private key");
@@ -72,6 +75,7 @@ internal sealed class ManagedEcdsa : ECDsa
 
     public override bool VerifyHash(byte[] hash, byte[] signature)
     {
+        Verifying?.Invoke();
         ECDsaSigner signer = new();
         signer.Init(forSigning: false, Public);
         return signature.Length == 2 * ScalarBytes && signer.VerifySignature(

@@ -31,7 +31,7 @@ internal static partial class Tab
         }
 
         IndexedDbStore store = new();
-        PlatformEcdsa.Substitute = static () => new ManagedEcdsa();
+        PlatformEcdsa.Substitute = static () => new ManagedEcdsa { Verifying = CountSignature };
 
         // The bank must never hear of a key that a reload would lose.
         Transport.Current = new WebTransport(new Uri(listener), pin, store.CommitAsync);
@@ -75,6 +75,9 @@ internal static partial class Tab
         return string.Join('\n', LocalAccounts.In(Data)
             .Where(name => LocalAccounts.Read(ClientFolder.PathOf(Data, name)) is { Ledger: not null }));
     }
+
+    [JSImport("countSignature", "progress")]
+    private static partial void CountSignature();
 
     private static async Task<ApiResponse> RouteAsync(string method, string path, ApiRequest request)
     {

@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using Blockchain.Client.Files;
+using Blockchain.Host.Http;
 using Blockchain.IntegrationTests.AccountPage;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;
@@ -63,6 +65,31 @@ internal sealed class Phone(Chromium browser) : PageDriver, IAsyncDisposable
     {
         await Page.GetByLabel("Backup file").SetInputFilesAsync(backup);
         await PressAsync("Restore");
+    }
+
+    /// <summary>Waits until the browser has stored the bank's signature for the ledger as it is now. Without that, no
+    /// client can prove a fork, or give a restored bank a new account.</summary>
+    public async Task AwaitCheckpointAsync(WebBank bank)
+    {
+        using IBankApi api = Rest.Bank(new Uri(bank.Address));
+        long last = (await api.GetLedgerAsync(0, 1, default)).Count - 1;
+        await Conditions.UntilAsync(IsStoredAsync, "the checkpoint is stored", ProcessRunner.Patience);
+
+        async Task<bool> IsStoredAsync()
+        {
+            byte[] file = Convert.FromBase64String(await Page.EvaluateAsync<string>("""
+                async () => {
+                    const result = request => new Promise(done => request.onsuccess = () => done(request.result));
+                    const { pin } = await (await fetch("/client.json")).json();
+                    const database = await result(indexedDB.open(`bank-${pin}`));
+                    const chunks = database.transaction("chunks").objectStore("chunks");
+                    const key = (await result(chunks.getAllKeys())).find(each => each.endsWith("/checkpoint"));
+                    return key ? btoa(String.fromCharCode(...await result(chunks.get(key)))) : "";
+                }
+                """));
+            await File.WriteAllBytesAsync(Profile.Sub("mark"), file);
+            return file.Length > 0 && CheckpointFile.Read(Profile.Sub("mark"))!.Checkpoint?.Index >= last;
+        }
     }
 
     public Task<ICDPSession> DevToolsAsync() => _context!.NewCDPSessionAsync(Page);

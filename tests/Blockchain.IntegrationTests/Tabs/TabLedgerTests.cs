@@ -48,13 +48,14 @@ public sealed class TabLedgerTests(Chromium browser)
     }
 
     [TabFact]
-    public async Task A_tab_gives_a_restored_bank_the_blocks_that_it_lost()
+    public async Task A_tab_with_a_checkpoint_gives_a_restored_bank_its_lost_account_and_payment()
     {
         await using WebBank bank = await WebBank.CreateAsync();
         await bank.RunAsync("backup", bank.Office.Sub("backup"));
         await using Phone bob = new(browser);
         await bob.JoinAsync(bank, "bob");
         await bob.PayAliceAsync("only in the tab");
+        await bob.AwaitCheckpointAsync(bank);
         await bob.QuitAsync();
 
         await bank.RestoreAsync();
@@ -76,7 +77,7 @@ public sealed class TabLedgerTests(Chromium browser)
         await bob.JoinAsync(bank, "bob");
         await bank.RunAsync("backup", bank.Office.Sub("backup"));
         await bob.PayAliceAsync("on the old branch");
-        await bob.SeeAsync("Up to date");
+        await bob.AwaitCheckpointAsync(bank);
         await bob.QuitAsync();
         await bank.RestoreAsync();
         await bank.RunAsync("admin", "release");

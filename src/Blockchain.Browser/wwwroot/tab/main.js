@@ -89,6 +89,9 @@ async function start() {
         if (data.halt) {
             return halt(data.halt);
         }
+        if (data.signatures) {
+            return import("../member/opening.js").then(opening => opening.tellSignatures(data.signatures));
+        }
         const { status, type, body } = data.response;
         waiting.get(data.id)?.(new Response(body, { status, headers: { "Content-Type": type } }));
         waiting.delete(data.id);

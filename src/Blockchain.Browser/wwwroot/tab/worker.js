@@ -23,6 +23,16 @@ const commit = () => committed = committed.then(async () => {
     }
 });
 
+/** How many have been verified since the last response. */
+let signatures = 0;
+
+// A long chain settles in one step, during which the page's requests are not answered.
+function countSignature() {
+    if (++signatures % 100 === 0) {
+        postMessage({ signatures });
+    }
+}
+
 /** @param {unknown} error @param {string[]} [accounts] */
 const halt = (error, accounts) => postMessage({
     halt: { reason: error instanceof StoreError ? error.reason : "failed", detail: String(error), accounts },
@@ -41,6 +51,7 @@ async function start() {
     const [runtime, stored] = await Promise.all([dotnet.create(), store.take()]);
     folder = new Folder(runtime.Module.FS, stored);
     runtime.setModuleImports("store", { commit });
+    runtime.setModuleImports("progress", { countSignature });
     await runtime.runMain(undefined, [ROOT, api ?? location.origin, bank, pin]);
     return (await runtime.getAssemblyExports("Blockchain.Browser")).Blockchain.Browser.Tab;
 }
@@ -53,6 +64,7 @@ async function answer({ id, method, path, query, headers, body }) {
     // The member is told of a change only once it is stored. The page's polling stores new blocks.
     const stored = commit().then(() => true, error => void (store.failure || halt(error)));
     if (method === "GET" || await stored) {
+        signatures = 0;
         postMessage({ id, response });
     }
 }

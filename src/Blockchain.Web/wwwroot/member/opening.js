@@ -10,8 +10,22 @@ export const openingScreen = () => page("Opening your account…",
     hint(`The first time, ${here()} downloads and checks the whole ledger.`), progress,
     action("Start over", () => post("/page/close")));
 
-/** @param {import("./types.js").Running} running */
-export function tellProgress({ verified, total }) {
+/** @typedef {{ verified: number, total?: number | null }} Progress */
+
+/** @type {Progress} */
+let last = { verified: 0 };
+
+/** @param {Progress} running */
+export function tellProgress(running) {
+    last = running;
+    draw(running);
+}
+
+/** Progress within one long step. A signature covers at least one record. @param {number} count */
+export const tellSignatures = count => draw({ ...last, verified: last.verified + count });
+
+/** @param {Progress} state */
+function draw({ verified, total }) {
     const max = total ? Math.max(total, verified) : null;
     show(progress, h("progress", { "aria-label": "Records checked", max, value: max && verified }),
         h("p", {}, `Records checked: ${verified.toLocaleString()}`, max && ` of ${max.toLocaleString()}`));
