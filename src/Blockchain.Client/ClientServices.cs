@@ -1,18 +1,11 @@
-using System.Diagnostics.CodeAnalysis;
-using System.Diagnostics.Metrics;
-using Blockchain.Client.Application;
 using Blockchain.Client.Files;
-using Blockchain.Client.Links;
 using Blockchain.Client.Remote;
 using Blockchain.Client.Service;
 using Blockchain.Client.Web;
-using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Host.Loop;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Options;
 
 namespace Blockchain.Client;
 

@@ -1,9 +1,5 @@
 using System.Net;
 using Blockchain.Client.Web;
-using Blockchain.Commands;
-using Blockchain.Core.Bytes;
-using Blockchain.Host;
-using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Web;
 using Blockchain.Web.Access;

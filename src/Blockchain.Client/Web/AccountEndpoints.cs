@@ -5,7 +5,6 @@ using Blockchain.Client.Api;
 using Blockchain.Client.Application;
 using Blockchain.Host;
 using Blockchain.Host.Http;
-using Blockchain.Host.Statements;
 using Blockchain.Payments;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;

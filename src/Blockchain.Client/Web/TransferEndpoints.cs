@@ -1,8 +1,5 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using Blockchain.Client.Api;
 using Blockchain.Client.Application;
-using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
 using Blockchain.Payments;
 using Microsoft.AspNetCore.Builder;

@@ -5,8 +5,6 @@ using Blockchain.Client.Files;
 using Blockchain.Client.Links;
 using Blockchain.Client.Service;
 using Blockchain.Core.Protocol;
-using Blockchain.Host.Http;
-using Blockchain.Host.Loop;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;

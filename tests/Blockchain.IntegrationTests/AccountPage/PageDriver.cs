@@ -1,6 +1,3 @@
-using System.Net;
-using System.Text;
-using System.Text.Json.Nodes;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;
 using Deque.AxeCore.Commons;

@@ -3,9 +3,6 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;
-using Deque.AxeCore.Commons;
-using Deque.AxeCore.Playwright;
-using Microsoft.Playwright;
 
 namespace Blockchain.IntegrationTests.AccountPage;
 

@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using System.Text;
-using System.Text.RegularExpressions;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;
 

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.RegularExpressions;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;

@@ -1,9 +1,7 @@
 using System.Security.Cryptography;
 using Blockchain.Client.Files;
-using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Host;
-using Blockchain.Host.Audit;
 using Blockchain.Host.Files;
 using Blockchain.Host.Keys;
 

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Blockchain.Client;
 using Blockchain.Client.Files;
 using Blockchain.Client.Prompt;

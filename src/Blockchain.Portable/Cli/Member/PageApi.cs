@@ -1,8 +1,6 @@
-using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Blockchain.Cli.Operations;
 using Blockchain.Client;
-using Blockchain.Client.Api;
 using Blockchain.Client.Prompt;
 using Blockchain.Commands;
 using Blockchain.Core.Bytes;

@@ -1,9 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Blockchain.Client.Application;
-using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
-using Blockchain.Host.Statements;
 using Blockchain.Payments;
 
 namespace Blockchain.Client.Api;

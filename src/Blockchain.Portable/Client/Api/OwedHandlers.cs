@@ -1,8 +1,5 @@
 using Blockchain.Client.Application;
-using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
-using Blockchain.Host.Statements;
-using Blockchain.Payments;
 
 namespace Blockchain.Client.Api;
 
