@@ -194,6 +194,18 @@ internal static class BenchCommand
         return command;
     }
 
+    private static (bool IsGrowth, int[] Blocks) ReadGrowth(SettingsReader settings)
+    {
+        bool isGrowth = settings.Read(Growth);
+        int[] blocks = settings.Read(Blocks) ?? [];
+        if (settings.IsGiven(Blocks) && !isGrowth)
+        {
+            settings.Fault("--blocks: lengths of ledgers are measured with --growth only");
+        }
+
+        return (isGrowth, blocks);
+    }
+
     private static async Task<int> RunAsync(VerbContext context)
     {
         SettingsReader settings = context.Settings;
@@ -202,13 +214,7 @@ internal static class BenchCommand
         int connections = settings.Read(Connections);
         int[]? callers = ReadCallers(context);
         BenchOptions options = ReadOptions(context, callers is not null);
-        bool isGrowth = settings.Read(Growth);
-        int[] blocks = settings.Read(Blocks) ?? [];
-        if (settings.IsGiven(Blocks) && !isGrowth)
-        {
-            settings.Fault("--blocks: lengths of ledgers are measured with --growth only");
-        }
-
+        (bool isGrowth, int[] blocks) = ReadGrowth(settings);
         bool asJson = settings.Read(Json);
         (bool isPow, bool isRecovery) = (settings.Read(Pow), settings.Read(Recovery));
         (int backup, int imported, int entries) = (settings.Read(Backup), settings.Read(Import), settings.Read(Page));
