@@ -66,15 +66,13 @@ internal static partial class Tab
         });
     }
 
-    /// <summary>Stops the client.</summary>
-    /// <returns>The accounts that the bank knows, one per line.</returns>
     [JSExport]
-    public static async Task<string> StopAsync()
-    {
-        await _client!.DisposeAsync();
-        return string.Join('\n', LocalAccounts.In(Data)
-            .Where(name => LocalAccounts.Read(ClientFolder.PathOf(Data, name)) is { Ledger: not null }));
-    }
+    public static Task StopAsync() => _client!.DisposeAsync().AsTask();
+
+    /// <summary>The accounts that have reached the bank.</summary>
+    [JSExport]
+    public static string[] ListAccounts() => Array.FindAll(
+        LocalAccounts.In(Data), name => LocalAccounts.Read(ClientFolder.PathOf(Data, name)) is { Ledger: not null });
 
     [JSImport("countSignature", "progress")]
     private static partial void CountSignature();

@@ -73,6 +73,37 @@ public sealed class TabAccountTests(Chromium browser)
         (await bank.MemosAsync()).Should().Equal("recovered");
     }
 
+    [TabFact]
+    public async Task A_new_key_is_kept_when_the_bank_accepted_it_but_the_tab_gets_a_refusal()
+    {
+        await using WebBank bank = await WebBank.CreateAsync();
+        await using Phone bob = new(browser);
+        await bob.JoinAsync(bank, "bob");
+        await bob.GoAsync("Settings", "Settings");
+        await bob.Page.Workers.Single().EvaluateAsync<object>("""
+            () => {
+                const send = fetch;
+                globalThis.refused = new Promise(done => globalThis.fetch = async (url, options) => {
+                    const response = await send(url, options);
+                    if (!url.endsWith("/keys")) {
+                        return response;
+                    }
+                    globalThis.fetch = send;
+                    done(response.ok);
+                    return new Response("{}", { status: 429 });
+                });
+            }
+            """);
+
+        await bob.PressAsync("Replace my key");
+        await bob.PressAsync("Confirm");
+
+        await bob.OnAsync("Your key has been replaced");
+        (await bob.Page.Workers.Single().EvaluateAsync<bool>("Promise.race([refused, false])")).Should().BeTrue();
+        await bob.PayAliceAsync("new key");
+        (await bank.MemosAsync()).Should().Equal("new key");
+    }
+
     private static async Task DownloadAndUploadAsync(WebBank bank, Phone maria)
     {
         await maria.PressAsync("Details and receipt");

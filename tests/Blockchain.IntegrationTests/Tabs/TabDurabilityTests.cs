@@ -131,8 +131,11 @@ public sealed class TabDurabilityTests(Chromium browser) : IAsyncLifetime
         await (await _bob.DevToolsAsync()).SendAsync(
             "Storage.clearDataForOrigin", new() { ["origin"] = _bob.Origin, ["storageTypes"] = "all" });
         await _bob.OnAsync("This browser's storage was cleared");
+        const string MayLeave = "dispatchEvent(new Event('beforeunload', { cancelable: true }))";
+        (await _bob.Page.EvaluateAsync<bool>(MayLeave)).Should().BeFalse();
         string backup = await _bob.DownloadAsync("Save a backup of bob", _bank.Office);
         await _bob.CheckAsync("tab-cleared");
+        (await _bob.Page.EvaluateAsync<bool>(MayLeave)).Should().BeTrue();
 
         await _bob.OpenAsync(_bob.Origin);
         await _bob.RestoreAsync(backup);

@@ -38,7 +38,7 @@ public sealed class TabLedgerTests(Chromium browser)
         {
             await tab.RunAsync("balance all");
             await tab.SeeAsync("1 alice 22.00 2 bob 5.00 3 carol 3.00");
-            await Assertions.Expect(tab.Page.Locator(".links > code").Last).ToHaveTextAsync(head);
+            await Assertions.Expect(tab.Page.Locator(".links > code").Last).ToContainTextAsync($"→ {head}");
             (await tab.Page.EvaluateAsync<bool>("isSecureContext")).Should().BeFalse();
             await tab.SeeAsync("Not encrypted");
             tab.Hosts.Distinct().Should().Equal(new Uri(bank.Link).Authority);

@@ -23,6 +23,14 @@ public sealed class PastedInvitationTests
         PastedInvitation.Extract(string.Format(message, Invitation[..60], Invitation[60..])).Should().Be(Invitation);
 
     [Fact]
+    public void The_words_after_a_pinned_address_do_not_become_an_invitation()
+    {
+        string pinned = $"https://bank.test:8000/#{new string('A', 43)}";
+
+        InvitationFile.Extract($"{pinned} is the new address for now").Should().Be(pinned);
+    }
+
+    [Fact]
     public void The_command_line_reads_a_personal_invitation_wrapped_at_any_width()
     {
         string personal = $"https://bank.test:8000/{PersonalInvitation.Marker}ann:{new string('B', 85)}A";

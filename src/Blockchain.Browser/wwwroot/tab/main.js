@@ -11,6 +11,8 @@ const CLOSED = "closed";
 const waiting = new Map();
 let calls = 0;
 let isHalted = false;
+/** The accounts whose key may exist only in this tab. @type {Set<string>} */
+let unsaved = new Set();
 /** @type {Worker} */
 let worker;
 
@@ -31,12 +33,15 @@ async function saveBackup(name) {
         throw new Error((await response.json()).detail);
     }
     download(`${name}-key-backup.zip`, await response.blob());
+    unsaved.delete(name);
 }
 
 /** Replaces the account page, whose requests then stay unanswered. @param {import("./worker.js").Halt} cause */
 function halt(cause) {
     isHalted = true;
     waiting.clear();
+    unsaved = new Set(cause.reason === "lost" ? cause.accounts : []);
+    addEventListener("beforeunload", event => unsaved.size > 0 && event.preventDefault());
     document.body.replaceChildren(haltedScreen(cause, saveBackup));
 }
 

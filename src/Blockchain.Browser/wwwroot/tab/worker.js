@@ -40,13 +40,18 @@ const halt = (error, accounts) => postMessage({
 
 /** @param {StoreError} error */
 async function stop(error) {
-    halt(error);
-    halt(error, (await (await started).StopAsync()).split("\n").filter(Boolean));
+    const tab = await started;
+    halt(error, tab.ListAccounts());
+    await tab.StopAsync();
 }
 
-/** @returns {Promise<Record<string, (...parameters: unknown[]) => Promise<string>>>} The exports of Tab.cs. */
+/** @returns {Promise<Record<string, (...parameters: unknown[]) => any>>} The exports of Tab.cs. */
 async function start() {
-    const { bank, pin, api } = await (await fetch("/client.json", { cache: "no-cache" })).json();
+    const config = await fetch("/client.json", { cache: "no-cache" });
+    if (!config.ok) {
+        throw new Error(`the server answered with status ${config.status}.`);
+    }
+    const { bank, pin, api } = await config.json();
     store = await Store.open(`bank-${pin}`, stop);
     const [runtime, stored] = await Promise.all([dotnet.create(), store.take()]);
     folder = new Folder(runtime.Module.FS, stored);

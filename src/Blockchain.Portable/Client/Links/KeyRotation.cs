@@ -112,8 +112,9 @@ internal static class KeyRotation
         await api.ChangeKeyAsync(KeyHandoverDto.Of(handover).To, cancellationToken).ConfigureAwait(false);
     }
 
-    // Nothing was sent, or the bank has said no.
-    public static bool IsWithoutEffect(Exception fault) => fault
+    // Nothing was sent, or the bank has said no. A browser may resend a request unasked, so there a refusal can be
+    // the answer to the repeat of one that succeeded.
+    public static bool IsWithoutEffect(Exception fault) => !OperatingSystem.IsBrowser() && fault
         is ApiException { Status: >= 400 and < 500 }
         or WrongKeyException
         or HttpRequestException

@@ -41,10 +41,17 @@ internal static partial class InvitationFile
     private static IEnumerable<string> Readings(string text, Match piece)
     {
         string address = piece.Value;
+        bool isQuoted = text.AsSpan(0, piece.Index) is [.., '"' or '“' or '<'];
         yield return address;
         yield return address.TrimEnd(Punctuation);
         for (int i = 0; i < MaxPieces && (piece = NextPiece().Match(text, piece.Index + piece.Length)).Success; i++)
         {
+            if (!isQuoted && !piece.ValueSpan.ContainsAny('\r', '\n'))
+            {
+                // The next word of a sentence could have just the length that the fragment lacks.
+                yield break;
+            }
+
             address += piece.Groups[1].Value;
             if (address.TrimEnd(Punctuation) is var joined && Rate(joined) >= Completeness.Pinned)
             {
