@@ -143,6 +143,11 @@ public static class Handshake
             await RefuseAsync(socket, fault.Message);
             throw fault as LinkFaultException ?? new LinkFaultException(fault.Message, fault);
         }
+        catch (WebSocketException) when (socket.CloseStatusDescription is { Length: > 0 } reason)
+        {
+            // A browser completes the close by itself, so the receive fails instead of returning the close message.
+            throw Refused(reason);
+        }
         catch (WebSocketException lost)
         {
             throw new LinkFaultException(
@@ -155,6 +160,13 @@ public static class Handshake
                 late);
         }
     }
+
+    private static LinkFaultException Refused(string? reason) => new($"the other side refused the link: {reason}")
+    {
+        IsOtherLedger = reason?.StartsWith(OtherLedger, StringComparison.Ordinal) == true,
+        IsUnknown = reason?.EndsWith(Unknown, StringComparison.Ordinal) == true
+            || reason?.StartsWith(WrongKey, StringComparison.Ordinal) == true,
+    };
 
     private static async Task RefuseAsync(WebSocket socket, string reason)
     {
@@ -257,13 +269,7 @@ public static class Handshake
             length += received.Count;
             if (received.MessageType == WebSocketMessageType.Close)
             {
-                string? reason = socket.CloseStatusDescription;
-                throw new LinkFaultException($"the other side refused the link: {reason}")
-                {
-                    IsOtherLedger = reason?.StartsWith(OtherLedger, StringComparison.Ordinal) == true,
-                    IsUnknown = reason?.EndsWith(Unknown, StringComparison.Ordinal) == true
-                        || reason?.StartsWith(WrongKey, StringComparison.Ordinal) == true,
-                };
+                throw Refused(socket.CloseStatusDescription);
             }
 
             if (received.EndOfMessage)
