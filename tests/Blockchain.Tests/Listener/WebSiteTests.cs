@@ -64,7 +64,10 @@ public sealed class WebSiteTests : IAsyncLifetime
     {
         await _bank.Site.StartBankAsync();
         using HttpClient browser = new(new DirectHandler(_bank.Uninvited));
+        using HttpResponseMessage toProgram = await browser.GetAsync(_bank.Site.Bank.Address);
+        browser.DefaultRequestHeaders.Add("Sec-Fetch-Dest", "document");
 
+        toProgram.Content.Headers.ContentType!.MediaType.Should().Be("application/problem+json");
         (await browser.GetStringAsync(_bank.Site.Bank.Address)).Should().StartWith("This is the address of a bank");
     }
 
