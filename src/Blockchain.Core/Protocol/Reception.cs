@@ -125,6 +125,13 @@ internal sealed class Reception(
             presence.ForgetIncarnations();
         }
 
+        if (hello.Incarnation < presence.Incarnation && presence.Endpoint.Length == 0)
+        {
+            // The later incarnation has no address, so no view shows this one that it has been replaced. Outside the
+            // view, both must join again, and this one is refused.
+            membership.Remove(client, "is running twice");
+        }
+
         (presence.IsSoleNewLink, presence.HelloDueMs) = (false, null);
         presence.Incarnation = Math.Max(presence.Incarnation, hello.Incarnation);
         if (presence.Endpoint != hello.Endpoint && hello.Incarnation == presence.Incarnation)
