@@ -43,6 +43,43 @@ public sealed class TabDurabilityTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    public async Task After_a_reload_the_prompt_shows_what_became_of_its_transfer()
+    {
+        await _bob.JoinAsync(_bank, "bob");
+        await using ProcessRunner alice = await StartSlowMemberAsync();
+        await _bob.GoAsync("Algorithm", "Algorithm");
+        await _bob.RunAsync("t alice 1 once");
+
+        await _bob.Page.ReloadAsync();
+        await _bob.Page.GetByLabel("Results").GetByText(": queued").First.WaitForAsync();
+        await alice.SendLineAsync("delay off");
+        await _bob.SeeAsync("balance 10.00 -> 9.00");
+        await _bob.Page.ReloadAsync();
+
+        await _bob.Page.GetByLabel("Results").GetByText(": SUCCESS").First.WaitForAsync();
+        await ExpectPaidOnceAsync();
+    }
+
+    [TabFact]
+    public async Task A_tab_in_the_lock_group_stops_when_its_account_opens_on_another_device()
+    {
+        await _bob.JoinAsync(_bank, "bob");
+        string backup = await _bob.DownloadAsync("Save a backup", _bank.Office);
+        await _bob.GoAsync("Algorithm", "Algorithm");
+        await _bob.SeeAsync("bob (view");
+
+        await using Phone other = new(browser);
+        await other.OpenAsync(_bob.Origin);
+        await other.RestoreAsync(backup);
+        await other.GoAsync("Algorithm", "Algorithm");
+
+        await _bob.OnAsync("Your account was opened somewhere else");
+        await _bob.CheckAsync("tab-superseded");
+        await other.PayAliceAsync("once");
+        (await _bank.MemosAsync()).Should().Equal("once");
+    }
+
+    [TabFact]
     public async Task A_payment_whose_result_is_lost_with_the_connection_is_paid_once()
     {
         await _bob.JoinAsync(_bank, "bob");
@@ -194,12 +231,18 @@ public sealed class TabDurabilityTests(Chromium browser) : IAsyncLifetime
         return renderers;
     }
 
-    /// <returns>The member whose reply the payment waits for.</returns>
-    private async Task<ProcessRunner> PayAndStayPendingAsync()
+    private async Task<ProcessRunner> StartSlowMemberAsync()
     {
         ProcessRunner alice = ProcessRunner.Start(_bank.Office, "client", "--name", "alice", "--delay", "60s");
         await alice.SendLineAsync("peers\nbalance");
         await alice.WaitForOutputAsync("10.00");
+        return alice;
+    }
+
+    /// <returns>The member whose reply the payment waits for.</returns>
+    private async Task<ProcessRunner> PayAndStayPendingAsync()
+    {
+        ProcessRunner alice = await StartSlowMemberAsync();
         await _bob.ReviewPaymentAsync("alice", "1", "once");
         await _bob.ConfirmAsync("Waiting");
         return alice;

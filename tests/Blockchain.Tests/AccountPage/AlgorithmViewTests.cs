@@ -33,6 +33,23 @@ public sealed class AlgorithmViewTests
     }
 
     [Fact]
+    public async Task A_new_view_starts_with_the_latest_results_and_the_pending_transfers()
+    {
+        await using Club club = await Club.StartAsync("ann", "ben");
+        await club.RunAsync("ann", "t ben 1; t ben 2; t ben 3");
+        ClientApplication ann = club["ann"].Application;
+        await ann.RunAsync(new MoneyOrder("ben", "50"), dryRun: false, ann.Wait(), default);
+        await club.RunAsync("ben", "t ann 7; delay 60s");
+        await ann.RunAsync(new MoneyOrder("ben", "4"), dryRun: false, ann.Wait(limit: TimeSpan.Zero), default);
+
+        string[] output = (await AlgorithmView.Of(ann).ReadAsync(default)).Output;
+
+        string.Join('\n', output).Should().MatchRegex(
+            @"\Aearlier: ann pays ben 2.00: SUCCESS.*\nearlier: ann pays ben 3.00: SUCCESS.*\n"
+                + @"earlier: ann pays ben 50.00: ABORT.*\nann pays ben 4.00: queued");
+    }
+
+    [Fact]
     public async Task A_line_with_a_file_a_wait_or_a_mistake_is_not_run_at_all()
     {
         await using Club club = await Club.StartAsync("ann");

@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using Blockchain.Client.Application;
 using Blockchain.Client.Links;
 using Blockchain.Client.Service;
+using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Loop;
 using Blockchain.Host.Terminal;
@@ -16,6 +17,8 @@ internal sealed class AlgorithmView
     private const int MaxKept = 100;
     private const int BlocksRead = 64;
     private const int RowsShown = 8;
+    private const int BlocksRecalled = 1_000;
+    private const int ResultsRecalled = 3;
     private const int Columns = 80;
 
     private static readonly TimeSpan ClosesAfter = TimeSpan.FromSeconds(3);
@@ -30,6 +33,7 @@ internal sealed class AlgorithmView
     private readonly ProtocolTrace _trace;
     private readonly DelayLine _delays;
     private readonly ITimer _closing;
+    private readonly Task _recalled;
     private volatile Tail? _tail;
 
     private AlgorithmView(ClientApplication app)
@@ -41,7 +45,9 @@ internal sealed class AlgorithmView
         PeerDelays configured = _delays.Delays;
         _closing = TimeProvider.System.CreateTimer(
             state => _ = CloseAsync(configured), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        _ = ListenAsync();
+        Broadcast<ClientEvent>.Listener events = app.Session.Events.Follow(IsShown);
+        _recalled = RecallAsync();
+        _ = ListenAsync(events);
     }
 
     /// <summary>The client's only view, which all its pages share.</summary>
@@ -49,6 +55,7 @@ internal sealed class AlgorithmView
 
     public async Task<AlgorithmState> ReadAsync(CancellationToken cancellation)
     {
+        await _recalled;
         KeepOpen();
         await _app.Session.EnrollAsync(cancellation);
         ChainRow[] chain = await ReadChainAsync();
@@ -73,6 +80,7 @@ internal sealed class AlgorithmView
             throw new FormatException(objection);
         }
 
+        await _recalled;
         Print($"> {Wording.Plain(line)}");
         foreach ((int place, ReadResult read) in commands.Index())
         {
@@ -93,6 +101,10 @@ internal sealed class AlgorithmView
             or Command.Queue or Command.Clock or Command.Help => null,
         _ => $"that is not available on this screen. Its commands are {string.Join(", ", Offered)} and help.",
     };
+
+    private static bool IsShown(ClientEvent happened) => happened
+        is not (ClientEvent.Requested or ClientEvent.ReplyHeard or ClientEvent.Entered or ClientEvent.Left
+            or ClientEvent.Installed or ClientEvent.Following);
 
     private static string Describe(ClientEvent happened, Wording names) => happened switch
     {
@@ -142,12 +154,29 @@ internal sealed class AlgorithmView
         await _delays.ChangeAsync(configured with { All = configured.All ?? TimeSpan.Zero });
     }
 
-    // Until the client stops, so that a result is there when the user comes back for it.
-    private async Task ListenAsync()
+    // A reload restarts a tab's client. A user who then saw no sign of a transfer would enter it again.
+    private async Task RecallAsync()
     {
-        using Broadcast<ClientEvent>.Listener events = _app.Session.Events.Follow(happened => happened
-            is not (ClientEvent.Requested or ClientEvent.ReplyHeard or ClientEvent.Entered or ClientEvent.Left
-                or ClientEvent.Installed or ClientEvent.Following));
+        // In this order, a transfer that settles meanwhile is in both lists rather than in neither.
+        Transfer[] pending = (await _app.Queries.UnsettledAsync()).Pending;
+        ClientStatus now = await _app.Queries.StatusAsync();
+        Wording names = await _app.Session.NamesAsync();
+        long from = Math.Max(0, now.Settled - BlocksRecalled);
+        StoredBlock[] blocks = await _app.Session.ReadBlocksAsync(from, (int)(now.Settled - from));
+        foreach (StoredBlock own in blocks.Where(each => (each.Block as Block.Payment)?.Transfer.Signer == now.Id)
+            .TakeLast(ResultsRecalled))
+        {
+            Print($"earlier: {names.Place((Block.Payment)own.Block, own.Index)}");
+        }
+
+        Array.ForEach(pending, transfer => Print($"{names.Of(transfer)}: queued"));
+    }
+
+    // Until the client stops, so that a result is there when the user comes back for it.
+    private async Task ListenAsync(Broadcast<ClientEvent>.Listener subscription)
+    {
+        using Broadcast<ClientEvent>.Listener events = subscription;
+        await _recalled;
         await foreach (ClientEvent happened in events.Reader.ReadAllAsync())
         {
             if (happened is ClientEvent.Reordered late)
