@@ -28,19 +28,22 @@ public sealed class WebGuardTests : IAsyncLifetime
         await _bank.JoinAsync();
         string admin = $"Authorization: Bearer {Pin.RightOf(AdminCredential.Find(_bank.Site.Folder)!)}";
         string invited = $"Authorization: Bearer {Pin.RightOf(_bank.Invited)}";
+        using HttpResponseMessage issued = await _bank.SendAsync("GET /challenge");
+        string proof =
+            $"{KeyProof.Header}: {(await issued.Content.ReadFromJsonAsync(WebJson.Default.ChallengeDto))!.Challenge}";
         string[] closed =
             [AdminRoutes.Status, "/metrics", "/events", "/steps", "/openapi/v1.json", "/accounts/1/history"];
 
         foreach (string path in closed)
         {
-            (await _bank.StatusAsync($"GET {path}", admin)).Should().Be(404, path);
-            (await _bank.StatusAsync($"GET {path}", invited)).Should().Be(404, path);
+            (await _bank.StatusAsync($"GET {path}", admin, proof)).Should().Be(404, path);
+            (await _bank.StatusAsync($"GET {path}", invited, proof)).Should().Be(404, path);
         }
 
         foreach (string path in new[] { "/ledger", "/LEDGER/", "/accounts", "/accounts/1", "/members", "/checkpoint" })
         {
-            (await _bank.StatusAsync($"GET {path}", admin)).Should().Be(403, path);
-            (await _bank.StatusAsync($"GET {path}", invited)).Should().Be(200, path);
+            (await _bank.StatusAsync($"GET {path}", admin, proof)).Should().Be(403, path);
+            (await _bank.StatusAsync($"GET {path}", invited, proof)).Should().Be(200, path);
         }
     }
 
@@ -88,6 +91,34 @@ public sealed class WebGuardTests : IAsyncLifetime
 
         await FluentActions.Awaiting(() => Handshake.ConnectAsync(socket, _bank.Parties, relayed, default))
             .Should().ThrowAsync<LinkFaultException>().WithMessage("*refused*does not hold the key of 1");
+    }
+
+    [Fact]
+    public async Task A_pinned_http_address_links_through_a_wrapper_that_adds_tls()
+    {
+        _bank.Tls = true;
+        await _bank.StartAsync();
+        await _bank.JoinAsync();
+        Uri secure = Dialing.LinkAddress(_bank.Uninvited);
+        Uri plain = new UriBuilder(secure) { Scheme = Uri.UriSchemeWs }.Uri;
+        using WebSocket wrapped = await LinkDial.ConnectAsync(secure, default);
+
+        await Handshake.ConnectAsync(wrapped, _bank.Parties, LinkBinding.ForDial(plain), default);
+
+        wrapped.State.Should().Be(WebSocketState.Open);
+    }
+
+    [Fact]
+    public async Task A_pinned_https_address_rejects_a_handshake_that_omits_the_pin()
+    {
+        await _bank.StartAsync();
+        await _bank.JoinAsync();
+        Uri plain = Dialing.LinkAddress(_bank.Uninvited);
+        LinkBinding secure = LinkBinding.ForDial(new UriBuilder(plain) { Scheme = Uri.UriSchemeWss }.Uri);
+        using WebSocket socket = await LinkDial.ConnectAsync(plain, default);
+
+        await FluentActions.Awaiting(() => Handshake.ConnectAsync(socket, _bank.Parties, secure, default))
+            .Should().ThrowAsync<LinkFaultException>().WithMessage("*does not hold the key of 0");
     }
 
     [Fact]

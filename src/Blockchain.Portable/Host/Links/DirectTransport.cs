@@ -1,5 +1,4 @@
 using System.Net.WebSockets;
-using Blockchain.Core.Bytes;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 
@@ -16,12 +15,10 @@ internal sealed class DirectTransport : ITransport
 
     public async Task<DialedLink> DialAsync(Uri address, LinkParties parties, CancellationToken cancel)
     {
-        // The address in a tab's backup has a pin even if its bank has no TLS.
-        Hash? tlsKey = address.Scheme == Uri.UriSchemeWss ? Pin.Of(address) : null;
         WebSocket socket = await LinkDial.ConnectAsync(address, cancel, parties.Keys).ConfigureAwait(false);
         try
         {
-            await Handshake.ConnectAsync(socket, parties, LinkBinding.Direct(tlsKey), cancel).ConfigureAwait(false);
+            await Handshake.ConnectAsync(socket, parties, LinkBinding.ForDial(address), cancel).ConfigureAwait(false);
             return new DialedLink(socket, VersionHeader.OfServer(socket));
         }
         catch

@@ -109,7 +109,13 @@ public static class Handshake
             await SendAsync(socket, hello, token);
             (Hash theirs, Signature signature) = ReadChallenge(await ReceiveAsync(socket, token));
             Exchange exchange = new(ledger, peer, self, nonce, theirs, binding.ServerPin);
-            Check(signature, exchange.Digest(binding.AcceptDomain), peerKey, peer);
+            if (binding is { IsPinOptional: true, ServerPin: not null }
+            && !new EcdsaP256().Verify(peerKey, exchange.Digest(binding.AcceptDomain), signature))
+        {
+            exchange = exchange with { TlsKey = null };
+        }
+
+        Check(signature, exchange.Digest(binding.AcceptDomain), peerKey, peer);
             CanonicalWriter proof = Start(ProofKind);
             proof.Signature(keys.Sign(exchange.Digest(binding.ConnectDomain)));
             await SendAsync(socket, proof, token);

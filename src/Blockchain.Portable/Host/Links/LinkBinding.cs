@@ -1,10 +1,18 @@
 using Blockchain.Core.Bytes;
+using Blockchain.Host.Keys;
 
 namespace Blockchain.Host.Links;
 
 /// <summary>Ties a handshake's signatures to one kind of listener, so that they are worthless on another.</summary>
 internal sealed record LinkBinding(byte[] AcceptDomain, byte[] ConnectDomain, Hash? ServerPin)
 {
+    /// <summary>Whether the server may also sign without the pin, as it does if it has no TLS.</summary>
+    public bool IsPinOptional { get; private init; }
+
+    /// <summary>An unencrypted address can have a pin: a wrapper adds TLS, or it comes from a tab's backup.</summary>
+    public static LinkBinding ForDial(Uri address) =>
+        Direct(Pin.Of(address)) with { IsPinOptional = address.Scheme == Uri.UriSchemeWs };
+
     /// <param name="tlsKey">The pin of the server's TLS key; null without TLS.</param>
     public static LinkBinding Direct(Hash? tlsKey) => new(Handshake.AcceptDomain, Handshake.ConnectDomain, tlsKey);
 
