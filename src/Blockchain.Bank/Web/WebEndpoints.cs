@@ -19,12 +19,15 @@ internal static class WebEndpoints
         + "style-src 'self'; img-src 'self' data: blob:; connect-src 'self'; base-uri 'none'; form-action 'none'; "
         + "frame-ancestors 'none'";
 
+    private static readonly string[] WithoutProof =
+        [WebRoutes.Config, WebRoutes.Challenge, SharedRoutes.Ready, BankRoutes.Link];
+
     // A route that is added to a group shared with the main listener stays closed here until it is listed.
     private static readonly string[] Allowed =
     [
-        WebRoutes.Config, WebRoutes.Challenge, SharedRoutes.Ready, BankRoutes.Accounts, BankRoutes.Account,
-        BankRoutes.Ledger, BankRoutes.Members, BankRoutes.Checkpoint, BankRoutes.Join, BankRoutes.Leave,
-        BankRoutes.Keys, BankRoutes.Upgrade, BankRoutes.ForkReport, BankRoutes.Link,
+        .. WithoutProof, BankRoutes.Accounts, BankRoutes.Account, BankRoutes.Ledger, BankRoutes.Members,
+        BankRoutes.Checkpoint, BankRoutes.Join, BankRoutes.Leave, BankRoutes.Keys, BankRoutes.Upgrade,
+        BankRoutes.ForkReport,
     ];
 
     /// <param name="hosts">Host names that it answers to, besides those of the machine.</param>
@@ -47,7 +50,7 @@ internal static class WebEndpoints
         app.UseProxies(options.Proxies);
         app.UseOrigins(options, hosts);
         app.Use(new BrowserFiles(options.Files).ServeAsync);
-        app.Use(RefuseUnlistedAsync);
+        app.Use(async (context, next) => await (Screen(context, await config)?.ExecuteAsync(context) ?? next(context)));
         app.Use(proofs.IdentifyAsync);
         app.UseAccountGuard(service, app.Services.GetRequiredService<Invitation>().Admits);
         app.Use(EmptyParameters.RejectAsync);
@@ -101,9 +104,24 @@ internal static class WebEndpoints
             .SetPreflightMaxAge(TimeSpan.FromHours(1)));
     }
 
-    private static Task RefuseUnlistedAsync(HttpContext context, RequestDelegate next) =>
-        context.GetEndpoint() is RouteEndpoint route && Allowed.Contains(route.RoutePattern.RawText)
-            ? next(context)
-            : Problems.NotFound("this address serves only the browser client and the requests that it makes.")
-                .ExecuteAsync(context);
+    /// <returns>The refusal of a request that no tab makes; null to go ahead.</returns>
+    private static IResult? Screen(HttpContext context, ClientConfig config)
+    {
+        string? route = (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText;
+        if (!Allowed.Contains(route))
+        {
+            return Problems.NotFound("this address serves only the browser client and the requests that it makes.");
+        }
+
+        if (WithoutProof.Contains(route) || context.Request.Headers.ContainsKey(KeyProof.Header))
+        {
+            return null;
+        }
+
+        // The installed program would open or claim an account here, and then get no link.
+        return Problems.Of(
+            StatusCodes.Status400BadRequest, WebRoutes.BrowsersOnly, "This address is for browsers",
+            $"this link is for browsers. For the installed program, replace the part before '#' with {config.Bank}, "
+                + "or ask the bank's operator for the program's invitation.");
+    }
 }

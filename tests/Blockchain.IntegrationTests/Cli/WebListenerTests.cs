@@ -21,6 +21,30 @@ public sealed class WebListenerTests
         $"{await bank.WaitForExitAsync()}".Should().Contain(link.Authority).And.NotContain(link.Fragment[1..]);
     }
 
+    [Fact]
+    public async Task The_program_refuses_a_link_for_browsers_before_it_opens_or_claims_an_account()
+    {
+        using TempFolder data = new();
+        await using ProcessRunner bank = await StartAsync(data);
+        await File.WriteAllTextAsync(data.Sub("members.csv"), "name,balance\nben,5\n");
+        await ProcessRunner.RunAsync(data, "admin", "import", data.Sub("members.csv"));
+        string general = (await ProcessRunner.RunAsync(data, "invite", "--web")).Output.Trim();
+        string personal = (await File.ReadAllTextAsync(data.Sub("bank", "invitations", "browser", "ben.txt"))).Trim();
+        string main = (await File.ReadAllTextAsync(data.Sub("bank", "invitation"))).Split('#')[0];
+
+        foreach ((string options, string link) in new[] { ("--name ann --bank", general), ("--yes --claim", personal) })
+        {
+            using TempFolder first = new(), second = new();
+            string[] client = ["client", "-c", "balance", .. options.Split(' ')];
+            RunResult refused = await ProcessRunner.RunAsync(first, [.. client, link]);
+            RunResult advised = await ProcessRunner.RunAsync(second, [.. client, main + new Uri(link).Fragment]);
+
+            refused.ExitCode.Should().NotBe(0);
+            refused.Errors.Should().Contain("is for browsers").And.Contain(main);
+            advised.ExitCode.Should().Be(0, advised.ToString());
+        }
+    }
+
     [TerminalFact]
     public async Task At_a_terminal_invite_draws_the_code()
     {

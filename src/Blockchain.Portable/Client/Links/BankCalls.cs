@@ -129,9 +129,10 @@ internal sealed class BankCalls : IDisposable
                 .JoinAsync(JoinBody.Signed(ledger, request, _keys.Sign), cancellationToken).ConfigureAwait(false);
             return new ClientInput.Joined(answer.ToAccepted());
         }
-        catch (ApiException refused) when (refused.Type == ProblemTypes.Of(JoinRefusal.UpgradeRequired))
+        catch (ApiException refused) when (
+            refused.Type == ProblemTypes.Of(JoinRefusal.UpgradeRequired) || refused.Type == WebRoutes.BrowsersOnly)
         {
-            // Only the bank knows which version is needed, so its message is passed on.
+            // Only the bank knows which version or address is needed, so its message is passed on.
             throw new CliException(ExitCode.Failed, refused.Message);
         }
         catch (ApiException refused) when (ProblemTypes.ToJoinRefusal(refused.Type) is { } reason)

@@ -38,7 +38,7 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
                         + "invitation, as the bank printed it: https://HOST:PORT/#..."
                     : $"the server at {address.Authority} does not hold the pinned key, so nothing was sent. This may "
                         + "be a man-in-the-middle attack, or another process now has the address. Check the address, "
-                        + "or ask the bank's operator for a new invitation.",
+                        + "or ask the bank's operator for a new invitation. A link for browsers does not work here.",
                 fault);
         }
         catch (HttpRequestException fault) when (Explain(fault) is { } message)

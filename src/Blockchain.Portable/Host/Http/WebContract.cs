@@ -10,6 +10,9 @@ internal static class WebRoutes
 
     /// <summary>GET: a <see cref="ChallengeDto"/>.</summary>
     public const string Challenge = "/challenge";
+
+    /// <summary>The problem type of a request without a <see cref="KeyProof"/>.</summary>
+    public const string BrowsersOnly = ProblemTypes.Prefix + "browsers-only";
 }
 
 /// <summary>Tells a tab which bank its site belongs to. It is public.</summary>
