@@ -55,6 +55,28 @@ public sealed class TabAccountTests(Chromium browser)
     }
 
     [TabFact]
+    public async Task A_claim_shows_its_progress_through_a_long_ledger()
+    {
+        await using WebBank bank = await WebBank.CreateAsync();
+        await File.WriteAllTextAsync(bank.Office.Sub("m.csv"), "name,balance\nmaria,1\n");
+        await bank.RunAsync("admin", "import", bank.Office.Sub("m.csv"));
+        await bank.AsAliceAsync(string.Join(';', Enumerable.Repeat("t maria 0.01 --wait", 250)));
+        await using Phone maria = new(browser);
+        await maria.OpenAsync(bank.Link.Split('#')[0]);
+        await maria.TypeAsync(
+            "Invitation", await File.ReadAllTextAsync(bank.Office.Sub("bank", "invitations", "browser", "maria.txt")));
+        await maria.Page.EvaluateAsync("""
+            () => new MutationObserver(() => globalThis.shown += document.body.innerText)
+                .observe(document.body, { childList: true, subtree: true })
+            """);
+
+        await maria.PressAsync("Continue");
+
+        await maria.OnAsync("Is this your account?");
+        (await maria.Page.EvaluateAsync<string>("shown")).Should().Contain("checked: 100").And.Contain("checked: 200");
+    }
+
+    [TabFact]
     public async Task Guardians_recover_an_account_whose_browser_was_lost()
     {
         await using WebBank bank = await WebBank.CreateAsync();

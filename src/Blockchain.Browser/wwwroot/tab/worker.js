@@ -23,13 +23,14 @@ const commit = () => committed = committed.then(async () => {
     }
 });
 
-/** How many have been verified since the last response. */
+/** How many have been verified since the page was last told. */
 let signatures = 0;
 
 // A long chain settles in one step, during which the page's requests are not answered.
 function countSignature() {
-    if (++signatures % 100 === 0) {
+    if (++signatures === 100) {
         postMessage({ signatures });
+        signatures = 0;
     }
 }
 
@@ -69,7 +70,6 @@ async function answer({ id, method, path, query, headers, body }) {
     // The member is told of a change only once it is stored. The page's polling stores new blocks.
     const stored = commit().then(() => true, error => void (store.failure || halt(error)));
     if (method === "GET" || await stored) {
-        signatures = 0;
         postMessage({ id, response });
     }
 }

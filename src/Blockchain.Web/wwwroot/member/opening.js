@@ -15,18 +15,22 @@ export const openingScreen = () => page("Opening your account…",
 /** @type {Progress} */
 let last = { verified: 0 };
 
-/** @param {Progress} running */
-export function tellProgress(running) {
-    last = running;
-    draw(running);
+/** Shows the progress of a request that verifies the ledger while no client runs.
+ * @template T @param {HTMLElement} place @param {Promise<T>} request */
+export function withProgress(place, request) {
+    last = { verified: 0 };
+    show(progress);
+    place.append(progress);
+    return request.finally(() => progress.parentNode === place && progress.remove());
 }
 
-/** Progress within one long step. A signature covers at least one record. @param {number} count */
-export const tellSignatures = count => draw({ ...last, verified: last.verified + count });
-
-/** @param {Progress} state */
-function draw({ verified, total }) {
+/** @param {Progress} now */
+export function tellProgress(now) {
+    const { verified, total } = last = now;
     const max = total ? Math.max(total, verified) : null;
     show(progress, h("progress", { "aria-label": "Records checked", max, value: max && verified }),
         h("p", {}, `Records checked: ${verified.toLocaleString()}`, max && ` of ${max.toLocaleString()}`));
 }
+
+/** Progress within one long step. A signature covers at least one record. @param {number} added */
+export const tellSignatures = added => tellProgress({ total: last.total, verified: last.verified + added });

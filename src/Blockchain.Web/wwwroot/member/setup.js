@@ -1,9 +1,10 @@
 // Getting an account onto this computer: claiming, opening, restoring or recovering it.
 import { cents } from "../amounts.js";
-import { h, show } from "../dom.js";
+import { $, h, show } from "../dom.js";
 import { post, upload } from "./api.js";
 import { backup } from "./backup.js";
 import { host } from "./host.js";
+import { withProgress } from "./opening.js";
 import {
     action, actions, facts, failure, field, form, hint, hostWarnings, input, link, note, page, replace, section,
 } from "./parts.js";
@@ -36,7 +37,7 @@ const claim = (invitation, terms, back) => page("Is this your account?", describ
     hostWarnings(),
     form([hint(`Accepting makes a new key that only ${here()} has.`)], "Accept and claim it", async () => {
         openOn("#/start");
-        const now = (await post("/page/claim", { invitation })).terms;
+        const now = (await withProgress($("main form"), post("/page/claim", { invitation }))).terms;
         changedTerms = now && describe(now).textContent !== describe(terms).textContent ? now : null;
     }, back));
 
@@ -92,7 +93,8 @@ export function welcome(state, isFirstScreen) {
     async function submit() {
         const invitation = pasted.value;
         show(refusal);
-        const { bank, isPersonal, terms, accounts: known } = await post("/page/invitation", { invitation });
+        const { bank, isPersonal, terms, accounts: known } =
+            await withProgress(pasted.isConnected ? pasted.form : element, post("/page/invitation", { invitation }));
         if (terms || !isPersonal) {
             replace(element, terms ? claim(invitation, terms, back()) : choose(invitation, bank, known, back()));
         }
