@@ -19,11 +19,11 @@ public sealed class ArchiveTests
         string archive = Repository.PathOf("artifacts", "release", $"{name}.tar.gz");
         File.ReadAllText($"{archive}.sha256").Should()
             .Be($"{Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(archive)))}  {name}.tar.gz\n");
-        new FileInfo(archive).Length.Should().BeLessThan(45_000_000, "the program may take 30 MB, and the site 15 MB");
 
         await using ProcessRunner shell = ProcessRunner.StartFile("sh", data, NoVariables, "-ec", $"""
             mkdir 'a folder' bin
             tar -xzf '{archive}' -C 'a folder'
+            tar -czf site.tar.gz -C 'a folder/{name}' browser
             ln -s "$PWD/a folder/{name}/blockchain" bin
             env -i PATH="$PWD/bin" HOME="$PWD" TMPDIR="$PWD" blockchain demo --port 0 </dev/null
             """);
@@ -31,6 +31,9 @@ public sealed class ArchiveTests
 
         demo.ExitCode.Should().Be(0, demo.ToString());
         demo.Output.Should().Contain("verified: ").And.Contain("balances sum to 30.00");
+        long site = new FileInfo(data.Sub("site.tar.gz")).Length;
+        site.Should().BeLessThan(15_000_000);
+        (new FileInfo(archive).Length - site).Should().BeLessThan(30_000_000);
         string folder = Path.Combine(data.Path, "a folder", name);
         Directory.GetFiles(folder, "*.txt", SearchOption.AllDirectories)
             .Select(file => Path.GetRelativePath(folder, file)).Should().Contain(

@@ -47,6 +47,36 @@ public sealed class TabLedgerTests(Chromium browser)
     }
 
     [TabFact]
+    public async Task A_tab_discards_a_block_that_was_altered_on_the_way()
+    {
+        await using WebBank bank = await WebBank.CreateAsync();
+        await bank.RunAsync("client", "--bank", bank.Address, "--name", "carol", "-c", "t alice 1 genuine");
+        await using Phone bob = new(browser);
+        await bob.OpenAsync(bank.Link);
+        await bob.TypeAsync("Choose an account name", "bob");
+        await bob.Page.Workers.Single().EvaluateAsync<object>("""
+            () => {
+                const send = fetch;
+                globalThis.downloads = 0;
+                globalThis.fetch = async (url, options) => {
+                    const response = await send(url, options);
+                    const bytes = String.fromCharCode(...new Uint8Array(await response.arrayBuffer()));
+                    const altered = bytes.replace("genuine", memo => ++downloads <= 3 ? "altered" : memo);
+                    return new Response(Uint8Array.from(altered, each => each.charCodeAt(0)), response);
+                };
+            }
+            """);
+
+        await bob.PressAsync("Open my account");
+
+        await bob.OnAsync("Your account is ready");
+        (await bob.Page.Workers.Single().EvaluateAsync<int>("downloads")).Should().BeGreaterThan(3);
+        string entries = await bob.Page.EvaluateAsync<string>(
+            "import('/member/api.js').then(api => api.get('/page/entries?account=carol')).then(JSON.stringify)");
+        entries.Should().Contain("genuine");
+    }
+
+    [TabFact]
     public async Task A_tab_with_a_checkpoint_gives_a_restored_bank_its_lost_account_and_payment()
     {
         await using WebBank bank = await WebBank.CreateAsync();
