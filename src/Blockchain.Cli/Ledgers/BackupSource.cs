@@ -46,7 +46,6 @@ internal sealed class BackupSource(string title, string path) : LedgerSource(tit
             && Directory.GetFileSystemEntries(folder).All(files.Contains);
     }
 
-    /// <inheritdoc/>
     /// <summary>Audits a bank's ledger, and checks its policy and key.</summary>
     public static async Task<AuditReport> AuditBankAsync(
         LedgerFolder backup, ParallelAudit audit, CancellationToken cancel)
@@ -65,6 +64,7 @@ internal sealed class BackupSource(string title, string path) : LedgerSource(tit
             : throw new IntegrityException(-1, "bank.key is not the key of this ledger. Check --data and --store.");
     }
 
+    /// <inheritdoc/>
     public override Task<LedgerSource> ResolveAsync(CancellationToken cancellation)
     {
         _ = Manifest;

@@ -103,7 +103,7 @@ internal sealed class Rejoin : IDisposable
                             + "who must first decide which history to keep with 'admin resolve'. "
                             + "Try again after that."),
                     { IsRestoring: true } => CliException.Failed(
-                        "the bank is being restored, and may need this computer's copy of the ledger.",
+                        "the bank is being restored, and may need this device's copy of the ledger.",
                         Advice.StartClient(Name)),
                     _ => Refuse($"the bank is not ready: {refusal.Reason.TrimEnd('.')}. Try again later."),
                 };

@@ -102,7 +102,7 @@ internal sealed record RejoinPlan(
         if (after.PublicKey != folder.Keys.PublicKey)
         {
             yield return "the bank's history has another key for this account. If you claimed the account or replaced "
-                + "its key on this computer, the next start sends that change again. If the bank refuses it, the "
+                + "its key on this device, the next start sends that change again. If the bank refuses it, the "
                 + "account has to be claimed or recovered again.";
         }
     }
@@ -113,7 +113,7 @@ internal sealed record RejoinPlan(
             ?? CheckpointFile.Read(ClientFolder.MarkPath(ChainSwap.EvidencePath(folder)))?.Checkpoint;
         if (signed is null || signed.Index < fork)
         {
-            yield return "this computer has no signature of the bank for the entries that are lost, so its copy does "
+            yield return "this device has no signature of the bank for the entries that are lost, so its copy does "
                 + "not prove that the bank had recorded them.";
         }
     }

@@ -114,7 +114,7 @@ internal sealed class RunningClient : IAsyncDisposable
         await Completion.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await ((IAsyncDisposable)_host).DisposeAsync().ConfigureAwait(false);
 
-        // Who listens late is told first what stopped the client.
+        // A late listener first gets the event that stopped the client.
         using Broadcast<ClientEvent>.Listener told = Session.Events.Follow();
         if (_folder.IsNew && told.Reader.TryRead(out ClientEvent? first)
             && first is ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken })

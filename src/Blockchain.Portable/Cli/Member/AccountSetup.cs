@@ -69,7 +69,7 @@ internal sealed class AccountSetup(MemberClient client)
         string name = LocalAccounts.Resolve(Data, typed);
         return LocalAccounts.In(Data).Contains(name) || name == client.StoppedName
             ? client.SwitchAsync(name, client.Options.Bank)
-            : throw new CliException(ExitCode.Failed, $"this computer has no account named {name}.");
+            : throw new CliException(ExitCode.Failed, $"this device has no account named {name}.");
     }
 
     /// <summary>Compares the stopped account's history with the bank's, and takes the bank's if the member has

@@ -54,15 +54,11 @@ internal static partial class TransferResponses
     {
         RejectionCode.Invalid => ApiResponse.BadRequest(rejection.Message),
         RejectionCode.Unreachable or RejectionCode.Stopping => ApiResponse.Unavailable(rejection.Message),
-        RejectionCode.UpgradeRequired => ApiResponse.Problem(
-            409, rejection.Kind, "The ledger needs an upgrade",
-            rejection.Message),
-        RejectionCode.TooLate or RejectionCode.Cancelled => ApiResponse.Problem(
-            409, rejection.Kind, "The transfer has changed state",
-            rejection.Message),
-        _ => ApiResponse.Problem(
-            422, rejection.Kind, "The transfer was refused",
-            rejection.Message),
+        RejectionCode.UpgradeRequired =>
+            ApiResponse.Problem(409, rejection.Kind, "The ledger needs an upgrade", rejection.Message),
+        RejectionCode.TooLate or RejectionCode.Cancelled =>
+            ApiResponse.Problem(409, rejection.Kind, "The transfer has changed state", rejection.Message),
+        _ => ApiResponse.Problem(422, rejection.Kind, "The transfer was refused", rejection.Message),
     };
 
     private static Payment Of(Block block, long index)
