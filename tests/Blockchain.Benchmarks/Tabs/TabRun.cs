@@ -37,12 +37,12 @@ internal sealed class TabRun(IPlaywright playwright, BenchOptions options, Cance
     {
         Console.Error.WriteLine($"bench: measuring the {stage}");
         await using TabBank bank = new(Path.Combine(options.Data, stage), cancel);
-        Uri link = await bank.StartAsync();
         try
         {
-            await measure(bank, link);
+            await measure(bank, await bank.StartAsync());
         }
-        catch (Exception fault) when (fault is PlaywrightException or TimeoutException or CliException)
+        catch (Exception fault) when (
+            fault is PlaywrightException or TimeoutException or CliException or HttpRequestException)
         {
             cancel.ThrowIfCancellationRequested();
             Console.Error.WriteLine($"bench: the {stage} failed: {fault.Message}");
@@ -62,9 +62,12 @@ internal sealed class TabRun(IPlaywright playwright, BenchOptions options, Cance
 
     private async Task PayAsync(TabBank bank, Uri link)
     {
+        _figures.Add("terminal_first_ms", "first payment of a terminal client, ms", (await bank.PayAsync(1))[0]);
         await bank.PayAsync(WarmUpPayments);
         await using TabBrowser tab = await LaunchAsync("payer");
         await tab.JoinAsync(link);
+        await bank.WaitUntilPayeeIsAloneAsync();
+        _figures.Add("tab_first_ms", "first payment of a tab, ms", (await tab.PayAsync(1))[0]);
         await tab.PayAsync(WarmUpPayments);
         (double terminal, double inTab) =
             await AlternateAsync(() => RoundAsync(bank.PayAsync), () => RoundAsync(tab.PayAsync));
