@@ -95,11 +95,9 @@ internal sealed class AccountClaim : IDisposable
         catch (Exception fault) when (fault is ApiException { Status: >= 500 }
             or (HttpRequestException and not WrongKeyException))
         {
-            throw new CliException(
-                ExitCode.Unreachable,
-                $"the bank did not confirm the claim: {fault.Message.TrimEnd('.')}. Run the same command again on this "
-                    + "machine.",
-                fault);
+            throw CliException.Advised(
+                ExitCode.Unreachable, $"the bank did not confirm the claim: {fault.Message.TrimEnd('.')}.",
+                Advice.ClaimAgain, fault);
         }
     }
 

@@ -10,6 +10,7 @@ internal sealed record Advice(string Code, string Text)
     public static readonly Advice ListDeposits = new("list-deposits", "'history NAME' lists them.");
     public static readonly Advice Withdraw = new("withdraw", "An opening balance is lowered with 'withdraw AMOUNT'.");
     public static readonly Advice CheckNameAndBank = new("check-name-and-bank", "Check --name and --bank.");
+    public static readonly Advice ClaimAgain = new("claim-again", "Run the same command again on this machine.");
 
     public static readonly Advice CopyKeyAgain =
         new("copy-key-again", "Paste the whole line that 'client recover' printed.");

@@ -17,5 +17,8 @@ public sealed class CliException(int exitCode, string message, Exception? inner 
     internal Advice? Advice { get; private init; }
 
     internal static CliException Failed(string summary, Advice advice) =>
-        new(Host.ExitCode.Failed, $"{summary} {advice.Text}") { Summary = summary, Advice = advice };
+        Advised(Host.ExitCode.Failed, summary, advice);
+
+    internal static CliException Advised(int exitCode, string summary, Advice advice, Exception? inner = null) =>
+        new(exitCode, $"{summary} {advice.Text}", inner) { Summary = summary, Advice = advice };
 }

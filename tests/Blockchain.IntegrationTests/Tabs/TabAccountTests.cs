@@ -2,6 +2,7 @@ using System.IO.Compression;
 using System.Text;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;
+using Microsoft.Playwright;
 
 namespace Blockchain.IntegrationTests.Tabs;
 
@@ -13,12 +14,8 @@ public sealed class TabAccountTests(Chromium browser)
     public async Task A_member_claims_pays_replaces_the_key_and_moves_to_the_program_and_back()
     {
         await using WebBank bank = await WebBank.CreateAsync("--tls");
-        await File.WriteAllTextAsync(
-            bank.Office.Sub("m.csv"), "name,display name,balance\nmaria,María García,42.50\n");
-        await bank.RunAsync("admin", "import", bank.Office.Sub("m.csv"));
-        string link = await File.ReadAllTextAsync(bank.Office.Sub("bank", "invitations", "browser", "maria.txt"));
         await using Phone maria = new(browser);
-        await maria.OpenAsync(link.Trim());
+        await maria.OpenAsync(await ImportMariaAsync(bank));
         await maria.SeeAsync("42.50");
         maria.Page.Url.Should().NotContain("claim");
         await maria.CheckAsync("tab-terms");
@@ -58,13 +55,11 @@ public sealed class TabAccountTests(Chromium browser)
     public async Task A_claim_shows_its_progress_through_a_long_ledger()
     {
         await using WebBank bank = await WebBank.CreateAsync();
-        await File.WriteAllTextAsync(bank.Office.Sub("m.csv"), "name,balance\nmaria,1\n");
-        await bank.RunAsync("admin", "import", bank.Office.Sub("m.csv"));
+        string link = await ImportMariaAsync(bank);
         await bank.AsAliceAsync(string.Join(';', Enumerable.Repeat("t maria 0.01 --wait", 250)));
         await using Phone maria = new(browser);
         await maria.OpenAsync(bank.Link.Split('#')[0]);
-        await maria.TypeAsync(
-            "Invitation", await File.ReadAllTextAsync(bank.Office.Sub("bank", "invitations", "browser", "maria.txt")));
+        await maria.TypeAsync("Invitation", link);
         await maria.Page.EvaluateAsync("""
             () => new MutationObserver(() => globalThis.shown += document.body.innerText)
                 .observe(document.body, { childList: true, subtree: true })
@@ -74,6 +69,47 @@ public sealed class TabAccountTests(Chromium browser)
 
         await maria.OnAsync("Is this your account?");
         (await maria.Page.EvaluateAsync<string>("shown")).Should().Contain("checked: 100").And.Contain("checked: 200");
+    }
+
+    [TabFact]
+    public async Task A_claim_that_finishes_at_a_later_visit_asks_the_member_to_check_its_terms()
+    {
+        await using WebBank bank = await WebBank.CreateAsync();
+        await using Phone maria = new(browser);
+        await maria.OpenAsync(await ImportMariaAsync(bank));
+        await maria.OnAsync("Is this your account?");
+        await maria.Page.Workers.Single().EvaluateAsync<object>("""
+            () => {
+                const send = fetch;
+                globalThis.fetch = (url, options) =>
+                    url.endsWith("/keys") ? Promise.reject(new TypeError("offline")) : send(url, options);
+            }
+            """);
+        await maria.PressAsync("Accept and claim it");
+        await maria.SeeAsync("Try again on this device.");
+
+        await maria.OpenAsync(maria.Origin);
+
+        await maria.SeeAsync("Your claim was interrupted");
+        await maria.CheckAsync("tab-interrupted");
+        await maria.PressAsync("I have checked");
+        await maria.Page.GetByText("interrupted").WaitForAsync(new() { State = WaitForSelectorState.Detached });
+    }
+
+    [TabFact]
+    public async Task Of_two_accounts_in_one_browser_the_last_one_used_opens()
+    {
+        await using WebBank bank = await WebBank.CreateAsync();
+        await using Phone phone = new(browser);
+        await phone.JoinAsync(bank, "bob");
+        await phone.OpenAsync(await ImportMariaAsync(bank));
+        await phone.PressAsync("Accept and claim it");
+        await phone.OnAsync("Your account is ready");
+
+        await phone.OpenAsync(phone.Origin);
+
+        await phone.OnAsync("María García");
+        (await phone.Page.InnerTextAsync("main")).Should().Contain("42.50").And.NotContain("interrupted");
     }
 
     [TabFact]
@@ -124,6 +160,15 @@ public sealed class TabAccountTests(Chromium browser)
         (await bob.Page.Workers.Single().EvaluateAsync<bool>("Promise.race([refused, false])")).Should().BeTrue();
         await bob.PayAliceAsync("new key");
         (await bank.MemosAsync()).Should().Equal("new key");
+    }
+
+    /// <returns>Her personal link.</returns>
+    private static async Task<string> ImportMariaAsync(WebBank bank)
+    {
+        await File.WriteAllTextAsync(
+            bank.Office.Sub("m.csv"), "name,display name,balance\nmaria,María García,42.50\n");
+        await bank.RunAsync("admin", "import", bank.Office.Sub("m.csv"));
+        return (await File.ReadAllTextAsync(bank.Office.Sub("bank", "invitations", "browser", "maria.txt"))).Trim();
     }
 
     private static async Task DownloadAndUploadAsync(WebBank bank, Phone maria)

@@ -1,11 +1,12 @@
 // Starts the client in a worker, and then the account page on top of it.
 import { download } from "../export.js";
 import { host } from "../member/host.js";
-import { isStorageBlocked } from "../member/storage.js";
+import { isStorageBlocked, storeIfRoom } from "../member/storage.js";
 import { haltedScreen } from "./halted.js";
 
 const INVITATION = "invitation";
 const CLOSED = "closed";
+const LAST_ACCOUNT = "last-account";
 
 /** @type {Map<number, (response: Response) => void>} */
 const waiting = new Map();
@@ -54,6 +55,12 @@ async function request(path, options) {
         sessionStorage.setItem(CLOSED, "true");
     }
     const response = await call(path, options);
+    if (response.ok && path === "/page/state") {
+        const { running } = await response.clone().json();
+        if (running?.account) {
+            storeIfRoom(LAST_ACCOUNT, running.name);
+        }
+    }
     if (response.ok && /^\/page\/(join|claim|recover|restore|open)$/.test(path)) {
         sessionStorage.removeItem(CLOSED);
         if (path === "/page/claim") {
@@ -74,11 +81,12 @@ function takeInvitation() {
     return true;
 }
 
-/** Opens the browser's only account, unless the member has closed it or is claiming another. */
+/** Opens the only or last account, unless the member has closed it or is claiming another. */
 async function openStored() {
     const { accounts } = await (await request("/page/state", {})).json();
-    if (accounts.length === 1 && !sessionStorage.getItem(CLOSED) && !host.invitation?.includes("#claim:")) {
-        await request("/page/open", { method: "POST", body: JSON.stringify({ name: accounts[0] }) });
+    const name = accounts.length === 1 ? accounts[0] : localStorage.getItem(LAST_ACCOUNT);
+    if (accounts.includes(name) && !sessionStorage.getItem(CLOSED) && !host.invitation?.includes("#claim:")) {
+        await request("/page/open", { method: "POST", body: JSON.stringify({ name }) });
     }
 }
 

@@ -2,6 +2,7 @@
 import { cents } from "../amounts.js";
 import { count, h, show } from "../dom.js";
 import { cancel } from "./api.js";
+import { claimNotice } from "./claims.js";
 import { unanswered } from "./drafts.js";
 import { entryParts, historyList } from "./history.js";
 import { host } from "./host.js";
@@ -39,6 +40,7 @@ function notices({ account, lacksBackup, hasPageMoved, copy, owed }) {
             + "Either it or the bank is wrong. Before you rely on a payment, compare the ledger code below with "
             + "another member, and tell your treasurer."),
         account.owner.isClosed && note("bad", "This account is closed. You can still read its history."),
+        claimNotice(account.owner),
         hasPageMoved && note("bad", "This page has a new address. No payment is lost, but if you did not see the "
             + "result of your last one, look for it below. Entering it again would pay it twice."),
         unanswered(account).map(draft => notice("bad", `Check whether your ${describe(draft)} went through.`,

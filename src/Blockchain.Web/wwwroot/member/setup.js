@@ -3,6 +3,7 @@ import { cents } from "../amounts.js";
 import { $, h, show } from "../dom.js";
 import { post, upload } from "./api.js";
 import { backup } from "./backup.js";
+import { beginClaim, endClaim } from "./claims.js";
 import { host } from "./host.js";
 import { withProgress } from "./opening.js";
 import {
@@ -37,8 +38,12 @@ const claim = (invitation, terms, back) => page("Is this your account?", describ
     hostWarnings(),
     form([hint(`Accepting makes a new key that only ${here()} has.`)], "Accept and claim it", async () => {
         openOn("#/start");
+        beginClaim(terms.owner);
         const now = (await withProgress($("main form"), post("/page/claim", { invitation }))).terms;
         changedTerms = now && describe(now).textContent !== describe(terms).textContent ? now : null;
+        if (now) {
+            endClaim(terms.owner);
+        }
     }, back));
 
 /** @param {string} invitation @param {string} bank @param {string[]} accounts Those on this computer.

@@ -50,6 +50,7 @@ const MONTH = new Intl.DateTimeFormat(undefined, { year: "numeric", month: "long
 
 /** The page's words for a problem's advice code. The other codes need none here. @type {Record<string, string>} */
 const ADVICE = {
+    "claim-again": "Try again on this device.",
     "copy-key-again": "Ask for the request again.",
     "recover-again": "Ask for a new request.",
     "start-client": "Choose \"Try again\", and keep your account open, so that the bank can recover what it lacks. "
