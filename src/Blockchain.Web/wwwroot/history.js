@@ -32,7 +32,7 @@ const bySequence = (a, b) => a.token.c - b.token.c || a.p - b.p;
  *     hash?: string, refused?: number, isBroken?: boolean }} Turn
  *     One request, from asking to leaving; `t` is when it was asked for.
  * @typedef {{ t: number, key: string, kind: string, from: number, to: number, token: Token, epoch?: number,
- *     sent?: number, received?: number, isLate?: boolean }} Message
+ *     clock: number, sent?: number, received?: number, isLate?: boolean }} Message
  */
 export class History {
     /** @type {Map<number, { p: number, name: string, epoch?: number, steps: any[], snapshots: any[], gaps: any[],

@@ -31,6 +31,28 @@ export function advanceRelayed(run, turn, kind, t) {
 }
 
 /**
+ * The members from which the bank has relayed no timestamp later than a request's; none if steps were left out.
+ * @param {History} run
+ * @param {Turn} turn
+ * @param {number} t
+ * @returns {number[]}
+ */
+export function unheardByRelayed(run, { p, token, epoch, t: asked }, t) {
+    if (run.isCut(asked, t)) {
+        return [];
+    }
+    const unheard = new Set(run.viewAt(t)?.members);
+    unheard.delete(p);
+    for (const message of run.messages) {
+        if (message.to === p && message.epoch === epoch && (message.received ?? Infinity) <= t
+            && (message.clock - token.c || message.from - p) > 0) {
+            unheard.delete(message.from);
+        }
+    }
+    return [...unheard];
+}
+
+/**
  * The share of a step's width that a moment gets. The bank relays each copy of a broadcast in a step of its own, so in
  * a large view one request would otherwise fill several screens.
  * @param {History} run

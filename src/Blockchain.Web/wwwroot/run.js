@@ -171,8 +171,10 @@ export class Run extends History {
             this.#send(received, t);
             this.#observeTurn(received.from, received, t);
             const { snapshots } = this.process(received.from);
-            if (received.c > (snapshots.at(-1)?.c ?? 0)) {
-                insert(snapshots, { t, c: received.c });
+            // A client that has restarted takes its clock from the new view.
+            const last = snapshots.at(-1);
+            if (received.c > (received.e > last?.epoch ? 0 : last?.c ?? 0)) {
+                insert(snapshots, { t, c: received.c, epoch: received.e });
             }
         }
         for (const message of out.filter(one => isMeant(one.to))) {
@@ -314,9 +316,9 @@ export class Run extends History {
     }
 
     #addMessage(message, t) {
-        const { m: kind, from, to, token, e: epoch } = message;
+        const { m: kind, from, to, token, e: epoch, c: clock } = message;
         const key = this.#keyOf(message);
-        const added = { t, key: `${key} ${t}`, kind, from, to, token, epoch };
+        const added = { t, key: `${key} ${t}`, kind, from, to, token, epoch, clock };
         this.#messagesByKey.set(key, added);
         insert(this.messages, added);
         this.process(from);

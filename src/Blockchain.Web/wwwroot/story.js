@@ -3,6 +3,7 @@ import { explain } from "./breach.js";
 import { count, list, who } from "./dom.js";
 import { keyOf } from "./history.js";
 import { labStory } from "./lab.js";
+import { unheardByRelayed } from "./relayed.js";
 import { reorderStory } from "./replicas.js";
 
 const MANY = 2;
@@ -145,7 +146,8 @@ function tellWaiting(run, [first, ...later], inside, t) {
 function missingFor(run, first, inside, t) {
     const { gone, dead } = aheadOf(run, first.p, t);
     const known = [inside?.p, ...gone, ...dead];
-    return { gone, dead, unheard: run.missingAt(first.p, t).unheard.filter(p => !known.includes(p)) };
+    const unheard = run.isRelayed(first.p) ? unheardByRelayed(run, first, t) : run.missingAt(first.p, t).unheard;
+    return { gone, dead, unheard: unheard.filter(p => !known.includes(p)) };
 }
 
 /** Why a request is the first of those that wait. */

@@ -79,6 +79,25 @@ public sealed class RelayedClientTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task The_caption_names_the_members_that_a_tab_has_no_later_timestamp_from()
+    {
+        await using FakeBank bank = await FakeBank.StartAsync();
+        bank.Followers = [.. Enumerable.Range(2, 4).Select(id => new MemberDto(id, ""))];
+        await using Site site = await Site.StartAsync(new UiOptions { Bank = bank.Address });
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/"));
+        const string Reply = """{"m":"REPLY","from":3,"to":2,"e":2,"seq":1,"c":9,"token":{"c":7,"p":2}}""";
+        const string Earlier = """{"m":"RELEASE","from":5,"to":2,"e":2,"seq":1,"c":6,"token":{"c":1,"p":5}}""";
+
+        TellStep(bank, "null", sent: "", """{"k":"view","epoch":2,"members":[2,3,4,5]}""");
+        TellRequest(bank, from: 2, to: 3);
+        TellRequest(bank, from: 4, to: 2);
+        TellStep(bank, Earlier, Earlier, told: "");
+        TellStep(bank, Reply, Reply, told: "");
+
+        await tab.Page.Locator("#story").GetByText("must hear from client-5 to").WaitForAsync();
+    }
+
+    [BrowserFact]
     public async Task A_relayed_payment_appears_among_the_latest_blocks()
     {
         await using FakeBank bank = await FakeBank.StartAsync();
