@@ -89,9 +89,11 @@ internal sealed class BankCalls : IDisposable
     }
 
     /// <summary>Says that another ledger is served where the client knows its bank, and what to do.</summary>
-    public static string OtherLedger(Uri address) => Invocation.Here(
-        $"{address.Authority} now serves another ledger. Start the old bank there again, or start over with "
-            + "'blockchain fresh'");
+    public static string OtherLedger(Uri address) => OperatingSystem.IsBrowser()
+        ? "this address now serves another ledger. To join that one, open its link or scan its code"
+        : Invocation.Here(
+            $"{address.Authority} now serves another ledger. Start the old bank there again, or start over with "
+                + "'blockchain fresh'");
 
     /// <summary>Blocks from the bank's ledger or from a member's chain.</summary>
     /// <param name="source">The key of whoever has them.</param>
