@@ -27,7 +27,8 @@ const CAUSES = {
         + "treasurer at once. To restore a newer backup or to recover the account, choose \"Start over\"."],
     "name-taken": [`The key of this account is not ${onHere()}`, KEY_GONE],
     "superseded": ["Your account was opened somewhere else",
-        "It works in one place at a time. If that was not you, choose \"Try again\", replace your key under "
+        "It works in one place at a time. Any payments that were waiting here continue when you open it here again, so "
+        + "do not enter them elsewhere. If you did not open it, choose \"Try again\", replace your key under "
         + "Settings, and tell your treasurer at once."],
     "key-unconfirmed": ["The bank has not confirmed your new key yet", `For now, ${here()} keeps the old key and the `
         + "new one, so do not delete anything. Your account opens by itself when the bank answers, even if you reopen "
