@@ -119,9 +119,10 @@ internal static class WebEndpoints
         }
 
         // The installed program would open or claim an account here, and then get no link.
+        string where = new Uri(config.Bank).IsLoopback ? " on the bank's machine" : string.Empty;
         return Problems.Of(
             StatusCodes.Status400BadRequest, WebRoutes.BrowsersOnly, "This address is for browsers",
-            $"this link is for browsers. For the installed program, replace the part before '#' with {config.Bank}, "
-                + "or ask the bank's operator for the program's invitation.");
+            $"this link is for browsers. For the installed program{where}, replace the part before '#' with "
+                + $"{config.Bank}, or ask the bank's operator for the program's invitation.");
     }
 }

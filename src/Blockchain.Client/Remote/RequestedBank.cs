@@ -100,5 +100,9 @@ internal sealed class RequestedBank(string folder, Uri requested, TimeProvider t
             // A bank lets the keys of its own accounts read.
             return false;
         }
+        catch (ApiException refused) when (refused.Type == WebRoutes.BrowsersOnly)
+        {
+            throw new CliException(ExitCode.Failed, refused.Message);
+        }
     }
 }

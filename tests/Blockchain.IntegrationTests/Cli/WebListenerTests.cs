@@ -1,3 +1,4 @@
+using Blockchain.Host.Http;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.IntegrationTests.Cli;
@@ -34,14 +35,23 @@ public sealed class WebListenerTests
 
         foreach ((string options, string link) in new[] { ("--name ann --bank", general), ("--yes --claim", personal) })
         {
-            using TempFolder first = new(), second = new();
+            using TempFolder member = new();
             string[] client = ["client", "-c", "balance", .. options.Split(' ')];
-            RunResult refused = await ProcessRunner.RunAsync(first, [.. client, link]);
-            RunResult advised = await ProcessRunner.RunAsync(second, [.. client, main + new Uri(link).Fragment]);
+            string before = await ReadAccountsAsync();
+            RunResult refused = await ProcessRunner.RunAsync(member, [.. client, link]);
+            string after = await ReadAccountsAsync();
+            RunResult advised = await ProcessRunner.RunAsync(member, [.. client, main + new Uri(link).Fragment]);
 
             refused.ExitCode.Should().NotBe(0);
             refused.Errors.Should().Contain("is for browsers").And.Contain(main);
+            after.Should().Be(before);
             advised.ExitCode.Should().Be(0, advised.ToString());
+        }
+
+        async Task<string> ReadAccountsAsync()
+        {
+            using IBankApi api = Rest.Bank(new Uri(main + new Uri(general).Fragment));
+            return string.Join(' ', (await api.GetAccountsAsync(default)).Select(account => account.PublicKey));
         }
     }
 

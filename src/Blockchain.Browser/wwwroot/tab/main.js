@@ -54,6 +54,10 @@ async function request(path, options) {
     if (path === "/page/close") {
         sessionStorage.setItem(CLOSED, "true");
     }
+    if (path === "/page/claim") {
+        // If it is interrupted, the next visit must list that account.
+        localStorage.removeItem(LAST_ACCOUNT);
+    }
     const response = await call(path, options);
     if (response.ok && path === "/page/state") {
         const { running } = await response.clone().json();

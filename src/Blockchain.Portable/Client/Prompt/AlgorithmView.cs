@@ -157,14 +157,16 @@ internal sealed class AlgorithmView
     // A reload restarts a tab's client. A user who then saw no sign of a transfer would enter it again.
     private async Task RecallAsync()
     {
-        // In this order, a transfer that settles meanwhile is in both lists rather than in neither.
+        // A transfer that settles between these reads is listed as pending, and its event follows.
         Transfer[] pending = (await _app.Queries.UnsettledAsync()).Pending;
         ClientStatus now = await _app.Queries.StatusAsync();
         Wording names = await _app.Session.NamesAsync();
         long from = Math.Max(0, now.Settled - BlocksRecalled);
         StoredBlock[] blocks = await _app.Session.ReadBlocksAsync(from, (int)(now.Settled - from));
-        foreach (StoredBlock own in blocks.Where(each => (each.Block as Block.Payment)?.Transfer.Signer == now.Id)
-            .TakeLast(ResultsRecalled))
+        HashSet<TransferId> ids = [.. pending.Select(transfer => transfer.Id)];
+        IEnumerable<StoredBlock> results = blocks.Where(each =>
+            each.Block is Block.Payment { Transfer: var paid } && paid.Signer == now.Id && !ids.Contains(paid.Id));
+        foreach (StoredBlock own in results.TakeLast(ResultsRecalled))
         {
             Print($"earlier: {names.Place((Block.Payment)own.Block, own.Index)}");
         }

@@ -110,12 +110,12 @@ public static class Handshake
             (Hash theirs, Signature signature) = ReadChallenge(await ReceiveAsync(socket, token));
             Exchange exchange = new(ledger, peer, self, nonce, theirs, binding.ServerPin);
             if (binding is { IsPinOptional: true, ServerPin: not null }
-            && !new EcdsaP256().Verify(peerKey, exchange.Digest(binding.AcceptDomain), signature))
-        {
-            exchange = exchange with { TlsKey = null };
-        }
+                && !new EcdsaP256().Verify(peerKey, exchange.Digest(binding.AcceptDomain), signature))
+            {
+                exchange = exchange with { TlsKey = null };
+            }
 
-        Check(signature, exchange.Digest(binding.AcceptDomain), peerKey, peer);
+            Check(signature, exchange.Digest(binding.AcceptDomain), peerKey, peer);
             CanonicalWriter proof = Start(ProofKind);
             proof.Signature(keys.Sign(exchange.Digest(binding.ConnectDomain)));
             await SendAsync(socket, proof, token);
