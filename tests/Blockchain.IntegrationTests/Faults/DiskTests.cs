@@ -63,6 +63,7 @@ public sealed class DiskTests
         }
 
         ExportedLedger whole = await network.CheckAsync();
+        int epoch = await network.GetEpochAsync();
         await network.KillBankAsync();
         await using (FileStream file = new(log, FileMode.Open))
         {
@@ -74,6 +75,10 @@ public sealed class DiskTests
         await network.StartBankAsync();
 
         torn.Output.Length.Should().BeLessThan(whole.Text.Length, "blocks are lost");
+
+        // All chains are equal once one client has supplied the blocks, but the bank still waits for the other client
+        // before it appends the view in which it serves again.
+        await network.WaitForViewAfterAsync(epoch);
         ExportedLedger ledger = await network.CheckAsync();
         ledger.Text.Should().StartWith(whole.Text);
         await network.LeaveAndCheckAsync(ledger);
