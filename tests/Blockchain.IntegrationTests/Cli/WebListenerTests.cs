@@ -55,6 +55,23 @@ public sealed class WebListenerTests
         }
     }
 
+    [Fact]
+    public async Task A_command_for_a_running_client_does_not_take_a_link_for_browsers_for_an_outage()
+    {
+        using TempFolder data = new();
+        await using ProcessRunner bank = await StartAsync(data);
+        string link = (await ProcessRunner.RunAsync(data, "invite", "--web")).Output.Trim();
+        string main = (await File.ReadAllTextAsync(data.Sub("bank", "invitation"))).Trim();
+        await using ProcessRunner ann = ProcessRunner.Start(data, "client", "--name", "ann", "--bank", main);
+        await ann.SendLineAsync("balance");
+        await ann.WaitForOutputAsync(".00");
+
+        RunResult refused = await ProcessRunner.RunAsync(data, "client", "--name", "ann", "--bank", link, "-c", "b");
+
+        refused.ExitCode.Should().Be(1, refused.ToString());
+        refused.Errors.Should().Contain("is for browsers").And.NotContain("waiting for the bank");
+    }
+
     [TerminalFact]
     public async Task At_a_terminal_invite_draws_the_code()
     {

@@ -76,17 +76,7 @@ public sealed class TabAccountTests(Chromium browser)
     {
         await using WebBank bank = await WebBank.CreateAsync();
         await using Phone maria = new(browser);
-        await maria.OpenAsync(await ImportMariaAsync(bank));
-        await maria.OnAsync("Is this your account?");
-        await maria.Page.Workers.Single().EvaluateAsync<object>("""
-            () => {
-                const send = fetch;
-                globalThis.fetch = (url, options) =>
-                    url.endsWith("/keys") ? Promise.reject(new TypeError("offline")) : send(url, options);
-            }
-            """);
-        await maria.PressAsync("Accept and claim it");
-        await maria.SeeAsync("Try again on this device.");
+        await InterruptClaimAsync(bank, maria);
 
         await maria.OpenAsync(maria.Origin);
 
@@ -94,6 +84,20 @@ public sealed class TabAccountTests(Chromium browser)
         await maria.CheckAsync("tab-interrupted");
         await maria.PressAsync("I have checked");
         await maria.Page.GetByText("interrupted").WaitForAsync(new() { State = WaitForSelectorState.Detached });
+    }
+
+    [TabFact]
+    public async Task An_interrupted_claim_is_not_hidden_by_the_last_account_used()
+    {
+        await using WebBank bank = await WebBank.CreateAsync();
+        await using Phone phone = new(browser);
+        await phone.JoinAsync(bank, "bob");
+        await InterruptClaimAsync(bank, phone);
+
+        await phone.OpenAsync(phone.Origin);
+
+        await phone.PressAsync("Open maria");
+        await phone.SeeAsync("Your claim was interrupted");
     }
 
     [TabFact]
@@ -160,6 +164,21 @@ public sealed class TabAccountTests(Chromium browser)
         (await bob.Page.Workers.Single().EvaluateAsync<bool>("Promise.race([refused, false])")).Should().BeTrue();
         await bob.PayAliceAsync("new key");
         (await bank.MemosAsync()).Should().Equal("new key");
+    }
+
+    private static async Task InterruptClaimAsync(WebBank bank, Phone maria)
+    {
+        await maria.OpenAsync(await ImportMariaAsync(bank));
+        await maria.OnAsync("Is this your account?");
+        await maria.Page.Workers.Single().EvaluateAsync<object>("""
+            () => {
+                const send = fetch;
+                globalThis.fetch = (url, options) =>
+                    url.endsWith("/keys") ? Promise.reject(new TypeError("offline")) : send(url, options);
+            }
+            """);
+        await maria.PressAsync("Accept and claim it");
+        await maria.SeeAsync("Try again on this device.");
     }
 
     /// <returns>Her personal link.</returns>
