@@ -56,7 +56,7 @@ public sealed class WebListenerTests
     }
 
     [Fact]
-    public async Task A_command_for_a_running_client_does_not_take_a_link_for_browsers_for_an_outage()
+    public async Task A_command_sent_to_a_running_client_rejects_a_browser_link_without_waiting()
     {
         using TempFolder data = new();
         await using ProcessRunner bank = await StartAsync(data);
