@@ -24,6 +24,23 @@ public sealed class FirstAnswerTests
     }
 
     [Fact]
+    public async Task Cancellation_ends_the_retries_while_another_dial_is_still_ending()
+    {
+        TaskCompletionSource<MemoryStream> slow = new();
+
+        await Task.Run(async () =>
+        {
+            Task taking = FirstAnswer.TakeAsync(
+                ["quick", "slow"],
+                (place, cancel) => place == "slow" ? slow.Task : Task.FromCanceled<MemoryStream>(cancel),
+                new CancellationToken(canceled: true));
+            slow.SetCanceled();
+
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => taking);
+        }).WaitAsync(TimeSpan.FromSeconds(30));
+    }
+
+    [Fact]
     public async Task When_none_answers_the_last_failure_is_told()
     {
         int dials = 0;

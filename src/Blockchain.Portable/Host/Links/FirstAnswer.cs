@@ -26,7 +26,7 @@ public static class FirstAnswer
                 await found.CancelAsync().ConfigureAwait(false);
                 Drop(dials.Keys);
             }
-            else if (hanging.Count > 0)
+            else if (hanging.Count > 0 && !cancellation.IsCancellationRequested)
             {
                 dials.Add(AgainAsync(place!), place!);
             }
