@@ -5,6 +5,7 @@ using Blockchain.Bank.Store;
 using Blockchain.Bank.Web;
 using Blockchain.Core;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
@@ -33,6 +34,7 @@ public static class BankServices
         services.AddSingleton<Invitation>();
         services.AddSingleton<PersonalInvitations>();
         services.AddSingleton<AdminCredential>();
+        services.AddSingleton<BranchStore>();
         services.AddSingleton(Start);
         return services;
     }
@@ -46,7 +48,6 @@ public static class BankServices
         services.AddSingleton<LinkEndpoint>();
         services.AddSingleton<Importer>();
         services.AddSingleton<Revoker>();
-        services.AddSingleton<BranchFiles>();
         services.AddSingleton<ForkReceiver>();
         services.AddSingleton<ForkResolver>();
         services.AddSingleton<BankAdmin>();
@@ -88,17 +89,21 @@ public static class BankServices
         ILedgerStore store = provider.GetRequiredService<ILedgerStore>();
         KeyPair keys = provider.GetRequiredService<KeyPair>();
         BankOptions options = OptionsOf(provider);
+        BankPolicy policy = StoredPolicy.Parse(store.ReadPolicy());
         BankStart start = BankStart.From(
             store, keys.PublicKey, keys.Sign, (member, from, cancel) => FetchAsync(member, keys, from, cancel),
-            options.ChosenDeposit ?? StoredPolicy.Parse(store.ReadPolicy()).Deposit, options.Lease,
+            options.ChosenDeposit ?? policy.Deposit, options.Lease,
             provider.GetRequiredService<BankReplay>());
         BankKeys.EnsureFits(provider.GetRequiredService<LedgerFolder>(), keys, start.Ledger);
-        provider.GetRequiredService<Invitation>()
-            .SkipRevoked(StoredPolicy.Parse(store.ReadPolicy()).RevokedInvitations, keys);
-        if (options.Restored && store.Count > 0 && StoredPolicy.Parse(store.ReadPolicy()) is
-            { AwaitsAllAccounts: false } policy)
+        provider.GetRequiredService<Invitation>().SkipRevoked(policy.RevokedInvitations, keys);
+        if (options.Restored && store.Count > 0 && !policy.AwaitsAllAccounts)
         {
             StoredPolicy.Save(store, policy.WithRestore(isAwaiting: true));
+        }
+
+        if (policy.Fork is not null)
+        {
+            provider.GetRequiredService<BranchStore>().ShareFiles();
         }
 
         return start;

@@ -9,7 +9,7 @@ using Blockchain.Host.Http;
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Describes the fork that has stopped the bank, and resolves it in favor of the bank's history.</summary>
-internal sealed class ForkResolver(BankService service, ILedgerStore store, BranchFiles files)
+internal sealed class ForkResolver(BankService service, ILedgerStore store, BranchStore branches)
 {
     public async Task<ForkDto> DescribeAsync(CancellationToken cancel)
     {
@@ -18,7 +18,7 @@ internal sealed class ForkResolver(BankService service, ILedgerStore store, Bran
             return new ForkDto(null, null, null);
         }
 
-        Branch? branch = Array.Find(files.ReadAll(), each => each.Report.Contains(fork.Divergence ?? fork.Block));
+        Branch? branch = Array.Find(branches.ReadAll(), each => each.Report.Contains(fork.Divergence ?? fork.Block));
         if (branch is null || !await service.ReadAsync(bank => branch.DivergesFrom(bank.Ledger), cancel))
         {
             return Summarize(fork);
@@ -28,12 +28,13 @@ internal sealed class ForkResolver(BankService service, ILedgerStore store, Bran
             static bank => (bank.DurableCount, bank.Ledger.Accounts.ToDictionary(each => each.Id, each => each.Name)),
             cancel);
         IEnumerable<Block> own = Read(branch.First.Index, end, cancel);
-        return Summarize(fork) with { Sides = ForkComparison.Compare(branch, own, names, files.PathOf(branch)) };
+        string evidence = branches.LocationOf(branch);
+        return Summarize(fork) with { Sides = ForkComparison.Compare(branch, own, names, evidence) };
     }
 
     public Task<ForkDto> ResolveAsync(string id, CancellationToken cancel)
     {
-        Branch[] reported = files.ReadAll();
+        Branch[] reported = branches.ReadAll();
         return service.ReadAsync(
             bank =>
             {

@@ -12,7 +12,7 @@ internal static class ForkComparison
 
     /// <param name="own">The ledger's blocks from the divergence on.</param>
     /// <param name="names">The names of the ledger's accounts.</param>
-    /// <param name="evidence">The file that holds the branch.</param>
+    /// <param name="evidence">Where the branch is stored.</param>
     public static ForkSidesDto Compare(
         Branch branch, IEnumerable<Block> own, IReadOnlyDictionary<int, string> names, string evidence)
     {

@@ -8,7 +8,7 @@ using Blockchain.Host.Http;
 namespace Blockchain.Bank.Forks;
 
 /// <summary>Assembles fork reports from their pages, and passes each complete one to the protocol.</summary>
-internal sealed class ForkReceiver(BankService service, BranchFiles files)
+internal sealed class ForkReceiver(BankService service, BranchStore branches)
 {
     private static readonly ForkPageAnswer Done = new(null, null);
 
@@ -115,11 +115,11 @@ internal sealed class ForkReceiver(BankService service, BranchFiles files)
     {
         try
         {
-            files.Keep(branch);
+            branches.Keep(branch);
         }
         finally
         {
-            // The fork counts even if its file cannot be written, or the client has gone.
+            // The fork counts even if its branch cannot be stored, or the client has gone.
             await service.ChangeAsync(_ => (branch.Report, true), CancellationToken.None);
         }
     }

@@ -19,6 +19,9 @@ public sealed class PostgresLedger : ILedgerReader
     /// <summary>The store format of a ledger with blocks of format 4.</summary>
     internal const int MandateFormat = 3;
 
+    /// <summary>The store format of a ledger that has had a policy of version 2.</summary>
+    internal const int ExtendedPolicyFormat = 4;
+
     private const int Format = 1;
     private const string UndefinedTable = "42P01";
     private const string UndefinedSchema = "3F000";
@@ -170,10 +173,10 @@ public sealed class PostgresLedger : ILedgerReader
         command.ExecuteNonQuery();
     }
 
-    private void CheckFormat()
+    internal void CheckFormat()
     {
         int format = Query($"SELECT format FROM {Schema}.writer", static row => row.GetInt32(0))[0];
-        if (format > MandateFormat)
+        if (format > ExtendedPolicyFormat)
         {
             throw StoreFaults.Newer(_address.ToString(), $"format {format}");
         }

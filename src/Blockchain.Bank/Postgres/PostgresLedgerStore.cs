@@ -50,6 +50,7 @@ public sealed class PostgresLedgerStore : ILedgerStore
         (Count, Checkpoint, MayBeBackup) = (taken.Blocks, taken.Checkpoint, taken.IsBackup);
         NpgsqlDataSource primary = source.WithTargetSession(TargetSessionAttributes.Primary);
         _ledger = new PostgresLedger(address, primary.CreateCommand);
+        Forks = new PostgresForkTable(address, primary, _ledger);
         _append = PostgresAppend.Prepare(address.QuotedSchema, writer);
         _beat = new Timer(_ => Beat(), null, BeatPeriod, BeatPeriod);
     }
@@ -68,6 +69,8 @@ public sealed class PostgresLedgerStore : ILedgerStore
         "SELECT count(DISTINCT pid)::int FROM pg_stat_activity WHERE datname = current_database() "
             + $"AND application_name = 'blockchain {PostgresStandby.Purpose} {_address.Schema}'",
         static row => row.GetInt32(0))[0];
+
+    internal PostgresForkTable Forks { get; }
 
     /// <inheritdoc/>
     public bool IsHeld()
@@ -122,11 +125,14 @@ public sealed class PostgresLedgerStore : ILedgerStore
         lock (_gate)
         {
             string schema = _address.QuotedSchema;
+            int format = StoredPolicy.IsExtended(policy) ? PostgresLedger.ExtendedPolicyFormat : 0;
             using NpgsqlCommand write = new(
                 $"""
                 CREATE TABLE IF NOT EXISTS {schema}.policy (
                     one boolean PRIMARY KEY CHECK (one), document text NOT NULL);
-                WITH held AS (UPDATE {schema}.writer SET beat = beat + 1 WHERE epoch = {_epoch} RETURNING one)
+                WITH held AS (
+                    UPDATE {schema}.writer SET beat = beat + 1, format = greatest(format, {format})
+                    WHERE epoch = {_epoch} RETURNING one)
                 INSERT INTO {schema}.policy SELECT one, @policy FROM held
                 ON CONFLICT (one) DO UPDATE SET document = excluded.document RETURNING 1::bigint
                 """,

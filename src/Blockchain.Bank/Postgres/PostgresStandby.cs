@@ -82,6 +82,9 @@ public sealed class PostgresStandby(
             follow(ledger);
             await Task.Delay(Pause, cancel);
             Row next = Read();
+
+            // A newer bank may have raised the format. That must show now, and not at the failover.
+            ledger.CheckFormat();
             _patience = ShortestPatience;
             if (next != row)
             {

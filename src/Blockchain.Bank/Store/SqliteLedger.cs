@@ -17,6 +17,9 @@ public sealed class SqliteLedger : ILedgerReader
     /// <summary>The store format of a ledger with blocks of format 4.</summary>
     internal const long MandateFormat = 4;
 
+    /// <summary>The store format of a ledger that has had a policy of version 2.</summary>
+    internal const long ExtendedPolicyFormat = 5;
+
     private const long Format = 2;
     private const int MinBlockBytes = 20;
     private const int NoCheckpointOnClose = 1006;
@@ -223,7 +226,7 @@ public sealed class SqliteLedger : ILedgerReader
             throw new IntegrityException(-1, "ledger.db has an invalid format version");
         }
 
-        if (format is > MandateFormat)
+        if (format is > ExtendedPolicyFormat)
         {
             string writer = ReadMeta("program") is string program ? $", version {program}" : string.Empty;
             throw StoreFaults.Newer(_folder.Database, $"format {format}{writer}");

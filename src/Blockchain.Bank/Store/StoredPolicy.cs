@@ -19,6 +19,9 @@ internal sealed record StoredPolicy(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] StoredEvidence? Evidence = null)
 {
     private const int Format = 1;
+
+    // With revocations or evidence, which 0.5.0 would ignore and then erase. 0.6.0 stored them as version 1.
+    private const int ExtendedFormat = 2;
     private const string Origin = "the policy stored with the ledger";
 
     /// <summary>Parses a stored policy; a ledger without one has the default.</summary>
@@ -29,7 +32,7 @@ internal sealed record StoredPolicy(
             return BankPolicy.Default;
         }
 
-        StoredPolicy stored = VersionedJson.Parse(text, StoreJson.Default.StoredPolicy, Format, Origin);
+        StoredPolicy stored = VersionedJson.Parse(text, StoreJson.Default.StoredPolicy, Format, ExtendedFormat, Origin);
         BankPolicy policy = stored.DepositMinor is < 0 or > Limits.AmountMinor
             ? throw new IntegrityException(-1, $"{Origin} has an invalid deposit")
             : new BankPolicy(new Money(stored.DepositMinor))
@@ -54,14 +57,22 @@ internal sealed record StoredPolicy(
     }
 
     /// <summary>The text to store.</summary>
-    public static string Serialize(BankPolicy policy) => JsonSerializer.Serialize(
-        new StoredPolicy(
+    public static string Serialize(BankPolicy policy)
+    {
+        StoredPolicy stored = new(
             Format, policy.Deposit.Minor, policy.IsAdmissionOpen, [.. policy.Suspended], policy.AwaitsAllAccounts,
             [.. policy.UpgradedAccounts], policy.ReleasedAccounts.Count > 0 ? [.. policy.ReleasedAccounts] : null,
             policy.Format4Accounts.Count > 0 ? [.. policy.Format4Accounts] : null,
             policy.Revoked.Count > 0 ? [.. policy.Revoked] : null,
-            policy.RevokedInvitations.Count > 0 ? [.. policy.RevokedInvitations] : null, StoredEvidence.Of(policy)),
-        StoreJson.Default.StoredPolicy);
+            policy.RevokedInvitations.Count > 0 ? [.. policy.RevokedInvitations] : null, StoredEvidence.Of(policy));
+        int version = stored is { Revoked: null, RevokedInvitations: null, Evidence: null } ? Format : ExtendedFormat;
+        return JsonSerializer.Serialize(stored with { Version = version }, StoreJson.Default.StoredPolicy);
+    }
+
+    /// <summary>Whether a store must raise its own format for this result of <see cref="Serialize"/>. The store's
+    /// format stops an older bank before it changes anything; the policy's stops a standby that already runs.</summary>
+    public static bool IsExtended(string text) =>
+        text.StartsWith($$"""{"version":{{ExtendedFormat}},""", StringComparison.Ordinal);
 
     /// <summary>Stores a policy unless the store already has it.</summary>
     public static void Save(ILedgerStore store, BankPolicy policy)

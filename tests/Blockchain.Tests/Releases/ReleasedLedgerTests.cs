@@ -35,7 +35,8 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
         await MoveToFormat4Async(network, await ContinueAsync(network, release.Expected(archive)));
 
         using SqliteLedgerStore store = SqliteLedgerStore.Open(new(Path.Combine(network.DataDirectory, "bank")));
-        store.Query("SELECT value FROM meta WHERE name = 'format'").Should().Be(4, "0.4.0 must refuse it");
+        store.Query("SELECT value FROM meta WHERE name = 'format'").Should()
+            .Be(HasRevocation(release, archive) ? 5 : 4, "0.4.0 must refuse it");
     }));
 
     [PostgresFact]
@@ -53,9 +54,10 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
             string query = $"SELECT format FROM {PostgresAddress.Parse(store).Schema}.writer";
             int blockFormat = (int?)release.Expected(archive)["format"] ?? 2;
             int format = release == Release.First ? 2 : blockFormat - 1;
+            format = HasRevocation(release, archive) ? 4 : format;
             postgres.Query(query).Should().Be(format, "earlier releases must refuse exactly what they cannot read");
             await MoveToFormat4Async(network, clients);
-            postgres.Query(query).Should().Be(3, "0.4.0 must refuse it");
+            postgres.Query(query).Should().Be(Math.Max(format, 3), "0.4.0 must refuse it");
         }
     }
 
@@ -84,6 +86,9 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
             release.Unpack("clean.tar.gz", network.DataDirectory);
 
             await MoveToFormat4Async(network, await ContinueAsync(network, release.Expected("postgres.sql")));
+
+            (await source.CreateCommand("SELECT format FROM blockchain.writer").ExecuteScalarAsync()).Should()
+                .Be(HasRevocation(release, "postgres.sql") ? 4 : 3);
         }
     }
 
@@ -150,6 +155,8 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
 
     internal static LedgerSource Source(string text) =>
         LedgerSources.FindOne(text, new DataFolders(AppContext.BaseDirectory));
+
+    private static bool HasRevocation(Release release, string file) => release.Expected(file)["revoked"] is not null;
 
     /// <summary>The bank's store, and then the folders of the clients.</summary>
     private static string[] SourcesOf(SmallNetwork network) =>
@@ -225,7 +232,7 @@ public sealed class ReleasedLedgerTests(PostgresFixture postgres)
         return clients;
     }
 
-    private static async Task<LedgerState> ShouldMatchAsync(string source, JsonNode expected)
+    internal static async Task<LedgerState> ShouldMatchAsync(string source, JsonNode expected)
     {
         ParallelAudit audit = new();
         Core.Audit.AuditReport report = await Source(source).AuditAsync(audit, default);

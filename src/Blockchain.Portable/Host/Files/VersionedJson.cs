@@ -10,14 +10,18 @@ public static class VersionedJson
     /// <param name="origin">Where it is stored, for messages.</param>
     /// <exception cref="StoreFaultException">It has another version.</exception>
     /// <exception cref="IntegrityException">It is malformed.</exception>
-    public static T Parse<T>(string text, JsonTypeInfo<T> type, int version, string origin)
+    public static T Parse<T>(string text, JsonTypeInfo<T> type, int version, string origin) =>
+        Parse(text, type, version, version, origin);
+
+    /// <summary>The same for a range of versions.</summary>
+    internal static T Parse<T>(string text, JsonTypeInfo<T> type, int oldest, int newest, string origin)
     {
         try
         {
             using JsonDocument document = JsonDocument.Parse(text);
             int found = document.RootElement.GetProperty("version").GetInt32();
-            return found == version ? document.Deserialize(type)! : throw new StoreFaultException(
-                $"{origin} has format {found}, and this program reads format {version}. Upgrade the program.");
+            return found >= oldest && found <= newest ? document.Deserialize(type)! : throw new StoreFaultException(
+                $"{origin} has format {found}, and this program reads format {newest}. Upgrade the program.");
         }
         catch (Exception fault)
             when (fault is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
