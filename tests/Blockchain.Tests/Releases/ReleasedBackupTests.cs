@@ -1,4 +1,5 @@
 using Blockchain.Cli.Operations;
+using Blockchain.Client;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Operations;
 
@@ -10,6 +11,8 @@ public sealed class ReleasedBackupTests
     [InlineData("0.4.0", "alice 62.00, bob 11.90, carol -2.60, dave 0.00, erin 11.20")]
     [InlineData(
         "0.5.0", "alice 94.83, bob 32.12, carol -2.90, dave 0.00, erin 11.20, maria -16.25, omar 18.00, pia 2.00")]
+    [InlineData(
+        "0.6.0", "alice 97.33, bob 34.92, carol -2.90, dave 0.00, erin 10.40, maria -16.25, omar 18.00, pia 2.00")]
     public async Task Backups_restore_a_bank_and_a_client_that_can_pay(string version, string balances)
     {
         Release release = new(version);
@@ -21,8 +24,12 @@ public sealed class ReleasedBackupTests
         ClientBackup.Restore(site.PathOf("saved"), site.Data, "alice");
         await site.StartBankAsync();
         await site.AdminAsync("release");
-        await SmallNetwork.PayAsync(await site.MemberAsync("alice"), 2, 10);
+        ClientHost alice = await site.MemberAsync("alice");
+        await SmallNetwork.PayAsync(alice, 2, 10);
 
+        (await alice.ScriptAsync("owed")).Should().NotContain("trip:pia:1", "that row was forgiven");
+        site.Bank.Service.Policy.Revoked.Should().Equal(
+            release.Expected("backup-bank.tar.gz")["revoked"]?.AsArray().GetValues<string>() ?? []);
         site.Bank.Service.Policy.Suspended.Should().Equal("erin");
         (await site.BalancesAsync()).Should().Be(balances);
     }

@@ -9,12 +9,13 @@ using Blockchain.Tests.Client;
 
 namespace Blockchain.Tests.Releases;
 
-/// <summary>What 0.5.0 was the first to store: mandates, invitations, key backups and unfinished recoveries.</summary>
-public sealed class ReleasedMandateTests : IAsyncLifetime
+/// <summary>What releases store from 0.5.0 on: mandates, invitations, key backups and unfinished recoveries.</summary>
+public abstract class ReleasedMandateTests(string version) : IAsyncLifetime
 {
-    private static readonly Release Release = new("0.5.0");
     private readonly SmallNetwork _network = new();
     private readonly TemporaryFolder _elsewhere = new();
+
+    private Release Release { get; } = new(version);
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -111,5 +112,36 @@ public sealed class ReleasedMandateTests : IAsyncLifetime
         await SmallNetwork.UntilAsync(client, process => process.Phase == Core.Protocol.ClientPhase.Member);
 
         $"{(await RunAsync(client, "t alice 0.01"))["balanceAfter"]}".Should().Be(balanceAfter);
+    }
+
+    public sealed class Of050() : ReleasedMandateTests("0.5.0");
+
+    public sealed class Of060() : ReleasedMandateTests("0.6.0")
+    {
+        [Fact]
+        public async Task Unpaid_collections_stay_owed_held_forgiven_or_dismissed()
+        {
+            await StartBankAsync();
+
+            foreach ((string name, JsonNode? expected) in Release.Expected("clean.tar.gz")["owed"]!.AsObject())
+            {
+                ClientHost client = await _network.MemberAsync(name);
+                (client.Session.Owed!.DismissedBefore > 0).Should().Be(name == "carol");
+                JsonNode found = await RunAsync(client, "owed");
+                expected!.AsObject().Should().OnlyContain(field => JsonNode.DeepEquals(field.Value, found[field.Key]));
+            }
+        }
+
+        [Fact]
+        public async Task A_replaced_invitation_claims_nothing()
+        {
+            await StartBankAsync();
+            string file = _elsewhere.File("omar.txt");
+            File.WriteAllText(file, $"{Release.Expected("clean.tar.gz")["voidInvitations"]!["omar"]}");
+            using AccountClaim claim = new(Texts.Personal(file), _elsewhere.Path, _network.Bank.Address);
+
+            await claim.Awaiting(it => it.InspectAsync(default)).Should().ThrowAsync<Host.CliException>()
+                .WithMessage("*no longer valid*");
+        }
     }
 }
