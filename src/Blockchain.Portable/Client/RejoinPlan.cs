@@ -2,6 +2,7 @@ using Blockchain.Client.Application;
 using Blockchain.Client.Files;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host;
 
 namespace Blockchain.Client;
 
@@ -24,6 +25,7 @@ internal sealed record RejoinPlan(
     IReadOnlyList<string> Warnings, string Evidence)
 {
     /// <param name="branch">The bank's blocks after those that both histories share.</param>
+    /// <exception cref="CliException">The bank has lost the account's import.</exception>
     public static RejoinPlan Of(ClientFolder folder, LedgerState bank, IReadOnlyList<Block> branch)
     {
         (LedgerState old, long fork) = (folder.Ledger, bank.Count - branch.Count);
@@ -33,7 +35,7 @@ internal sealed record RejoinPlan(
         Account? before = old.FindOwnerEver(folder.Keys.PublicKey) ?? old.Find(folder.Identity.Id);
         int sharedAccounts = old.Accounts.Count - abandoned.OfType<Block.Open>().Count();
         Account? after = bank.FindOwnerEver(folder.Keys.PublicKey)
-            ?? (before?.Id <= sharedAccounts ? bank.Find(before.Id) : null);
+            ?? (before?.Id <= sharedAccounts ? bank.Find(before.Id) : FindReimported(before, abandoned, bank));
         (RejoinEntry[] here, RejoinEntry[] there) = (Entries(abandoned, old, before), Entries(branch, bank, after));
         HashSet<RejoinEntry> both =
             [.. here.Select(each => each.Identify()).Intersect(there.Select(each => each.Identify()))];
@@ -55,6 +57,22 @@ internal sealed record RejoinPlan(
             return new(
                 $"{transfer.Id}", transfer.UnixMs, foreign.Names.Of(transfer), transfer.Memo, transfer.PaymentKey);
         }
+    }
+
+    // Joining without the import would open a new account, without its debt or terms, and block the import for good.
+    private static Account? FindReimported(Account? account, Block[] abandoned, LedgerState bank)
+    {
+        if (account is null || !abandoned.OfType<ImportBlock>().Any(import => import.Terms.Account == account.Id))
+        {
+            return null;
+        }
+
+        // Importing a name again gives it the same temporary key.
+        return bank.FindOwnerEver(abandoned.OfType<Block.Open>().First(open => open.Account == account.Id).PublicKey)
+            ?? throw new CliException(
+                ExitCode.Failed,
+                $"the bank has lost the import that opened the account of {account.Name}. Ask the treasurer to repeat "
+                    + "the import, and then rejoin. Nothing was changed.");
     }
 
     private static RejoinEntry[] Entries(IEnumerable<Block> blocks, LedgerState ledger, Account? account)
@@ -99,7 +117,14 @@ internal sealed record RejoinPlan(
             yield return $"this account's number changes from {before.Id} to {after.Id}.";
         }
 
-        if (after.PublicKey != folder.Keys.PublicKey)
+        // A stored claim is signed for one account number and one temporary key.
+        if (after.IsManaged && after.PublicKey != folder.Keys.PublicKey
+            && !folder.KeyHandovers.Any(each => (each.From, each.To.Account) == (after.PublicKey, after.Id)))
+        {
+            yield return "this account is unclaimed in the bank's history. After rejoining, claim it again on this "
+                + "device with your personal invitation.";
+        }
+        else if (after.PublicKey != folder.Keys.PublicKey)
         {
             yield return "the bank's history has another key for this account. If you claimed the account or replaced "
                 + "its key on this device, the next start sends that change again. If the bank refuses it, the "

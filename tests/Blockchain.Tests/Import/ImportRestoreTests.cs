@@ -77,6 +77,47 @@ public sealed class ImportRestoreTests
         (await site.ManagedAsync()).Should().Equal("club", "bob");
     }
 
+    [Theory]
+    [Slow]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Rejoin_waits_for_a_lost_import_and_the_member_keeps_her_debt(bool isRenumbered)
+    {
+        await using Site site = await Site.StartAsync();
+        await Site.QuitAsync(await site.MemberAsync("alice"));
+        await site.BackupAsync();
+        await site.ImportAsync();
+        PersonalInvitation invitation = site.InvitationOf("maria");
+        await Club.ClaimAsync(invitation, site.Data);
+        ClientHost maria = await Club.JoinAsync("maria", site.Data);
+        await Site.CheckpointedAsync(maria);
+        await Site.QuitAsync(maria);
+        await site.LoseBankAsync();
+        await site.RestoreAsync();
+        await site.StartBankAsync();
+        await site.AdminAsync("release");
+        await Site.QuitAsync(await site.MemberAsync(isRenumbered ? "dave" : "alice"));
+        await site.RefusalOfAsync("maria");
+        await site.AdminAsync("resolve", "--yes");
+        await site.RefusalOfAsync("maria");
+
+        await FluentActions.Awaiting(() => Rejoin.InspectAsync(site.Data, "maria", site.Invitation, default))
+            .Should().ThrowAsync<CliException>().WithMessage("*repeat the import*");
+        await site.ImportAsync();
+        using (Rejoin rejoin = await Rejoin.InspectAsync(site.Data, "maria", site.Invitation, default))
+        {
+            rejoin.Plan.BalanceAfter.Should().Be("-12.50");
+            rejoin.Plan.Warnings.Any(each => each.Contains("personal invitation")).Should().Be(isRenumbered);
+            await rejoin.AcceptAsync(default);
+        }
+
+        await (isRenumbered ? Club.ClaimAsync(invitation, site.Data) : Task.CompletedTask);
+        await using ClientHost again = await Club.JoinAsync("maria", site.Data);
+        await SmallNetwork.PayAsync(again, 1, 1_00);
+        (await site.BalancesAsync()).Should().Contain("maria -13.50");
+        (await site.ManagedAsync()).Should().Equal("club", "bob");
+    }
+
     private static async Task<PersonalInvitation> LoseAClaimAsync(Site site)
     {
         await site.ImportAsync();
