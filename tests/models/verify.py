@@ -641,20 +641,27 @@ def check_bank_key(key, expected):
     require(expected in (None, actual), "it belongs to another bank")
 
 
+def whole_part(ledger, count):
+    """The replay of the whole requests and view changes among the first blocks."""
+    if count < ledger.count and ledger.blocks[count][1] == 3:
+        count -= int.from_bytes(ledger.blocks[count][18:20], "big")
+    while count and ledger.blocks[count - 1][1] not in (2, 3):
+        count -= 1
+    return ledger if count == ledger.count else verify((block, None, None) for block in ledger.blocks[:count])
+
+
 def authenticate(ledger, checkpoint, bank_key):
     """The part of a valid export that counts, and a remark on the rest ("Authenticated blocks")."""
     check_bank_key(ledger.bank_key, bank_key)
     if checkpoint is None:
         require(bank_key is None, "it has no checkpoint of the bank")
-        return ledger, "; unsigned"
+        whole = whole_part(ledger, ledger.count)
+        return whole, "; unsigned" + "; an incomplete view change is not counted" * (whole is not ledger)
     ledger.check_checkpoint(checkpoint_bytes(checkpoint))
-    count = checkpoint["index"] + 1
-    if count == ledger.count:
+    signed = whole_part(ledger, checkpoint["index"] + 1)
+    if signed is ledger:
         return ledger, ""
-    following = ledger.blocks[count]
-    count -= int.from_bytes(following[18:20], "big") if following[1] == 3 else 0
-    signed = verify((block, None, None) for block in ledger.blocks[:count])
-    return signed, f"; unconfirmed and not counted: blocks {count} to {ledger.count - 1}"
+    return signed, f"; unconfirmed and not counted: blocks {signed.count} to {ledger.count - 1}"
 
 
 def verify_export(blocks, bank_key):
@@ -674,6 +681,7 @@ def verify_receipt(receipt):
     ledger, data = bytes.fromhex(receipt["ledger"]), encode(block)
     head = hashlib.sha256(bytes.fromhex(block["previousHash"]) + data).digest()
     require(head.hex() == block["hash"], "its hash is not the hash of its content")
+    require(block["index"] > 0, "its index is out of range")
     for following in receipt["following"]:
         head = hashlib.sha256(head + bytes.fromhex(following)).digest()
     require((checkpoint["index"], checkpoint["hash"]) == (block["index"] + len(receipt["following"]), head.hex()),
@@ -693,6 +701,8 @@ def verify_receipt(receipt):
     else:
         domain, parts = b"blockchain/request/2", [bytes.fromhex(part) for part in receipt["request"]]
         own = hashlib.sha256(data[29 if "booked" in block else 21:None if block["seq"] else -66]).digest()
+    stated = receipt["signature"], None if is_format1 else len(parts)
+    require(block["seq"] or stated == (block["signature"], block["transfers"]), "its block has another signature")
     signer = block["to" if "collection" in block else "client" if "correctionOf" in block else "from"]
     require(own == parts[block["seq"]] and signer == block["client"], "the payer signed another payment")
     signed = domain + ledger + data[2:18] + len(parts).to_bytes(2, "big") + b"".join(parts)

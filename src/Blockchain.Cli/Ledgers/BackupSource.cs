@@ -51,6 +51,7 @@ internal sealed class BackupSource(string title, string path) : LedgerSource(tit
         LedgerFolder backup, ParallelAudit audit, CancellationToken cancel)
     {
         AuditReport report = await StoredLedgerSource.Of(backup.Path, backup).AuditAsync(audit, cancel);
+        report = report with { Fault = report.Fault ?? audit.Ledger.History.UnfinishedViewChange };
         if (!report.Holds)
         {
             return report;

@@ -24,6 +24,7 @@ public static class LedgerExport
         (Hash previous, Hash head) = (Hash.Empty, Hash.Empty);
         (long next, long written) = (0, 0);
         List<Block> group = [];
+        List<bool> mayEndAt = [];
         LedgerState format1 = new();
         await foreach (RawBlock raw in source.ReadAsync(RawBlocks.Refuse, cancellation))
         {
@@ -67,7 +68,8 @@ public static class LedgerExport
 
         Checkpoint? fitting =
             written == 0 ? null : await FindCheckpointAsync(source, written - 1, head, earlier, cancellation);
-        source.ExportCaveat = Authentication.CaveatOfExport(written, fitting);
+        long counted = fitting is null ? written : mayEndAt.LastIndexOf(true, (int)fitting.Index) + 1;
+        source.ExportCaveat = Authentication.Describe(counted, written, fitting);
         Line(output, Bytes(written, head, fitting));
 
         void WriteGroup()
@@ -75,6 +77,7 @@ public static class LedgerExport
             request.WriteTo(output);
             request.SetLength(0);
             source.LastExportedMs = group[^1].BookedMs ?? group[^1].UnixMs;
+            mayEndAt.AddRange(group.Select(block => block == group[^1] && !AuditHistory.AwaitsView(block)));
             group.Clear();
             (written, head) = (next, previous);
         }

@@ -14,6 +14,9 @@ internal sealed class ReceiptSource(string title, ExportFile file) : LedgerSourc
     /// <inheritdoc/>
     public override string Kind => "receipt";
 
+    /// <summary>The receipt, once the audit has read it.</summary>
+    public Receipt? Content { get; private set; }
+
     /// <inheritdoc/>
     public override IAsyncEnumerable<RawBlock> ReadAsync(Action<AuditFault> fault, CancellationToken cancellation) =>
         throw new CliException(ExitCode.Usage, $"{Title} is a receipt for one transfer, not a ledger.");
@@ -34,11 +37,11 @@ internal sealed class ReceiptSource(string title, ExportFile file) : LedgerSourc
             fault = JsonValues.FindDifference(bytes, receipt.ToBytes()) is { } difference
                 ? $"its text is not what 'receipt' writes: {difference}"
                 : file.ReadEnd() ? receipt.FindFault(new EcdsaP256()) : "unexpected text after the receipt";
-            BankKey = receipt.BankKey;
+            (Content, BankKey) = (receipt, receipt.BankKey);
             Transfer transfer = receipt.Transfer;
             string memo = transfer.Memo.Length == 0 ? string.Empty : $" ({Wording.Plain(transfer.Memo)})";
             Finding = $"{Wording.Numbers.Of(transfer)}{memo}: {Wording.Of(receipt.Outcome)}, block "
-                + $"{receipt.Index} of ledger {receipt.Ledger.Short}, signed by {receipt.Signers}";
+                + $"{receipt.Index} of ledger {receipt.Ledger.Short}, signed by the bank";
         }
         catch (FormatFaultException broken) when (broken is not NewerFormatException)
         {

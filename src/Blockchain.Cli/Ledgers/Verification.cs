@@ -35,8 +35,25 @@ public sealed record SourceResult(
     /// <summary>Which blocks <see cref="Report"/> counts. <see cref="Hashes"/> also has the unconfirmed ones.</summary>
     internal Authentication? Authentication { get; init; }
 
-    /// <summary>How many blocks were read, without the unconfirmed ones.</summary>
-    internal long Length => Hashes.Count - (Authentication?.Unconfirmed ?? 0);
+    /// <summary>The content of a receipt that is valid on its own; otherwise null.</summary>
+    internal Receipt? Receipt { get; init; }
+
+    /// <summary>What each valid ledger among the sources says about <see cref="Receipt"/>.</summary>
+    internal IReadOnlyList<ReceiptCheck> Checks { get; private init; } = [];
+
+    /// <summary>Whether a ledger holds the receipt's transfer, and none contradicts it.</summary>
+    internal bool IsInLedger => Report is { Holds: true } && Checks.Any(check => check.IsHeld);
+
+    /// <summary>How many blocks were read, without the unconfirmed and unfinished ones.</summary>
+    internal long Length => Hashes.Count - (Authentication?.Unconfirmed ?? 0) - (Report?.Unfinished ?? 0);
+
+    internal SourceResult With(ReceiptCheck check) => this with
+    {
+        Checks = [.. Checks, check],
+        Report = check.IsContradicted && Report is { Holds: true }
+            ? Report with { Fault = new AuditFault(Receipt!.Index, AuditFaultKind.Parted, check.Explanation) }
+            : Report,
+    };
 }
 
 /// <summary>Sources that hold the same block where others hold another.</summary>
@@ -58,10 +75,40 @@ public static class Verification
 
     /// <summary>The same, and only what the right bank has signed counts.</summary>
     /// <param name="bankKey">Hash of the key that the bank must have; null for any.</param>
-    public static async Task<SourceResult> AuditAsync(
-        LedgerSource source, string? bankKey, CancellationToken cancellation)
+    public static Task<SourceResult> AuditAsync(LedgerSource source, string? bankKey, CancellationToken cancellation) =>
+        AuditAsync(source, bankKey, new ParallelAudit(), distrustsClients: false, cancellation);
+
+    /// <summary>Audits and disposes of the sources, and checks each receipt against each ledger.</summary>
+    internal static async Task<SourceResult[]> AuditAllAsync(
+        LedgerSource[] sources, string? bankKey, CancellationToken cancellation)
     {
-        ParallelAudit audit = new();
+        // Receipts come first, so that only one ledger's state is in memory at a time.
+        SourceResult[] results = new SourceResult[sources.Length];
+        List<int> receipts = [];
+        foreach (int i in Enumerable.Range(0, sources.Length).OrderBy(i => sources[i] is not ReceiptSource))
+        {
+            using LedgerSource source = sources[i];
+            ParallelAudit audit = new();
+            results[i] = await AuditAsync(source, bankKey, audit, distrustsClients: false, cancellation);
+            if (results[i].Receipt is not null)
+            {
+                receipts.Add(i);
+            }
+            else if (results[i] is { Finding: null, Report: { Holds: true } report })
+            {
+                receipts.ForEach(each => results[each] = results[each].With(
+                    ReceiptCheck.Of(results[each].Receipt!, source.Title, audit.Ledger, report.Count)));
+            }
+        }
+
+        return results;
+    }
+
+    /// <param name="distrustsClients">Whether a client's copy counts only as far as an export would.</param>
+    internal static async Task<SourceResult> AuditAsync(
+        LedgerSource source, string? bankKey, ParallelAudit audit, bool distrustsClients,
+        CancellationToken cancellation)
+    {
         try
         {
             source = await source.ResolveAsync(cancellation);
@@ -71,7 +118,9 @@ public static class Verification
                 return new SourceResult(source.Title, source.Kind, null, [], newer.Explanation, ExitCode.Failed);
             }
 
-            Authentication counted = Authenticate(source, audit.Ledger, report, bankKey);
+            Authentication counted = distrustsClients && source.Kind == "client"
+                ? Authentication.Of(audit.Ledger, report, isForeign: true, bankKey)
+                : Authenticate(source, audit.Ledger, report, bankKey);
             report = counted.Report;
             return new SourceResult(
                 source.Title, source.Kind, report, source.Hashes ?? audit.Ledger.Hashes,
@@ -81,6 +130,7 @@ public static class Verification
                 FaultLine = report.Fault is { } found ? source.LineOf(found.Index) : null,
                 Recency = Recency.Of(source, audit.Ledger.History.LatestMs(report.Count)),
                 Authentication = counted,
+                Receipt = report.Holds ? (source as ReceiptSource)?.Content : null,
             };
         }
         catch (Exception fault) when (fault is not OperationCanceledException and not InvariantException)

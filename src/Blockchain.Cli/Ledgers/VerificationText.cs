@@ -28,7 +28,7 @@ public static class VerificationText
             text.AppendLine(Describe(result));
         }
 
-        if (results.Count > 1)
+        if (results.Count(result => result.Checks.Count == 0) > 1)
         {
             text.AppendLine(parting is null ? Agreement(results) : Describe(parting));
             foreach (string line in parting is null ? Confirmations(results) : [])
@@ -75,6 +75,11 @@ public static class VerificationText
             return $"{result.Title}: not verified: {result.Failure}";
         }
 
+        if (result.Receipt is { } receipt)
+        {
+            return string.Join($"{Environment.NewLine}  ", Describe(result, receipt).OfType<string>());
+        }
+
         if (report.Fault is { } fault)
         {
             string place = fault.Index == NoBlock ? string.Empty
@@ -95,11 +100,30 @@ public static class VerificationText
         string sums = report.Reconciliation is { } line ? $"{Environment.NewLine}  {line}" : string.Empty;
         string tail = report.Unfinished == 0
             ? string.Empty
-            : $"; not counted: the last {Plural(report.Unfinished, "block")}, since the rest of the request is missing";
+            : $"; not counted: the last {Plural(report.Unfinished, "block")} (incomplete request or view change)";
         return $"{result.Title}: good: {Plural(report.Count, "block")}, head {report.Head.Short}, "
             + $"{Plural(report.Transfers, "transfer")}, "
             + $"{Plural(report.Accounts, "account")} with {report.Total} in all, "
             + $"{counted.Summary}{tail}{sums}{unconfirmed}{note}";
+    }
+
+    private static string?[] Describe(SourceResult result, Receipt receipt)
+    {
+        string verdict = result switch
+        {
+            { Report.Holds: false } => "BAD: a ledger contradicts this receipt",
+            { Checks.Count: > 0, IsInLedger: false } => "valid, but NOT CONFIRMED by the ledger",
+            _ => "good",
+        };
+        return
+        [
+            $"{result.Title}: {verdict}: {result.Finding}",
+            receipt.Outcome == Outcome.Success ? null : "this transfer was aborted, and moved no money",
+            .. result.Checks.Select(check => check.Explanation).DefaultIfEmpty(
+                "a receipt alone does not prove that the ledger still holds it, or that an account's owner signed it. "
+                    + "To check that, verify it together with the ledger"),
+            result.Note,
+        ];
     }
 
     /// <summary>A line for each of the last unconfirmed blocks.</summary>
@@ -185,11 +209,17 @@ public static class VerificationText
                 json.WriteString("withdrawals", report.Withdrawals.ToString());
                 json.WriteNumber("unfinished", report.Unfinished);
                 json.WriteNumber("unsigned", report.Unfinished);
-                Write(json, result.Authentication ?? new(report), isReceipt: result.Kind == "receipt");
+                Authentication counted = result.Authentication ?? new(report);
+                Write(json, counted with { Report = report }, isReceipt: result.Kind == "receipt");
                 Write(json, report.Checkpoint);
             }
 
             Write(json, report.Fault);
+        }
+
+        if (result.Receipt is { } receipt)
+        {
+            Write(json, receipt, result);
         }
 
         json.WriteEndObject();
@@ -238,6 +268,35 @@ public static class VerificationText
         json.WriteNumber("index", fault.Index);
         json.WriteString("kind", fault.Kind.ToString());
         json.WriteString("explanation", fault.Explanation);
+        json.WriteEndObject();
+    }
+
+    private static void Write(Utf8JsonWriter json, Receipt receipt, SourceResult result)
+    {
+        json.WriteStartObject("receipt");
+        json.WriteString("ledger", receipt.Ledger.ToString());
+        json.WriteNumber("index", receipt.Index);
+        json.WriteString("txid", receipt.Transfer.Id.ToString());
+        json.WriteString("operation", receipt.Payment.Operation);
+        json.WriteString("status", receipt.Outcome.Status());
+        json.WriteString("reason", receipt.Outcome.Reason());
+        json.WriteNumber("from", receipt.Transfer.From);
+        json.WriteNumber("to", receipt.Transfer.To);
+        json.WriteString("amount", receipt.Transfer.Amount.ToString());
+        json.WriteString("memo", receipt.Transfer.Memo);
+        json.WriteNumber("signer", receipt.Transfer.Signer);
+        json.WriteBoolean("inLedger", result.IsInLedger);
+        json.WriteStartArray("ledgers");
+        foreach (ReceiptCheck check in result.Checks)
+        {
+            json.WriteStartObject();
+            json.WriteString("source", check.Source);
+            json.WriteString("verdict", check.Verdict);
+            json.WriteString("explanation", check.Explanation);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
         json.WriteEndObject();
     }
 

@@ -5,6 +5,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
+using Blockchain.Host.Audit;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 
@@ -16,8 +17,8 @@ namespace Blockchain.Cli.Operations;
 internal sealed record LedgerDifference(long Common, bool Diverged, LedgerSide[] Sources);
 
 /// <summary>What only one of two ledgers has.</summary>
-/// <param name="Unconfirmed">What it has after its checkpoint, if it is an export.</param>
-/// <param name="Note">What the bank has not signed of an export; null for nothing.</param>
+/// <param name="Unconfirmed">What its checkpoint does not cover.</param>
+/// <param name="Note">What the bank has not signed of it; null for nothing.</param>
 internal sealed record LedgerSide(string Source, LedgerEntry[] Only, LedgerEntry[] Unconfirmed, string? Note);
 
 /// <summary>A block, and its description with account names.</summary>
@@ -28,11 +29,12 @@ internal static class LedgerDiff
 {
     /// <summary>Verifies and compares two ledgers. Views are left out, and so are transfers that both have with the
     /// same parties and outcome, even at different positions.</summary>
-    public static async Task<LedgerDifference> RunAsync(LedgerSource a, LedgerSource b, CancellationToken cancel)
+    public static async Task<LedgerDifference> RunAsync(
+        LedgerSource a, LedgerSource b, string? bankKey, CancellationToken cancel)
     {
         (a, b) = (await a.ResolveAsync(cancel), await b.ResolveAsync(cancel));
-        SourceResult first = await AuditAsync(a, cancel);
-        SourceResult second = await AuditAsync(b, cancel);
+        SourceResult first = await AuditAsync(a, bankKey, cancel);
+        SourceResult second = await AuditAsync(b, bankKey, cancel);
         LedgerComparison comparison = LedgerComparison.Compare(first.Hashes, second.Hashes);
         if (comparison is { Common: 0, Relation: LedgerRelation.Parted })
         {
@@ -53,9 +55,10 @@ internal static class LedgerDiff
         return own with { Only = [.. own.Only.Where(entry => !shared.Contains(entry.Text))] };
     }
 
-    private static async Task<SourceResult> AuditAsync(LedgerSource source, CancellationToken cancel)
+    private static async Task<SourceResult> AuditAsync(LedgerSource source, string? bankKey, CancellationToken cancel)
     {
-        SourceResult result = await Verification.AuditAsync(source, cancel);
+        SourceResult result =
+            await Verification.AuditAsync(source, bankKey, new ParallelAudit(), distrustsClients: true, cancel);
         return result switch
         {
             { Report: null } => throw new CliException(result.FailureCode, $"{source.Title}: {result.Failure}"),
@@ -73,8 +76,10 @@ internal static class LedgerDiff
         LedgerState ledger = new();
         Wording names = Wording.With(ledger);
         List<LedgerEntry> entries = [];
-        long counted = audited.Report!.Count;
-        int count = (int)(counted + audited.Authentication!.Unconfirmed);
+        int count = (int)(audited.Report!.Count + audited.Authentication!.Unconfirmed);
+
+        // A member must gain nothing by deleting the checkpoint.
+        long counted = audited is { Kind: "client", Report.Checkpoint: null } ? 0 : audited.Report.Count;
         await foreach (RawBlock raw in source.ReadAsync(Fail, cancel).Take(count))
         {
             Block block = Block.Decode(raw.Canonical.Span);
@@ -88,10 +93,12 @@ internal static class LedgerDiff
             }
         }
 
+        // A client is often ahead of its checkpoint, which does not matter if the other copy has those blocks too.
+        string? note = audited.Kind == "client" && count <= from ? null : audited.Authentication.Caveat;
         return count == 0 || ledger.Head == audited.Hashes[count - 1]
             ? new LedgerSide(
                 source.Title, [.. entries.Where(entry => entry.Block.Index < counted)],
-                [.. entries.Where(entry => entry.Block.Index >= counted)], audited.Authentication.Caveat)
+                [.. entries.Where(entry => entry.Block.Index >= counted)], note)
             : throw new IntegrityException(-1, $"{source.Title} changed while it was being read.");
 
         static void Fail(AuditFault fault) => throw new IntegrityException(fault.Index, fault.Explanation);

@@ -17,20 +17,22 @@ internal static class DiffVerb
         Argument<string> first = new("FIRST") { Description = "A folder, name, address, database or exported file." };
         Argument<string> second = new("SECOND") { Description = "Another copy of the same ledger." };
         Setting<string> data = CommonSettings.Data();
+        Setting<string> bankKey = BankKeySetting.Create();
         Option<bool> json = CommonSettings.Json();
         return Verb.Create(
             "diff",
             "Lists the transfers that only one of two copies of a ledger has. Exits with 4 if they have diverged.",
             "blockchain diff bank alice",
-            [first, second, data.Option, json],
+            [first, second, data.Option, bankKey.Option, json],
             async context =>
             {
                 DataFolders folders = DataFolders.Find(context.Settings.Read(data));
+                string? key = context.Settings.Read(bankKey);
                 bool asJson = context.Settings.Read(json);
                 context.Settings.ThrowIfFaulty();
                 using LedgerSource left = Find(first);
                 using LedgerSource right = Find(second);
-                LedgerDifference difference = await LedgerDiff.RunAsync(left, right, context.Stopping);
+                LedgerDifference difference = await LedgerDiff.RunAsync(left, right, key, context.Stopping);
                 Console.Out.WriteLine(asJson
                     ? JsonSerializer.Serialize(difference, OperationsJson.Default.LedgerDifference)
                     : string.Join(Environment.NewLine, Describe(difference)));

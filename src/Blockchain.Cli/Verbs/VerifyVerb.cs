@@ -57,14 +57,9 @@ public static class VerifyVerb
             .. texts.SelectMany(text =>
                 BackupSource.LacksManifest(text) ? [new BackupSource(text, text)] : LedgerSources.Find(text, folders)),
         ];
-        SourceResult[] results = new SourceResult[sources.Length];
-        for (int i = 0; i < sources.Length; i++)
-        {
-            using LedgerSource source = sources[i];
-            SourceResult result = await Verification.AuditAsync(source, bankKey, cancellation);
-            results[i] = result with { Recency = result.Recency with { Zone = zone } };
-        }
-
+        SourceResult[] results = Array.ConvertAll(
+            await Verification.AuditAllAsync(sources, bankKey, cancellation),
+            result => result with { Recency = result.Recency with { Zone = zone } });
         Parting? parting = Verification.FindParting(results);
         Console.Out.WriteLine(asJson
             ? VerificationText.ToJson(results, parting)

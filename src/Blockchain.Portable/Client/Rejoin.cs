@@ -4,7 +4,6 @@ using Blockchain.Client.Links;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
-using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 
@@ -127,11 +126,6 @@ internal sealed class Rejoin : IDisposable
                     + "have lost the account or its latest key. Ask the operator for the output of "
                     + "'blockchain invite', and give it with --bank.",
                 refused);
-        }
-
-        if (_ledger.Checkpoint!.Index != _ledger.State.Count - 1)
-        {
-            throw new IntegrityException(_ledger.State.Count - 1, "the bank did not sign the end of its history");
         }
     }
 

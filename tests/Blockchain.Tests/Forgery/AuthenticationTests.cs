@@ -79,9 +79,9 @@ public sealed class AuthenticationTests : IDisposable
     [Fact]
     public async Task A_copy_without_a_checkpoint_is_unsigned_and_is_refused_with_the_banks_key()
     {
-        string export = Export(_forged with { Checkpoint = null });
+        string export = Export(WithView() with { Checkpoint = null });
 
-        VerificationText.Describe([await VerifyAsync(export, null)], null).Should().Match("*12 blocks*, unsigned *");
+        VerificationText.Describe([await VerifyAsync(export, null)], null).Should().Match("*13 blocks*, unsigned *");
         $"{(await ReportAsync(export))["note"]}".Should().Contain("unsigned");
         foreach (string[] command in (string[][])[["verify"], ["report"], ["statement", "client-1"]])
         {
@@ -92,9 +92,9 @@ public sealed class AuthenticationTests : IDisposable
     [Fact]
     public async Task A_folder_counts_whole_unless_the_banks_key_is_given()
     {
-        foreach (string folder in (string[])[_forged.WriteClientFolder(_folder.File("client")), Bank(_forged)])
+        foreach (string folder in (string[])[WithView().WriteClientFolder(_folder.File("client")), Bank(WithView())])
         {
-            (await VerifyAsync(folder, null)).Report!.Count.Should().Be(12);
+            (await VerifyAsync(folder, null)).Report!.Count.Should().Be(13);
             (await VerifyAsync(folder, _key)).Report!.Count.Should().Be(11);
             $"{(await ReportAsync(folder))["closingBalance"]}".Should().Be("1000030.00");
             $"{(await ReportAsync(folder, "--bank-key", _key))["closingBalance"]}".Should().Be("30.00");
@@ -135,11 +135,32 @@ public sealed class AuthenticationTests : IDisposable
         string real = new LedgerFile(_real.Blocks, _real.CheckpointAt(11)).WriteExport(_folder.File("real"));
         string forged = Export(_forged with { Blocks = [.. start, _forged.Blocks[^1], paid] });
 
-        LedgerDifference difference = await LedgerDiff.RunAsync(Source(forged), Source(real), default);
+        LedgerDifference difference = await LedgerDiff.RunAsync(Source(forged), Source(real), null, default);
 
         difference.Sources.Select(side => (side.Only.Length, side.Unconfirmed.Length, side.Note)).Should()
             .Equal((0, 2, "blocks 11 to 12 are unconfirmed and not counted"), (1, 0, null));
     }
+
+    [Fact]
+    public async Task Diff_believes_a_members_folder_only_as_far_as_the_bank_has_signed_it()
+    {
+        string real = Export(_forged with { Blocks = _real.Blocks });
+        foreach (Checkpoint? checkpoint in (Checkpoint?[])[_forged.Checkpoint, null])
+        {
+            string folder = (WithView() with { Checkpoint = checkpoint }).WriteClientFolder(_folder.File("client"));
+
+            LedgerSide side = (await LedgerDiff.RunAsync(Source(folder), Source(real), null, default)).Sources[0];
+
+            (side.Only.Length, side.Unconfirmed.Single().Block.Name).Should().Be((0, "extra"));
+            (await CommandLine.RunAsync(["diff", folder, real, "--bank-key", _key])).Should()
+                .Be(checkpoint is null ? 4 : 0);
+        }
+    }
+
+    [Fact]
+    public async Task A_backup_that_ends_inside_a_view_change_is_refused() =>
+        (await BackupSource.AuditBankAsync(new LedgerFolder(Bank(_forged)), new(), default)).Fault.Should()
+            .BeEquivalentTo(new { Index = 11, Explanation = "the last view change is incomplete" });
 
     [Fact]
     public async Task An_export_does_not_seem_longer_than_the_bank_for_its_unconfirmed_blocks()
@@ -163,7 +184,7 @@ public sealed class AuthenticationTests : IDisposable
     }
 
     [Fact]
-    public async Task A_receipt_names_who_signed_it()
+    public async Task Only_a_ledger_shows_who_signed_a_receipt()
     {
         SampleBooks books = SampleBooks.InFormat4();
         OperatorOrder.Deposit deposit = books.Deposit(3, 10_00);
@@ -185,8 +206,11 @@ public sealed class AuthenticationTests : IDisposable
             ExportTests.BlockSource source = new(books.Blocks, books.Checkpoint);
             File.WriteAllBytes(_folder.File("r"), (await Receipt.MakeAsync(source, transfer.Id, default)).ToBytes());
 
-            (await VerifyAsync(_folder.File("r"), null)).Finding.Should()
-                .EndWith($"signed by {signer} and by the bank");
+            SourceResult[] results = await Verification.AuditAllAsync(
+                [Source(_folder.File("r")), Source(Export(new(books.Blocks, books.Checkpoint)))], null, default);
+
+            results[0].Finding.Should().EndWith("signed by the bank");
+            results[0].Checks.Single().Explanation.Should().EndWith($"signed by {signer} and by the bank");
         }
     }
 
@@ -273,6 +297,13 @@ public sealed class AuthenticationTests : IDisposable
 
     private static Task<SourceResult> VerifyAsync(string path, string? key) =>
         Verification.AuditAsync(Source(path), key, default);
+
+    private LedgerFile WithView()
+    {
+        BlockKey place = new(new Token(9, 0), 1);
+        Block view = new Block.View(3, place, Author.StartMs, [], SampleLedger.Public(_real.BankKey));
+        return _forged with { Blocks = [.. _forged.Blocks, view] };
+    }
 
     private string Export(LedgerFile file) => file.WriteExport(_folder.File("export"));
 

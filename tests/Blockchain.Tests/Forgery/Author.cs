@@ -15,13 +15,28 @@ internal sealed class Author(Random random, IReadOnlyList<KeyPair> keys)
     /// <summary>The start of 2020.</summary>
     public const long StartMs = 1_577_836_800_000;
 
-    /// <summary>Writes the next operation, and appends it to the state.</summary>
+    private static readonly long[] ExtremeAmounts = [0, 1, Limits.AmountMinor, Limits.AmountMinor + 1, long.MaxValue];
+    private static readonly long[] ExtremeTimes =
+        [0, StartMs, 253_402_300_799_999, 253_402_300_800_000, long.MaxValue - 1, long.MaxValue];
+
+    /// <summary>Whether some of its amounts and times are boundary values, which the rules may refuse.</summary>
+    public bool IsExtreme { get; init; }
+
+    /// <summary>Writes the next request or view change, and appends it to the state.</summary>
     /// <param name="format">The lowest format of the bank's blocks.</param>
     public Block[] Write(LedgerState state, byte format)
     {
         Block[] blocks = Choose(state, Math.Max(format, state.Format));
         Array.ForEach(blocks, block => state.TryAppend(block));
-        return blocks;
+        if (blocks[^1] is Block.View or Block.Payment)
+        {
+            return blocks;
+        }
+
+        Block last = blocks[^1];
+        Block view = View(state, last.Format, last.UnixMs, new BlockKey(last.Key.Token, blocks.Length));
+        state.TryAppend(view);
+        return [.. blocks, view];
     }
 
     /// <summary>A checkpoint for one block of the chain with these hashes.</summary>
@@ -33,7 +48,7 @@ internal sealed class Author(Random random, IReadOnlyList<KeyPair> keys)
 
     private Block[] Choose(LedgerState state, byte format)
     {
-        long now = Math.Max(state.Bookings.LatestMs, StartMs) + random.NextInt64(5 * DayMs);
+        long now = Time(Math.Max(state.Bookings.LatestMs, StartMs), random.NextInt64(5 * DayMs));
         PublicKey? unused = keys.Skip(1).FirstOrDefault(key => !state.HasKey(key.PublicKey))?.PublicKey;
         int choice = state.Accounts.Count < 2 ? random.Next(2) : random.Next(10);
 
@@ -54,8 +69,8 @@ internal sealed class Author(Random random, IReadOnlyList<KeyPair> keys)
         };
     }
 
-    private Block.View View(LedgerState state, byte format, long now) => new(
-        state.Epoch + 1, NextKey(state), now, [.. state.Accounts.Select(account => account.Id)],
+    private Block.View View(LedgerState state, byte format, long now, BlockKey? place = null) => new(
+        state.Epoch + 1, place ?? NextKey(state), now, [.. state.Accounts.Select(account => account.Id)],
         state.Count == 0 ? keys[0].PublicKey : state.BankKey)
     { Format = format };
 
@@ -111,7 +126,8 @@ internal sealed class Author(Random random, IReadOnlyList<KeyPair> keys)
     private Transfer Order(LedgerState state, int signer, long now)
     {
         int other = AnyAccount(state);
-        Transfer plain = new(NewId(), signer, other, Amount(30), "memo", now + random.NextInt64(-DayMs, 9 * DayMs));
+        long time = Time(now, random.NextInt64(-DayMs, 9 * DayMs));
+        Transfer plain = new(NewId(), signer, other, Amount(30), "memo", time);
         Transfer setting = plain with { To = 0, Amount = Money.Zero };
         return (state.Format, random.Next(8)) switch
         {
@@ -130,7 +146,13 @@ internal sealed class Author(Random random, IReadOnlyList<KeyPair> keys)
 
     private int AnyAccount(LedgerState state) => 1 + random.Next(state.Accounts.Count);
 
-    private Money Amount(int most) => new(random.Next(1, most * 100));
+    private Money Amount(int most) => new(Vary(random.Next(1, most * 100), ExtremeAmounts));
+
+    private long Time(long start, long offset) =>
+        Vary(long.CreateSaturating(Int128.Max(0, (Int128)start + offset)), ExtremeTimes);
+
+    private long Vary(long usual, long[] extremes) =>
+        IsExtreme && random.Next(6) == 0 ? extremes[random.Next(extremes.Length)] : usual;
 
     private TransferId NewId() => new((ulong)random.NextInt64(1, long.MaxValue));
 

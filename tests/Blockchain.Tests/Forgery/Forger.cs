@@ -24,6 +24,11 @@ internal sealed class Forger
         _author = new Author(_random, isMember ? [.. OwnKeys, .. KeysOfOneMember()] : OwnKeys);
     }
 
+    /// <summary>The seeds of this run.</summary>
+    public static IEnumerable<int> Seeds => Enumerable.Range(
+        LongRun.Amount(usual: 0, full: 0, "BLOCKCHAIN_FORGER_SEED"),
+        LongRun.Amount(usual: 48, full: 10_000, "BLOCKCHAIN_FORGER_SEEDS"));
+
     /// <summary>Forges the ledger <see cref="HonestLedger.Of"/> this seed.</summary>
     /// <param name="isMember">Whether the forger holds the keys of one account.</param>
     public static (LedgerFile File, string Changes) Forge(int seed, bool isMember)
@@ -68,6 +73,7 @@ internal sealed class Forger
         LedgerState state = LedgerFile.Replay(_blocks.Take(at));
         byte format = (byte)_random.Next(1, Block.MandateFormat + 1);
         Block[] added = [.. Enumerable.Range(0, _random.Next(1, 4)).SelectMany(_ => _author.Write(state, format))];
+        added = _random.Next(3) == 0 ? added[..^1] : added;
         _blocks.InsertRange(at, added);
         return string.Join('+', added.Select(block => block.Operation));
     }

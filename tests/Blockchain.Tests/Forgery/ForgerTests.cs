@@ -1,4 +1,5 @@
 using Blockchain.Cli.Ledgers;
+using Blockchain.Cli.Operations;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -22,8 +23,7 @@ public sealed class ForgerTests(ITestOutputHelper output) : IDisposable
     [Fact]
     public async Task Every_accepted_total_statement_and_receipt_is_true_of_the_real_ledger()
     {
-        int first = LongRun.Amount(usual: 0, full: 0, "BLOCKCHAIN_FORGER_SEED");
-        int seeds = LongRun.Amount(usual: 48, full: 10_000, "BLOCKCHAIN_FORGER_SEEDS");
+        (int first, int seeds) = (Forger.Seeds.First(), Forger.Seeds.Count());
         int accepted = 0;
         foreach ((int seed, LedgerFile forged, string story) in Forgeries(first, seeds))
         {
@@ -33,10 +33,57 @@ public sealed class ForgerTests(ITestOutputHelper output) : IDisposable
                 : forged.WriteExport(_folder.File("export"));
             accepted += await CheckAsync(HonestLedger.Of(seed), path, new Random(seed), story) ? 1 : 0;
             await CheckReceiptAsync(HonestLedger.Of(seed), forged, path, story);
+            await (seed % 5 == 4 ? CheckDiffAsync(HonestLedger.Of(seed), path, story) : Task.CompletedTask);
         }
 
         output.WriteLine($"{accepted} of {2 * seeds} forgeries had a part that was accepted");
         accepted.Should().BeGreaterThanOrEqualTo(seeds / 5, "refusing every file would pass the checks above");
+    }
+
+    [Fact]
+    [Slow]
+    public async Task A_cut_or_a_checkpoint_at_any_index_counts_only_whole_requests_and_view_changes()
+    {
+        foreach ((HonestLedger real, LedgerFile file, string story) in Cuts(LongRun.Amount(4, HonestLedger.Variants)))
+        {
+            int whole = real.WholePart(file.Checkpoint?.Index + 1 ?? file.Blocks.Count);
+            bool cutsRequest = real.Blocks.ElementAtOrDefault(file.Blocks.Count) is Block.Payment { Key.Seq: > 0 };
+            string export = file.WriteExport(_folder.File("export"));
+
+            SourceResult result = await Verification.AuditAsync(ReleasedLedgerTests.Source(export), default);
+            AuditReport own = await VerifyAsync(file.WriteClientFolder(_folder.File("client")), null);
+
+            CountOf(result.Report!).Should().Be(cutsRequest ? null : whole, story);
+            (VerifyIndependently(file, null)?.Count).Should().Be(cutsRequest ? null : whole, story);
+            CountOf(own).Should()
+                .Be(cutsRequest && file.Checkpoint is not null ? null : real.WholePart(file.Blocks.Count), story);
+            await CheckAsync(real, export, new Random(whole), story);
+            await CheckReceiptAsync(real, file, export, story);
+            if (!cutsRequest)
+            {
+                using LedgerSource source = ReleasedLedgerTests.Source(export);
+                await source.ExportAsync(Stream.Null, default);
+                source.ExportCaveat.Should().Be(result.Authentication!.Caveat, story);
+            }
+        }
+
+        static long? CountOf(AuditReport report) => report.Holds ? report.Count : null;
+    }
+
+    [PythonFact]
+    public void The_verifier_in_Python_counts_only_whole_view_changes()
+    {
+        foreach ((HonestLedger real, LedgerFile file, string story) in Cuts(4)
+            .DistinctBy(cut => (Last(cut.File).Kind, cut.File.Checkpoint is null, cut.File.Blocks == cut.Real.Blocks))
+            .Where(cut => Last(cut.File) is not Block.Payment))
+        {
+            string text = File.ReadAllText(file.WriteExport(_folder.File("export")));
+
+            Python.Run([Repository.PathOf("tests", "models", "verify.py")], text).Output.Should()
+                .StartWith($"{real.WholePart(file.Checkpoint?.Index + 1 ?? file.Blocks.Count)} blocks hold", story);
+        }
+
+        static Block Last(LedgerFile file) => file.Blocks[(int?)file.Checkpoint?.Index ?? (file.Blocks.Count - 1)];
     }
 
     [Fact]
@@ -96,6 +143,14 @@ public sealed class ForgerTests(ITestOutputHelper output) : IDisposable
         let keys = isMember ? "a member's key" : "no key"
         select (seed, forgery.File, $"seed {seed} (format {HonestLedger.Of(seed).Format}, {keys}): {forgery.Changes}");
 
+    private static IEnumerable<(HonestLedger Real, LedgerFile File, string Story)> Cuts(int ledgers) =>
+        from seed in Enumerable.Range(0, ledgers)
+        let real = HonestLedger.Of(seed)
+        from checkpoint in real.Checkpoints
+        let cut = real.Blocks[..((int)checkpoint.Index + 1)]
+        from file in (LedgerFile[])[new(cut, checkpoint), new(cut, null), new(real.Blocks, checkpoint)]
+        select (real, file, $"seed {seed}: {file.Blocks.Count} blocks, checkpoint {file.Checkpoint?.Index}");
+
     private static async Task<AuditReport> VerifyAsync(string path, string? bankKey)
     {
         SourceResult result = await Verification.AuditAsync(ReleasedLedgerTests.Source(path), bankKey, default);
@@ -130,6 +185,7 @@ public sealed class ForgerTests(ITestOutputHelper output) : IDisposable
             return false;
         }
 
+        report.Count.Should().Be(real.WholePart(report.Count), story);
         Block[] part = [.. real.Blocks.Take((int)report.Count)];
         LedgerState truth = LedgerFile.Replay(part);
         (report.Total, report.Deposits, report.Withdrawals, report.Accounts).Should()
@@ -169,6 +225,22 @@ public sealed class ForgerTests(ITestOutputHelper output) : IDisposable
         return ([Json.Render(report.Build() with { Note = null }), .. each], report.Build().Final);
     }
 
+    // The real ledger has every real block, so a member's folder can add only unconfirmed ones.
+    private async Task CheckDiffAsync(HonestLedger real, string path, string story)
+    {
+        string bank = new LedgerFile(real.Blocks, real.Checkpoints[^1]).WriteExport(_folder.File("real"));
+        try
+        {
+            LedgerDifference difference = await LedgerDiff.RunAsync(
+                ReleasedLedgerTests.Source(path), ReleasedLedgerTests.Source(bank), null, default);
+            difference.Sources[0].Only.Select(entry => entry.Text).Should().BeEmpty(story);
+        }
+        catch (Exception refusal) when (refusal is CliException or IntegrityException)
+        {
+            (await VerifyAsync(path, real.BankKey)).Holds.Should().BeFalse(story);
+        }
+    }
+
     // A receipt for the last movement of the forgery is refused, or else that of a real block.
     private async Task CheckReceiptAsync(HonestLedger real, LedgerFile forged, string path, string story)
     {
@@ -190,5 +262,6 @@ public sealed class ForgerTests(ITestOutputHelper output) : IDisposable
         File.WriteAllBytes(_folder.File("receipt"), receipt.ToBytes());
         bool isReal = real.Hashes.ElementAtOrDefault((int)receipt.Index) == receipt.Payment.HashAfter(receipt.Previous);
         (await VerifyAsync(_folder.File("receipt"), real.BankKey)).Holds.Should().Be(isReal, story);
+        forged.Blocks.Skip((int)receipt.Index).Any(each => each is Block.View or Block.Payment).Should().BeTrue(story);
     }
 }

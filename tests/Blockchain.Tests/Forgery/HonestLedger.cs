@@ -5,7 +5,7 @@ using Blockchain.Host.Keys;
 
 namespace Blockchain.Tests.Forgery;
 
-/// <summary>A random ledger of about 35 blocks, with real signatures.</summary>
+/// <summary>A random ledger of about 40 blocks, with real signatures.</summary>
 internal sealed class HonestLedger
 {
     /// <summary>How many different ones there are: six for each format.</summary>
@@ -49,6 +49,9 @@ internal sealed class HonestLedger
 
     /// <summary>The value for <c>--bank-key</c>.</summary>
     public string BankKey => BankKeyHash.Of(Keys[0].PublicKey);
+
+    /// <summary>How many of the first blocks form whole requests and view changes.</summary>
+    public int WholePart(long count) => (int)count - (Blocks.ElementAtOrDefault((int)count)?.Key.Seq ?? 0);
 
     public static HonestLedger Of(int seed) => Known.GetOrAdd(seed % Variants, variant => new(variant));
 }

@@ -98,7 +98,7 @@ public sealed class ExportTests : IDisposable
             SourceResult good = await VerifyAsync(receipt);
             good.Report!.Fault.Should().BeNull();
             good.Finding.Should().Contain($"pays client {payment.Transfer.To} {payment.Transfer.Amount}")
-                .And.Contain("signed by the payer and by the bank");
+                .And.EndWith("signed by the bank");
 
             for (int place = 0; place < receipt.Length; place += LongRun.Amount(usual: 23, full: 1))
             {

@@ -120,7 +120,7 @@ public sealed class FormatTests
         byte[] export = await ExportTests.WriteAsync(new Vectors(VectorDocument.Load().Read()).Ledger);
         string[] lines = Encoding.UTF8.GetString(export).Split('\n')[..^1];
         (int exit, string output) = Python.Run([PathOfVerifier], string.Join('\n', lines));
-        output.Should().Contain(HeadOfDocument());
+        output.Should().Match("7 blocks hold, *not counted: blocks 7 to 7*", "no VIEW follows the KEY block");
         exit.Should().Be(0);
 
         (string Line, string Old, string New)[] changes =

@@ -55,12 +55,15 @@ internal sealed class IndependentLedger
         Require(bankKey is null || bankKey == Base64Url.EncodeToString(SHA256.HashData(keyInfo)), "another bank");
         Require(bankKey is null || checkpoint.Length > 0, "no checkpoint");
         int count = checkpoint.Length > 0 ? (int)ledger.CheckCheckpoint(checkpoint) + 1 : blocks.Length;
-        if (count < blocks.Length)
+
+        // Back to a VIEW (2), or to a TRANSFER (3) whose token the next block does not share.
+        while (blocks[count - 1] is var last && last[1] != 2
+            && (last[1] != 3 || (count < blocks.Length && blocks[count].AsSpan(6).StartsWith(last.AsSpan(6, 12)))))
         {
-            int seq = blocks[count][1] == 3 ? BinaryPrimitives.ReadUInt16BigEndian(blocks[count].AsSpan(18)) : 0;
-            ledger = Replay(blocks[..(count - seq)]);
+            count--;
         }
 
+        ledger = count < blocks.Length ? Replay(blocks[..count]) : ledger;
         return (ledger.Count, ledger.Balances.Values.Sum());
     }
 

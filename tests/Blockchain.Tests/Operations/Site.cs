@@ -163,7 +163,7 @@ internal sealed class Site : IAsyncDisposable
 
     public Task<LedgerDifference> DiffAsync(string first, string second) => LedgerDiff.RunAsync(
         LedgerSources.FindOne(first, DataFolders.Find(Data)), LedgerSources.FindOne(second, DataFolders.Find(Data)),
-        default);
+        null, default);
 
     public async ValueTask DisposeAsync()
     {

@@ -30,7 +30,8 @@ internal sealed record Receipt(
 
     public Outcome Outcome => Payment.Movement!.Value.Outcome;
 
-    /// <summary>Who signed it, in words. An aborted correction does not show that its signer was a guardian.</summary>
+    /// <summary>Who signed it, in words, once a ledger has shown whose key <see cref="PayerKey"/> is. An aborted
+    /// correction does not show that its signer was a guardian.</summary>
     public string Signers => Transfer switch
     {
         _ when Payment is OperatorBlock => "the bank",
@@ -50,7 +51,7 @@ internal sealed record Receipt(
         LedgerState ledger = new();
         List<Block.Payment> request = [];
         List<ReadOnlyMemory<byte>> following = [];
-        Receipt? found = null;
+        (Receipt? found, bool isWhole) = (null, false);
         await foreach (RawBlock raw in source.ReadAsync(RawBlocks.Refuse, cancellation))
         {
             Block block = RawBlocks.Decode(raw);
@@ -90,7 +91,8 @@ internal sealed record Receipt(
                 following.Add(block.Canonical);
             }
 
-            if (found is not null && ledger.IsWhole && index >= found.Checkpoint.Index
+            isWhole |= found is not null && ledger.IsWhole && !AuditHistory.AwaitsView(block);
+            if (found is not null && isWhole && index >= found.Checkpoint.Index
                 && (block.Format > 1 || !BlockGroup.Continues(found.Payment, block)))
             {
                 return found.Complete(request);
@@ -102,8 +104,12 @@ internal sealed record Receipt(
             return found.Complete(request);
         }
 
-        throw new CliException(
-            ExitCode.Failed, found is null ? $"{source.Title} holds no transfer {id}." : NotSigned(found.Index));
+        throw new CliException(ExitCode.Failed, found switch
+        {
+            null => $"{source.Title} holds no transfer {id}.",
+            _ when isWhole => NotSigned(found.Index),
+            _ => $"{source.Title} ends inside the request or view change of block {found.Index}. Use a complete copy.",
+        });
     }
 
     /// <summary>Reads what <see cref="ToBytes"/> wrote.</summary>
@@ -144,7 +150,7 @@ internal sealed record Receipt(
     {
         Hash head = Following.Aggregate(
             Payment.HashAfter(Previous), static (hash, block) => Hash.Link(hash, block.Span));
-        if (Checkpoint.Index != Index + Following.Count || Checkpoint.Hash != head)
+        if (Index < 1 || Checkpoint.Index != Index + Following.Count || Checkpoint.Hash != head)
         {
             return "the bank signed for another block, or this one was changed";
         }
@@ -159,6 +165,11 @@ internal sealed record Receipt(
             bool isSigned = (PayerKey, Signature, Request.Count) == (BankKey, deposit.Signature, 0)
                 && signatures.Verify(BankKey, deposit.Digest(Ledger), Signature);
             return isSigned ? null : "the deposit was not signed with the bank's key";
+        }
+
+        if (Payment is Block.Payment { Owner: { } owner } && owner != new OwnerSignature(Request.Count, Signature))
+        {
+            return "its request or signature is not the one in its block";
         }
 
         (Token token, int place) = (Payment.Key.Token, Payment.Key.Seq);

@@ -49,7 +49,11 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
 
         LedgerCheckpointDto end = await api.GetCheckpointAtAsync(State.Count - 1, cancel).ConfigureAwait(false);
         Checkpoint = WireConvert.ToCheckpoint(end).Checkpoint;
-        ThrowIf(_audit.Ledger.Finish(Checkpoint).Fault);
+        ThrowIf(_audit.Ledger.Finish(Checkpoint).Fault ?? _audit.Ledger.History.UnfinishedViewChange);
+        if (Checkpoint.Index != State.Count - 1)
+        {
+            throw new IntegrityException(State.Count - 1, "the bank did not sign the end of its history");
+        }
     }
 
     private static void ThrowIf(AuditFault? fault)

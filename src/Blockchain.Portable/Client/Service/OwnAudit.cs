@@ -40,6 +40,7 @@ internal static class OwnAudit
                 found.Index, report.Head, report.Total, NotCompared, new VerifyFault(found.Index, found.Explanation));
         }
 
+        report = audit.Ledger.History.Truncate(report, report.Count);
         (string comparison, VerifyFault? parted) = await CompareAsync(audit.Ledger, bank, cancellationToken)
             .ConfigureAwait(false);
         return new VerifyResult(report.Count, report.Head, report.Total, comparison, parted)

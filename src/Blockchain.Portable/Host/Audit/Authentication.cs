@@ -13,6 +13,7 @@ namespace Blockchain.Host.Audit;
 internal sealed record Authentication(AuditReport Report)
 {
     private const long NoBlock = -1;
+    private const string Unsigned = "unsigned: this copy has no checkpoint of the bank";
 
     /// <summary>How many valid blocks follow those that count.</summary>
     public long Unconfirmed { get; private init; }
@@ -39,7 +40,7 @@ internal sealed record Authentication(AuditReport Report)
     public static Authentication Of(LedgerAudit audit, AuditReport report, bool isForeign, string? bankKey)
     {
         report = CheckBank(report, audit.Ledger.Count > 0 ? audit.Ledger.BankKey : null, bankKey);
-        if (!report.Holds || (!isForeign && bankKey is null))
+        if (!report.Holds)
         {
             return new Authentication(report);
         }
@@ -51,8 +52,14 @@ internal sealed record Authentication(AuditReport Report)
                 "it has no checkpoint of the bank, so anyone could have written it. Ask for a new export"));
         }
 
-        long covered = Covered(report.Count, report.Checkpoint);
-        AuditReport counted = covered < report.Count ? audit.History.Truncate(report, covered) : report;
+        if (report.Checkpoint is null || (!isForeign && bankKey is null))
+        {
+            AuditReport whole = audit.History.Truncate(report, report.Count);
+            int unfinished = report.Unfinished + (int)(report.Count - whole.Count);
+            return new Authentication(whole with { Unfinished = unfinished }) { Caveat = isForeign ? Unsigned : null };
+        }
+
+        AuditReport counted = audit.History.Truncate(report, report.Checkpoint.Index + 1);
         Wording names = Wording.With(audit.Ledger);
         return new Authentication(counted)
         {
@@ -65,10 +72,6 @@ internal sealed record Authentication(AuditReport Report)
             ],
         };
     }
-
-    /// <summary>The <see cref="Caveat"/> that readers of an export will get.</summary>
-    public static string? CaveatOfExport(long blocks, Checkpoint? checkpoint) =>
-        Describe(Covered(blocks, checkpoint), blocks, checkpoint);
 
     /// <summary>Fails the report of a source that does not belong to the expected bank.</summary>
     /// <param name="key">The bank's key according to the source; null if it names none.</param>
@@ -85,11 +88,10 @@ internal sealed record Authentication(AuditReport Report)
             : $"it belongs to another bank: the hash of its key is {actual}");
     }
 
-    private static long Covered(long blocks, Checkpoint? checkpoint) => checkpoint?.Index + 1 ?? blocks;
-
-    private static string? Describe(long counted, long blocks, Checkpoint? checkpoint) => (blocks - counted) switch
+    /// <summary>The <see cref="Caveat"/> of a copy in which only the first blocks count.</summary>
+    public static string? Describe(long counted, long blocks, Checkpoint? checkpoint) => (blocks - counted) switch
     {
-        _ when checkpoint is null => "unsigned: this copy has no checkpoint of the bank",
+        _ when checkpoint is null => Unsigned,
         0 => null,
         1 => $"block {counted} is unconfirmed and not counted",
         _ => $"blocks {counted} to {blocks - 1} are unconfirmed and not counted",
