@@ -43,11 +43,21 @@ public static class Pin
     /// <param name="endpoint">As the member announces it.</param>
     /// <param name="right">What lets one read there who has no account; null for nothing.</param>
     /// <returns>Null when it is none, or one on another machine without TLS.</returns>
-    public static Uri? Member(string endpoint, PublicKey key, string? right = null) =>
-        Uri.TryCreate(endpoint, UriKind.Absolute, out Uri? address)
-            && (address.Scheme == Uri.UriSchemeHttps || address is { Scheme: "http", IsLoopback: true })
-            ? address.To(key, Base64Url.DecodeFromChars(right))
-            : null;
+    public static Uri? Member(string endpoint, PublicKey key, string? right = null)
+    {
+        try
+        {
+            // The member chooses this text, and UriBuilder rejects some addresses that Uri accepts.
+            return Uri.TryCreate(endpoint, UriKind.Absolute, out Uri? address)
+                && (address.Scheme == Uri.UriSchemeHttps || address is { Scheme: "http", IsLoopback: true })
+                ? new UriBuilder(address).Uri.To(key, Base64Url.DecodeFromChars(right))
+                : null;
+        }
+        catch (UriFormatException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>The pin of a key.</summary>
     public static Hash Of(PublicKey key)
