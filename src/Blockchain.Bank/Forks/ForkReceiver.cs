@@ -14,7 +14,7 @@ internal sealed class ForkReceiver(BankService service, BranchStore branches)
 
     // All reports share these, so an interrupted one resumes and a long branch is sent once. Each block leads to a
     // checkpoint, so no caller can make the bank hold more than it has signed.
-    private readonly ConcurrentDictionary<Hash, Link> _verified = [];
+    private readonly ConcurrentDictionary<BlockRef, Link> _verified = [];
 
     /// <param name="held">The page's checkpoint, whose signature has been verified.</param>
     /// <exception cref="FormatFaultException">The page is malformed, or does not lead to the checkpoint.</exception>
@@ -81,7 +81,7 @@ internal sealed class ForkReceiver(BankService service, BranchStore branches)
     /// <summary>Collects verified blocks going backward, and returns the first one that has not been sent.</summary>
     private BlockRef Follow(BlockRef block, List<Link> links)
     {
-        while (_verified.TryGetValue(block.Hash, out Link? link))
+        while (_verified.TryGetValue(block, out Link? link))
         {
             links.Add(link);
             block = link.Parent;
@@ -107,7 +107,8 @@ internal sealed class ForkReceiver(BankService service, BranchStore branches)
 
         for (int i = 0; i < count; i++)
         {
-            _verified[hashes[i + 1]] = new Link(new BlockRef(start.Index + i, hashes[i]), blocks[i]);
+            _verified[new BlockRef(start.Index + i + 1, hashes[i + 1])] =
+                new Link(new BlockRef(start.Index + i, hashes[i]), blocks[i]);
         }
     }
 

@@ -61,6 +61,24 @@ public sealed class ForkReportTests
     }
 
     [Fact]
+    public async Task A_leaked_key_that_signs_a_reported_hash_for_another_index_does_not_crash_the_bank()
+    {
+        await using Site site = await RestoreTests.LoseATransferAsync();
+        await AlarmTests.ContinueFromBackupAsync(site, "bob", payee: 2);
+        using ClientFolder alice = ClientFolder.Open(site.Data, "alice", null);
+        using IForkApi bank = Rest.Connect<IForkApi>(WithoutInvitation(site), ForkJson.Default);
+        Checkpoint real = alice.Mark!.Checkpoint!;
+        ForkPage page = Query(alice, 1) with { Blocks = BlockStream.Write(alice.Chain.Read(1, (int)real.Index)) };
+        await bank.ReportAsync(page, default);
+        CheckpointDto moved = WireConvert.ToDto(site.Bank.Service.Sign(real.Index + 7, real.Hash));
+
+        ForkPageAnswer answer = await bank.ReportAsync(page with { Checkpoint = moved }, default);
+
+        answer.Next.Should().Be(moved.Index);
+        (await AlarmTests.ResolveAsync(site)).Sides!.OnlyClient.Should().ContainSingle();
+    }
+
+    [Fact]
     public async Task A_client_that_is_ahead_or_behind_is_asked_for_no_blocks()
     {
         await using Site site = await RestoreTests.LoseATransferAsync();
