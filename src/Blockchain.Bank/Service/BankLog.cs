@@ -31,6 +31,9 @@ internal sealed partial class BankLog(ILogger logger)
             case BankEvent.Restored restored:
                 BlocksRecovered(restored.Count, restored.From, names.Giver(restored.Client));
                 break;
+            case BankEvent.BlocksRefused refused:
+                BlocksRefused(refused.Index, names.Giver(refused.Client), refused.Reason);
+                break;
             case BankEvent.Awaiting awaiting:
                 AwaitingAccounts(names.List(awaiting.Accounts));
                 break;
@@ -96,4 +99,7 @@ internal sealed partial class BankLog(ILogger logger)
 
     [LoggerMessage(1015, LogLevel.Warning, "{Explanation}")]
     private partial void ClockInDoubt(string explanation);
+
+    [LoggerMessage(1016, LogLevel.Warning, "refused block {Index} from {Client}: {Reason}")]
+    private partial void BlocksRefused(long index, string client, string reason);
 }

@@ -46,6 +46,12 @@ public sealed record BankStart
     {
         replay = replay?.Ledger.Fits(store) == true ? replay : new BankReplay();
         LedgerState ledger = replay.Ledger.Complete(store);
+        if (ledger.LastKey.Token.Clock > ClockRange.Max)
+        {
+            throw new IntegrityException(
+                ledger.Count - 1, "a member's request has exhausted the Lamport clock, so this ledger cannot continue");
+        }
+
         return new BankStart
         {
             Store = store,

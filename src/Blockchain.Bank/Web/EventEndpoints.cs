@@ -80,6 +80,8 @@ internal static class EventEndpoints
             "view", ("epoch", made.View.Epoch), ("index", made.View.Index), ("cause", made.Cause)),
         BankEvent.Restored restored => Item(
             "restored", ("client", restored.Client), ("index", restored.From), ("count", restored.Count)),
+        BankEvent.BlocksRefused refused => Item(
+            "blocks-refused", ("client", refused.Client), ("index", refused.Index), ("explanation", refused.Reason)),
         BankEvent.Awaiting awaiting => Item("awaiting", ("accounts", awaiting.Accounts)),
         BankEvent.Unheard unheard => Item("unheard", ("accounts", unheard.Accounts)),
         BankEvent.Stalled stalled => Item("stalled", ("client", stalled.Client), ("epoch", stalled.Epoch)),

@@ -47,6 +47,9 @@ public sealed class Account(int id, string name, Money deposit, PublicKey public
     /// <summary>The transfers that it signed with an idempotency key, aborted ones included, in chain order.</summary>
     public IReadOnlyList<Transfer> KeyedTransfers => _keyed;
 
+    /// <summary>A copy that shares only <see cref="KeyedTransfers"/>.</summary>
+    internal Account Copy() => (Account)MemberwiseClone();
+
     internal void AddKeyed(Transfer transfer) => _keyed.Add(transfer);
 
     /// <param name="isOpening">Whether this is an imported debt, which may exceed the credit limit.</param>

@@ -21,6 +21,24 @@ public static class AtomicBatch
     internal static bool Starts(Transfer first, int size) =>
         size <= Limits.AtomicTransfers && first.Terms == new TransferTerms.Atomic(first.Id, size);
 
+    /// <summary>Checks the next row of a batch whose earlier rows end the ledger.</summary>
+    internal static LedgerFault CheckRow(Block.Payment row, IReadOnlyList<Block.Payment> earlier, LedgerState ledger)
+    {
+        Block.Payment first = earlier.Count > 0 ? earlier[0] : row;
+        if (first.Owner is not { Transfers: var size } || !Starts(first.Transfer, size)
+            || row.Transfer.Terms != first.Transfer.Terms)
+        {
+            return LedgerFault.WrongBatch;
+        }
+
+        // An aborted batch changes nothing, so its reasons can still be checked at its last row.
+        bool isRight = first.Outcome == Outcome.Success
+            ? row.Outcome == Outcome.Success && ledger.Decide(row.Transfer) == Outcome.Success
+            : row.Outcome != Outcome.Success
+                && (earlier.Count + 1 < size || Evaluator.Confirms([.. earlier, row], ledger));
+        return isRight ? LedgerFault.None : LedgerFault.WrongOutcome;
+    }
+
     /// <summary>Whether a request that comes next is a batch with other outcomes than the rules give. Asked before its
     /// first block is appended, so that half a batch never counts.</summary>
     internal static bool IsMisreported(IReadOnlyList<Block> request, LedgerState ledger) =>

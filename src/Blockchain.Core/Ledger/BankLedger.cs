@@ -51,14 +51,13 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
     /// <param name="signatureHolds">Whether the signature over the request is that client's.</param>
     public ApplyResult Apply(int client, SignedRequest request, bool signatureHolds)
     {
-        if (rules.HasFlag(ProtocolRules.Dedup) && FindKnown(request) is { } known)
+        Refusal? refusal = RequestAdmission.Check(state, client, request, signatureHolds, state.NextFormat, rules);
+        if (refusal == Refusal.PartlyKnown && IsRetry(request))
         {
-            return known;
+            return Receipt(request);
         }
 
-        return (Refuse(client, request, signatureHolds) ?? Veto?.Invoke(request)) is { } reason
-            ? new ApplyResult.Refused(reason)
-            : Append(request);
+        return (refusal ?? Veto?.Invoke(request)) is { } reason ? new ApplyResult.Refused(reason) : Append(request);
     }
 
     /// <summary>Rule 9: appends the new keys, the accounts that are new, and then the view with these
@@ -144,26 +143,8 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
 
     private long BookingTime(long unixMs) => Math.Max(unixMs, state.Bookings.LatestMs);
 
-    private ApplyResult? FindKnown(SignedRequest request)
-    {
-        int known = 0;
-        HashSet<TransferId> ids = new(request.Transfers.Count);
-        foreach (Transfer transfer in request.Transfers)
-        {
-            known += state.TryFind(transfer.Id, out _, out _) ? 1 : 0;
-            if (!ids.Add(transfer.Id))
-            {
-                return new ApplyResult.Refused(Refusal.PartlyKnown);
-            }
-        }
-
-        if (known == 0)
-        {
-            return null;
-        }
-
-        return known == request.Transfers.Count ? Receipt(request) : new ApplyResult.Refused(Refusal.PartlyKnown);
-    }
+    private bool IsRetry(SignedRequest request) => request.Transfers.Count
+        == request.Transfers.Select(transfer => transfer.Id).Distinct().Count(id => state.TryFind(id, out _, out _));
 
     private ApplyResult Receipt(SignedRequest request)
     {
@@ -189,43 +170,6 @@ public sealed class BankLedger(LedgerState state, Func<long, Block> read, Protoc
         }
 
         return new ApplyResult.Recorded(token, firstIndex, outcomes, state.HashAt(firstIndex + outcomes.Length - 1));
-    }
-
-    private Refusal? Refuse(int client, SignedRequest request, bool signatureHolds)
-    {
-        if (rules.HasFlag(ProtocolRules.Epoch) && request.Epoch != state.Epoch)
-        {
-            return Refusal.Epoch;
-        }
-
-        if (state.Format == 1)
-        {
-            // New requests never use format 1: they wait for the view that raises the format.
-            return Refusal.Recovering;
-        }
-
-        if (rules.HasFlag(ProtocolRules.Epoch) && !state.IsMember(client))
-        {
-            return Refusal.NotMember;
-        }
-
-        if (!signatureHolds || request.Token.Client != client || request.Transfers.Any(t => t.Signer != client))
-        {
-            return Refusal.BadSignature;
-        }
-
-        if (request.Transfers.Any(transfer => transfer.Terms?.Format > state.Format)
-            || !AtomicBatch.IsWellFormed(request.Transfers))
-        {
-            return Refusal.Malformed;
-        }
-
-        if (rules.HasFlag(ProtocolRules.Fence) && request.Token <= state.LastKey.Token)
-        {
-            return Refusal.Stale;
-        }
-
-        return request.Token.Clock > state.LastKey.Token.Clock + Limits.ClockAhead ? Refusal.ClockTooFar : null;
     }
 
     private ApplyResult.Applied Append(SignedRequest request)

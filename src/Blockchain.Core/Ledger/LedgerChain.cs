@@ -196,6 +196,16 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
     /// <summary>Drops everything provisional.</summary>
     public void DropProvisional() => _provisional.Clear();
 
+    /// <summary>Whether the provisional block at an index is known to end a request or a view change.</summary>
+    internal bool EndsGroup(long index)
+    {
+        int place = (int)(index - settled.Count);
+        Block last = _provisional[place].Block;
+        return last is Block.View || (place >= last.Key.Seq
+            && _provisional[place - last.Key.Seq].Block is Block.Payment { Owner.Transfers: var size }
+            && size == last.Key.Seq + 1);
+    }
+
     private SettleResult Freeze(int count, Action<Block, long, Hash> onSettled)
     {
         for (int i = 0; i < count; i++)

@@ -230,6 +230,21 @@ public sealed class LedgerState
     /// </summary>
     internal void AppendUnchecked(Block block, Hash hash) => Append(block, hash);
 
+    /// <summary>A copy on which to try the next view change. It has no earlier transfers or hashes.</summary>
+    internal LedgerState CopyAccounts()
+    {
+        LedgerState copy = new() { _issued = _issued, Total = Total };
+        copy.Append(new Block.View(Epoch, LastKey, Bookings.LatestMs, [], BankKey) { Format = Format }, LedgerId);
+        copy._accounts.AddRange(_accounts.Select(account => account.Copy()));
+        _accounts.ForEach(account => copy._names.Add(account.Name, account.Id));
+        foreach ((PublicKey key, int owner) in _owners)
+        {
+            copy._owners.Add(key, owner);
+        }
+
+        return copy;
+    }
+
     private static (int, int, Money, string, TransferTerms?) IntentOf(Transfer transfer) => (
         transfer.From, transfer.To, transfer.Amount, transfer.Memo,
         transfer.Terms is TransferTerms.Atomic or TransferTerms.Withdrawal ? null : transfer.Terms);
@@ -391,26 +406,12 @@ public sealed class LedgerState
             return LedgerFault.WrongFormat;
         }
 
-        return _batch.Count > 0 || payment.Transfer.Terms is TransferTerms.Atomic ? CheckBatchRow(payment)
-            : Decide(payment.Transfer) == payment.Outcome ? LedgerFault.None
-            : LedgerFault.WrongOutcome;
-    }
-
-    private LedgerFault CheckBatchRow(Block.Payment row)
-    {
-        Block.Payment first = _batch.Count > 0 ? _batch[0] : row;
-        if (first.Owner is not { Transfers: var size } || !AtomicBatch.Starts(first.Transfer, size)
-            || row.Transfer.Terms != first.Transfer.Terms)
+        if (_batch.Count > 0 || payment.Transfer.Terms is TransferTerms.Atomic)
         {
-            return LedgerFault.WrongBatch;
+            return AtomicBatch.CheckRow(payment, _batch, this);
         }
 
-        // An aborted batch changes nothing, so its reasons can still be checked at its last row.
-        bool isRight = first.Outcome == Outcome.Success
-            ? row.Outcome == Outcome.Success && Decide(row.Transfer) == Outcome.Success
-            : row.Outcome != Outcome.Success
-                && (_batch.Count + 1 < size || Evaluator.Confirms([.. _batch, row], this));
-        return isRight ? LedgerFault.None : LedgerFault.WrongOutcome;
+        return Decide(payment.Transfer) == payment.Outcome ? LedgerFault.None : LedgerFault.WrongOutcome;
     }
 
     private long IssuedBy(OperatorOrder order) => order switch

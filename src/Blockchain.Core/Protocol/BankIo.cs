@@ -173,6 +173,9 @@ public abstract record BankEvent
     /// <param name="From">Index of the first.</param>
     public sealed record Restored(int Client, long From, long Count) : BankEvent;
 
+    /// <summary>Recovery has refused a client's blocks from this index on, and stored none of them.</summary>
+    internal sealed record BlocksRefused(int Client, long Index, string Reason) : BankEvent;
+
     /// <summary>A client holds a checkpoint of this bank that contradicts its ledger. Writes stop until the operator
     /// resolves the fork.</summary>
     /// <param name="Client">The client; 0 for one without an account in this ledger.</param>

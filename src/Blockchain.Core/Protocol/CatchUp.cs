@@ -59,6 +59,9 @@ public sealed class CatchUp(int patienceMs)
         _marks.Add((index, hash));
     }
 
+    /// <summary>Whether only a peer's checkpoint says that this block is durable.</summary>
+    internal bool IsFromPeer(long index) => index > _bankIndex;
+
     /// <summary>Drops what an earlier link reported: the bank may have been restored from a backup since.</summary>
     public void Forget()
     {

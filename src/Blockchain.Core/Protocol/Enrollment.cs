@@ -347,9 +347,10 @@ internal sealed class Enrollment(
 
     private void ConnectToMembers()
     {
-        if (Session is not null)
+        if (Session is { Mutex.Others: var others })
         {
-            context.Emit(new ClientOutput.Connect([.. View!.Members.Where(member => member.Id != context.Id)]));
+            // A repeated announcement can change addresses, but not the members that were verified.
+            context.Emit(new ClientOutput.Connect([.. View!.Members.IntersectBy(others, member => member.Id)]));
         }
     }
 }

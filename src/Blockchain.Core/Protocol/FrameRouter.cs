@@ -1,5 +1,6 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Exclusion;
+using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 
 namespace Blockchain.Core.Protocol;
@@ -81,7 +82,7 @@ internal sealed class FrameRouter(
     private void Receive(LockSession session, Frame frame)
     {
         long settledClock = context.Ledger.LastKey.Token.Clock;
-        if (frame.Clock > settledClock + Limits.ClockAhead)
+        if (frame.Clock > ClockRange.LimitAfter(settledClock))
         {
             session.Mute(frame.From, $"its clock says {frame.Clock}, impossibly far ahead of {settledClock}");
             return;

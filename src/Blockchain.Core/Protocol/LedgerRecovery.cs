@@ -22,13 +22,12 @@ internal enum RecoveryProgress
 /// </summary>
 /// <remarks>
 /// Blocks up to a checkpoint may come from anyone, because the bank signed their last hash. Later blocks are
-/// accepted only after the clients have reported, so that a faulty client cannot get ahead of a checkpoint, and only as
-/// whole requests signed by their owners. After an explicit restore, view changes that open no account are accepted
-/// too: they move money only with the bank's signature, and the transfers that follow depend on them.
+/// accepted only after the clients have reported, so that a faulty client cannot get ahead of a checkpoint.
+/// <see cref="RecoveredGroups"/> checks both kinds.
 /// </remarks>
 /// <param name="persist">Stores the blocks that were appended to the ledger.</param>
 internal sealed class LedgerRecovery(
-    LedgerState ledger, ISignatureScheme signatures, Action<BankOutput> emit,
+    LedgerState ledger, RecoveredGroups groups, Action<BankOutput> emit,
     Action<long, IReadOnlyList<Block>, IReadOnlyList<Hash>> persist)
 {
     /// <summary>Stands for all clients that this ledger does not know, so that they cannot crowd out others.</summary>
@@ -36,19 +35,36 @@ internal sealed class LedgerRecovery(
 
     private const long RetryMs = 500;
     private const int MaxFailures = 4;
+    private const long TimeoutMs = 60_000;
+    private const long MsPerBlock = 20;
+
+    // Each group costs a signature check. The rest waits for the next page, even an empty one, so that steps are short.
+    private const int GroupsPerPage = 1_024;
 
     private readonly Dictionary<(int Client, bool IsSuccessor), Source> _sources = [];
 
     // Kept apart from the sources, so that repeating a claim does not reset the count.
     private readonly Dictionary<(int Client, bool IsSuccessor), int> _failures = [];
     private readonly List<Block> _fetched = [];
+    private readonly HashSet<BankEvent.BlocksRefused> _reported = [];
     private Source? _source;
+    private (long Ms, long Index)? _began;
 
     // The checkpoint that the current fetch must reach; null for the blocks after the last checkpoint.
     private BlockRef? _target;
+    private bool _leadsToTarget;
 
     // No hash ties those later blocks to the ledger, so their first page repeats its last block.
     private bool _overlaps;
+
+    private enum Verdict
+    {
+        Accepted,
+
+        /// <summary>The operator may correct the bank's clock or resume an account, so the fetch is repeated.</summary>
+        Deferred,
+        Refused,
+    }
 
     public Func<BankPolicy> Policy { get; init; } = static () => BankPolicy.Default;
 
@@ -58,9 +74,6 @@ internal sealed class LedgerRecovery(
 
     /// <summary>Whether the operator is waiting for a client's blocks, so it is not given up on.</summary>
     public Func<int, bool> InsistsOn { get; init; } = static _ => false;
-
-    /// <summary>Whether the ledger was put in place by an explicit restore.</summary>
-    public bool AcceptsViews { get; init; }
 
     /// <summary>The bank's wall clock.</summary>
     public long UnixMs { get; set; }
@@ -139,7 +152,7 @@ internal sealed class LedgerRecovery(
         if (_source is not null)
         {
             _target = FindTarget(_source);
-            _overlaps = _target is null;
+            (_overlaps, _leadsToTarget, _began) = (_target is null, false, null);
             FetchNext();
         }
 
@@ -171,6 +184,7 @@ internal sealed class LedgerRecovery(
         if (_overlaps && page.Blocks is [var shared, ..] && !IsLastBlock(shared))
         {
             // Its requests may name other accounts by this ledger's numbers.
+            Report("it continues a different history");
             _source.Settled = 0;
             Fail(nowMs);
             return RecoveryProgress.SourceExhausted;
@@ -184,7 +198,7 @@ internal sealed class LedgerRecovery(
             return AppendUpTo(target, isEnd, nowMs);
         }
 
-        return IsBehindCheckpoint ? Fail(nowMs, failures: 0) : AppendSigned(isEnd, nowMs);
+        return IsBehindCheckpoint ? Fail(nowMs, failures: 0) : AppendUncovered(isEnd, nowMs);
     }
 
     private Source? FindSuccessor(int account) => _sources.GetValueOrDefault((account, true));
@@ -223,14 +237,16 @@ internal sealed class LedgerRecovery(
 
     private RecoveryProgress AppendUpTo(BlockRef target, bool isEnd, long nowMs)
     {
-        int count = (int)(target.Index - ledger.Count + 1);
-        if (_fetched.Count < count)
+        if (NextIndex <= target.Index)
         {
-            return isEnd ? Fail(nowMs) : FetchNext();
+            return isEnd ? Fail(nowMs) : Continue(nowMs);
         }
 
-        if (_fetched.Take(count).Aggregate(ledger.Head, (hash, block) => block.HashAfter(hash)) != target.Hash)
+        _leadsToTarget = _leadsToTarget || target.Hash == _fetched.Take((int)(target.Index - ledger.Count + 1))
+            .Aggregate(ledger.Head, (hash, block) => block.HashAfter(hash));
+        if (!_leadsToTarget)
         {
+            Report("its chain does not lead from the ledger to the checkpoint");
             if (_source!.Checkpoint == target)
             {
                 Diverged(_source.Key, target);
@@ -239,39 +255,31 @@ internal sealed class LedgerRecovery(
             return Fail(nowMs);
         }
 
-        long from = ledger.Count;
-        bool isValid = TryAppend(_fetched.GetRange(0, count));
-        Invariant.Holds(isValid, "blocks that this bank has signed are valid");
-        Commit(from);
+        if (Append(isEnd) != Verdict.Accepted)
+        {
+            return Fail(nowMs);
+        }
+
+        if (ledger.Count <= target.Index)
+        {
+            return Continue(nowMs);
+        }
+
         _source = null;
         _failures.Clear();
         return RecoveryProgress.ReachedCheckpoint;
     }
 
-    private RecoveryProgress AppendSigned(bool isEnd, long nowMs)
+    private RecoveryProgress AppendUncovered(bool isEnd, long nowMs)
     {
-        // The last request of a page may continue on the next page, up to the size limit of a request.
-        isEnd |= _fetched.Count > 2 * Limits.RequestTransfers;
-        int whole = isEnd ? _fetched.Count : Math.Max(0, _fetched.FindLastIndex(block => block.Key.Seq == 0));
-        long from = ledger.Count;
-        (bool isValid, bool isDeferred) = (true, false);
-        for (int start = 0; start < whole && isValid; start = (int)(ledger.Count - from))
+        Verdict verdict = Append(isEnd);
+        if (verdict == Verdict.Accepted && (!isEnd || _fetched.Count > 0))
         {
-            int next = _fetched.FindIndex(start + 1, block => block.Key.Seq == 0);
-            List<Block> group = _fetched.GetRange(start, (next < 0 ? whole : next) - start);
-            isDeferred = !UncoveredBlocks.IsTimely(group, ledger, UnixMs) || IsFromSuspended(group);
-            isValid = !isDeferred && IsSigned(group) && TryAppend(group);
+            return Continue(nowMs);
         }
 
-        Commit(from);
-        if (isValid && !isEnd)
+        if (verdict == Verdict.Deferred)
         {
-            return FetchNext();
-        }
-
-        if (isDeferred)
-        {
-            // The operator may correct the bank's clock or resume the account, so the blocks are fetched again.
             return Fail(nowMs);
         }
 
@@ -281,17 +289,67 @@ internal sealed class LedgerRecovery(
         return RecoveryProgress.SourceExhausted;
     }
 
-    private bool IsSigned(List<Block> group) => UncoveredBlocks.IsRequest(group, ledger, signatures)
-        || (AcceptsViews && UncoveredBlocks.IsViewChange(group, ledger, signatures));
+    // The bank serves nobody meanwhile, so a source must not hold it with a trickle of pages or endless requests.
+    private RecoveryProgress Continue(long nowMs)
+    {
+        _began ??= (nowMs, ledger.Count);
+        long allowedMs = _target is { } target && IsBehindCheckpoint
+            ? (TimeoutMs + (MsPerBlock * (Math.Min(NextIndex, target.Index) - _began.Value.Index)))
+                * Math.Min(FailuresOf(_source!) + 1, MaxFailures)
+            : TimeoutMs;
+        if (nowMs - _began.Value.Ms <= allowedMs)
+        {
+            return FetchNext();
+        }
 
-    // A suspended key may be stolen, and its holder could have made up its own request or a view just now.
-    private bool IsFromSuspended(List<Block> group) => IsSuspended(_source!.Client)
-        && (group[0] is not Block.Payment || IsSuspended(group[0].Key.Token.Client));
+        Report("the download timed out");
+        return Fail(nowMs, _target is null ? MaxFailures : 1);
+    }
 
-    private bool IsSuspended(int client) => ledger.Find(client) is { } account && Policy().IsSuspended(account);
+    /// <summary>Appends whole groups of the fetched blocks, up to the one that contains the target.</summary>
+    private Verdict Append(bool isEnd)
+    {
+        (long from, long last) = (ledger.Count, Math.Min(NextIndex - 1, _target?.Index ?? long.MaxValue));
+        (string? refusal, string? deferral) = (null, null);
+        for (int count = 0; ledger.Count <= last && count < GroupsPerPage; count++)
+        {
+            (int start, long covered) = ((int)(ledger.Count - from), _target?.Index - ledger.Count + 1 ?? 0);
+            if (RecoveredGroups.Take(_fetched, start, isEnd) is not { } group)
+            {
+                bool isOverlong = _fetched.Count - start > 2 * Limits.RequestTransfers;
+                refusal = isEnd || isOverlong ? "its request or view change is incomplete" : null;
+                break;
+            }
 
-    private bool TryAppend(List<Block> blocks) =>
-        blocks.TrueForAll(block => ledger.TryAppend(block) == LedgerFault.None);
+            refusal = groups.Check(group, covered);
+            deferral = covered > 0 ? null : groups.CheckPolicy(group, _source!.Client, Policy(), UnixMs);
+            if ((refusal ?? deferral) is not null)
+            {
+                break;
+            }
+
+            bool isAppended = group.TrueForAll(block => ledger.TryAppend(block) == LedgerFault.None);
+            Invariant.Holds(isAppended, "a group that has passed its checks is appended whole");
+        }
+
+        Commit(from);
+        if ((refusal ?? deferral) is not { } reason)
+        {
+            return Verdict.Accepted;
+        }
+
+        Report(reason);
+        return refusal is null ? Verdict.Deferred : Verdict.Refused;
+    }
+
+    private void Report(string reason)
+    {
+        BankEvent.BlocksRefused refused = new(_source!.Client, ledger.Count, reason);
+        if (_reported.Add(refused))
+        {
+            emit(new BankOutput.Tell(refused));
+        }
+    }
 
     private void Commit(long from)
     {

@@ -19,13 +19,17 @@ internal sealed class Reconciliation
         BankContext context, ISignatureScheme signatures, Roster roster, CommitLog log, JoinQueue joins)
     {
         (_context, _signatures, _roster, _log, _joins) = (context, signatures, roster, log, joins);
-        Recovery = new LedgerRecovery(context.Ledger, signatures, context.Emit, OnRecovered)
+        RecoveredGroups groups = new(context.Ledger, signatures)
+        {
+            AcceptsViews = context.State.Policy.AwaitsAllAccounts,
+            MaxMembers = context.State.MaxMembers,
+        };
+        Recovery = new LedgerRecovery(context.Ledger, groups, context.Emit, OnRecovered)
         {
             Policy = () => Gate!.Policy,
             Diverged = (key, checkpoint) => Forks!.OnDiverged(
                 key, checkpoint, joins.Find(key)?.Request.Version ?? roster.VersionOf(Ledger.FindOwner(key)?.Id ?? 0)),
             InsistsOn = client => Gate!.InsistsOn(client),
-            AcceptsViews = context.State.Policy.AwaitsAllAccounts,
         };
         Gate = new WriteGate(
             context.State, new ClientReports(context.State, roster.Detector, Recovery, joins.Waiting), Recovery, log);

@@ -146,7 +146,7 @@ internal sealed class Replica(
         if ((view.Index, view.Epoch, view.Clock) == (Ledger.ViewIndex, Ledger.Epoch, Ledger.ViewToken.Clock)
             && view.Members.Select(member => member.Id).SequenceEqual(Ledger.Members))
         {
-            return true;
+            return VerifyClock();
         }
 
         Alarm(new Evidence(
@@ -177,6 +177,13 @@ internal sealed class Replica(
     public void TrySettle()
     {
         (long index, Hash hash) = CatchUp.DurableWithin(Chain.SettledCount + Chain.Provisional.Count);
+
+        // A peer can show the checkpoint of a receipt, which may be inside a request or a view change.
+        while (index >= Chain.SettledCount && CatchUp.IsFromPeer(index) && !Chain.EndsGroup(index))
+        {
+            (index, hash) = CatchUp.DurableWithin(index);
+        }
+
         if (index < Chain.SettledCount || IsAlarmed)
         {
             return;
@@ -248,6 +255,18 @@ internal sealed class Replica(
     private bool IsAuthentic(Checkpoint checkpoint) =>
         checkpoint.IsSignedBy(Ledger.BankKey, Ledger.LedgerId, signatures);
 
+    private bool VerifyClock()
+    {
+        bool isExhausted = Ledger.LastKey.Token.Clock > ClockRange.Max;
+        if (isExhausted && !IsAlarmed)
+        {
+            Alarm(new Evidence(
+                Ledger.Count - 1, Ledger.Head, Ledger.Head, null, "the bank's ledger has exhausted the Lamport clock"));
+        }
+
+        return !isExhausted;
+    }
+
     private void Fetch(MemberInfo[] others)
     {
         int source = CatchUp.Start([.. others.Select(member => member.Id)]);
@@ -288,7 +307,7 @@ internal sealed class Replica(
 
             context.Emit(new ClientOutput.Store(from, blocks, hashes));
             advanced(Ledger.LastKey.Token);
-            if (_unproven is { } answer)
+            if (VerifyClock() && _unproven is { } answer)
             {
                 Expect(answer);
             }

@@ -121,6 +121,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         BankEvent.ViewMade made => Of(made.View, made.Cause),
         BankEvent.Restored restored =>
             $"{Giver(restored.Client)} gave back {Count(restored.Count, "lost block")}, from block {restored.From} on",
+        BankEvent.BlocksRefused refused =>
+            $"refused block {refused.Index} from {Giver(refused.Client)}: {refused.Reason}",
         BankEvent.Awaiting awaiting =>
             $"restored from a backup; waiting for {List(awaiting.Accounts)}. 'admin release' continues without them.",
         BankEvent.Unheard unheard =>

@@ -48,7 +48,7 @@ public sealed class BookkeepingRecoveryTests
         _books.Bank.UnixMs += (long)TimeSpan.FromDays(2).TotalMilliseconds;
         Block[] blocks = _books.Forge([_books.Plain(1, 2, 1)], Success);
         long from = _books.State.Count;
-        LedgerRecovery recovery = new(_books.State, new EcdsaP256(), _ => { }, (_, _, _) => { })
+        LedgerRecovery recovery = new(_books.State, new(_books.State, new EcdsaP256()), _ => { }, (_, _, _) => { })
         {
             InsistsOn = _ => true,
         };
@@ -79,11 +79,8 @@ public sealed class BookkeepingRecoveryTests
     private long Recover(Block[] blocks)
     {
         long from = _books.State.Count;
-        LedgerRecovery recovery = new(_books.State, new EcdsaP256(), _ => { }, (_, _, _) => { })
-        {
-            AcceptsViews = true,
-            UnixMs = 5_000,
-        };
+        RecoveredGroups groups = new(_books.State, new EcdsaP256()) { AcceptsViews = true };
+        LedgerRecovery recovery = new(_books.State, groups, _ => { }, (_, _, _) => { }) { UnixMs = 5_000 };
         recovery.Offer(1, default, "", from + blocks.Length, null);
         recovery.TryStart(haveClientsReported: true);
         recovery.Receive(new BankInput.Fetched(from - 1, [_books.Blocks[^1], .. blocks]), 0);
