@@ -208,7 +208,7 @@ internal sealed class ClientLinks(World world, SimulatedClient host)
             return [.. blocks.Select((block, i) => i == forged ? Liar.Enrich((Block.Payment)block) : block)];
         }
 
-        return host.Liar is null ? blocks : host.Liar.Rewrite(blocks);
+        return host.Liar is null ? blocks : host.Liar.Rewrite(from, blocks);
     }
 
     /// <summary>From now on others are shown a copy in which this payment is higher.</summary>

@@ -30,13 +30,17 @@ internal static class FollowerFork
 
         // Both processes learn every address. A bank that withholds them, and the challenges, can isolate any client.
         Array.ForEach(running, client => client.Links.Break(Limits.Bank, 50));
-        OperatorOrder.Deposit secret = new(payee.Id, new Money(1), new TransferId(UInt128.MaxValue), "", "");
+        OperatorOrder.Deposit secret = new(payee.Id, new Money(1), new TransferId(new UInt128(3, 0)), "", "");
         Extend();
         return true;
 
         // First the follower alone is shown a deposit, and then the ledger goes on without it.
         void Extend() => world.Schedule.After(2_000, () =>
         {
+            // A dishonest payer's time may have put the bank's clock in doubt, which suspends the operator's orders.
+            BankInput.ConfirmClock date = new(world.UnixMs);
+            world.Bank.Submit(date);
+            world.Bank.FaceOf(victim.Id).Submit(date);
             if (victim.Process.Ledger.TryFind(secret.Id, out long at, out _) && victim.Process.Checkpoint?.Index >= at)
             {
                 world.Bank.RecordTime();

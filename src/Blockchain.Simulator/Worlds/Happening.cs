@@ -292,6 +292,24 @@ public enum Happening
 
     /// <summary>Payments completed during a list of deposits.</summary>
     PaymentUnderLoad,
+
+    /// <summary>Fetches that a dishonest member answered with blocks that it had invented and signed.</summary>
+    InventedBlocks,
+
+    /// <summary>Checkpoints that the bank signed at an index of a dishonest member's choice.</summary>
+    ChosenCheckpoint,
+
+    /// <summary>Closed accounts whose access the operator revoked.</summary>
+    Revocation,
+
+    /// <summary>Times the operator asked for a new personal invitation.</summary>
+    Reinvitation,
+
+    /// <summary>Times the operator confirmed the date while the bank doubted its clock.</summary>
+    ConfirmedDate,
+
+    /// <summary>Rotations by a client that has made more of them than a join carries.</summary>
+    LongKeyHistory,
 }
 
 /// <summary>Counts of what happened.</summary>

@@ -17,12 +17,19 @@ internal sealed class Liar(World world, SimulatedClient host)
     private readonly List<ToBank.Apply> _requests = [];
     private readonly int _perMille = world.Random.Between(10, 200);
 
+    public Fabricator Fabricator { get; } = new(world, host);
+
     private Prng Random => world.Random;
 
     /// <summary>What it does instead of an output of its process; null for nothing.</summary>
     public ClientOutput? Twist(ClientOutput output)
     {
         Remember(output);
+        if (output is ClientOutput.ToBank { Message: ToBank.Hello greeting } && !world.Plan.Over)
+        {
+            output = new ClientOutput.ToBank(Fabricator.Boast(greeting));
+        }
+
         if (world.Plan.Over || !Random.PerMille(_perMille))
         {
             return output;
@@ -55,7 +62,7 @@ internal sealed class Liar(World world, SimulatedClient host)
         {
             0 => request with { Attempt = Near(request.Attempt, 2) },
             1 => request with { Endpoint = Random.Pick(world.Clients).Endpoint },
-            2 => request with { Checkpoint = Forged() },
+            2 => request with { Checkpoint = Fabricator.Present(Forged()) },
             _ => request with { Incarnation = Near(request.Incarnation, 2) },
         };
     }
@@ -76,8 +83,13 @@ internal sealed class Liar(World world, SimulatedClient host)
     }
 
     /// <summary>Blocks as it hands them out.</summary>
-    public IReadOnlyList<Block> Rewrite(IReadOnlyList<Block> blocks)
+    public IReadOnlyList<Block> Rewrite(long from, IReadOnlyList<Block> blocks)
     {
+        if (!world.Plan.Over && Random.PerMille(600) && Fabricator.Extend(from) is { } invented)
+        {
+            return invented;
+        }
+
         if (blocks.Count == 0 || world.Plan.Over || !Random.PerMille(500))
         {
             return blocks;
@@ -185,7 +197,7 @@ internal sealed class Liar(World world, SimulatedClient host)
 
     private ToBank.Hello Twist(ToBank.Hello hello) => Random.Between(0, 3) switch
     {
-        0 => hello with { Settled = hello.Settled + Random.Between(1, 1_000) },
+        0 => hello with { Settled = Near(hello.Settled, 1_000) },
         1 => hello with { Endpoint = Random.Pick(world.Clients).Endpoint },
         2 => hello with { Checkpoint = Forged() },
         _ => hello with { Incarnation = Near(hello.Incarnation, 2) },
@@ -208,7 +220,7 @@ internal sealed class Liar(World world, SimulatedClient host)
         } },
         6 => frame with { Message = new PeerMessage.Reply(new Token(frame.Clock + 1_000, Random.Between(0, 9))) },
         7 => Random.Pick(_frames),
-        8 => frame with { Message = new PeerMessage.Head(Forged()) },
+        8 => frame with { Message = new PeerMessage.Head(Fabricator.Present(null) ?? Forged()) },
         _ => frame with { Message = Twist(frame.Message) },
     };
 

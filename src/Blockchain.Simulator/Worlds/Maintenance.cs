@@ -15,19 +15,12 @@ internal sealed class Maintenance(World world)
     /// answered.</summary>
     public void RotateKey()
     {
-        SimulatedClient client = Random.Pick(world.Clients);
-        if (client is not { Id: > 0, Liar: null, Away: false, Disk.Blocks: > 0 }
-            || client.Handovers.Count == Limits.KeyHandovers)
+        if (Random.Pick(world.Clients) is { Id: > 0, Liar: null, Away: false, Disk.Blocks: > 0 } client)
         {
-            return;
+            Hash ledger = client.Disk.Hashes.First();
+            client.SwitchOff("its key is being rotated");
+            RotateKey(client, ledger, times: Random.PerMille(50) ? Limits.KeyHandovers + Random.Between(0, 2) : 1);
         }
-
-        Hash ledger = client.Disk.Hashes.First();
-        client.SwitchOff("its key is being rotated");
-        NewKey change =
-            client.SignOver(ledger, client.Id, SimulatedSignatures.KeyOf($"{client.Name} at {world.Schedule.Now}"));
-        world.Coverage.Count(Happening.KeyRotation);
-        CallBank(client, _ => world.Bank.ChangeKey(change), client.SwitchOn);
     }
 
     /// <summary>The client exits, and its user tries again later.</summary>
@@ -52,6 +45,17 @@ internal sealed class Maintenance(World world)
     private static int? FindDivergence(IEnumerable<Hash> hashes, BankProcess bank) => hashes
         .Take((int)bank.DurableCount).Index()
         .Where(each => each.Item != bank.Ledger.HashAt(each.Index)).Select(each => (int?)each.Index).FirstOrDefault();
+
+    private void RotateKey(SimulatedClient client, Hash ledger, int times)
+    {
+        NewKey change = client.SignOver(
+            ledger, client.Id, SimulatedSignatures.KeyOf($"key {client.Handovers.Count} of {client.Place}"));
+        world.Coverage.Count(Happening.KeyRotation);
+        world.Coverage.Count(Happening.LongKeyHistory, client.Handovers.Count > Limits.KeyHandovers ? 1 : 0);
+        CallBank(
+            client, _ => world.Bank.ChangeKey(change),
+            times > 1 ? () => RotateKey(client, ledger, times - 1) : client.SwitchOn);
+    }
 
     private void Exit(SimulatedClient client, Action then)
     {
@@ -89,7 +93,8 @@ internal sealed class Maintenance(World world)
     {
         if (FindDivergence(hashes, bank) is { } from && checkpoint?.Index >= from && checkpoint.Index < hashes.Length)
         {
-            world.Bank.Report(new(client.Name, checkpoint, from, hashes[from..((int)checkpoint.Index + 1)]));
+            world.Bank.Submit(
+                new BankInput.ForkReported(client.Name, checkpoint, from, hashes[from..((int)checkpoint.Index + 1)]));
         }
     }
 

@@ -54,7 +54,7 @@ internal sealed class MandateCheck(Func<int, bool> exists, Func<int, bool> isClo
         return _managed.Add(terms.Account) ? null : "an account is imported once";
     }
 
-    public string? ChangeKey(Block.KeyChange change)
+    public string? ChangeKey(Block.KeyChange change, bool isReinvitation)
     {
         bool isAuthorized = change.Signature != default
             || IsApproved(new Setting.ApproveKey(change.Account, change.PublicKey));
@@ -64,7 +64,11 @@ internal sealed class MandateCheck(Func<int, bool> exists, Func<int, bool> isClo
             history.RemoveAll(each => each.Terms is Setting.Approval && each.From == change.Account);
         }
 
-        _managed.Remove(change.Account);
+        if (!isReinvitation || change.Signature == default)
+        {
+            _managed.Remove(change.Account);
+        }
+
         return !isAuthorized ? "authority: a key needs a signature or enough approvals"
             : _keys.Add(change.PublicKey) ? null : "a key is used once";
     }

@@ -26,6 +26,9 @@ internal sealed class MoneyCheck
 
     public bool IsInsideBatch => _batch.Count > 0;
 
+    public bool KeepsLimit(OperatorOrder order) =>
+        order is OperatorOrder.Limit limit && limit.Amount.Minor == _limits.GetValueOrDefault(order.Account);
+
     public void Open(Money deposit)
     {
         _balances.Add(deposit.Minor);

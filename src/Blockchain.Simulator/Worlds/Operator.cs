@@ -1,9 +1,11 @@
+using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 
 namespace Blockchain.Simulator.Worlds;
 
-/// <summary>The bank's operator, who sees only what <c>admin status</c> shows. They suspend accounts, close admission,
-/// release a restore that takes too long, and resolve forks.</summary>
+/// <summary>The bank's operator, who sees only what <c>admin status</c> shows. They suspend and revoke accounts,
+/// close admission, confirm the date, finalize periods, release a restore that takes too long, and resolve forks.
+/// </summary>
 internal sealed class Operator(World world)
 {
     private const int PollMs = 500;
@@ -16,6 +18,9 @@ internal sealed class Operator(World world)
 
     /// <summary>Whether a client may have been refused by the operator's order.</summary>
     public bool HasRestricted { get; private set; }
+
+    /// <summary>The names of the accounts that were ever revoked. A rollback may have undone that.</summary>
+    public HashSet<string> Revoked { get; } = [];
 
     private Prng Random => world.Random;
 
@@ -83,6 +88,31 @@ internal sealed class Operator(World world)
         else if (bank.IsOutdated && policy.Fork is null)
         {
             AttendRestore(bank);
+        }
+        else if (world.Plan.Has(Fault.Books))
+        {
+            AttendBooks(bank);
+        }
+    }
+
+    private void AttendBooks(BankProcess bank)
+    {
+        Account? closed = bank.Ledger.Accounts.FirstOrDefault(each => each.IsClosed && !bank.Policy.IsRevoked(each));
+        if (closed is not null && Random.PerMille(100))
+        {
+            world.Note(null, $"(the operator revokes {closed.Name})");
+            world.Coverage.Count(Happening.Revocation);
+            Revoked.Add(closed.Name);
+            world.Bank.SetPolicy(bank.Policy with { Revoked = [.. bank.Policy.Revoked, closed.Name] });
+        }
+        else if ((bank.IsClockUnconfirmed || bank.BookingMs < bank.WallMs) && Random.PerMille(300))
+        {
+            world.Coverage.Count(Happening.ConfirmedDate);
+            world.Bank.Submit(new BankInput.ConfirmClock(world.UnixMs));
+        }
+        else if (Random.PerMille(30))
+        {
+            world.Bank.RecordTime();
         }
     }
 

@@ -18,6 +18,7 @@ internal sealed class RecoveryCheck(World world, Histories history)
     private readonly HashSet<Hash> _resolved = [];
     private readonly HashSet<string> _suspended = [];
     private bool _wasClockBehind;
+    private bool _isExplicit;
     private long _startedMs;
 
     /// <summary>Whether the bank's disk may lack blocks of the current history.</summary>
@@ -41,6 +42,7 @@ internal sealed class RecoveryCheck(World world, Histories history)
     public void OnBankStarted()
     {
         _startedMs = world.Schedule.Now;
+        _isExplicit = Bank.Policy.AwaitsAllAccounts;
         _heard.Clear();
         _suspended.Clear();
         _wasClockBehind = false;
@@ -59,7 +61,7 @@ internal sealed class RecoveryCheck(World world, Histories history)
     public void OnHello(Account account, ToBank.Hello hello)
     {
         _heard.Add((account.Id, hello.Incarnation));
-        if (hello.Checkpoint is { } proof && account.Name != world.Liar?.Name
+        if (hello.Checkpoint is { } proof && account.Name != world.Liar?.Name && !Bank.Policy.IsRevoked(account)
             && Bank.Phase is BankPhase.Gathering or BankPhase.Restoring)
         {
             _proofs[account.Name] = proof;
@@ -86,21 +88,37 @@ internal sealed class RecoveryCheck(World world, Histories history)
         world.Coverage.Count(Happening.DetectedFork);
     }
 
+    /// <summary>Whether a client can prove its account. A join repeats only its own latest key changes, and no
+    /// recovery or reinvitation.</summary>
+    public bool CanIdentify(SimulatedClient client) =>
+        Bank.Ledger.FindNamed(client.Name) is not { } account || client.Controls(account.Id, account.PublicKey);
+
+    /// <summary>The bank has recovered a block that it never wrote. That may only be what its supplier could also have
+    /// obtained from a serving bank.</summary>
+    /// <param name="liar">The supplier; null if it is honest.</param>
+    public void OnInvented(Block block, int? liar) => Require(
+        block switch
+        {
+            Block.Payment payment => payment.Key.Token.Client == liar,
+            Block.KeyChange change => _isExplicit && change.Account == liar,
+            _ => _isExplicit && block is Block.View && liar is not null,
+        },
+        "recovery", $"the bank recovered a false block: {Wording.Numbers.Of(block)}");
+
     /// <summary>The bank has appended another block in place of the one at an index.</summary>
     public void OnOverwritten(long index, Hash hash, bool isRecovered)
     {
         Require(IsBehind, "durability", $"block {index} was durable and is another one now");
-        if (isRecovered)
+
+        // A backup from before a fork fits both of its sides.
+        Require(
+            (isRecovered && history.WasDurable(hash)) || !_proofs.Values.Any(
+                proof => proof.Index >= index && history.IsCurrent(proof.Index, proof.Hash) && !IsAbandoned(proof)),
+            "recovery", $"the bank wrote over block {index} although it had seen a checkpoint for it");
+
+        // Without a checkpoint, nothing tells a dishonest member's own invention from the block that others hold.
+        if (!isRecovered)
         {
-            // A backup from before a fork fits both of its sides.
-            Require(history.WasDurable(hash), "recovery", $"the bank recovered a false block {index}");
-        }
-        else
-        {
-            Require(
-                !_proofs.Values.Any(proof => proof.Index >= index && history.IsCurrent(proof.Index, proof.Hash)
-                    && !IsAbandoned(proof)),
-                "recovery", $"the bank wrote over block {index} although it had seen a checkpoint for it");
             SimulatedClient? holder = Honest.FirstOrDefault(client => Holds(client, index)
                 && (IsAwaited(client) || (WasAvailable(client) && CanProve(client, index, isExplicit: false))));
             Require(holder is null, "recovery", $"the bank wrote over block {index}, which {holder?.Name} holds");
@@ -140,10 +158,6 @@ internal sealed class RecoveryCheck(World world, Histories history)
     private bool HoldsUnprovable(SimulatedClient client) =>
         client.Disk.Hashes.Zip(Bank.Ledger.Hashes).Any(pair => pair.First != pair.Second)
         || (client.Disk.Blocks > Bank.Ledger.Count && !CanProve(client, Bank.Ledger.Count, isExplicit: true));
-
-    // Only guardians can repeat the recovery of a key.
-    private bool CanIdentify(SimulatedClient client) =>
-        Bank.Ledger.FindNamed(client.Name) is not { } account || client.Controls(account.Id, account.PublicKey);
 
     // A restore does not wait for an unused imported account, and a machine with an earlier key can report instead.
     private bool IsAwaited(SimulatedClient client) => Bank.Policy.AwaitsAllAccounts

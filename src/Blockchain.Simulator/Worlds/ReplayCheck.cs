@@ -15,6 +15,11 @@ internal sealed class ReplayCheck
     private HashSet<int> _members = [];
     private long _bookedMs;
     private BlockKey _last;
+    private (int Account, Token Token) _reinvited;
+    private int _requestSize;
+
+    /// <summary>Whether the last block ends a request or a view change.</summary>
+    public bool IsWhole { get; private set; }
 
     /// <summary>Hash of every block.</summary>
     public List<Hash> Hashes { get; } = [];
@@ -59,19 +64,23 @@ internal sealed class ReplayCheck
                 break;
             case OperatorBlock signed:
                 Check(signed.Epoch == Epoch && signed.Key.Token.Client == 0, "the bank makes orders", block, index);
+                _reinvited = _money.KeepsLimit(signed.Order) ? (signed.Order.Account, block.Key.Token) : _reinvited;
                 Report(_money.Apply(signed.Order), block, index);
                 break;
             case ImportBlock import:
                 Report(_money.Import(import.Terms), block, index);
                 break;
             case Block.KeyChange change:
-                Report(_money.Mandates.ChangeKey(change), block, index);
+                bool isReinvitation = _reinvited == (change.Account, block.Key.Token);
+                Report(_money.Mandates.ChangeKey(change, isReinvitation), block, index);
                 break;
             case Block.Payment payment:
                 Pay(payment, index);
                 break;
         }
 
+        _requestSize = (block as Block.Payment)?.Owner?.Transfers ?? _requestSize;
+        IsWhole = block is Block.View || (block is Block.Payment && block.Key.Seq + 1 == _requestSize);
         _last = block.Key;
         Hashes.Add(hash);
     }

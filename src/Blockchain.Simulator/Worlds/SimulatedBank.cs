@@ -189,8 +189,8 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     }
 
     /// <summary>Whether it would take a link from this client now.</summary>
-    public bool Accepts(SimulatedClient client) =>
-        Process is not null && !Paused && Process.Ledger.Find(client.Id)?.PublicKey == client.Key;
+    public bool Accepts(SimulatedClient client) => !Paused && Process?.Ledger.Find(client.Id) is { } account
+        && account.PublicKey == client.Key && !Process.Policy.IsRevoked(account);
 
     /// <summary>A client's link is up. An older one of the same client ends.</summary>
     public void Connect(SimulatedClient client, Connection connection)
@@ -269,7 +269,9 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
 
     public void SetPolicy(BankPolicy policy) => Step(new BankInput.SetPolicy(policy));
 
-    public void Report(BankInput.ForkReported fork) => Step(fork);
+    public void Submit(BankInput input) => Step(input);
+
+    public Checkpoint SignAt(long index) => SimulatedSignatures.Sign(_key, Process!.Ledger, index);
 
     /// <summary>The operator imports accounts.</summary>
     public void Import(IReadOnlyList<ImportedAccount> accounts) => Step(new BankInput.Import(accounts));

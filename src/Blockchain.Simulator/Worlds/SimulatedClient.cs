@@ -107,9 +107,10 @@ internal sealed class SimulatedClient
     public bool HasHad(PublicKey key) => key == Key || Handovers.Exists(each => each.From == key);
 
     /// <summary>A key change names its account by number, so it is void in a history that numbers it differently.
-    /// </summary>
+    /// A join carries only the latest changes.</summary>
     public bool Controls(int account, PublicKey key) =>
-        HasHad(key) && Handovers.SkipWhile(each => each.From != key).All(each => each.To.Account == account);
+        HasHad(key) && Handovers.SkipWhile(each => each.From != key).Index()
+            .All(each => each.Item.To.Account == account && each.Index < Limits.KeyHandovers);
 
     /// <summary>Signs the account over to another key, and uses that from now on.</summary>
     public NewKey SignOver(Hash ledger, int account, PublicKey next)
@@ -166,7 +167,7 @@ internal sealed class SimulatedClient
             Checkpoint = Disk.Checkpoint,
             Intents = intents,
             IntentAnchors = Disk.Anchors,
-            KeyHandovers = [.. Handovers],
+            KeyHandovers = [.. Handovers.TakeLast(Limits.KeyHandovers)],
             MaxBatch = _world.MaxBatch,
             AlwaysReplies = _world.Options.Script?.AlwaysReplies ?? (_world.HasMixedReplies && Place % 2 == 1),
             DelayMs = _world.DelayMs,

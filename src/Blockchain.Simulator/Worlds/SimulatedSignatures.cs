@@ -1,5 +1,6 @@
 using System.Text;
 using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
 
 namespace Blockchain.Simulator.Worlds;
 
@@ -30,6 +31,10 @@ internal sealed class SimulatedSignatures : ISignatureScheme
         digest.CopyTo(bytes);
         return new Signature(Hash.Link(new Hash(key.Y), bytes).Value, digest.Value);
     }
+
+    /// <summary>Signs a checkpoint for a block of a ledger.</summary>
+    public static Checkpoint Sign(PublicKey key, LedgerState ledger, long index) =>
+        new(index, ledger.HashAt(index), Sign(key, Checkpoint.Digest(ledger.LedgerId, index, ledger.HashAt(index))));
 
     /// <inheritdoc/>
     public bool Verify(PublicKey key, Hash digest, Signature signature) => Sign(key, digest) == signature;

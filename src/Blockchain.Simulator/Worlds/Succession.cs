@@ -1,6 +1,7 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
 
 namespace Blockchain.Simulator.Worlds;
 
@@ -11,7 +12,7 @@ internal sealed class Succession(World world)
     private const int PollMs = 200;
     private const int MaxRecoveries = 3;
     private readonly List<(string Name, PublicKey Key)> _wanted = [];
-    private readonly Dictionary<PublicKey, (string Name, NewKey Change)> _claims = [];
+    private readonly Dictionary<PublicKey, (string Name, KeyHandover Handover)> _claims = [];
     private readonly HashSet<string> _contested = [];
     private int _recoveries;
     private int _imported;
@@ -80,6 +81,26 @@ internal sealed class Succession(World world)
         world.Coverage.Count(Happening.RefusedImport, isHeard && ledger.Accounts.Count < last ? 1 : 0);
     }
 
+    /// <summary>The operator replaces the invitation of an unclaimed account. The holder of the old one then tries
+    /// to claim it, which <see cref="FinalCheck"/> would notice.</summary>
+    public void Reinvite()
+    {
+        if (world.Bank.Process?.Ledger is not { } ledger
+            || ledger.Accounts.LastOrDefault(each => each.IsManaged) is not { } account)
+        {
+            return;
+        }
+
+        KeyHandover next = SignOver(ledger, account, $"invitation after {ledger.Head}");
+        KeyHandover theft = SignOver(ledger, account, $"thief after {ledger.Head}");
+        world.Coverage.Count(Happening.Reinvitation);
+        world.Bank.Submit(new BankInput.Reinvite(next.To));
+        if (account.PublicKey == next.To.PublicKey)
+        {
+            world.Bank.ChangeKey(theft.To);
+        }
+    }
+
     /// <summary>A block has become durable for the first time.</summary>
     public void OnDurable(Block block)
     {
@@ -100,6 +121,13 @@ internal sealed class Succession(World world)
         }
     }
 
+    private static KeyHandover SignOver(LedgerState ledger, Account account, string holder)
+    {
+        PublicKey key = SimulatedSignatures.KeyOf($"{account.Name}: {holder}");
+        Hash digest = Block.KeyChange.Digest(ledger.LedgerId, account.Id, key);
+        return new(account.PublicKey, new NewKey(account.Id, key, SimulatedSignatures.Sign(account.PublicKey, digest)));
+    }
+
     private void Claim(int account)
     {
         if (world.Plan.Over)
@@ -110,10 +138,9 @@ internal sealed class Succession(World world)
         if (world.Bank.Process?.Ledger is { } ledger && ledger.Find(account) is { IsManaged: true, Name: var name }
             && !world.Clients.Any(client => client.Name == name))
         {
-            PublicKey key = SimulatedSignatures.KeyOf($"{name} at home");
-            Hash digest = Block.KeyChange.Digest(ledger.LedgerId, account, key);
-            _claims[key] = (name, new(account, key, SimulatedSignatures.Sign(SimulatedSignatures.KeyOf(name), digest)));
-            world.Bank.ChangeKey(_claims[key].Change);
+            KeyHandover claim = SignOver(ledger, ledger.Find(account)!, $"owner of {ledger.Find(account)!.PublicKey}");
+            _claims[claim.To.PublicKey] = (name, claim);
+            world.Bank.ChangeKey(claim.To);
         }
 
         world.Schedule.After(PollMs, () => Claim(account));
@@ -124,7 +151,7 @@ internal sealed class Succession(World world)
         SimulatedClient client = world.AddClient(name);
         if (!isRecovered)
         {
-            client.Handovers.Add(new KeyHandover(client.Key, _claims[key].Change));
+            client.Handovers.Add(_claims[key].Handover);
         }
 
         (client.Key, client.IsRecovered) = (key, isRecovered);

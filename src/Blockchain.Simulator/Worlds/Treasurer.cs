@@ -35,6 +35,7 @@ internal sealed class Treasurer(World world)
         Repeat(() => world.Bank.Book(null, Block.MandateFormat), maxGapMs: 800);
         Repeat(Order, maxGapMs: 1_800);
         Repeat(() => world.Succession.Import(orders, Amount), maxGapMs: 7_000);
+        Repeat(world.Succession.Reinvite, maxGapMs: 3_000);
         Repeat(world.Succession.LoseKey, maxGapMs: 2_500);
         Repeat(() => Submit(client => Draw(client, orders)), maxGapMs: 100);
     }

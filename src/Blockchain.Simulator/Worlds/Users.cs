@@ -65,6 +65,7 @@ internal sealed class Users(World world)
                 break;
             case ClientEvent.JoinRefused refused:
                 world.Coverage.Count(Happening.RefusedOldKey, refused.Reason == JoinRefusal.InvalidKey ? 1 : 0);
+                client.Retired |= world.Operator.Revoked.Contains(client.Name);
                 world.Maintenance.OnRefused(client);
                 break;
             case ClientEvent.Settled settled when !world.Checks.IsBankDishonest:

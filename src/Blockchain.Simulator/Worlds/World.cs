@@ -159,6 +159,7 @@ internal sealed class World
         {
             Liar = _clients[^1];
             Liar.Liar = new Liar(this, Liar);
+            Liar.Liar.Fabricator.Begin();
         }
 
         if (Plan.Has(Fault.Books))

@@ -11,6 +11,9 @@ namespace Blockchain.Simulator.Worlds;
 internal sealed class WorldChecks(World world)
 {
     private readonly ExclusionCheck _exclusion = new();
+
+    // Clients that could not prove their account to a bank that had lost a reinvitation, or too many key changes.
+    private readonly HashSet<SimulatedClient> _unidentified = [];
     private ReplayCheck _ordered = new();
     private ReplayCheck _durable = new();
     private bool _isIdle;
@@ -103,13 +106,18 @@ internal sealed class WorldChecks(World world)
             BankInput.Book book => ledger.Format < book.Format,
             BankInput.BookDeposits list => ledger.Check(list.Deposits[0]) == LedgerFault.None,
             BankInput.Import import => ledger.CanImport(import.Accounts),
-            _ => input is BankInput.Join or BankInput.ChangeKey or BankInput.Received { Message: ToBank.Hello },
+            _ => input is BankInput.Join or BankInput.ChangeKey or BankInput.Reinvite or BankInput.RecordTime
+                or BankInput.Received { Message: ToBank.Hello },
         };
         _isIdle &= !isCall;
         _ledger = ledger;
         if (input is BankInput.Received { Message: ToBank.Hello hello, Client: var client })
         {
             Recovery.OnHello(ledger.Find(client)!, hello);
+        }
+        else if (input is BankInput.Join { Request.PublicKey: var key })
+        {
+            _unidentified.UnionWith(world.Clients.Where(each => each.Key == key && !Recovery.CanIdentify(each)));
         }
         else if (input is BankInput.Fetched fetched)
         {
@@ -133,10 +141,11 @@ internal sealed class WorldChecks(World world)
 
         foreach (BankOutput output in outputs)
         {
+            CheckRevocation(host.Process!, output);
             if (output is BankOutput.Persist persist)
             {
-                Ordered(persist, isRecovered: outputs.Any(
-                    each => each is BankOutput.Tell { Event: BankEvent.Restored from } && from.From == persist.From));
+                Ordered(persist, outputs.OfType<BankOutput.Tell>().Select(each => each.Event)
+                    .OfType<BankEvent.Restored>().FirstOrDefault(each => each.From == persist.From)?.Client);
             }
             else if (output is BankOutput.Tell tell)
             {
@@ -216,6 +225,15 @@ internal sealed class WorldChecks(World world)
         return true;
     }
 
+    private static void CheckRevocation(BankProcess bank, BankOutput output)
+    {
+        if (output is BankOutput.Send { Message: FromBank.Durable or FromBank.Receipt, Client: var client }
+            && bank.Ledger.Find(client) is { IsClosed: true, Name: var name } && bank.Policy.Revoked.Contains(name))
+        {
+            throw new ViolationException("revocation", $"the bank still reports new blocks to {name}");
+        }
+    }
+
     /// <summary>What is settled was compared with what is durable at the bank before.</summary>
     private static void Accepted(SimulatedClient host, ClientProcess client, Transfer transfer)
     {
@@ -238,19 +256,27 @@ internal sealed class WorldChecks(World world)
         }
     }
 
-    private void Ordered(BankOutput.Persist persist, bool isRecovered)
+    /// <param name="supplier">The client from which the blocks were recovered; null for the bank's own.</param>
+    private void Ordered(BankOutput.Persist persist, int? supplier)
     {
         for (int i = 0; i < persist.Blocks.Count; i++)
         {
             Block block = persist.Blocks[i];
             _ordered.Append(block, persist.From + i, persist.Hashes[i]);
-            if (block.BookedMs > world.UnixMs + FaultInjector.DayMs)
+            if (block.BookedMs > world.UnixMs + FaultInjector.DayMs
+                && world.Liar?.Liar?.Fabricator.HasConfirmedLeap != true)
             {
                 throw new ViolationException("booking time", $"block {persist.From + i} is dated years ahead");
             }
 
-            CheckOverwrite((int)persist.From + i, isRecovered);
-            if (!isRecovered)
+            bool isInvented = supplier is not null && !History.WasDurable(persist.Hashes[i]);
+            if (isInvented)
+            {
+                Recovery.OnInvented(block, supplier == LiarId ? LiarId : null);
+            }
+
+            CheckOverwrite((int)persist.From + i, isRecovered: supplier is not null);
+            if (supplier is null || isInvented)
             {
                 CheckSuspension(block);
             }
@@ -260,6 +286,11 @@ internal sealed class WorldChecks(World world)
             {
                 _exclusion.NewView(view.Epoch);
             }
+        }
+
+        if (!_ordered.IsWhole)
+        {
+            throw new ViolationException("atomicity", "the bank stored part of a request or view change");
         }
     }
 
@@ -380,7 +411,9 @@ internal sealed class WorldChecks(World world)
 
     private bool IsJustified(JoinRefusal reason, SimulatedClient host) => reason switch
     {
-        JoinRefusal.InvalidKey or JoinRefusal.NameTaken => world.Succession.IsContested(host) || host.IsSuperseded,
+        JoinRefusal.Revoked or JoinRefusal.InvalidKey when world.Operator.Revoked.Contains(host.Name) => true,
+        JoinRefusal.InvalidKey or JoinRefusal.NameTaken => world.Succession.IsContested(host) || host.IsSuperseded
+            || _unidentified.Contains(host),
         JoinRefusal.Suspended or JoinRefusal.AdmissionClosed => world.Operator.HasRestricted,
         _ => reason == JoinRefusal.Forked && Recovery.HasForked,
     };
