@@ -2,25 +2,33 @@ using Blockchain.Tests;
 
 namespace Blockchain.IntegrationTests.Support;
 
-/// <summary>Builds earlier releases from the git history, and keeps them in artifacts/releases.</summary>
+/// <summary>Builds earlier releases from the git history, and keeps them in the user's cache for all checkouts.
+/// </summary>
 internal static class ReleasedProgram
 {
+    public const string Commit031 = "b175cbc";
+    public const string Commit040 = "3bb1815";
+    public const string Commit050 = "fda2af58";
+    public const string Commit060 = "f287f4e1";
+
+    private static string Cache => Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } chosen
+        ? chosen
+        : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache");
+
     /// <returns>The path of the release's blockchain.dll.</returns>
     public static async Task<string> BuildAsync(string commit)
     {
-        string output = Repository.PathOf("artifacts", "releases", commit);
-        if (!Directory.Exists(output))
+        string folder = Path.GetFullPath(Path.Combine(Cache, "blockchain", "releases", commit));
+        await CachedBuild.EnsureAsync(folder, async output =>
         {
             using TempFolder source = new();
             await RunAsync(source, "git", "-C", Repository.Root, "archive", "-o", source.Sub("source.tar"), commit);
             await RunAsync(source, "tar", "xf", "source.tar");
             await RunAsync(
-                source, "dotnet", "build", "src/Blockchain.Cli", "-c", "Release", "-o", $"{output}.partial",
+                source, "dotnet", "build", "src/Blockchain.Cli", "-c", "Release", "-o", output,
                 "-nodeReuse:false", "-p:RunAnalyzers=false", "-p:NuGetAudit=false");
-            Directory.Move($"{output}.partial", output);
-        }
-
-        return Path.Combine(output, "blockchain.dll");
+        });
+        return Path.Combine(folder, "blockchain.dll");
     }
 
     private static async Task RunAsync(TempFolder source, string program, params string[] arguments)

@@ -8,9 +8,6 @@ namespace Blockchain.IntegrationTests.Releases.Differences;
 [Collection(ProcessFaults.Name)]
 public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
 {
-    private const string Commit040 = "3bb1815";
-    private const string Commit050 = "fda2af58";
-
     private static readonly InputKind[] KindsOf040 =
         [InputKind.Transfer, InputKind.Withdrawal, InputKind.Deposit, InputKind.PayList];
 
@@ -21,14 +18,14 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
         Wrong,
     }
 
-    [CommitFact(Commit040)]
+    [CommitFact(ReleasedProgram.Commit040)]
     public async Task Each_difference_is_a_payment_that_was_wrong_or_input_that_is_newly_accepted()
     {
         Random random = new(ProcessFaults.Seed);
         Input[] all = [.. new TypedInputs(random).All(), .. new ListInputs(random).All()];
         Input[] older = [.. all.Where(input => KindsOf040.Contains(input.Kind))];
-        string program040 = await ReleasedProgram.BuildAsync(Commit040);
-        string program050 = await ReleasedProgram.BuildAsync(Commit050);
+        string program040 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit040);
+        string program050 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit050);
 
         ILookup<string, Booking>[] ledgers = await Task.WhenAll(
             TrialBank.BookAsync(["dotnet", program040], older),
