@@ -215,7 +215,7 @@ internal sealed class LedgerRecovery(
     // Its own checkpoint comes first, because another client's may belong to another history.
     private BlockRef? FindTarget(Source source) => Ahead.Select(each => (BlockRef?)each.Block)
         .OrderByDescending(block => block?.Index).Prepend(source.Checkpoint)
-        .FirstOrDefault(block => block?.Index >= ledger.Count && block?.Index < Holds(source));
+        .FirstOrDefault(block => block?.Index >= ledger.Count && block?.Index < (source.Settled ?? long.MaxValue));
 
     private bool IsUseful(Source source) => IsBehindCheckpoint
         ? FindTarget(source) is not null
@@ -239,6 +239,7 @@ internal sealed class LedgerRecovery(
     {
         if (NextIndex <= target.Index)
         {
+            _source!.Settled ??= isEnd ? NextIndex : null;
             return isEnd ? Fail(nowMs) : Continue(nowMs);
         }
 

@@ -24,6 +24,9 @@ internal sealed class Histories
 
     public bool WasDurable(Hash hash) => _parents.ContainsKey(hash);
 
+    public bool WasDurable(TransferId id) =>
+        WasLost(id) || _current.Exists(each => each.Block.Movement?.Transfer.Id == id);
+
     public bool WasDropped(Hash hash) => WasDurable(hash) && !_current.Exists(each => each.Hash == hash);
 
     /// <summary>Whether a fork has dropped a block with this transfer.</summary>

@@ -113,7 +113,9 @@ internal sealed class Liar(World world, SimulatedClient host)
     /// <summary>The same payment with one more cent.</summary>
     public static Block.Payment Enrich(Block.Payment payment)
     {
-        Transfer richer = payment.Transfer with { Amount = new Money(payment.Transfer.Amount.Minor + 1) };
+        // The largest amount wraps to zero, because a negative one has no encoding.
+        long minor = (payment.Transfer.Amount.Minor + 1) & long.MaxValue;
+        Transfer richer = payment.Transfer with { Amount = new Money(minor) };
         return new Block.Payment(payment.Epoch, payment.Key, richer, payment.Outcome, payment.Owner, payment.BookedMs)
         {
             Format = payment.Format,

@@ -14,7 +14,7 @@ internal sealed class RecoveryCheck(World world, Histories history)
     private const int CallTimeoutMs = 1_500;
 
     private readonly Dictionary<string, Checkpoint> _proofs = [];
-    private readonly HashSet<(int Account, long Incarnation)> _heard = [];
+    private readonly Dictionary<(int Account, long Incarnation), long> _heard = [];
     private readonly HashSet<Hash> _resolved = [];
     private readonly HashSet<string> _suspended = [];
     private bool _wasClockBehind;
@@ -60,7 +60,7 @@ internal sealed class RecoveryCheck(World world, Histories history)
 
     public void OnHello(Account account, ToBank.Hello hello)
     {
-        _heard.Add((account.Id, hello.Incarnation));
+        _heard[(account.Id, hello.Incarnation)] = hello.Settled;
         if (hello.Checkpoint is { } proof && account.Name != world.Liar?.Name && !Bank.Policy.IsRevoked(account)
             && Bank.Phase is BankPhase.Gathering or BankPhase.Restoring)
         {
@@ -94,11 +94,12 @@ internal sealed class RecoveryCheck(World world, Histories history)
         Bank.Ledger.FindNamed(client.Name) is not { } account || client.Controls(account.Id, account.PublicKey);
 
     /// <summary>The bank has recovered a block that it never wrote. That may only be what its supplier could also have
-    /// obtained from a serving bank.</summary>
+    /// obtained from a serving bank, or a lost transfer that now follows such a block.</summary>
     /// <param name="liar">The supplier; null if it is honest.</param>
     public void OnInvented(Block block, int? liar) => Require(
         block switch
         {
+            { Movement.Transfer.Id: var id } when history.WasDurable(id) => world.Liar is not null,
             Block.Payment payment => payment.Key.Token.Client == liar,
             Block.KeyChange change => _isExplicit && change.Account == liar,
             _ => _isExplicit && block is Block.View && liar is not null,
@@ -119,7 +120,7 @@ internal sealed class RecoveryCheck(World world, Histories history)
         // Without a checkpoint, nothing tells a dishonest member's own invention from the block that others hold.
         if (!isRecovered)
         {
-            SimulatedClient? holder = Honest.FirstOrDefault(client => Holds(client, index)
+            SimulatedClient? holder = Honest.FirstOrDefault(client => Holds(client, index) && !WasFed(client, index)
                 && (IsAwaited(client) || (WasAvailable(client) && CanProve(client, index, isExplicit: false))));
             Require(holder is null, "recovery", $"the bank wrote over block {index}, which {holder?.Name} holds");
         }
@@ -131,8 +132,7 @@ internal sealed class RecoveryCheck(World world, Histories history)
     /// </summary>
     public void OnStalled()
     {
-        bool isProofOrphaned = Bank.Policy.Missing.Any(proof => !Honest.Any(
-            client => CanIdentify(client) && client.Disk.Hashes.Contains(proof.Block.Hash)));
+        bool isProofOrphaned = Bank.Policy.Missing.Any(proof => !Honest.Any(each => CanSupply(each, proof.Block)));
         bool isAccountMute = Bank.Awaited.Select(id => Bank.Ledger.Find(id)!.Name).Any(name =>
             !Honest.Any(client => client.Name == name && CanIdentify(client))
             || world.Clients.Any(client => client.Name == name && HoldsUnprovable(client)));
@@ -155,6 +155,15 @@ internal sealed class RecoveryCheck(World world, Histories history)
     private bool Holds(SimulatedClient client, long index) => client.Disk.Blocks > index
         && history.IsCurrent(client.Disk.Blocks - 1, client.Disk.Hashes.Last()) && !IsAbandoned(client.Disk.Checkpoint);
 
+    // A dishonest member can withhold a lost block from the bank, and give it to a client that has already reported.
+    private bool WasFed(SimulatedClient client, long index) => world.Liar is not null
+        && _heard.TryGetValue((client.Id, client.Disk.Incarnation), out long reported) && reported <= index;
+
+    // A client whose account the ledger lacks is asked only for what its own checkpoint covers.
+    private bool CanSupply(SimulatedClient client, BlockRef block) =>
+        CanIdentify(client) && client.Disk.Hashes.Contains(block.Hash) && !WasFed(client, block.Index)
+        && (Bank.Ledger.HasName(client.Name) || client.Disk.Checkpoint?.Index >= block.Index);
+
     private bool HoldsUnprovable(SimulatedClient client) =>
         client.Disk.Hashes.Zip(Bank.Ledger.Hashes).Any(pair => pair.First != pair.Second)
         || (client.Disk.Blocks > Bank.Ledger.Count && !CanProve(client, Bank.Ledger.Count, isExplicit: true));
@@ -168,7 +177,7 @@ internal sealed class RecoveryCheck(World world, Histories history)
 
     private bool WasAvailable(SimulatedClient client) => client is { Process.Phase: not ClientPhase.Stopped, Id: > 0 }
         && world.Bank.Disk.Open().FindOwner(client.Key) is { IsClosed: false } account && account.Id == client.Id
-        && (client.StartedMs <= _startedMs || _heard.Contains((client.Id, client.Disk.Incarnation)))
+        && (client.StartedMs <= _startedMs || _heard.ContainsKey((client.Id, client.Disk.Incarnation)))
         && client.StoppedMs <= _startedMs && world.Network.IsUndisturbedSince(client.Place, _startedMs - CallTimeoutMs);
 
     private bool CanProve(SimulatedClient client, long index, bool isExplicit)

@@ -33,6 +33,21 @@ public sealed class RecoveredChangeTests
     }
 
     [Fact]
+    public void A_client_with_a_lost_key_change_is_asked_for_the_blocks_that_another_withholds()
+    {
+        _bank.Start(isRestore: true);
+        Block[] lost = Rotation("bob", "second", members: []);
+        Checkpoint proof = _bank.Checkpoint(Ledger.Count + 1, lost[1].HashAfter(lost[0].HashAfter(Ledger.Head)));
+        _bank.Hello(1, extraBlocks: 2, proof);
+        _bank.Step(new BankInput.FetchFailed());
+
+        _bank.Step(new BankInput.Join(1, Join("bob", "second") with { KeyHandovers = [Handover("bob", "second")] }));
+        _bank.Step(new BankInput.Fetched(Ledger.Count, lost));
+
+        _bank.Events.OfType<BankEvent.Restored>().Single().Client.Should().Be(2);
+    }
+
+    [Fact]
     public void A_key_change_that_the_account_did_not_sign_neither_reports_nor_takes_the_account()
     {
         _bank.Start(isRestore: true);
