@@ -20,7 +20,7 @@ internal static class HelpPages
           verify, diff, export        Verify, compare or write out ledgers
           statement, report, receipt  Show one account, all accounts or one transfer
         Operate:
-          admin                       Control a running bank and its accounts
+          admin, closing-list         Control a bank; list accounts for its successor
           invite, token               Print the invitation or an HTTP bearer token
           backup, restore, copy       Back up, restore or migrate a ledger
           fresh, completion           Start over; set up shell completion

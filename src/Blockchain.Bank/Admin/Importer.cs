@@ -23,6 +23,14 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
         while (true)
         {
             Snapshot before = await _orders.RunAsync(TakeSnapshot, cancel);
+            if (list.Closing?.BankKey == before.BankKey)
+            {
+                throw OrderRunner.Conflict(
+                    "refused",
+                    "this bank still has the key of the ledger that the list closes, so nothing was imported. Start "
+                        + "the successor in a new bank folder, without the old bank.key.");
+            }
+
             ImportPlan plan = new(list, await WithOpeningsAsync(before.Accounts, list, cancel));
             Errors.ThrowIfAny(plan.Errors);
             PlannedMember[] added = [.. plan.Members.Where(member => member.Existing is null)];
@@ -57,7 +65,8 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
             .. bank.Ledger.Accounts.Select(
                 each => new KnownAccount(each.Id, each.Name, each.IsClosed, each.IsManaged, each.ReinvitedAfter)),
         ],
-        FormatGuard.FindObjection(bank, Block.MandateFormat) is { } objection ? [objection] : []);
+        FormatGuard.FindObjection(bank, Block.MandateFormat) is { } objection ? [objection] : [],
+        BankKeyHash.Of(bank.Ledger.BankKey));
 
     // Seconds of work on the thread pool would delay the event loop, which runs there too.
     private static Task<T> OnOwnThreadAsync<T>(Func<T> work) =>
@@ -163,5 +172,5 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
     }
 
     /// <param name="Objections">Why the move to format 4 needs confirmation.</param>
-    private sealed record Snapshot(KnownAccount[] Accounts, string[] Objections);
+    private sealed record Snapshot(KnownAccount[] Accounts, string[] Objections, string BankKey);
 }

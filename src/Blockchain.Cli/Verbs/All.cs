@@ -26,6 +26,7 @@ public static class All
         BackupVerbs.Backup(),
         BackupVerbs.Restore(),
         CopyVerb.Create(),
+        ClosingListVerb.Create(),
         .. OpenVerbs.Create(),
         SoakVerb.Create(),
         LabVerb.Create(),

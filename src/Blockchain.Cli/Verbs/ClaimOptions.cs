@@ -23,7 +23,12 @@ internal sealed class ClaimOptions
 
     private readonly Option<bool> _yes = new("--yes") { Description = "With --claim: accept the terms shown." };
 
-    public IReadOnlyList<Symbol> Symbols => [_claim.Option, _manage.Option, _yes];
+    private readonly Option<bool> _successor = new("--successor")
+    {
+        Description = "With --claim or --manage: the new ledger replaces this account's old one, whose chain is kept.",
+    };
+
+    public IReadOnlyList<Symbol> Symbols => [_claim.Option, _manage.Option, _yes, _successor];
 
     /// <summary>Reads the options; null if neither is given.</summary>
     public Request? Read(SettingsReader reader, ClientOptions options)
@@ -39,6 +44,11 @@ internal sealed class ClaimOptions
             reader.Fault("--yes is for --claim. Give a command's own --yes inside -c.");
         }
 
+        if (!reader.IsGiven(_claim) && !reader.IsGiven(_manage) && reader.Read(_successor))
+        {
+            reader.Fault("--successor is for --claim and --manage.");
+        }
+
         if ((claim ?? manage) is not { } invitation)
         {
             return null;
@@ -49,7 +59,7 @@ internal sealed class ClaimOptions
             reader.Fault($"--name is {options.Name}, but the invitation is for {invitation.Name}. Omit --name.");
         }
 
-        return new Request(invitation, IsClaim: claim is not null, reader.Read(_yes));
+        return new Request(invitation, IsClaim: claim is not null, reader.Read(_yes), reader.Read(_successor));
     }
 
     /// <summary>Claims the account, or prepares to manage it.</summary>
@@ -62,6 +72,12 @@ internal sealed class ClaimOptions
         options = options with { Name = request.Invitation.Name };
         if (!request.IsClaim)
         {
+            if (request.IsSuccessor && claim.IsFolderTaken)
+            {
+                Show(Console.Error, (await claim.InspectAsync(cancel))?.Succession);
+                claim.RetireEarlier();
+            }
+
             await claim.ManageAsync(cancel);
             return (options, manner);
         }
@@ -71,7 +87,8 @@ internal sealed class ClaimOptions
             // Standard output belongs to the results of a script's commands.
             TextWriter output = manner.IsAttended ? Console.Out : Console.Error;
             Show(output, terms);
-            await RequireConsentAsync(request, output, cancel);
+            Show(output, terms.Succession);
+            await RequireConsentAsync(request, claim, output, cancel);
             ClaimTerms claimed = await claim.AcceptAsync(cancel);
             if (!Describe(claimed).SequenceEqual(Describe(terms))
                 || claimed.Risk.Describe().Except(terms.Risk.Describe()).Any())
@@ -101,6 +118,30 @@ internal sealed class ClaimOptions
         }
     }
 
+    private static void Show(TextWriter output, SuccessionNotice? notice)
+    {
+        if (notice is null)
+        {
+            return;
+        }
+
+        output.WriteLine();
+        output.WriteLine("This machine has an account of the same name in another ledger.");
+        output.WriteLine($"old closing balance  {notice.ClosingBalance ?? "unknown"}");
+        output.WriteLine($"new opening balance  {notice.OpeningBalance}");
+        output.WriteParagraph((notice.Agrees ? null : "warning: ") + string.Join(' ', notice.Remarks));
+        output.WriteLine("These do not carry over:");
+        foreach (string lost in notice.Lost)
+        {
+            output.WriteParagraph($"- {lost}");
+        }
+
+        if (notice.MovesTo is { } folder)
+        {
+            output.WriteLine($"The old account and its chain will be kept in {folder}");
+        }
+    }
+
     private static string[] Describe(ClaimTerms terms) =>
     [
         $"account    {NameOf(terms.Owner)}",
@@ -117,19 +158,41 @@ internal sealed class ClaimOptions
     private static string NameOf(Party party) =>
         party.DisplayName.Length == 0 ? party.Name : $"{party.Name} ({Core.Protocol.Wording.Plain(party.DisplayName)})";
 
-    private static async Task RequireConsentAsync(Request request, TextWriter output, CancellationToken cancel)
+    private static async Task RequireConsentAsync(
+        Request request, AccountClaim claim, TextWriter output, CancellationToken cancel)
     {
-        if (request.Yes)
+        // --yes accepts the terms, but does not agree to replace an account.
+        if (!request.IsSuccessor && (request.Yes || Console.IsInputRedirected))
         {
-            return;
+            claim.RequireFolder();
         }
 
+        bool replaces = claim.IsFolderTaken;
+        if (replaces && !request.IsSuccessor)
+        {
+            output.WriteLine("If this is another group, answer no and choose another folder with --data.");
+            await AskAsync("Has your treasurer confirmed that this ledger replaces the old one?", output, cancel);
+        }
+
+        if (!request.Yes)
+        {
+            await AskAsync("Claim this account on these terms?", output, cancel);
+        }
+
+        if (replaces)
+        {
+            claim.RetireEarlier();
+        }
+    }
+
+    private static async Task AskAsync(string question, TextWriter output, CancellationToken cancel)
+    {
         if (Console.IsInputRedirected)
         {
             throw new CliException(ExitCode.Failed, "nothing was claimed. To accept these terms, add --yes.");
         }
 
-        output.Write("Claim this account on these terms? [y/N] ");
+        output.Write($"{question} [y/N] ");
         string? answer = await Task.Run(Console.ReadLine).WaitAsync(cancel);
         if (answer?.Trim().ToLowerInvariant() is not ("y" or "yes"))
         {
@@ -139,5 +202,6 @@ internal sealed class ClaimOptions
 
     /// <param name="IsClaim">False for <c>--manage</c>.</param>
     /// <param name="Yes">Whether the terms are accepted in advance.</param>
-    internal sealed record Request(PersonalInvitation Invitation, bool IsClaim, bool Yes);
+    /// <param name="IsSuccessor">Whether an account of another ledger may be moved out of the way.</param>
+    internal sealed record Request(PersonalInvitation Invitation, bool IsClaim, bool Yes, bool IsSuccessor);
 }

@@ -18,6 +18,7 @@ internal sealed class AccountClaim : IDisposable
     private readonly Uri _bank;
     private readonly KeyPair _temporary;
     private readonly VerifiedLedger _ledger;
+    private readonly Succession _succession;
 
     /// <param name="bank">Where the bank is now; null for the address in the invitation.</param>
     public AccountClaim(PersonalInvitation invitation, string dataDirectory, Uri? bank = null)
@@ -25,8 +26,13 @@ internal sealed class AccountClaim : IDisposable
         (_invitation, _dataDirectory) = (invitation, dataDirectory);
         _bank = bank?.To(invitation.BankPin, []) ?? invitation.Bank;
         _temporary = invitation.CreateKeys();
-        _ledger = new VerifiedLedger(Address, invitation.BankPin);
+        _succession = new Succession(dataDirectory, Name);
+        _ledger = new VerifiedLedger(Address, invitation.BankPin) { Downloaded = (_, page) => _succession.Add(page) };
     }
+
+    /// <summary>Whether the account's folder is taken by an account at a bank with another key.</summary>
+    public bool IsFolderTaken =>
+        ClientFolder.FindIdentity(Folder)?.BankKey is { } key && Pin.Of(key) != _invitation.BankPin;
 
     private string Name => _invitation.Name;
 
@@ -41,6 +47,13 @@ internal sealed class AccountClaim : IDisposable
     /// <returns>Null if the account already belongs to this machine.</returns>
     public async Task<ClaimTerms?> InspectAsync(CancellationToken cancel)
     {
+        if (IsFolderTaken)
+        {
+            await ReadLedgerAsync(own: null, cancel).ConfigureAwait(false);
+            RequireUnclaimed();
+            return Offer();
+        }
+
         bool hasJoined = HasJoined();
         if (ClientFolder.HasNextKeysIn(Folder))
         {
@@ -65,7 +78,17 @@ internal sealed class AccountClaim : IDisposable
 
         RequireUnclaimed();
         bool mayHoldClaim = own is not null && hasJoined && !IsEarlierTemporary(own);
-        return mayHoldClaim && HoldsLostClaim() ? null : ClaimTerms.Of(Account, _ledger.State);
+        return mayHoldClaim && HoldsLostClaim() ? null : Offer();
+    }
+
+    /// <summary>Moves the account that has the folder to <see cref="EarlierLedgers"/>. Call it once the member has
+    /// confirmed that the new ledger succeeds that account's.</summary>
+    public void RetireEarlier()
+    {
+        if (IsFolderTaken)
+        {
+            EarlierLedgers.Keep(_dataDirectory, Name);
+        }
     }
 
     /// <summary>Replaces the key. Call it once the member has agreed to the result of <see cref="InspectAsync"/>.
@@ -73,6 +96,7 @@ internal sealed class AccountClaim : IDisposable
     /// <returns>The terms afterward. The treasurer could change them until the key was replaced.</returns>
     public async Task<ClaimTerms> AcceptAsync(CancellationToken cancel)
     {
+        RequireFolder();
         try
         {
             using KeyPair? stored = ClientFolder.FindKeysOf(Folder);
@@ -104,6 +128,7 @@ internal sealed class AccountClaim : IDisposable
     /// <summary>Stores the temporary key, so that a client can run as the account while it stays unclaimed.</summary>
     public async Task ManageAsync(CancellationToken cancel)
     {
+        RequireFolder();
         bool hasJoined = HasJoined();
         using KeyPair? stored = ClientFolder.FindKeysOf(Folder);
         bool isOther = stored is not null && stored.PublicKey != _temporary.PublicKey;
@@ -136,6 +161,17 @@ internal sealed class AccountClaim : IDisposable
         Record(folder);
     }
 
+    /// <exception cref="CliException"><see cref="IsFolderTaken"/>.</exception>
+    public void RequireFolder()
+    {
+        if (IsFolderTaken)
+        {
+            throw Refuse(
+                $"{Folder} belongs to an account in another ledger. If the new ledger replaces that one, add "
+                    + "--successor. Otherwise, choose another folder with --data.");
+        }
+    }
+
     public void Dispose() => _temporary.Dispose();
 
     private static CliException Refuse(string message) => new(ExitCode.Failed, message);
@@ -155,8 +191,13 @@ internal sealed class AccountClaim : IDisposable
     private CliException OtherLedger() =>
         Refuse($"{Folder} belongs to an account in another ledger. Choose another folder with --data.");
 
-    private bool HasJoined() => ClientFolder.FindIdentity(Folder) is { Id: > 0, BankKey: { } key }
-        && (Pin.Of(key) == _invitation.BankPin ? true : throw OtherLedger());
+    private bool HasJoined() => ClientFolder.FindIdentity(Folder) is { Id: > 0, BankKey: not null };
+
+    private ClaimTerms Offer()
+    {
+        ClaimTerms terms = ClaimTerms.Of(Account, _ledger.State);
+        return terms with { Succession = _succession.Describe(terms, IsFolderTaken) };
+    }
 
     private ClientFolder Open() => ClientFolder.Open(_dataDirectory, Name, _bank.ToString());
 
@@ -197,7 +238,7 @@ internal sealed class AccountClaim : IDisposable
             throw Refuse($"the bank has no account {Name} for this invitation. Ask the treasurer for a new one.");
         }
 
-        if (ClientFolder.FindIdentity(Folder)?.Ledger is { } known && known != _ledger.State.LedgerId)
+        if (!IsFolderTaken && ClientFolder.FindIdentity(Folder)?.Ledger is { } known && known != _ledger.State.LedgerId)
         {
             throw OtherLedger();
         }

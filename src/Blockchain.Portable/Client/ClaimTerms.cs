@@ -13,6 +13,9 @@ internal sealed record ClaimTerms(
     /// <summary>Whether the treasurer can take the account back through its guardians.</summary>
     public bool IsRecoverableByTreasurer => Risk.IsOpenToTreasurer;
 
+    /// <summary>Set before a claim, if this device has an account of the same name in another ledger.</summary>
+    public SuccessionNotice? Succession { get; init; }
+
     public static ClaimTerms Of(Account account, LedgerState ledger)
     {
         Mandate mandate = account.Mandate;

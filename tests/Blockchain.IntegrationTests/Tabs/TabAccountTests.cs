@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Text;
+using Blockchain.IntegrationTests.AccountPage;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;
 using Microsoft.Playwright;
@@ -49,6 +50,33 @@ public sealed class TabAccountTests(Chromium browser)
         await next.RestoreAsync(laptop.Sub("out.zip"));
         await next.PayAliceAsync("back");
         (await bank.MemosAsync()).Should().Equal("très bon", "café", "there", "back");
+    }
+
+    [TabFact]
+    public async Task A_member_claims_on_a_successor_ledger_and_keeps_the_old_chain()
+    {
+        await using WebBank bank = await WebBank.CreateAsync("--tls");
+        await using Phone maria = new(browser);
+        await maria.JoinAsync(bank, "maria");
+        await maria.PayAliceAsync("seeds");
+        await maria.AwaitCheckpointAsync(bank);
+        await bank.StartSuccessorAsync();
+
+        // The old account is still open in the first tab.
+        await maria.OpenAsync(
+            (await File.ReadAllTextAsync(bank.Office.Sub("bank", "invitations", "browser", "maria.txt"))).Trim());
+        await maria.SeeAsync("Every opening balance matches");
+        (await maria.Page.InnerTextAsync("main"))
+            .Should().Match("*Old closing balance*9.00*New opening balance*9.00*Idempotency keys*");
+        await maria.CheckAsync("tab-successor");
+        await maria.PressAsync("Accept and claim it");
+        await maria.OnAsync("Your account is ready");
+        await maria.PayAliceAsync("afterward");
+        await maria.Page.ReloadAsync();
+
+        (await SuccessorTests.ReadEarlierStatementAsync(maria)).Should().Contain("seeds").And.NotContain("afterward");
+        (await bank.MemosAsync()).Should().Equal("afterward");
+        maria.ExpectNoErrors();
     }
 
     [TabFact]

@@ -59,6 +59,16 @@ internal sealed class WebBank : IAsyncDisposable
         await StartAsync();
     }
 
+    /// <summary>Kills the bank, and starts a successor ledger at its address.</summary>
+    public async Task StartSuccessorAsync()
+    {
+        await _process!.DisposeAsync();
+        await RunAsync("closing-list", "bank", "--output", Office.Sub("closing.csv"));
+        Directory.Move(Office.Sub("bank"), Office.Sub("old-bank"));
+        await StartAsync();
+        await RunAsync("admin", "import", Office.Sub("closing.csv"));
+    }
+
     public async Task<string> RunAsync(params string[] arguments)
     {
         RunResult result = await ProcessRunner.RunAsync(Office, arguments);

@@ -7,6 +7,9 @@
 
 export const ROOT = "/data";
 
+/** Where copies of other banks' stores appear. They stay in their own databases, so they are never committed. */
+const MOUNTS = `${ROOT}/earlier/mounted-`;
+
 const CHUNK_BYTES = 32 << 10;
 
 /** Both start at the beginning of their buffers. @param {Uint8Array} a @param {Uint8Array} [b] */
@@ -34,8 +37,19 @@ export class Folder {
         this.#files = files;
         this.#known = stored;
         files.mkdirTree(ROOT);
+        this.#write(ROOT, stored);
+    }
+
+    /** Adds another bank's data folder as an earlier ledger. @param {string} name @param {Chunks} stored */
+    mount(name, stored) {
+        this.#write(MOUNTS + name, stored);
+    }
+
+    /** @param {string} root @param {Chunks} stored */
+    #write(root, stored) {
+        const files = this.#files;
         for (const [key, bytes] of stored) {
-            const path = key.slice(key.indexOf(":") + 1);
+            const path = root + key.slice(key.indexOf(":") + 1 + ROOT.length);
             files.mkdirTree(path.slice(0, path.lastIndexOf("/")));
             const stream = files.open(path, files.analyzePath(path).exists ? "r+" : "w");
             files.write(stream, bytes, 0, bytes.length, parseInt(key, 10));
@@ -60,6 +74,9 @@ export class Folder {
 
     /** Each chunk is valid only until the next. @param {string} path @returns {Generator<[string, Uint8Array]>} */
     *#read(path) {
+        if (path.startsWith(MOUNTS)) {
+            return;
+        }
         const { mode, size } = this.#files.stat(path);
         if (this.#files.isDir(mode)) {
             for (const name of this.#files.readdir(path)) {

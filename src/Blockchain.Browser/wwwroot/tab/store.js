@@ -34,6 +34,14 @@ const connect = name => new Promise((resolve, reject) => {
     request.onerror = () => reject(request.error);
 });
 
+/** @param {IDBDatabase} database @returns {Promise<Chunks>} */
+async function readAll(database) {
+    const chunks = database.transaction(CHUNKS).objectStore(CHUNKS);
+    const [keys, values] = [chunks.getAllKeys(), chunks.getAll()];
+    await completed(chunks.transaction);
+    return new Map(keys.result.map((key, index) => [String(key), values.result[index]]));
+}
+
 export class Store {
     #token = crypto.getRandomValues(new Uint32Array(4)).join("-");
     #database;
@@ -69,10 +77,18 @@ export class Store {
     async take() {
         await this.#transact(transaction => transaction.objectStore(META).put(this.#token, OWNER)).catch(() => {});
         this.#tabs.postMessage(OWNER);
-        const chunks = this.#database.transaction(CHUNKS).objectStore(CHUNKS);
-        const [keys, values] = [chunks.getAllKeys(), chunks.getAll()];
-        await completed(chunks.transaction);
-        return new Map(keys.result.map((key, index) => [String(key), values.result[index]]));
+        return readAll(this.#database);
+    }
+
+    /** Reads the stores of the other banks that have had this address, without changing them.
+     * @returns {AsyncGenerator<[string, Chunks]>} */
+    async *readOthers() {
+        for (const { name = "", version } of await indexedDB.databases?.() ?? []) {
+            if (/^bank-[0-9a-f]{64}$/.test(name) && name !== this.#database.name && version === VERSION) {
+                const database = await connect(name);
+                yield [name, await readAll(database).finally(() => database.close())];
+            }
+        }
     }
 
     /** @param {Map<string, Uint8Array | null>} changes Null deletes a chunk. */

@@ -62,10 +62,24 @@ async function start() {
     return (await runtime.getAssemblyExports("Blockchain.Browser")).Blockchain.Browser.Tab;
 }
 
+/** @type {Promise<void> | undefined} */
+let mounted;
+
+async function mountEarlier() {
+    for await (const [name, chunks] of store.readOthers()) {
+        folder.mount(name, chunks);
+    }
+}
+
 /** @param {Call} call */
 async function answer({ id, method, path, query, headers, body }) {
     const response = {};
-    await (await started).HandleAsync(method, path, query, headers, body, response);
+    const tab = await started;
+    if (/^\/page\/(invitation|earlier)/.test(path)) {
+        // Old chains take memory, so they are read on demand. An unreadable one must not stop this bank's accounts.
+        await (mounted ??= mountEarlier().catch(console.error));
+    }
+    await tab.HandleAsync(method, path, query, headers, body, response);
 
     // The member is told of a change only once it is stored. The page's polling stores new blocks.
     const stored = commit().then(() => true, error => void (store.failure || halt(error)));

@@ -22,6 +22,8 @@ internal sealed class AccountRoutes(MemberClient client)
         ("GET", ["page", "parties"]) => (_, host) => PartiesAsync(host.Application),
         ("GET", ["page", "entries"]) => EntriesAsync,
         ("GET", ["page", "receipts", var id]) => (request, host) => ReceiptAsync(id, host, request.Aborted),
+        ("GET", ["page", "earlier"]) => (_, host) => Task.FromResult(ApiResponse.Ok(EarlierOf(host).List())),
+        ("GET", ["page", "earlier", var id]) => (request, host) => EarlierOf(host).AnswerAsync(id, request),
         ("POST", ["page", "lists"]) => (request, host) => ListEndpoint.RunAsync(request, host.Application),
         ("POST", ["page", "backup"]) => async (_, host) => ApiResponse.Ok(
             await ClientBackupZip.CreateAsync(client.Options.DataDirectory, host.FolderName), "application/zip"),
@@ -82,6 +84,8 @@ internal sealed class AccountRoutes(MemberClient client)
             throw new CliException(ExitCode.Failed, "the key has been replaced since. Save a new backup.");
         }
     }
+
+    private EarlierStatements EarlierOf(RunningClient host) => new(client.Options.DataDirectory, host.FolderName);
 
     private Task<ApiResponse> MarkBackedUpAsync(ApiRequest request, RunningClient host)
     {

@@ -32,8 +32,9 @@ internal sealed class AccountSetup(MemberClient client)
         return await ClaimAsync(invitation, accept: false);
     }
 
+    /// <param name="isSuccessor">Whether an account of another ledger may be moved out of the way.</param>
     /// <returns>The terms; after accepting them, as they are then.</returns>
-    public async Task<InvitationAnswer> ClaimAsync(string? invitation, bool accept)
+    public async Task<InvitationAnswer> ClaimAsync(string? invitation, bool accept, bool isSuccessor = false)
     {
         PersonalInvitation personal = PersonalInvitation.Parse(Extract(invitation));
         ClaimTerms? terms = null;
@@ -41,6 +42,11 @@ internal sealed class AccountSetup(MemberClient client)
         {
             using AccountClaim claim = new(personal, Data, client.Options.Bank);
             terms = await claim.InspectAsync(client.Stopping);
+            if (accept && isSuccessor)
+            {
+                claim.RetireEarlier();
+            }
+
             terms = terms is not null && accept ? await claim.AcceptAsync(client.Stopping) : terms;
             return terms is null || accept ? (personal.Name, client.Options.Bank) : null;
         });

@@ -50,7 +50,9 @@ internal static class LocalAccounts
     /// <exception cref="CliException">It has one at another bank.</exception>
     public static bool HasAccountAt(string folder, Uri bank) => ClientFolder.FindIdentity(folder) is { Id: > 0 } known
         && (IsAt(known, bank) ? true : throw new CliException(
-            ExitCode.Failed, $"this device already has an account named {known.Name}, at another bank."));
+            ExitCode.Failed,
+            $"this device already has an account named {known.Name}, at another bank. If your group has moved to a "
+                + "new ledger, use your personal invitation."));
 
     /// <summary>Moves a client's folder to DATA/replaced. Nothing in it is deleted.</summary>
     public static void SetAside(string data, string name)

@@ -58,7 +58,11 @@ internal sealed record RunningState(
 /// <param name="Page">For "elsewhere", the URL of the page that has the account open.</param>
 internal sealed record StoppedState(string Name, string Cause, string Detail, string Folder, string? Page = null);
 
-internal sealed record SetupRequest(string? Invitation = null, string? Name = null);
+internal sealed record SetupRequest(string? Invitation = null, string? Name = null, bool IsSuccessor = false);
+
+/// <param name="Id">Names it in the route of its statement.</param>
+/// <param name="Ledger">The start of its ledger ID; null if that cannot be read.</param>
+internal sealed record EarlierLedger(string Id, string? Ledger);
 
 /// <param name="Invitation">For a bank that does not know the account's key.</param>
 /// <param name="Reviewed">The digest of the plan that the member has confirmed; null to only compare.</param>
@@ -75,12 +79,13 @@ internal sealed record InvitationAnswer(
 
 internal sealed record TermsAnswer(
     Party Owner, string Balance, string CreditLimit, int Threshold, IReadOnlyList<Party> Guardians,
-    IReadOnlyList<PartyAmount> Allowances, bool IsRecoverableByTreasurer, IReadOnlyList<string> Warnings)
+    IReadOnlyList<PartyAmount> Allowances, bool IsRecoverableByTreasurer, IReadOnlyList<string> Warnings,
+    SuccessionNotice? Succession)
 {
     public static TermsAnswer Of(ClaimTerms terms) => new(
         terms.Owner, $"{terms.Balance}", $"{terms.CreditLimit}", terms.Threshold, terms.Guardians,
         [.. terms.Allowances.Select(each => new PartyAmount(each.Collector, $"{each.Remaining}"))],
-        terms.IsRecoverableByTreasurer, terms.Risk.Describe());
+        terms.IsRecoverableByTreasurer, terms.Risk.Describe(), terms.Succession);
 }
 
 /// <param name="Reasons">Why it is owed; null for an allowance.</param>
@@ -124,4 +129,5 @@ internal sealed record OwedNotices(int OwedCount, int ClaimCount, OwedRow[] Clai
 [JsonSerializable(typeof(ListAnswer))]
 [JsonSerializable(typeof(EntryPage))]
 [JsonSerializable(typeof(Party[]))]
+[JsonSerializable(typeof(EarlierLedger[]))]
 internal sealed partial class MemberJson : JsonSerializerContext;

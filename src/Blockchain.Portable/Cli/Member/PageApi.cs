@@ -59,8 +59,7 @@ internal sealed class PageApi(MemberClient client)
             ApiResponse.Ok(await client.ReadAsync(request.Parameter<bool>("hidden") != true, request.Aborted)),
         ("POST", "/page/invitation") =>
             ApiResponse.Ok(await _setup.InspectAsync((await ReadSetupAsync(request)).Invitation)),
-        ("POST", "/page/claim") =>
-            ApiResponse.Ok(await _setup.ClaimAsync((await ReadSetupAsync(request)).Invitation, accept: true)),
+        ("POST", "/page/claim") => ApiResponse.Ok(await ClaimAsync(await ReadSetupAsync(request))),
         ("POST", "/page/join") => await DoneAsync(_setup.JoinAsync(await ReadSetupAsync(request))),
         ("POST", "/page/recover") => await DoneAsync(_setup.RecoverAsync(await ReadSetupAsync(request))),
         ("POST", "/page/recovery") => await DoneAsync(client.CheckRecoveryAsync()),
@@ -81,6 +80,9 @@ internal sealed class PageApi(MemberClient client)
         await work;
         return ApiResponse.Ok();
     }
+
+    private Task<InvitationAnswer> ClaimAsync(SetupRequest request) =>
+        _setup.ClaimAsync(request.Invitation, accept: true, request.IsSuccessor);
 
     private async Task<ApiResponse?> HandleAsAccountAsync(string method, string path, ApiRequest request)
     {

@@ -156,7 +156,8 @@ public sealed class ClientFolder : IDisposable
     /// <summary>The error for a bank that does not keep the ledger of the client in a folder.</summary>
     internal static StoreFaultException OtherLedger(string folder, string bank) => new(
         $"the data folder {folder} belongs to another ledger, not to the bank at {bank}. Use the address of its own "
-            + "bank, or another --name. To start over, run 'blockchain fresh'.");
+            + "bank, or another --name. To move to a successor ledger, use --claim with your personal invitation. To "
+            + "start over, run 'blockchain fresh'.");
 
     internal static ClientFolder OpenNew(
         string dataDirectory, string? bank, Func<int, string> nameOf, int above, out int number, TimeProvider? time)

@@ -92,7 +92,8 @@ internal sealed class BankCalls : IDisposable
     public static string OtherLedger(Uri address) => OperatingSystem.IsBrowser()
         ? "this address now serves another ledger. To join that one, open its link or scan its code"
         : Invocation.Here(
-            $"{address.Authority} now serves another ledger. Start the old bank there again, or start over with "
+            $"{address.Authority} now serves another ledger. If it is your group's successor ledger, ask for your "
+                + "personal invitation. Otherwise, start the old bank there again, or start over with "
                 + "'blockchain fresh'");
 
     /// <summary>Blocks from the bank's ledger or from a member's chain.</summary>

@@ -30,6 +30,9 @@ public sealed class MemberList
     /// <summary>Its conflicts are also among the errors.</summary>
     internal UnusedColumns Columns { get; }
 
+    /// <summary>Null unless <c>closing-list</c> wrote the file.</summary>
+    internal ClosingTitle? Closing { get; private init; }
+
     /// <summary>Reads a file.</summary>
     /// <exception cref="InvalidDataException">The file as a whole is unusable; the message says why.</exception>
     public static MemberList Parse(ReadOnlySpan<byte> content) => Parse(content, ListOptions.None);
@@ -38,13 +41,17 @@ public sealed class MemberList
     {
         (string text, bool isAssumed) = ListText.Decode(content);
         ListHeader header = ListHeader.Find(text, ListLayout.Members, options);
-        MemberReader reader = new(header);
+        ClosingTitle? closing = CsvRecords.Read(text, header.Delimiter)
+            .TakeWhile(record => record.Line < header.Record.Line)
+            .Select(record => ClosingTitle.Parse(record[0])).FirstOrDefault(title => title is not null);
+        MemberReader reader = new(header, isEscaped: closing is not null);
         MemberTotals totals = new(header, reader);
         List<CsvRecord> members = [], sums = [], titles = [];
         foreach (CsvRecord record in CsvRecords.Read(text, header.Delimiter)
             .Where(record => record.Line != header.Record.Line))
         {
-            (record.Line < header.Record.Line ? titles : totals.IsOne(record) ? sums : members).Add(record);
+            bool isTotal = closing is null && totals.IsOne(record);
+            (record.Line < header.Record.Line ? titles : isTotal ? sums : members).Add(record);
             if (Math.Max(members.Count, sums.Count) > Limits.ImportedAccounts)
             {
                 throw new InvalidDataException($"it has more than {Limits.ImportedAccounts:N0} rows. Split it.");
@@ -52,8 +59,9 @@ public sealed class MemberList
         }
 
         List<CsvRecord> kept = RowFilter.Apply(header, members, record => reader.CheckShape(record) is not null);
-        MemberList list = new(UnusedColumns.Of(header, kept));
-        list.ReadTitles(reader, titles);
+        MemberList list = new(UnusedColumns.Of(header, kept)) { Closing = closing };
+        list.ReadTitles(reader, titles.FindAll(title => ClosingTitle.Parse(title[0]) is null));
+        list._warnings.Add((1, closing?.CheckComplete(members)));
         list.CheckUnused(header, kept);
         list._notes.Add(RowFilter.Describe(header, members, kept, sums.Count));
         list.ReadMembers(header, reader, kept, isAssumed);
@@ -94,7 +102,7 @@ public sealed class MemberList
                 continue;
             }
 
-            string? doubt = MemberTotals.CheckName(member);
+            string? doubt = Closing is null ? MemberTotals.CheckName(member) : null;
             if (doubt is not null && _rows.Count > 1 && above != 0 && member.Balance.Minor == above)
             {
                 _errors.Add((record.Line, $"the balance of {member.Name} is the sum of the rows above. If this row is "
@@ -104,7 +112,7 @@ public sealed class MemberList
 
             _rows.Add(member);
             above += member.Balance.Minor;
-            _warnings.Add((record.Line, doubt ?? reader.CheckSamePerson(member)));
+            _warnings.Add((record.Line, Closing is null ? doubt ?? reader.CheckSamePerson(member) : null));
             _warnings.Add((record.Line, reader.CheckThousands(record)));
         }
 

@@ -5,7 +5,8 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Host.Csv;
 
 /// <summary>Turns the data rows of one file into members, and detects rows that saving or typing has damaged.</summary>
-internal sealed class MemberReader(ListHeader header)
+/// <param name="isEscaped">Whether display names are written as in a closing list.</param>
+internal sealed class MemberReader(ListHeader header, bool isEscaped)
 {
     private readonly Dictionary<string, int> _lines = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, MemberRow> _people = [];
@@ -14,7 +15,9 @@ internal sealed class MemberReader(ListHeader header)
 
     public string NameOf(CsvRecord record) => Trimmed(record[header.Party]);
 
-    public string DisplayNameOf(CsvRecord record) => Trimmed(record[header.At("display name")]);
+    public string DisplayNameOf(CsvRecord record) => isEscaped
+        ? ClosingTitle.Unescape(record[header.At("display name")])
+        : Trimmed(record[header.At("display name")]);
 
     /// <summary>Returns an error message, or null.</summary>
     public string? Read(CsvRecord record, out MemberRow member)

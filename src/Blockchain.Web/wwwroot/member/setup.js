@@ -29,17 +29,41 @@ const describe = terms => h("div", { class: "card" }, facts([
         h("li", {}, named(each.party), ` may collect up to ${amount(each.amount)}`)))],
 ]));
 
+/** @param {import("./types.js").Succession} succession */
+const compare = ({ closingBalance, openingBalance, agrees, remarks, lost }) => [
+    section("Your old account", hint(`You have an account of the same name in another ledger ${onHere()}. Its records `
+        + "are kept, and you can still download its statements."),
+    facts([
+        ["Old closing balance", closingBalance ? amount(closingBalance) : "Unknown"],
+        ["New opening balance", amount(openingBalance)],
+    ]), note(agrees ? "good" : "bad", remarks.join(" "))),
+    section("What does not carry over", h("ul", { class: "stack" }, lost.map(each => h("li", {}, each)))),
+];
+
+/** @param {string} folder Where the old account will be kept. */
+const confirmMove = folder => [
+    !host.isTab && hint(`The old account moves to ${folder}. If this is another group, go back, and start the program `
+        + "with another --data folder."),
+    h("label", { class: "check" }, input({ type: "checkbox", required: true }),
+        "My treasurer has confirmed that this ledger replaces the old one"),
+];
+
 /** Sets the screen that the account opens on, without a navigation that would redraw this one. @param {string} hash */
 const openOn = hash => history.replaceState(null, "", hash);
 
 /** @param {string} invitation @param {Terms} terms @param {unknown} back */
 const claim = (invitation, terms, back) => page("Is this your account?", describe(terms),
     terms.warnings.map(warning => note("plain", `Warning: ${warning} You can choose other guardians afterward.`)),
+    terms.succession && compare(terms.succession),
     hostWarnings(),
-    form([hint(`Accepting makes a new key that only ${here()} has.`)], "Accept and claim it", async () => {
+    form([
+        terms.succession?.movesTo && confirmMove(terms.succession.movesTo),
+        hint(`Accepting makes a new key that only ${here()} has.`),
+    ], "Accept and claim it", async () => {
         openOn("#/start");
         beginClaim(terms.owner);
-        const now = (await withProgress($("main form"), post("/page/claim", { invitation }))).terms;
+        const isSuccessor = Boolean(terms.succession?.movesTo);
+        const now = (await withProgress($("main form"), post("/page/claim", { invitation, isSuccessor }))).terms;
         changedTerms = now && describe(now).textContent !== describe(terms).textContent ? now : null;
         if (now) {
             endClaim(terms.owner);

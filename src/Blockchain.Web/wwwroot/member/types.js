@@ -29,7 +29,10 @@
  * @typedef {{ accounts: string[] | null, invitation: string | null, recovery: Recovery | null, running: Running | null,
  *     stopped: Stopped | null }} State
  * @typedef {{ owner: Party, balance: string, creditLimit: string, threshold: number, guardians: Party[],
- *     allowances: PartyAmount[], isRecoverableByTreasurer: boolean, warnings: string[] }} Terms
+ *     allowances: PartyAmount[], isRecoverableByTreasurer: boolean, warnings: string[],
+ *     succession: Succession | null }} Terms
+ * @typedef {{ closingBalance: string | null, openingBalance: string, agrees: boolean, remarks: string[], lost: string[],
+ *     movesTo: string | null }} Succession
  * @typedef {{ id: string, status: string, reason: string | null, amount: string, block: number | null, kind?: string,
  *     replayed?: boolean, warnings?: string[], note?: string }} Payment
  * @typedef {{ account: string, approvers: string[], threshold: number, publicKey: string | null,

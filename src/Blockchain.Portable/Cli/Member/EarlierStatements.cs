@@ -1,0 +1,50 @@
+using Blockchain.Client.Files;
+using Blockchain.Core.Ledger;
+using Blockchain.Host.Http;
+using Blockchain.Host.Statements;
+
+namespace Blockchain.Cli.Member;
+
+/// <summary>An account's statements from the chains that it had before a successor ledger.</summary>
+internal sealed class EarlierStatements(string data, string name)
+{
+    public EarlierLedger[] List() =>
+    [
+        .. from directory in EarlierLedgers.Of(data, name)
+           let ledger = LocalAccounts.Read(ClientFolder.PathOf(directory, name))?.Ledger
+           select new EarlierLedger(Path.GetFileName(directory), ledger?.Short),
+    ];
+
+    public Task<ApiResponse> AnswerAsync(string id, ApiRequest request)
+    {
+        StatementQuery query = new(
+            request.Parameter("from"), request.Parameter("to"), request.Parameter("format"), request.Parameter("tz"));
+        return query.AnswerAsync(request, period => Task.Run(() => Read(id, period)));
+    }
+
+    private StatementBuilder? Read(string id, Period period)
+    {
+        if (EarlierLedgers.Of(data, name).FirstOrDefault(each => Path.GetFileName(each) == id) is not { } directory)
+        {
+            return null;
+        }
+
+        using ClientFolder folder = ClientFolder.Open(directory, name, bank: null);
+        if (folder.Ledger.Find(folder.Identity.Id) is not { } account)
+        {
+            return null;
+        }
+
+        StatementBuilder statement = new(folder.Ledger, folder.Ledger.Count, account.Id, period);
+        foreach ((long from, int count) in statement.Ranges)
+        {
+            foreach ((int offset, Block block) in ChainSwap.Blocks(folder, from, from + count).Index())
+            {
+                statement.Add(block, from + offset);
+            }
+        }
+
+        statement.Complete(folder.Ledger);
+        return statement;
+    }
+}

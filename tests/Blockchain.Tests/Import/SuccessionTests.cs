@@ -1,0 +1,79 @@
+using Blockchain.Client;
+using Blockchain.Client.Files;
+using Blockchain.Host;
+using Blockchain.Host.Files;
+using Blockchain.Host.Keys;
+using Blockchain.Tests.Operations;
+
+namespace Blockchain.Tests.Import;
+
+public sealed class SuccessionTests
+{
+    [Fact]
+    public async Task A_changed_list_is_exposed_before_and_after_an_interruption()
+    {
+        await using Site old = await StartOldAsync(), next = await Site.StartAsync();
+        await next.ImportAsync("name,balance\nclub,500\nmaria,-20\nthief,27.50\n");
+        byte[] chain = File.ReadAllBytes(old.PathOf("clients/maria/chain.log"));
+        using AccountClaim first = new(next.InvitationOf("maria"), old.Data);
+        using AccountClaim second = new(next.InvitationOf("maria"), old.Data);
+
+        SuccessionNotice notice = (await first.InspectAsync(default))!.Succession!;
+        first.RetireEarlier();
+        (await second.InspectAsync(default))!.Succession.Should().BeEquivalentTo(notice with { MovesTo = null });
+        await second.AcceptAsync(default);
+        first.RetireEarlier();
+
+        (notice.ClosingBalance, notice.OpeningBalance, notice.Agrees).Should().Be(("-12.50", "-20.00", false));
+        string.Concat(notice.Remarks).Should().ContainAll("7.50 lower", "bob, thief.", "may just be behind");
+        string.Concat(notice.Lost).Should().ContainAll("300.00 for club", "any 2 of club, bob", "limit of 100.00");
+        File.ReadAllBytes(ClientFolder.ChainPath(notice.MovesTo!)).Should().Equal(chain);
+        await Site.QuitAsync(await Club.JoinAsync("maria", old.Data));
+    }
+
+    [Fact]
+    public async Task A_running_client_or_a_spent_invitation_leaves_the_old_account_in_place()
+    {
+        await using Site old = await StartOldAsync(), next = await Site.StartAsync();
+        await next.ImportAsync();
+        PersonalInvitation invitation = next.InvitationOf("maria");
+        using AccountClaim claim = new(invitation, old.Data);
+        await using ClientHost running = await Club.JoinAsync("maria", old.Data);
+
+        await claim.Awaiting(each => each.InspectAsync(default)).Should().ThrowAsync<StoreFaultException>();
+        claim.Invoking(each => each.RetireEarlier()).Should().Throw<StoreFaultException>().WithMessage("*open*");
+        await Club.ClaimAsync(invitation, next.Data);
+        await claim.Awaiting(each => each.InspectAsync(default))
+            .Should().ThrowAsync<CliException>().WithMessage("*already been claimed*");
+
+        claim.IsFolderTaken.Should().BeTrue();
+    }
+
+    [Theory]
+    [InlineData("chain.log")]
+    [InlineData("key.pem")]
+    public async Task A_damaged_old_account_is_kept_and_does_not_prevent_the_claim(string file)
+    {
+        await using Site old = await StartOldAsync(), next = await Site.StartAsync();
+        await next.ImportAsync();
+        string damage = new('x', 500);
+        File.WriteAllText(old.PathOf($"clients/maria/{file}"), damage);
+        using AccountClaim claim = new(next.InvitationOf("maria"), old.Data);
+
+        SuccessionNotice notice = (await claim.InspectAsync(default))!.Succession!;
+        claim.RetireEarlier();
+        await claim.AcceptAsync(default);
+
+        (notice.ClosingBalance, notice.Agrees).Should().Be((null, false));
+        File.ReadAllText(Path.Combine(notice.MovesTo!, file)).Should().Be(damage);
+    }
+
+    private static async Task<Site> StartOldAsync()
+    {
+        Site site = await Site.StartAsync();
+        await site.ImportAsync();
+        await Club.ClaimAsync(site.InvitationOf("maria"), site.Data);
+        await Site.QuitAsync(await Club.JoinAsync("maria", site.Data));
+        return site;
+    }
+}
