@@ -12,6 +12,9 @@ internal sealed record ReceiptCheck(string Source, string Verdict, string Explan
     private const string Held = "held";
     private const string Contradicted = "contradicted";
 
+    /// <summary>Whether the source is the bank itself, rather than a copy that may be out of date.</summary>
+    public bool IsFromBank { get; init; }
+
     public bool IsHeld => Verdict == Held;
 
     public bool IsContradicted => Verdict == Contradicted;
@@ -66,6 +69,8 @@ internal sealed record ReceiptCheck(string Source, string Verdict, string Explan
         }
 
         bool mayFollow = index >= ledger.Count && receipt.Payment.Key > ledger.LastKey
+            && receipt.Payment.Epoch >= ledger.Epoch && receipt.Payment.Format >= ledger.Format
+            && !(receipt.Payment.BookedMs < ledger.Bookings.LatestMs)
             && (index > ledger.Count || receipt.Previous == ledger.Head);
         return mayFollow ? null : "does not hold it, and has continued with other blocks";
     }

@@ -41,8 +41,10 @@ public sealed record SourceResult(
     /// <summary>What each valid ledger among the sources says about <see cref="Receipt"/>.</summary>
     internal IReadOnlyList<ReceiptCheck> Checks { get; private init; } = [];
 
-    /// <summary>Whether a ledger holds the receipt's transfer, and none contradicts it.</summary>
-    internal bool IsInLedger => Report is { Holds: true } && Checks.Any(check => check.IsHeld);
+    /// <summary>Whether a ledger holds the receipt's transfer, none contradicts it, and the bank does not lack it.
+    /// </summary>
+    internal bool IsInLedger => Report is { Holds: true } && Checks.Any(check => check.IsHeld)
+        && Checks.All(check => check.IsHeld || !check.IsFromBank);
 
     /// <summary>How many blocks were read, without the unconfirmed and unfinished ones.</summary>
     internal long Length => Hashes.Count - (Authentication?.Unconfirmed ?? 0) - (Report?.Unfinished ?? 0);
@@ -96,8 +98,12 @@ public static class Verification
             }
             else if (results[i] is { Finding: null, Report: { Holds: true } report })
             {
-                receipts.ForEach(each => results[each] = results[each].With(
-                    ReceiptCheck.Of(results[each].Receipt!, source.Title, audit.Ledger, report.Count)));
+                bool isBank = results[i].Kind == "bank" && source is not BackupSource;
+                foreach (int each in receipts)
+                {
+                    var check = ReceiptCheck.Of(results[each].Receipt!, source.Title, audit.Ledger, report.Count);
+                    results[each] = results[each].With(check with { IsFromBank = isBank });
+                }
             }
         }
 

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Blockchain.Bank.Store;
 using Blockchain.Cli;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Core.Ledger;
@@ -42,7 +43,7 @@ public sealed class ReceiptCheckTests : IDisposable
     [InlineData(8, 8, "contradicted")]
     [InlineData(7, 7, "contradicted")]
     [InlineData(5, 9, "contradicted")]
-    [InlineData(5, 6, "too-short")]
+    [InlineData(5, 6, "contradicted")]
     [InlineData(11, 9, "held")]
     public async Task A_restored_ledger_that_has_continued_contradicts_a_lost_payment(
         int kept, int clock, string verdict)
@@ -50,6 +51,25 @@ public sealed class ReceiptCheckTests : IDisposable
         Block view = new Block.View(3, new(new Token(clock, 0), 0), 1_000, [], SampleLedger.Public(_real.BankKey));
 
         await ExpectAsync(await ReceiptAsync(8), new([.. _real.Blocks.Take(kept), view], null), verdict);
+    }
+
+    [Fact]
+    public async Task An_older_copy_does_not_confirm_a_payment_that_the_bank_lacks()
+    {
+        string copy = new LedgerFile(_real.Blocks, null).WriteExport(_folder.File("copy"));
+        LedgerFolder bank = new(_folder.File("bank"));
+        using (SqliteLedgerStore store = SqliteLedgerStore.Open(bank))
+        {
+            Block[] kept = [.. _real.Blocks.Take(8)];
+            store.Append(new LedgerBatch(0, kept, Network.TestNetwork.Replay(kept).Hashes, null));
+            store.Close();
+        }
+
+        string[] paths = [Write(await ReceiptAsync(9)), copy, bank.Path];
+        SourceResult receipt = (await Verification.AuditAllAsync([.. paths.Select(Source)], null, default))[0];
+
+        receipt.Checks.Select(check => check.Verdict).Should().Equal("held", "too-short");
+        receipt.IsInLedger.Should().BeFalse();
     }
 
     [Fact]
