@@ -68,8 +68,10 @@ internal sealed record RejoinPlan(
         }
 
         // Importing a name again gives it the same temporary key.
-        return bank.FindOwnerEver(abandoned.OfType<Block.Open>().First(open => open.Account == account.Id).PublicKey)
-            ?? throw new CliException(
+        Block.Open opening = abandoned.OfType<Block.Open>().First(open => open.Account == account.Id);
+        return bank.HasName(account.Name)
+            ? bank.FindOwnerEver(opening.PublicKey)
+            : throw new CliException(
                 ExitCode.Failed,
                 $"the bank has lost the import that opened the account of {account.Name}. Ask the treasurer to repeat "
                     + "the import, and then rejoin. Nothing was changed.");
