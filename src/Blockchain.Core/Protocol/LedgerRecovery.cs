@@ -49,6 +49,8 @@ internal sealed class LedgerRecovery(
     private readonly HashSet<BankEvent.BlocksRefused> _reported = [];
     private Source? _source;
     private (long Ms, long Index)? _began;
+    private bool _wasBehindCheckpoint;
+    private bool _haveClientsReported;
 
     // The checkpoint that the current fetch must reach; null for the blocks after the last checkpoint.
     private BlockRef? _target;
@@ -133,6 +135,13 @@ internal sealed class LedgerRecovery(
     /// <returns>Whether recovery is in progress or waiting for a source.</returns>
     public bool TryStart(bool haveClientsReported)
     {
+        if (_wasBehindCheckpoint && !IsBehindCheckpoint)
+        {
+            // Failing to reach a checkpoint that was given up says nothing about a source's other blocks.
+            _failures.Clear();
+        }
+
+        (_wasBehindCheckpoint, _haveClientsReported) = (IsBehindCheckpoint, haveClientsReported);
         if (_source is not null)
         {
             return true;
@@ -322,8 +331,9 @@ internal sealed class LedgerRecovery(
                 break;
             }
 
-            refusal = groups.Check(group, covered);
-            deferral = covered > 0 ? null : groups.CheckPolicy(group, _source!.Client, Policy(), UnixMs);
+            bool isCovered = RecoveredGroups.IsCovered(group, covered);
+            refusal = groups.Check(group, isCovered);
+            deferral = isCovered ? null : FindDeferral(group);
             if ((refusal ?? deferral) is not null)
             {
                 break;
@@ -342,6 +352,12 @@ internal sealed class LedgerRecovery(
         Report(reason);
         return refusal is null ? Verdict.Deferred : Verdict.Refused;
     }
+
+    // If the target is inside a view change, another client may yet show a checkpoint for the rest of it.
+    private string? FindDeferral(List<Block> uncovered) =>
+        _target is { } target && (!_haveClientsReported || Ahead.Any(each => each.Block.Index > target.Index))
+            ? "the checkpoint covers only part of this view change"
+            : groups.CheckPolicy(uncovered, _source!.Client, Policy(), UnixMs);
 
     private void Report(string reason)
     {

@@ -23,6 +23,7 @@ internal sealed class Reconciliation
         {
             AcceptsViews = context.State.Policy.AwaitsAllAccounts,
             MaxMembers = context.State.MaxMembers,
+            IsReadByAll = format => Ledger.Accounts.All(each => roster.VersionOf(each.Id)?.Reads(format) != false),
         };
         Recovery = new LedgerRecovery(context.Ledger, groups, context.Emit, OnRecovered)
         {

@@ -15,6 +15,9 @@ internal sealed class RecoveredGroups(LedgerState ledger, ISignatureScheme signa
 
     public int MaxMembers { get; init; } = Limits.Members;
 
+    /// <summary>Whether every client that has connected can read a block format.</summary>
+    public Func<byte, bool> IsReadByAll { get; init; } = static _ => true;
+
     /// <summary>The request or view change that begins at an offset; null if it is incomplete.</summary>
     /// <param name="isEnd">Whether no more blocks will follow.</param>
     public static List<Block>? Take(List<Block> blocks, int start, bool isEnd)
@@ -35,9 +38,13 @@ internal sealed class RecoveredGroups(LedgerState ledger, ISignatureScheme signa
         }
     }
 
+    /// <summary>Whether a checkpoint for this many of its blocks proves a group. A request's first block has the
+    /// owner's signature, which determines the others.</summary>
+    public static bool IsCovered(List<Block> group, long blocks) =>
+        blocks >= (group[0] is Block.Payment ? 1 : group.Count);
+
     /// <summary>Checks the rules of the ledger.</summary>
-    /// <param name="covered">How many blocks, from the group's first, a checkpoint covers.</param>
-    public string? Check(List<Block> group, long covered)
+    public string? Check(List<Block> group, bool isCovered)
     {
         if (group.Exists(block => block.Key.Token.Clock > ClockRange.Max))
         {
@@ -46,26 +53,25 @@ internal sealed class RecoveredGroups(LedgerState ledger, ISignatureScheme signa
 
         if (group[0] is Block.Payment first)
         {
-            // The first block has the owner's signature, which determines the others.
-            return CheckRequest(first, group, isCovered: covered > 0);
+            return CheckRequest(first, group, isCovered);
         }
 
-        if (covered > 0 && covered < group.Count)
-        {
-            return "the checkpoint covers only part of this view change";
-        }
-
-        return (covered > 0 ? null : CheckUnsignedView(group)) ?? CheckViewChange(group);
+        return (isCovered ? null : CheckUnsignedView(group)) ?? CheckViewChange(group);
     }
 
     /// <summary>Checks a valid group that no checkpoint covers, which its supplier could have made just now, against
-    /// what the operator can change: the bank's clock and the suspensions.</summary>
+    /// what the operator can change: the bank's clock, the clients' versions and the suspensions.</summary>
     public string? CheckPolicy(List<Block> group, int supplier, BankPolicy policy, long unixMs)
     {
         // No signature covers the booking time, and one far in the future would date every later block.
         if (group[0].BookedMs > Math.Max(unixMs + MaxClockSkewMs, ledger.Bookings.LatestMs))
         {
             return "it is dated more than a day ahead of the bank's clock";
+        }
+
+        if (group[0] is not OperatorBlock && group[0].Format > ledger.NextFormat && !IsReadByAll(group[0].Format))
+        {
+            return "its format would lock out an older client";
         }
 
         int signer = group[0].Key.Token.Client;

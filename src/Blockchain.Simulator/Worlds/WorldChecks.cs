@@ -17,6 +17,7 @@ internal sealed class WorldChecks(World world)
     private ReplayCheck _ordered = new();
     private ReplayCheck _durable = new();
     private bool _isIdle;
+    private long _largestLeapMs;
 
     // That of the bank's last step, also while the bank is down.
     private LedgerState? _ledger;
@@ -111,6 +112,7 @@ internal sealed class WorldChecks(World world)
         };
         _isIdle &= !isCall;
         _ledger = ledger;
+        _largestLeapMs = Math.Max(_largestLeapMs, world.Bank.WallClockErrorMs);
         if (input is BankInput.Received { Message: ToBank.Hello hello, Client: var client })
         {
             Recovery.OnHello(ledger.Find(client)!, hello);
@@ -263,8 +265,8 @@ internal sealed class WorldChecks(World world)
         {
             Block block = persist.Blocks[i];
             _ordered.Append(block, persist.From + i, persist.Hashes[i]);
-            if (block.BookedMs > world.UnixMs + FaultInjector.DayMs
-                && world.Liar?.Liar?.Fabricator.HasConfirmedLeap != true)
+            long leapMs = world.Liar?.Liar?.Fabricator.HasConfirmedLeap == true ? _largestLeapMs : 0;
+            if (block.BookedMs > world.UnixMs + Math.Max(leapMs, FaultInjector.DayMs))
             {
                 throw new ViolationException("booking time", $"block {persist.From + i} is dated years ahead");
             }

@@ -105,6 +105,57 @@ public sealed class RecoveryAdmissionTests
         _bank.Process.Gate.Should().Be(GateState.Serving);
     }
 
+    [Theory]
+    [InlineData(true, 2)]
+    [InlineData(false, 0)]
+    public void A_deposit_with_a_receipts_checkpoint_is_restored_once_everyone_has_reported(bool isHeard, int recovered)
+    {
+        _bank.Start(isRestore: true);
+        _bank.Hello(isHeard ? 1 : Bob);
+        _bank.Wait(2_000);
+        OperatorOrder.Deposit order = new(Bob, new Money(50), new TransferId(9), "", "");
+        Block deposit = new OperatorBlock(Ledger.Epoch, Next(0), Now, order, default)
+            .Signed(Ledger.LedgerId, digest => TestSignatures.Sign(Ledger.BankKey, digest));
+
+        SupplyCovered([deposit, View(seq: 1, format: 3)], covered: 1);
+
+        Recovered.Should().Be(recovered);
+    }
+
+    [Fact]
+    public void A_client_that_could_not_reach_a_released_checkpoint_is_still_asked_for_its_own_blocks()
+    {
+        _bank.Start();
+        _bank.Hello(1, checkpoint: _bank.Checkpoint(Ledger.Count));
+        _bank.Hello(Bob, extraBlocks: 2);
+        for (int retry = 0; retry < 10; retry++)
+        {
+            _bank.Wait(600);
+            _bank.Step(new BankInput.FetchFailed());
+        }
+
+        Block[] own = Request(1, Row(), Row());
+        _bank.Step(new BankInput.SetPolicy(_bank.Process.Policy.WithAllReleased()));
+        _bank.Supply([_bank.LastView, .. own]);
+
+        Recovered.Should().Be(2);
+    }
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(4)]
+    public void An_unsigned_view_raises_the_format_only_if_every_client_reads_it(byte newest)
+    {
+        _bank.Start(isRestore: true);
+        Report();
+        _bank.Step(new BankInput.Connected(1) { Version = ProgramVersion.Current with { NewestFormat = newest } });
+        _bank.Wait(2_000);
+
+        _bank.Supply(_bank.LastView, View(seq: 0, format: 4));
+
+        Ledger.Format.Should().Be(newest);
+    }
+
     [Fact]
     public void A_long_history_is_checked_in_several_steps()
     {

@@ -37,7 +37,7 @@ public sealed class InventedBlockTests
             BlockInventor inventor = new(random, ledger, signer, Now);
             stored.AddRange(ApplyBothWays(inventor.Request(), ledger, live, recovery));
             if (inventor.Blocks().ToList() is [_, ..] blocks && RecoveredGroups.Take(blocks, 0, true) is { } group
-                && recovery.Check(group, covered: random.Pick([0, 0, 1, 9])) is null)
+                && recovery.Check(group, isCovered: random.PerMille(400)) is null)
             {
                 group.ForEach(block => ledger.TryAppend(block).Should().Be(LedgerFault.None));
                 stored.AddRange(group);
@@ -56,7 +56,7 @@ public sealed class InventedBlockTests
         Block[] blocks = Block.Payment.OfRequest(
             request.Epoch, request.Token, request.Transfers, ledger.Preview(request.Transfers), request.Signature,
             ledger.Format > 2 ? ledger.Bookings.LatestMs : null, ledger.Format);
-        string? refusal = recovery.Check([.. blocks], covered: 0);
+        string? refusal = recovery.Check([.. blocks], isCovered: false);
         bool isSigned = ledger.Find(request.Token.Client) is { } signer
             && Signatures.Verify(signer.PublicKey, request.Digest(ledger.LedgerId), request.Signature);
 
