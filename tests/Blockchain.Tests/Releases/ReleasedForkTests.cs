@@ -3,7 +3,6 @@ using Blockchain.Client;
 using Blockchain.Core.Audit;
 using Blockchain.Host.Audit;
 using Blockchain.Host.Http;
-using Blockchain.Tests.Client;
 using Blockchain.Tests.Operations;
 
 namespace Blockchain.Tests.Releases;
