@@ -10,6 +10,7 @@ internal sealed class Histories
     private readonly List<(Block Block, Hash Hash)> _current = [];
     private readonly Dictionary<Hash, Hash> _parents = [];
     private readonly List<(string Name, PublicKey Key)> _accounts = [];
+    private readonly HashSet<Transfer?> _transfers = [];
     private readonly HashSet<TransferId> _lost = [];
     private readonly List<(long AtMs, int Index)> _forks = [];
 
@@ -24,8 +25,7 @@ internal sealed class Histories
 
     public bool WasDurable(Hash hash) => _parents.ContainsKey(hash);
 
-    public bool WasDurable(TransferId id) =>
-        WasLost(id) || _current.Exists(each => each.Block.Movement?.Transfer.Id == id);
+    public bool WasDurable(Transfer transfer) => _transfers.Contains(transfer);
 
     public bool WasDropped(Hash hash) => WasDurable(hash) && !_current.Exists(each => each.Hash == hash);
 
@@ -49,6 +49,7 @@ internal sealed class Histories
     {
         _parents[hash] = Count == 0 ? Hash.Empty : _current[^1].Hash;
         _current.Add((block, hash));
+        _transfers.Add(block.Movement?.Transfer);
         TrackAccounts(block);
     }
 

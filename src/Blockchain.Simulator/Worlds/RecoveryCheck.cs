@@ -94,12 +94,12 @@ internal sealed class RecoveryCheck(World world, Histories history)
         Bank.Ledger.FindNamed(client.Name) is not { } account || client.Controls(account.Id, account.PublicKey);
 
     /// <summary>The bank has recovered a block that it never wrote. That may only be what its supplier could also have
-    /// obtained from a serving bank, or a lost transfer that now follows such a block.</summary>
+    /// obtained from a serving bank, or an unchanged transfer that a dishonest member has displaced.</summary>
     /// <param name="liar">The supplier; null if it is honest.</param>
     public void OnInvented(Block block, int? liar) => Require(
         block switch
         {
-            { Movement.Transfer.Id: var id } when history.WasDurable(id) => world.Liar is not null,
+            { Movement.Transfer: { } moved } when history.WasDurable(moved) => world.Liar is not null,
             Block.Payment payment => payment.Key.Token.Client == liar,
             Block.KeyChange change => _isExplicit && change.Account == liar,
             _ => _isExplicit && block is Block.View && liar is not null,
