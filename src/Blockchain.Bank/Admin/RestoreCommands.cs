@@ -116,7 +116,8 @@ internal static class RestoreCommands
     private static IEnumerable<string> NextSteps(ForkDto result)
     {
         yield return $"fork {result.Fork} is resolved: the bank keeps its history";
-        yield return "First repeat any lost import, with the same list: its members cannot rejoin until you do.";
+        yield return "First repeat any lost import, with the same list: its members cannot rejoin until you do. "
+            + "With TLS, they also need the output of 'blockchain invite', for --bank.";
         yield return $"Tell {result.Holder}, and every other member with that history, to run "
             + "'blockchain client rejoin --name NAME' once the bank is serving.";
         yield return "Other clients that have stopped only need to be started again.";
