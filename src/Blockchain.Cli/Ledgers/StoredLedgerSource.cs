@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
 using Blockchain.Host.Audit;
 using Blockchain.Host.Files;
 using Blockchain.Host.Keys;
@@ -25,6 +26,9 @@ public sealed class StoredLedgerSource(string title, Func<ILedgerReader> open, F
 
     /// <inheritdoc/>
     public override string Kind => "bank";
+
+    /// <summary>Whether it is the folder of a running bank.</summary>
+    internal bool IsLocked => KeyFolder is { } folder && FolderLock.IsHeld(folder.Path);
 
     private LedgerFolder? KeyFolder { get; init; }
 
@@ -75,6 +79,12 @@ public sealed class StoredLedgerSource(string title, Func<ILedgerReader> open, F
 
         long last = ledger.Count - 1;
         return new Checkpoint(last, ledger.Head, key.Sign(Checkpoint.Digest(ledger.LedgerId, last, ledger.Head)));
+    }
+
+    internal BankPolicy ReadPolicy()
+    {
+        using ILedgerReader ledger = open();
+        return StoredPolicy.Parse(ledger.ReadPolicy());
     }
 
     private KeyPair? FindKey()

@@ -29,7 +29,13 @@ internal sealed class ClosingList
             "whoever has the bank's key could act as these unclaimed accounts, so check their statements");
         Warnings.AddRange(OwedRow.All(ledger, _ => true).Select(row =>
             $"the unpaid collection '{Wording.Plain(row.Key)}' of {row.Amount} by {row.Collector} from {row.Payer} is "
-                + "left out."));
+                + $"left out.{row.DescribeHold()}"));
+        if (ledger.Accounts.SkipWhile(each => !each.IsClosed).FirstOrDefault(each => !each.IsClosed) is { } moved)
+        {
+            Warnings.Add($"account numbers change, starting with {moved.Name} ({moved.Id}). Use names in lists and "
+                + "scripts, or they will pay the wrong account.");
+        }
+
         if (Count > Limits.ImportedAccounts)
         {
             Warnings.Add($"one import takes at most {Limits.ImportedAccounts:N0} accounts. Split the list, repeat its "

@@ -15,9 +15,9 @@ internal sealed class ClosingListVerb
         These do not carry over to a successor ledger:
           idempotency keys   a payment, deposit or list that is repeated there is booked again
           pending transfers  they are never sent; members see their own when they claim
-          unpaid dues        collect them again
+          unpaid dues        collect again only those that were neither paid by hand nor forgiven
           history            old payments cannot be refunded; keep this ledger for statements
-          bank settings      repeat any 'admin suspend' and 'admin admission closed'
+          bank settings      repeat any --deposit, 'admin suspend' and 'admin admission closed'
         """;
 
     private readonly Argument<string> _source = new("SOURCE")
@@ -44,6 +44,14 @@ internal sealed class ClosingListVerb
         settings.ThrowIfFaulty();
         using LedgerSource source =
             LedgerSources.FindOne(context.Parsed.GetRequiredValue(_source), DataFolders.Find(data));
+        if (source is UrlSource or StoredLedgerSource { IsLocked: true })
+        {
+            throw new CliException(
+                ExitCode.Usage,
+                "stop the bank first, and name its folder or PostgreSQL store. A running bank still takes payments, "
+                    + "and whoever has its key can impersonate it.");
+        }
+
         VerifiedLedger ledger =
             await VerifiedLedger.AuditAsync(await source.ResolveAsync(context.Stopping), key, context.Stopping);
         ClosingList list = new(ledger.State);
@@ -52,6 +60,7 @@ internal sealed class ClosingListVerb
             throw new CliException(ExitCode.Failed, $"{source.Title} has no open accounts.");
         }
 
+        list.Warnings.AddRange(ClosingSource.Warnings(ledger.Source));
         await (path is null
             ? Console.Out.WriteAsync(list.Csv)
             : OutputFile.WriteAsync(

@@ -178,7 +178,8 @@ internal sealed class AccountClaim : IDisposable
 
     private CliException Claimed() => Refuse(
         $"this invitation is no longer valid: {Name} has already been claimed, or has a newer invitation. If you "
-            + "claimed it, use that machine, or restore its backup here. Otherwise, tell the treasurer.");
+            + "claimed it, use that machine, or restore its backup here. Otherwise, tell the treasurer."
+            + (IsFolderTaken ? $" Before a restore, move {Folder} aside: it has your account in another ledger." : ""));
 
     private CliException HasOwnKey() =>
         Refuse($"{Folder} has its own key for {Name}. Use --name {Name} instead, or another --data.");

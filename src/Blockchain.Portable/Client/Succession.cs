@@ -4,6 +4,7 @@ using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
+using Blockchain.Host.Statements;
 
 namespace Blockchain.Client;
 
@@ -25,8 +26,8 @@ internal sealed class Succession(string data, string name)
     private static readonly string[] AlwaysLost =
     [
         "Idempotency keys: a payment or list that you repeat is paid again.",
-        "Pending transfers: they are never sent. Enter one again only if the old bank did not pay it.",
-        "Unpaid dues: they have to be collected again.",
+        "Pending transfers, and any that were still being sent: enter one again only if the old bank did not pay it.",
+        "Unpaid dues: they have to be collected again, unless they were paid by hand or forgiven.",
     ];
 
     private readonly Dictionary<int, Block.Open> _opened = [];
@@ -40,8 +41,9 @@ internal sealed class Succession(string data, string name)
             if (block is Block.Open open)
             {
                 _opened[open.Account] = open;
+                _openings[open.Name] = open.Deposit;
             }
-            else if (block is ImportBlock { Terms: var terms } && _opened.Remove(terms.Account, out Block.Open? first))
+            else if (block is ImportBlock { Terms: var terms } && _opened.GetValueOrDefault(terms.Account) is { } first)
             {
                 _openings[first.Name] = new Money(first.Deposit.Minor - terms.Debt.Minor);
             }
@@ -68,7 +70,8 @@ internal sealed class Succession(string data, string name)
         OwedFile decisions = new(old.Path);
         return from row in OwedRow.All(old.Ledger, each => each.Payer == own.Id || each.Collector == own.Id)
                where !decisions.IsForgiven(row.Payer, row.Key)
-               select $"Unpaid: {row.Amount} from {row.Payer} to {row.Collector}{Detail("key", row.Key)}.";
+               select $"Unpaid: {row.Amount} from {row.Payer} to {row.Collector}{Detail("key", row.Key)}."
+                   + row.DescribeHold();
     }
 
     private static IEnumerable<string> ListLostTerms(ClaimTerms before, ClaimTerms now)
@@ -93,6 +96,28 @@ internal sealed class Succession(string data, string name)
         }
     }
 
+    private static IEnumerable<string> Conclude(LedgerState old, bool agrees, Money opening, Money now)
+    {
+        if (agrees)
+        {
+            yield return "Every opening balance matches your copy of the old ledger.";
+        }
+
+        DateTime last = Period.TimeOf(old.Bookings.LatestMs);
+        yield return $"The old balance is from your copy, which ends at block {old.Count - 1} ({last:yyyy-MM-dd} UTC) "
+            + "and shows no later payments or dues.";
+        if (!agrees)
+        {
+            yield return "If the treasurer's closing list names a later block, your copy may just be behind: ask for "
+                + "your statement. Otherwise, ask the treasurer to explain each difference.";
+        }
+
+        if (now != opening)
+        {
+            yield return $"Since the new ledger opened, your balance has changed to {now}. Check its history.";
+        }
+    }
+
     private static string Detail(string label, string text) => text is "" ? text : $", {label} '{Wording.Plain(text)}'";
 
     private (SuccessionNotice Notice, long LatestMs) Read(string directory, ClaimTerms terms)
@@ -110,17 +135,12 @@ internal sealed class Succession(string data, string name)
             string[] differences = [.. ListDifferences(ledger, own, opening)];
             string[] lost =
             [
-                .. AlwaysLost, .. ListPending(old), .. ListUnpaid(old, own),
-                .. ListLostTerms(ClaimTerms.Of(own, ledger), terms),
+                .. ListPending(old), .. ListUnpaid(old, own), .. ListLostTerms(ClaimTerms.Of(own, ledger), terms),
+                .. ListLostNumbers(ledger), .. AlwaysLost,
             ];
-            string verdict = differences.Length == 0
-                ? "Every opening balance matches your copy of the old ledger."
-                : $"Your copy ends at block {ledger.Count - 1}. If the treasurer's closing list names a later block, "
-                    + "your copy may just be behind: ask for your statement. Otherwise, the list was changed, or comes "
-                    + "from a different history or group.";
-            return (
-                new($"{own.Balance}", $"{opening}", differences.Length == 0, [.. differences, verdict], lost),
-                ledger.Bookings.LatestMs);
+            string[] remarks = [.. differences, .. Conclude(ledger, differences.Length == 0, opening, terms.Balance)];
+            bool agrees = differences.Length == 0 && terms.Balance.Minor >= opening.Minor;
+            return (new($"{own.Balance}", $"{opening}", agrees, remarks, lost), ledger.Bookings.LatestMs);
         }
         catch (Exception fault) when (fault is IntegrityException || (fault is StoreFaultException store
             && !FolderLock.IsConflict(ClientFolder.PathOf(directory, name), store)))
@@ -129,9 +149,14 @@ internal sealed class Succession(string data, string name)
         }
 
         (SuccessionNotice, long) Unknown(string why, IEnumerable<string> pending) => (
-            new(null, $"{opening}", false, [why, "Ask the treasurer for your statement."], [.. AlwaysLost, .. pending]),
+            new(null, $"{opening}", false, [why, "Ask the treasurer for your statement."], [.. pending, .. AlwaysLost]),
             0);
     }
+
+    private string[] ListLostNumbers(LedgerState old) =>
+        _opened.Values.Any(open => old.Find(open.Account) is { } before && before.Name != open.Name)
+            ? ["Account numbers: some now mean another account, so use names in lists and scripts."]
+            : [];
 
     private IEnumerable<string> ListDifferences(LedgerState old, Account own, Money opening)
     {

@@ -69,6 +69,7 @@ public sealed class TabAccountTests(Chromium browser)
         (await maria.Page.InnerTextAsync("main"))
             .Should().Match("*Old closing balance*9.00*New opening balance*9.00*Idempotency keys*");
         await maria.CheckAsync("tab-successor");
+        await maria.Page.GetByLabel("My treasurer has confirmed").CheckAsync();
         await maria.PressAsync("Accept and claim it");
         await maria.OnAsync("Your account is ready");
         await maria.PayAliceAsync("afterward");

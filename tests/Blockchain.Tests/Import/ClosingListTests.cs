@@ -69,6 +69,36 @@ public sealed class ClosingListTests
         Transfer Allow(int collector, long minor) => books.Set(6, new Setting.Allow(collector, new Money(minor)));
     }
 
+    [Theory]
+    [InlineData("clean.tar.gz", "bank", "*paid by hand*account numbers change*admission was closed*erin*")]
+    [InlineData("clean.tar.gz", "clients/alice", "*this is a copy*")]
+    [InlineData("alarm.tar.gz", "bank", "*is in ALARM*")]
+    public async Task What_could_move_wrong_money_at_the_successor_is_named(string archive, string path, string warning)
+    {
+        using TemporaryFolder data = new();
+        new Release("0.6.0").Unpack(archive, data.Path);
+        using LedgerSource source = LedgerSources.FindOne(data.File(path), new DataFolders(data.Path));
+
+        ClosingList list = new((await VerifiedLedger.AuditAsync(source, null, default)).State);
+
+        string.Concat(list.Warnings.Concat(ClosingSource.Warnings(source))).Should().Match(warning);
+    }
+
+    [Fact]
+    public async Task A_running_bank_is_refused_and_a_restored_folder_warns_of_its_age_and_deposit()
+    {
+        await using Site site = await Site.StartAsync(options => options.Deposit = Money.Zero);
+        await site.ImportAsync();
+        (await CommandLine.RunAsync(["closing-list", $"{site.Invitation}", "--data", site.Data])).Should().Be(2);
+        (await CommandLine.RunAsync(["closing-list", "bank", "--data", site.Data])).Should().Be(2);
+        await site.BackupAsync();
+        await site.LoseBankAsync();
+        await site.RestoreAsync();
+
+        string.Concat(ClosingSource.Warnings(StoredLedgerSource.Of("bank", site.Folder))).Should()
+            .ContainAll("has not finished a restore", "--deposit 0.00");
+    }
+
     [Fact]
     public void A_list_that_is_cut_off_anywhere_is_not_imported_in_silence()
     {

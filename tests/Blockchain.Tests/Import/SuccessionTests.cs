@@ -32,6 +32,21 @@ public sealed class SuccessionTests
     }
 
     [Fact]
+    public async Task Accounts_numbers_and_payments_that_the_list_does_not_explain_are_pointed_out()
+    {
+        await using Site old = await StartOldAsync(), next = await Site.StartAsync();
+        await Site.QuitAsync(await next.MemberAsync("early"));
+        await next.ImportAsync();
+        await next.AdminAsync("deposit", "maria", "2.50");
+        using AccountClaim claim = new(next.InvitationOf("maria"), old.Data);
+
+        SuccessionNotice notice = (await claim.InspectAsync(default))!.Succession!;
+
+        string.Concat(notice.Remarks).Should().ContainAll("balance: early.", "ends at block", "changed to -10.00");
+        notice.Lost.Should().ContainMatch("Account numbers*");
+    }
+
+    [Fact]
     public async Task A_running_client_or_a_spent_invitation_leaves_the_old_account_in_place()
     {
         await using Site old = await StartOldAsync(), next = await Site.StartAsync();

@@ -85,8 +85,11 @@ export class Store {
     async *readOthers() {
         for (const { name = "", version } of await indexedDB.databases?.() ?? []) {
             if (/^bank-[0-9a-f]{64}$/.test(name) && name !== this.#database.name && version === VERSION) {
-                const database = await connect(name);
-                yield [name, await readAll(database).finally(() => database.close())];
+                const chunks = await connect(name).then(database => readAll(database).finally(() => database.close()))
+                    .catch(console.error);
+                if (chunks) {
+                    yield [name, chunks];
+                }
             }
         }
     }

@@ -29,6 +29,10 @@ public sealed record OwedRow(
                transfer.PaymentKey, transfer.Memo, failure.Outcome.Reason()!, failure.Index,
                sent[transfer.PaymentKey].Covering(transfer.Amount)),
     ];
+
+    /// <summary>A sentence to append if the row is held; otherwise null.</summary>
+    internal string? DescribeHold() =>
+        SentIn is { } block ? $" It may have been paid by hand: see block {block} of the old ledger." : null;
 }
 
 /// <summary>Selects an unpaid collection.</summary>

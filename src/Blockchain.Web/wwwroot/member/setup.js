@@ -40,9 +40,9 @@ const compare = ({ closingBalance, openingBalance, agrees, remarks, lost }) => [
     section("What does not carry over", h("ul", { class: "stack" }, lost.map(each => h("li", {}, each)))),
 ];
 
-/** @param {string} folder Where the old account will be kept. */
+/** @param {string | null} [folder] Where the old account will move, if it is in the way. */
 const confirmMove = folder => [
-    !host.isTab && hint(`The old account moves to ${folder}. If this is another group, go back, and start the program `
+    folder && hint(`The old account moves to ${folder}. If this is another group, go back, and start the program `
         + "with another --data folder."),
     h("label", { class: "check" }, input({ type: "checkbox", required: true }),
         "My treasurer has confirmed that this ledger replaces the old one"),
@@ -57,7 +57,7 @@ const claim = (invitation, terms, back) => page("Is this your account?", describ
     terms.succession && compare(terms.succession),
     hostWarnings(),
     form([
-        terms.succession?.movesTo && confirmMove(terms.succession.movesTo),
+        terms.succession && confirmMove(terms.succession.movesTo),
         hint(`Accepting makes a new key that only ${here()} has.`),
     ], "Accept and claim it", async () => {
         openOn("#/start");

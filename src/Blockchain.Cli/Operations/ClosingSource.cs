@@ -1,0 +1,46 @@
+using Blockchain.Cli.Ledgers;
+using Blockchain.Core.Protocol;
+
+namespace Blockchain.Cli.Operations;
+
+/// <summary>What the treasurer must know about the source of a closing list, which its blocks do not show.</summary>
+internal static class ClosingSource
+{
+    private const string Compare = "Compare it with members' copies before you import the list: use 'diff'.";
+
+    public static IEnumerable<string> Warnings(LedgerSource source)
+    {
+        if (source is not StoredLedgerSource stored)
+        {
+            yield return $"this is a copy, which may lack the latest payments. {Compare}";
+            yield break;
+        }
+
+        BankPolicy policy = stored.ReadPolicy();
+        if (policy.Fork is { } fork)
+        {
+            yield return $"this bank is in ALARM: {fork.Holder} has a different history. {Compare}";
+        }
+
+        if (policy.AwaitsAllAccounts || policy.Missing.Count > 0)
+        {
+            yield return $"this bank has not finished a restore, so its balances may be out of date. {Compare}";
+        }
+
+        if (policy.Deposit != BankPolicy.Default.Deposit)
+        {
+            yield return $"start the successor with --deposit {policy.Deposit}, or new accounts open with "
+                + $"{BankPolicy.Default.Deposit}.";
+        }
+
+        if (!policy.IsAdmissionOpen)
+        {
+            yield return "admission was closed. Run 'admin admission closed' at the successor.";
+        }
+
+        if (policy.Suspended.Count > 0)
+        {
+            yield return $"suspend these accounts again: {string.Join(", ", policy.Suspended)}.";
+        }
+    }
+}
