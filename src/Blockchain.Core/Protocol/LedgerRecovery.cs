@@ -46,11 +46,13 @@ internal sealed class LedgerRecovery(
     // Kept apart from the sources, so that repeating a claim does not reset the count.
     private readonly Dictionary<(int Client, bool IsSuccessor), int> _failures = [];
     private readonly List<Block> _fetched = [];
-    private readonly HashSet<BankEvent.BlocksRefused> _reported = [];
+    private readonly HashSet<BankEvent.BlocksRefused> _logged = [];
     private Source? _source;
     private (long Ms, long Index)? _began;
     private bool _wasBehindCheckpoint;
-    private bool _haveClientsReported;
+
+    // The ledger's length when the clients had reported. Later blocks may add accounts that have not.
+    private long? _reportedAt;
 
     // The checkpoint that the current fetch must reach; null for the blocks after the last checkpoint.
     private BlockRef? _target;
@@ -141,7 +143,7 @@ internal sealed class LedgerRecovery(
             _failures.Clear();
         }
 
-        (_wasBehindCheckpoint, _haveClientsReported) = (IsBehindCheckpoint, haveClientsReported);
+        (_wasBehindCheckpoint, _reportedAt) = (IsBehindCheckpoint, haveClientsReported ? ledger.Count : null);
         if (_source is not null)
         {
             return true;
@@ -355,14 +357,14 @@ internal sealed class LedgerRecovery(
 
     // If the target is inside a view change, another client may yet show a checkpoint for the rest of it.
     private string? FindDeferral(List<Block> uncovered) =>
-        _target is { } target && (!_haveClientsReported || Ahead.Any(each => each.Block.Index > target.Index))
+        _target is { } target && (_reportedAt != ledger.Count || Ahead.Any(each => each.Block.Index > target.Index))
             ? "the checkpoint covers only part of this view change"
             : groups.CheckPolicy(uncovered, _source!.Client, Policy(), UnixMs);
 
     private void Report(string reason)
     {
         BankEvent.BlocksRefused refused = new(_source!.Client, ledger.Count, reason);
-        if (_reported.Add(refused))
+        if (_logged.Add(refused))
         {
             emit(new BankOutput.Tell(refused));
         }

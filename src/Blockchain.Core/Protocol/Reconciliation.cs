@@ -23,7 +23,8 @@ internal sealed class Reconciliation
         {
             AcceptsViews = context.State.Policy.AwaitsAllAccounts,
             MaxMembers = context.State.MaxMembers,
-            IsReadByAll = format => Ledger.Accounts.All(each => roster.VersionOf(each.Id)?.Reads(format) != false),
+            FindOutdated = format => Ledger.Accounts.FirstOrDefault(each =>
+                !each.IsClosed && Gate!.InsistsOn(each.Id) && roster.VersionOf(each.Id)?.Reads(format) == false),
         };
         Recovery = new LedgerRecovery(context.Ledger, groups, context.Emit, OnRecovered)
         {

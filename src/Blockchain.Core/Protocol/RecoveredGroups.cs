@@ -15,8 +15,8 @@ internal sealed class RecoveredGroups(LedgerState ledger, ISignatureScheme signa
 
     public int MaxMembers { get; init; } = Limits.Members;
 
-    /// <summary>Whether every client that has connected can read a block format.</summary>
-    public Func<byte, bool> IsReadByAll { get; init; } = static _ => true;
+    /// <summary>Finds an account whose client is known not to read a block format.</summary>
+    public Func<byte, Account?> FindOutdated { get; init; } = static _ => null;
 
     /// <summary>The request or view change that begins at an offset; null if it is incomplete.</summary>
     /// <param name="isEnd">Whether no more blocks will follow.</param>
@@ -69,9 +69,10 @@ internal sealed class RecoveredGroups(LedgerState ledger, ISignatureScheme signa
             return "it is dated more than a day ahead of the bank's clock";
         }
 
-        if (group[0] is not OperatorBlock && group[0].Format > ledger.NextFormat && !IsReadByAll(group[0].Format))
+        if (group[0] is not OperatorBlock && group[0].Format > ledger.NextFormat
+            && FindOutdated(group[0].Format) is { } outdated)
         {
-            return "its format would lock out an older client";
+            return $"its format would lock out {outdated.Name}. Upgrade or release that client";
         }
 
         int signer = group[0].Key.Token.Client;

@@ -123,6 +123,27 @@ public sealed class RecoveryAdmissionTests
     }
 
     [Fact]
+    public void A_partly_covered_view_change_waits_for_an_account_that_the_same_download_opened()
+    {
+        _bank.Start(isRestore: true);
+        _bank.Hello(1);
+        _bank.Wait(2_000);
+        Token later = new(Ledger.LastKey.Token.Clock + 2, Limits.Bank);
+        Block[] blocks =
+        [
+            new Block.Open(Ledger.Epoch, Next(0), Now, 3, "cy", default, TestSignatures.KeyOf("cy")) { Format = 3 },
+            View(seq: 1, format: 3),
+            new OperatorBlock(Ledger.Epoch + 1, new(later, 0), Now, new OperatorOrder.Close(1), default)
+                .Signed(Ledger.LedgerId, digest => TestSignatures.Sign(Ledger.BankKey, digest)),
+            new Block.View(Ledger.Epoch + 2, new(later, 1), Now, [], Ledger.BankKey) { Format = 3 },
+        ];
+
+        SupplyCovered(blocks, covered: 3);
+
+        Recovered.Should().Be(2);
+    }
+
+    [Fact]
     public void A_client_that_could_not_reach_a_released_checkpoint_is_still_asked_for_its_own_blocks()
     {
         _bank.Start();
@@ -154,6 +175,9 @@ public sealed class RecoveryAdmissionTests
         _bank.Supply(_bank.LastView, View(seq: 0, format: 4));
 
         Ledger.Format.Should().Be(newest);
+        _bank.Step(new BankInput.SetPolicy(_bank.Process.Policy.WithReleased("alice", 1)));
+        _bank.Supply(_bank.LastView, View(seq: 0, format: 4));
+        Ledger.Format.Should().Be(4, "a released client no longer counts");
     }
 
     [Fact]
