@@ -27,8 +27,8 @@ public sealed class StoredLedgerSource(string title, Func<ILedgerReader> open, F
     /// <inheritdoc/>
     public override string Kind => "bank";
 
-    /// <summary>Whether it is the folder of a running bank.</summary>
-    internal bool IsLocked => KeyFolder is { } folder && FolderLock.IsHeld(folder.Path);
+    /// <summary>Whether it is the folder of a running bank; null for a database server.</summary>
+    internal bool? IsLocked => KeyFolder is { } folder ? FolderLock.IsHeld(folder.Path) : null;
 
     private LedgerFolder? KeyFolder { get; init; }
 

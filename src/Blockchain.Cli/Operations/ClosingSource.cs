@@ -16,6 +16,11 @@ internal static class ClosingSource
             yield break;
         }
 
+        if (stored.IsLocked is null)
+        {
+            yield return "check that the bank and every standby were stopped: later payments are not in this list.";
+        }
+
         BankPolicy policy = stored.ReadPolicy();
         if (policy.Fork is { } fork)
         {

@@ -103,7 +103,7 @@ internal sealed class Succession(string data, string name)
             yield return "Every opening balance matches your copy of the old ledger.";
         }
 
-        DateTime last = Period.TimeOf(old.Bookings.LatestMs);
+        DateTime last = Period.TimeOf(Math.Max(old.Bookings.LatestMs, old.Bookings.LatestPayerMs));
         yield return $"The old balance is from your copy, which ends at block {old.Count - 1} ({last:yyyy-MM-dd} UTC) "
             + "and shows no later payments or dues.";
         if (!agrees)

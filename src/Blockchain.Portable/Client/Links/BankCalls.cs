@@ -90,8 +90,8 @@ internal sealed class BankCalls : IDisposable
 
     /// <summary>Says that another ledger is served where the client knows its bank, and what to do.</summary>
     public static string OtherLedger(Uri address) => OperatingSystem.IsBrowser()
-        ? "this address now serves another ledger, which will never take your pending payments. To join that one, "
-            + "open its link or scan its code"
+        ? "this address now serves another ledger, which will never take your pending payments. Ask your treasurer "
+            + "whether they were paid. To join that ledger, open its link or scan its code"
         : Invocation.Here(
             $"{address.Authority} now serves another ledger. If it is your group's successor ledger, ask for your "
                 + "personal invitation. Otherwise, start the old bank there again, or start over with "

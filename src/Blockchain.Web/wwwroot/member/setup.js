@@ -45,7 +45,7 @@ const confirmMove = folder => [
     folder && hint(`The old account moves to ${folder}. If this is another group, go back, and start the program `
         + "with another --data folder."),
     h("label", { class: "check" }, input({ type: "checkbox", required: true }),
-        "My treasurer has confirmed that this ledger replaces the old one"),
+        `My treasurer has confirmed ${folder ? "that this ledger replaces the old one" : "this invitation"}`),
 ];
 
 /** Sets the screen that the account opens on, without a navigation that would redraw this one. @param {string} hash */
