@@ -33,6 +33,12 @@ public static class Limits
     /// <see cref="Members"/>.</summary>
     public const int Followers = 1_024;
 
+    /// <summary>Followers in one view. The others wait in line for a later round.</summary>
+    internal const int RoundFollowers = 24;
+
+    /// <summary>Blocks that the bank sends on a link unasked. A client that lacks more fetches them.</summary>
+    internal const int PushedBlocks = 256;
+
     /// <summary>Characters in the name of a client.</summary>
     public const int NameCharacters = 32;
 

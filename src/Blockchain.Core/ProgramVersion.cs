@@ -8,10 +8,13 @@ namespace Blockchain.Core;
 public sealed record ProgramVersion(string Release, int Protocol, int OldestFormat, int NewestFormat)
 {
     /// <summary>This program.</summary>
-    public static ProgramVersion Current { get; } = new("0.7.0", Protocol: 5, OldestFormat: 1, NewestFormat: 4);
+    public static ProgramVersion Current { get; } = new("0.7.0", Protocol: 6, OldestFormat: 1, NewestFormat: 4);
 
     /// <summary>A program that declares nothing, because it predates version negotiation.</summary>
     public static ProgramVersion Undeclared { get; } = new("0.3", Protocol: 2, OldestFormat: 2, NewestFormat: 2);
+
+    /// <summary>Whether it has the messages of rounds, pipelining, and joins and blocks on the link.</summary>
+    internal bool HasRounds => Protocol >= 6;
 
     /// <summary>Whether it can replay blocks of this format.</summary>
     public bool Reads(int format) => format >= OldestFormat && format <= NewestFormat;

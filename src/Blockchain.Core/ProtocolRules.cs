@@ -33,4 +33,9 @@ public enum ProtocolRules
 
     /// <summary>The protocol as designed.</summary>
     All = Fifo | Fence | Epoch | Dedup | Catchup | Rejoin | OneBank | Heard,
+
+    /// <summary>The bank applies a pipelined request without waiting for its predecessor (rule 20). Compiled programs
+    /// contain the value of <see cref="All"/>, so this rule is taken out by setting a flag instead of clearing one.
+    /// </summary>
+    NoPredecessor = 256,
 }

@@ -57,13 +57,28 @@ internal static class MembershipEndpoints
         using CancellationTokenSource patience = new(JoinPatience, time);
         using CancellationTokenSource both = CancellationTokenSource.CreateLinkedTokenSource(cancel, patience.Token);
         IPAddress? caller = context.Connection.RemoteIpAddress;
+        JoinResult? result;
+        try
+        {
+            // Whoever reaches a bank without TLS is on its machine, and needs no invitation.
+            result = service.Knows(request.PublicKey)
+                ? await service.JoinAsync(request, both.Token)
+                : await unknown.JoinAsync(
+                    request with { Endpoint = OwnAddress(request.Endpoint, caller) },
+                    isInvited: !context.UsesTls() || invitation.Admits(PartyGuard.RightOf(context)), caller,
+                    both.Token);
+        }
+        catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
+        {
+            if (!await service.ReadAsync(static bank => bank.IsComplete, cancel))
+            {
+                throw;
+            }
 
-        // Whoever reaches a bank without TLS is on its machine, and needs no invitation.
-        JoinResult? result = service.Knows(request.PublicKey)
-            ? await service.JoinAsync(request, both.Token)
-            : await unknown.JoinAsync(
-                request with { Endpoint = OwnAddress(request.Endpoint, caller) },
-                isInvited: !context.UsesTls() || invitation.Admits(PartyGuard.RightOf(context)), caller, both.Token);
+            // Waiting for a round is not an outage. The client asks again, and keeps its place.
+            result = new JoinResult(null, JoinRefusal.Repeated);
+        }
+
         if (result is null)
         {
             return BankProblems.TooManyAccounts(context.Response);

@@ -36,6 +36,7 @@ internal static class ClientEventJson
             ("heard", heard.Heard),
             ("needed", heard.Needed)),
         ClientEvent.Entered entered => OfToken("entered", entered.Token),
+        ClientEvent.SentAhead sent => OfToken("sent-ahead", sent.Token),
         ClientEvent.Left left => OfToken("left", left.Token),
         ClientEvent.Reordered late => OfToken(
             "reordered", late.Token, ("index", late.Index), ("rehashed", late.Rehashed.Count)),

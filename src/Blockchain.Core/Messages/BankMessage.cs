@@ -44,8 +44,18 @@ public abstract record ToBank
         public const int SinceProtocol = 4;
     }
 
-    /// <summary>"Apply this": rule 6, sent only inside the critical section.</summary>
-    public sealed record Apply(SignedRequest Request) : ToBank;
+    /// <summary>A follower asks for the lock group on its link, which saves a connection. It is repeated before every
+    /// heartbeat until the bank has answered.</summary>
+    /// <param name="Attempt">Continues the count of <see cref="JoinRequest.Attempt"/>.</param>
+    /// <param name="Settled">The number of settled blocks.</param>
+    internal sealed record Join(long Incarnation, long Attempt, long Settled, bool Pipelines) : ToBank;
+
+    /// <summary>"Apply this": rule 6, sent only inside the critical section, or ahead of it by rule 20.</summary>
+    public sealed record Apply(SignedRequest Request) : ToBank
+    {
+        /// <summary>The request that must be applied first; null for none.</summary>
+        internal Token? Predecessor { get; init; }
+    }
 
     /// <summary>"Pass this on": for a peer that cannot be reached directly.</summary>
     /// <param name="Frame">The frame, for <see cref="Frame.To"/>.</param>
@@ -133,6 +143,24 @@ public abstract record FromBank
     /// <summary>Another client's <see cref="ToBank.Attest"/>.</summary>
     public sealed record Attested(int From, Attestation Attestation) : FromBank;
 
+    /// <summary>Accepts a <see cref="ToBank.Join"/>.</summary>
+    /// <param name="View">The first view that the follower may install.</param>
+    internal sealed record Admitted(long Incarnation, long Attempt, ViewInfo View) : FromBank;
+
+    /// <summary>Refuses a <see cref="ToBank.Join"/>. A join over HTTP gives the reason.</summary>
+    internal sealed record Declined(long Incarnation, long Attempt) : FromBank;
+
+    /// <summary>The follower is waiting for a round.</summary>
+    /// <param name="Ahead">The number of followers before it in the line.</param>
+    /// <param name="Slow">The members that are holding up the current round.</param>
+    internal sealed record InLine(int Ahead, IReadOnlyList<int> Slow) : FromBank;
+
+    /// <summary>The members of a view that pipeline their requests. It precedes that view.</summary>
+    internal sealed record Round(int Epoch, IReadOnlyList<int> Pipelining) : FromBank;
+
+    /// <summary>Durable blocks that the client would otherwise have to fetch.</summary>
+    internal sealed record NewBlocks(long From, IReadOnlyList<Block> Blocks) : FromBank;
+
     /// <summary>A question that the client's host answers without changing any protocol state.</summary>
     public abstract record Query(long Id) : FromBank
     {
@@ -178,6 +206,9 @@ public sealed record JoinRequest(
     /// <summary>Whether the client asks only to follow the ledger, which needs no view once it has an account.
     /// </summary>
     public bool Follows { get; init; }
+
+    /// <summary>Whether the client is a follower that pipelines, and leaves the view when its round ends.</summary>
+    internal bool Pipelines { get; init; }
 
     /// <summary>The key changes that led to this key, oldest first.</summary>
     internal IReadOnlyList<KeyHandover> KeyHandovers { get; init; } = [];

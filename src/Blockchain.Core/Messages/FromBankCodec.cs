@@ -19,6 +19,11 @@ internal static class FromBankCodec
     private const byte SuspendedKind = 42;
     private const byte ChallengedKind = 43;
     private const byte AttestedKind = 44;
+    private const byte AdmittedKind = 45;
+    private const byte DeclinedKind = 46;
+    private const byte InLineKind = 47;
+    private const byte RoundKind = 48;
+    private const byte NewBlocksKind = 49;
 
     public static void Write(CanonicalWriter writer, FromBank message)
     {
@@ -66,7 +71,7 @@ internal static class FromBankCodec
                 break;
             case FromBank.Suspended suspended:
                 writer.U8(SuspendedKind);
-                WriteAccounts(writer, suspended.Accounts);
+                MessageFields.WriteAccounts(writer, suspended.Accounts);
                 break;
             case FromBank.Challenged challenged:
                 writer.U8(ChallengedKind);
@@ -79,7 +84,8 @@ internal static class FromBankCodec
                 attested.Attestation.Write(writer);
                 break;
             default:
-                throw new InvariantException($"{message.GetType().Name} has no number");
+                WriteRoundMessage(writer, message);
+                break;
         }
     }
 
@@ -104,9 +110,15 @@ internal static class FromBankCodec
             GetBlocksKind => new FromBank.GetBlocks(reader.U64(), reader.U64()),
             GetLockStateKind => new FromBank.GetLockState(reader.U64()),
             ContactKind => new FromBank.Contact(new MemberInfo(reader.U32(), reader.Text(Limits.EndpointCharacters))),
-            SuspendedKind => new FromBank.Suspended(ReadAccounts(ref reader)),
+            SuspendedKind => new FromBank.Suspended(MessageFields.ReadAccounts(ref reader, ushort.MaxValue)),
             ChallengedKind => new FromBank.Challenged(reader.U32(), Challenge.Read(ref reader)),
             AttestedKind => new FromBank.Attested(reader.U32(), Attestation.Read(ref reader)),
+            AdmittedKind => new FromBank.Admitted(reader.U64(), reader.U64(), MessageFields.ReadView(ref reader)),
+            DeclinedKind => new FromBank.Declined(reader.U64(), reader.U64()),
+            InLineKind => new FromBank.InLine(reader.U32(), MessageFields.ReadAccounts(ref reader, Limits.Members)),
+            RoundKind => new FromBank.Round(reader.U32(), MessageFields.ReadAccounts(ref reader, Limits.Members)),
+            NewBlocksKind =>
+                new FromBank.NewBlocks(reader.U64(), MessageFields.ReadBlocks(ref reader, Limits.PushedBlocks)),
             _ => throw new FormatFaultException($"{kind} is not a known kind of message from the bank"),
         };
     }
@@ -122,24 +134,39 @@ internal static class FromBankCodec
         MessageFields.WriteBookingTime(writer, receipt.BookedMs);
     }
 
-    private static void WriteAccounts(CanonicalWriter writer, IReadOnlyList<int> accounts)
+    private static void WriteRoundMessage(CanonicalWriter writer, FromBank message)
     {
-        writer.U16(checked((ushort)accounts.Count));
-        foreach (int account in accounts)
+        switch (message)
         {
-            writer.U32(account);
+            case FromBank.Admitted admitted:
+                writer.U8(AdmittedKind);
+                writer.U64(admitted.Incarnation);
+                writer.U64(admitted.Attempt);
+                MessageFields.WriteView(writer, admitted.View);
+                break;
+            case FromBank.Declined declined:
+                writer.U8(DeclinedKind);
+                writer.U64(declined.Incarnation);
+                writer.U64(declined.Attempt);
+                break;
+            case FromBank.InLine line:
+                writer.U8(InLineKind);
+                writer.U32(line.Ahead);
+                MessageFields.WriteAccounts(writer, line.Slow);
+                break;
+            case FromBank.Round round:
+                writer.U8(RoundKind);
+                writer.U32(round.Epoch);
+                MessageFields.WriteAccounts(writer, round.Pipelining);
+                break;
+            case FromBank.NewBlocks blocks:
+                writer.U8(NewBlocksKind);
+                writer.U64(blocks.From);
+                MessageFields.WriteBlocks(writer, blocks.Blocks);
+                break;
+            default:
+                throw new InvariantException($"{message.GetType().Name} has no number");
         }
-    }
-
-    private static List<int> ReadAccounts(ref CanonicalReader reader)
-    {
-        List<int> accounts = [];
-        for (int count = reader.U16(); accounts.Count < count;)
-        {
-            accounts.Add(reader.U32());
-        }
-
-        return accounts;
     }
 
     private static Refusal ReadRefusal(ref CanonicalReader reader)

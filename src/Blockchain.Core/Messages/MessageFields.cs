@@ -9,6 +9,8 @@ internal static class MessageFields
 {
     private const int MinMemberBytes = 4 + 2;
 
+    private delegate T ReadItem<T>(ref CanonicalReader reader);
+
     public static void WriteToken(CanonicalWriter writer, Token token)
     {
         writer.U64(token.Clock);
@@ -102,5 +104,40 @@ internal static class MessageFields
         }
 
         return new ViewInfo(epoch, index, hash, clock, members);
+    }
+
+    public static void WriteAccounts(CanonicalWriter writer, IReadOnlyList<int> accounts) =>
+        WriteList(writer, accounts, static (to, account) => to.U32(account));
+
+    public static List<int> ReadAccounts(ref CanonicalReader reader, int limit) =>
+        ReadList(ref reader, limit, static (ref at) => at.U32());
+
+    public static void WriteBlocks(CanonicalWriter writer, IReadOnlyList<Block> blocks) =>
+        WriteList(writer, blocks, static (to, block) => to.Prefixed(block.Canonical.Span));
+
+    public static List<Block> ReadBlocks(ref CanonicalReader reader, int limit) =>
+        ReadList(ref reader, limit, static (ref at) => Block.Decode(at.Prefixed()));
+
+    private static void WriteList<T>(CanonicalWriter writer, IReadOnlyList<T> items, Action<CanonicalWriter, T> write)
+    {
+        writer.U16(checked((ushort)items.Count));
+        foreach (T item in items)
+        {
+            write(writer, item);
+        }
+    }
+
+    private static List<T> ReadList<T>(ref CanonicalReader reader, int limit, ReadItem<T> read)
+    {
+        int count = reader.U16();
+        List<T> items = count <= limit
+            ? []
+            : throw new FormatFaultException($"a list has {count} items; the limit is {limit}");
+        while (items.Count < count)
+        {
+            items.Add(read(ref reader));
+        }
+
+        return items;
     }
 }

@@ -18,8 +18,8 @@ internal static class ToBankCodec
     private const byte WaitingHeartbeatKind = 25;
     private const byte ChallengeKind = 26;
     private const byte AttestKind = 27;
-
-    private delegate T ReadItem<T>(ref CanonicalReader reader);
+    private const byte JoinKind = 28;
+    private const byte ApplyAfterKind = 29;
 
     public static void Write(CanonicalWriter writer, ToBank message)
     {
@@ -39,11 +39,10 @@ internal static class ToBankCodec
                 writer.U64(heartbeat.Settled);
                 break;
             case ToBank.Apply apply:
-                writer.U8(ApplyKind);
-                writer.U32(apply.Request.Epoch);
-                MessageFields.WriteToken(writer, apply.Request.Token);
-                SignedRequest.WriteTransfers(writer, apply.Request.Transfers);
-                writer.Signature(apply.Request.Signature);
+                WriteApply(writer, apply);
+                break;
+            case ToBank.Join join:
+                WriteJoin(writer, join);
                 break;
             case ToBank.Relay relay:
                 writer.U8(RelayKind);
@@ -55,14 +54,14 @@ internal static class ToBankCodec
             case ToBank.Blocks blocks:
                 writer.U8(BlocksKind);
                 writer.U64(blocks.Id);
-                WriteList(writer, blocks.Page, static (to, block) => to.Prefixed(block.Canonical.Span));
+                MessageFields.WriteBlocks(writer, blocks.Page);
                 break;
             case ToBank.LockState state:
                 writer.U8(LockStateKind);
                 writer.U64(state.Id);
                 MessageFields.WriteFlag(writer, state.IsHeld);
                 writer.U32(state.FirstInQueue);
-                WriteList(writer, state.WaitingFor, static (to, member) => to.U32(member));
+                MessageFields.WriteAccounts(writer, state.WaitingFor);
                 break;
             case ToBank.WallClock clock:
                 writer.U8(WallClockKind);
@@ -96,18 +95,19 @@ internal static class ToBankCodec
             HeartbeatKind or WaitingHeartbeatKind =>
                 new ToBank.Heartbeat(reader.U32(), reader.U64()) { AwaitsTurn = kind == WaitingHeartbeatKind },
             FollowKind => new ToBank.Follow(MessageFields.ReadFlag(ref reader)),
-            ApplyKind => new ToBank.Apply(new SignedRequest(
+            JoinKind => new ToBank.Join(reader.U64(), reader.U64(), reader.U64(), MessageFields.ReadFlag(ref reader)),
+            ApplyKind or ApplyAfterKind => new ToBank.Apply(new SignedRequest(
                 reader.U32(),
                 MessageFields.ReadToken(ref reader),
                 SignedRequest.ReadTransfers(ref reader),
-                reader.Signature())),
+                reader.Signature()))
+            { Predecessor = kind == ApplyAfterKind ? MessageFields.ReadToken(ref reader) : null },
             RelayKind => new ToBank.Relay(PeerCodec.Read(ref reader)),
             LeaveKind => new ToBank.Leave(),
-            BlocksKind => new ToBank.Blocks(
-                reader.U64(), ReadList(ref reader, Limits.FetchBlocks, static (ref at) => Block.Decode(at.Prefixed()))),
+            BlocksKind => new ToBank.Blocks(reader.U64(), MessageFields.ReadBlocks(ref reader, Limits.FetchBlocks)),
             LockStateKind => new ToBank.LockState(
                 reader.U64(), MessageFields.ReadFlag(ref reader), reader.U32(),
-                ReadList(ref reader, Limits.Members, static (ref at) => at.U32())),
+                MessageFields.ReadAccounts(ref reader, Limits.Members)),
             WallClockKind => new ToBank.WallClock(reader.U64()),
             ChallengeKind => new ToBank.Challenge(Challenge.Read(ref reader)),
             AttestKind => new ToBank.Attest(reader.U32(), Attestation.Read(ref reader)),
@@ -118,26 +118,25 @@ internal static class ToBankCodec
     private static Checkpoint? ReadCheckpoint(ref CanonicalReader reader) =>
         MessageFields.ReadFlag(ref reader) ? Checkpoint.Read(ref reader) : null;
 
-    private static void WriteList<T>(CanonicalWriter writer, IReadOnlyList<T> items, Action<CanonicalWriter, T> write)
+    private static void WriteApply(CanonicalWriter writer, ToBank.Apply apply)
     {
-        writer.U16(checked((ushort)items.Count));
-        foreach (T item in items)
+        writer.U8(apply.Predecessor is null ? ApplyKind : ApplyAfterKind);
+        writer.U32(apply.Request.Epoch);
+        MessageFields.WriteToken(writer, apply.Request.Token);
+        SignedRequest.WriteTransfers(writer, apply.Request.Transfers);
+        writer.Signature(apply.Request.Signature);
+        if (apply.Predecessor is { } predecessor)
         {
-            write(writer, item);
+            MessageFields.WriteToken(writer, predecessor);
         }
     }
 
-    private static List<T> ReadList<T>(ref CanonicalReader reader, int limit, ReadItem<T> read)
+    private static void WriteJoin(CanonicalWriter writer, ToBank.Join join)
     {
-        int count = reader.U16();
-        List<T> items = count <= limit
-            ? []
-            : throw new FormatFaultException($"a list has {count} items; the limit is {limit}");
-        while (items.Count < count)
-        {
-            items.Add(read(ref reader));
-        }
-
-        return items;
+        writer.U8(JoinKind);
+        writer.U64(join.Incarnation);
+        writer.U64(join.Attempt);
+        writer.U64(join.Settled);
+        MessageFields.WriteFlag(writer, join.Pipelines);
     }
 }

@@ -20,4 +20,18 @@ internal sealed class BankContext(BankState state)
     public void Tell(BankEvent happened) => Emit(new BankOutput.Tell(happened));
 
     public void Send(int client, FromBank message) => Emit(new BankOutput.Send(client, message));
+
+    public void Accept(BankInput.Join join, int id, ViewInfo view)
+    {
+        JoinRequest request = join.Request;
+        Emit(join.Link is { } client
+            ? new BankOutput.Send(client, new FromBank.Admitted(request.Incarnation, request.Attempt, view))
+            : new BankOutput.AnswerJoin(
+                join.Call,
+                new JoinAccepted(request.Incarnation, id, Ledger.LedgerId, state.BankKey, state.LeaseMs, view)));
+    }
+
+    public void Refuse(BankInput.Join join, JoinRefusal reason) => Emit(join.Link is { } client
+        ? new BankOutput.Send(client, new FromBank.Declined(join.Request.Incarnation, join.Request.Attempt))
+        : new BankOutput.RefuseJoin(join.Call, reason));
 }

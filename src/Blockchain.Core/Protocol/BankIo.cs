@@ -19,7 +19,14 @@ public abstract record BankInput
     /// <summary>A client wants to be a member; the host has checked that it holds the key.</summary>
     /// <param name="Call">Names the call that waits for <see cref="BankOutput.AnswerJoin"/> or
     /// <see cref="BankOutput.RefuseJoin"/>.</param>
-    public sealed record Join(long Call, JoinRequest Request) : BankInput;
+    public sealed record Join(long Call, JoinRequest Request) : BankInput
+    {
+        /// <summary>The client on whose link the join came, and is answered; null for a call.</summary>
+        internal int? Link { get; init; }
+
+        /// <summary>The account of a follower that wants a place in a round; null for every other join.</summary>
+        internal int? Follower { get; init; }
+    }
 
     /// <summary>The owner of an account gives it another key. A client that runs with the key before is taken out of
     /// the view.</summary>

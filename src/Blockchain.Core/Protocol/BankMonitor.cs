@@ -52,7 +52,11 @@ internal sealed class BankMonitor
 
     public void Tick(long nowMs)
     {
-        _delay.Observe(_mayTickSlowly ? 0 : Math.Min(nowMs - (_tickMs ?? nowMs), MaxInferredMs), nowMs);
+        long gapMs = nowMs - (_tickMs ?? nowMs);
+        _delay.Observe(_mayTickSlowly ? 0 : Math.Min(gapMs, MaxInferredMs), nowMs);
+
+        // The bank's answer was not late while this client slept.
+        _askedMs += Math.Max(0, gapMs - MaxInferredMs);
         (_tickMs, _mayTickSlowly) = (nowMs, IsRelaxed);
     }
 

@@ -50,14 +50,15 @@ public sealed class BankProcess
         BankLedger writer = new(state.Ledger, _log.Read, rules) { Veto = _suspensions.Check };
         JoinCoalescer coalescer = new();
         _views = new ViewPublisher(_context, _roster, _log, coalescer);
-        _followers = new FollowerFeed(_context, _roster, _log, _views);
+        _followers = new FollowerFeed(_context, _roster, _log, _views, _joins);
         JoinRules joinRules = new(state.Ledger, writer, _roster, _joins, _gate, _followers, state.MaxMembers);
+        Rounds rounds = new(_context, _roster, _joins, joinRules);
         _membership = new Membership(
-            _context, _roster, _joins, joinRules, _gate, _log, writer, _clock, coalescer, _views, _followers);
+            _context, _roster, _joins, joinRules, _gate, _log, writer, _clock, coalescer, _views, rounds);
         _reception = new Reception(
             _context, _roster, _joins, joinRules, _reconciliation, _log, _clock, coalescer, _views, _membership,
             _followers, _suspensions);
-        _sequencer = new Sequencer(_context, _roster, _gate, _log, writer, _clock, _membership, _suspensions);
+        _sequencer = new Sequencer(_context, _roster, _gate, _log, writer, _clock, _membership, _suspensions, rules);
         _challenges = new ChallengeRelay(_context, _roster, _gate);
     }
 
@@ -230,6 +231,7 @@ public sealed class BankProcess
         if (_gate.MayWrite)
         {
             _membership.RemoveSuspects();
+            _membership.RetireFinished();
             _reception.AnswerUnlinked();
         }
 
@@ -252,7 +254,10 @@ public sealed class BankProcess
         switch (received.Message)
         {
             case ToBank.Apply apply:
-                _sequencer.Apply(client, apply.Request, received.SignatureHolds);
+                _sequencer.OnApply(client, apply, received.SignatureHolds);
+                break;
+            case ToBank.Join join:
+                _reception.OnJoin(client, join);
                 break;
             case ToBank.Heartbeat heartbeat:
                 _reception.OnHeartbeat(client, heartbeat);

@@ -6,19 +6,18 @@ namespace Blockchain.Core.Protocol;
 /// </summary>
 internal sealed class BankSession(ClientContext context, BankMonitor monitor, Replica replica, Enrollment enrollment)
 {
-    private ProgramVersion _bank = ProgramVersion.Current;
     private ToBank.Follow? _declared;
     private bool _mustRepeatRequest;
 
     public bool IsUp => monitor.IsUp;
 
-    public bool RelaysChallenges => IsUp && _bank.Protocol >= Challenge.SinceProtocol;
+    public bool RelaysChallenges => IsUp && context.BankVersion.Protocol >= Challenge.SinceProtocol;
 
-    private bool BankHasFollowers => _bank.Protocol >= ToBank.Follow.SinceProtocol;
+    private bool BankHasFollowers => context.BankVersion.Protocol >= ToBank.Follow.SinceProtocol;
 
     public void OnConnected(ProgramVersion bank)
     {
-        _bank = bank;
+        context.BankVersion = bank;
         monitor.Connected();
         replica.OnBankConnected();
         enrollment.OnBankConnected();
@@ -78,6 +77,7 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
     {
         monitor.Sent();
         DeclareRole();
+        enrollment.Joins.Repeat();
         context.SendToBank(new ToBank.Heartbeat(enrollment.View?.Epoch ?? 0, replica.Chain.SettledCount)
         {
             AwaitsTurn = BankHasFollowers && enrollment.AwaitsTurn,

@@ -11,6 +11,7 @@ internal sealed class CommitLog(BankContext context, Roster roster)
     private const long SignEveryMs = 500;
 
     private readonly Queue<Block> _undurable = new();
+    private readonly Queue<Block> _recent = new();
     private readonly HashSet<int> _payers = [];
     private long _nextSignMs;
     private bool _isSigning;
@@ -53,11 +54,13 @@ internal sealed class CommitLog(BankContext context, Roster roster)
             return;
         }
 
+        bool isChangingView = !IsViewDurable;
         _payers.Clear();
         for (; DurableCount <= index; DurableCount++)
         {
             Block block = _undurable.Dequeue();
             Balances.Add(block);
+            Remember(block);
             if (block is Block.Payment payment)
             {
                 _payers.Add(payment.Transfer.Signer);
@@ -67,6 +70,12 @@ internal sealed class CommitLog(BankContext context, Roster roster)
         FromBank.Durable durable = DurableAt(index);
         foreach (int client in roster.Active)
         {
+            if (isChangingView || (_payers.Contains(client) && roster[client].Seat is { Pipelines: true }))
+            {
+                // No RELEASE brings the blocks of a view, and those of a round would take another round trip.
+                SendBlocks(client);
+            }
+
             // Only clients that have paid wait for this. To the others it can go with the next message.
             context.Emit(new BankOutput.Send(client, durable, CanWait: _payers.Count > 0 && !_payers.Contains(client)));
         }
@@ -108,6 +117,18 @@ internal sealed class CommitLog(BankContext context, Roster roster)
         }
     }
 
+    /// <summary>Sends the durable blocks that a client lacks, if they are all recent. A DURABLE must follow.</summary>
+    public void SendBlocks(int client)
+    {
+        Presence presence = roster[client];
+        if (presence is { Version.HasRounds: true, KnownBlocks: { } from }
+            && from < DurableCount && DurableCount - from <= _recent.Count)
+        {
+            context.Send(client, new FromBank.NewBlocks(from, [.. _recent.TakeLast((int)(DurableCount - from))]));
+            presence.KnownBlocks = DurableCount;
+        }
+    }
+
     /// <summary>Sends the hash of the first <paramref name="count"/> blocks.</summary>
     public void SendDurable(int client, long count)
     {
@@ -127,6 +148,16 @@ internal sealed class CommitLog(BankContext context, Roster roster)
         {
             return false;
         }
+    }
+
+    private void Remember(Block block)
+    {
+        if (_recent.Count == Limits.PushedBlocks)
+        {
+            _recent.Dequeue();
+        }
+
+        _recent.Enqueue(block);
     }
 
     private FromBank.Durable DurableAt(long index)

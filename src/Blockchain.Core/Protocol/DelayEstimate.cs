@@ -5,7 +5,8 @@ namespace Blockchain.Core.Protocol;
 internal sealed class DelayEstimate
 {
     // Timer granularity and ordinary jitter: the base timeouts already cover these.
-    private const long IgnoredMs = 200;
+    public const long IgnoredMs = 200;
+
     private const long Factor = 6;
     private const long MaxGraceMs = 20_000;
     private const long MinDecayMs = 20_000;

@@ -8,20 +8,26 @@ namespace Blockchain.Core.Protocol;
 /// <see cref="LockSession"/>, and leaves. A follower is in the group only while it has something to pay, and for a
 /// short time after, because every join costs a view (rule 18).</summary>
 internal sealed class Enrollment(
-    ClientContext context, LamportClock clock, IntentBook intents, Replica replica, BankMonitor bank)
+    ClientContext context, LamportClock clock, IntentBook intents, Replica replica, BankMonitor bank,
+    Pipelining pipelining)
 {
     private const long JoinRetryMs = 500;
 
     private string _targetCause = string.Empty;
     private ViewInfo? _viewBeforeLink;
+    private ViewInfo? _droppedBy;
     private int _joinedEpoch = !context.Rules.HasFlag(ProtocolRules.Rejoin) && context.Id > 0 ? 0 : int.MaxValue;
-    private bool _isJoinInFlight;
     private bool _saidUnreachable;
-    private long _joins;
     private long _nextJoinMs;
     private long _lingerUntilMs = long.MinValue;
 
     public ClientPhase Phase { get => replica.IsAlarmed ? ClientPhase.Stopped : field; private set; }
+
+    public JoinSender Joins { get; } = new(context, replica, bank, pipelining);
+
+    /// <summary>The bank's latest word on this follower's wait for a round; null unless it is waiting for one.
+    /// </summary>
+    public FromBank.InLine? Line { get => Phase == ClientPhase.Joining && bank.IsUp ? field : null; set; }
 
     /// <summary>The lock in the installed view; null unless the client is a member of it.</summary>
     public LockSession? Session { get => replica.IsAlarmed ? null : field; private set; }
@@ -55,6 +61,12 @@ internal sealed class Enrollment(
     /// <summary>Keeps a follower in the lock group for a while, or takes it there.</summary>
     public void Enroll()
     {
+        if (Phase == ClientPhase.Following && _droppedBy is { } view && !replica.Holds(view))
+        {
+            // Its transfers are probably among the blocks that it lacks.
+            return;
+        }
+
         _lingerUntilMs = context.NowMs + context.State.LingerMs;
         if (Phase == ClientPhase.Following)
         {
@@ -65,15 +77,14 @@ internal sealed class Enrollment(
 
     public void TryJoin()
     {
-        if (Phase == ClientPhase.Joining && !_isJoinInFlight && context.NowMs >= _nextJoinMs && !StaysInView)
+        if (Phase == ClientPhase.Joining && !Joins.IsInFlight && context.NowMs >= _nextJoinMs && !StaysInView)
         {
-            Join();
+            Joins.Send(WantsLock);
         }
     }
 
     public void OnJoined(JoinAccepted answer)
     {
-        _isJoinInFlight = false;
         if (Phase != ClientPhase.Joining || answer.Incarnation != context.State.Incarnation)
         {
             return;
@@ -102,7 +113,7 @@ internal sealed class Enrollment(
         if (!IsIn(answer.View))
         {
             // The account is open. Its number lets this client open a link, which it needs to become a member.
-            Join();
+            Joins.Send(wantsLock: true);
             return;
         }
 
@@ -115,7 +126,6 @@ internal sealed class Enrollment(
     /// <param name="reason">Null if the bank could not be reached.</param>
     public void OnJoinFailed(JoinRefusal? reason)
     {
-        _isJoinInFlight = false;
         _nextJoinMs = context.NowMs + JoinRetryMs;
         if (Phase != ClientPhase.Joining)
         {
@@ -198,7 +208,7 @@ internal sealed class Enrollment(
     public void TryLeave()
     {
         if (context.IsQuitting && Phase is ClientPhase.Member or ClientPhase.Installing
-            && Session?.Own is not { HasEntered: true })
+            && Session?.Own is not { AwaitsBank: true })
         {
             Phase = ClientPhase.Leaving;
             context.SendToBank(new ToBank.Leave());
@@ -211,7 +221,8 @@ internal sealed class Enrollment(
 
     public void OnBankDisconnected()
     {
-        _viewBeforeLink = Latest;
+        (_viewBeforeLink, Line) = (Latest, null);
+        Joins.OnBankDisconnected();
         if (Phase == ClientPhase.Following)
         {
             // The bank may have cut the link on purpose. The answer to a join says why.
@@ -248,15 +259,6 @@ internal sealed class Enrollment(
     /// sees the other's address in its place, joins again, and is told that it is superseded.</summary>
     private bool HasOtherIncarnation(ViewInfo view) => context.Rules.HasFlag(ProtocolRules.Rejoin) && view.Members.Any(
         member => member.Id == context.Id && member.Endpoint.Length > 0 && member.Endpoint != context.State.Endpoint);
-
-    private void Join()
-    {
-        _isJoinInFlight = true;
-        ClientState state = context.State;
-        JoinRequest request = new(
-            state.Name, state.PublicKey, state.Incarnation, ++_joins, state.Endpoint, replica.Checkpoint);
-        context.Emit(new ClientOutput.Join(request with { Follows = !WantsLock, KeyHandovers = state.KeyHandovers }));
-    }
 
     private void Follow(ViewInfo view)
     {
@@ -296,22 +298,28 @@ internal sealed class Enrollment(
 
     private void OnEvicted(ViewInfo view)
     {
+        bool isEndOfRound = context.State.Follows && !AwaitsTurn && !IsIn(view) && !context.IsQuitting;
         (View, _lingerUntilMs) = (view, long.MinValue);
         JoinAgain();
-        if (WantsLock || IsIn(view) || context.IsQuitting)
-        {
-            context.Tell(new ClientEvent.Evicted(view.Epoch));
-        }
-        else
+        if (isEndOfRound)
         {
             Follow(view);
+            _droppedBy = view;
+            return;
+        }
+
+        context.Tell(new ClientEvent.Evicted(view.Epoch));
+        if (context.State.Follows && !context.IsQuitting)
+        {
+            // The rounds that pass while it waits in line do not concern it.
+            _joinedEpoch = int.MaxValue;
         }
     }
 
     private void JoinAgain()
     {
         EndSession();
-        Target = null;
+        (Target, Line, _droppedBy) = (null, null, null);
         context.Emit(new ClientOutput.Connect([]));
         Enter(ClientPhase.Joining);
         _nextJoinMs = context.NowMs;
@@ -339,7 +347,8 @@ internal sealed class Enrollment(
         LinkSet links = new(
             view.Epoch, context.Id, others, ConnectedPeers, replica.CatchUp.DelayMs, context.Emit, context.Rules);
         Session = new LockSession(
-            context, view.Epoch, new LamportMutex(context.Id, others, clock), links, intents, replica, bank);
+            context, view.Epoch, new LamportMutex(context.Id, others, clock), links, intents, replica, bank,
+            pipelining);
         Enter(ClientPhase.Member);
         ConnectToMembers();
         context.Tell(new ClientEvent.Installed(view, _targetCause));

@@ -1,7 +1,8 @@
 namespace Blockchain.Core.Protocol;
 
 /// <summary>Decides when the bank considers a member failed (rule 12). Its timeouts grow while heartbeats from several
-/// clients arrive late, which indicates overload rather than failure.</summary>
+/// clients arrive late, which indicates overload rather than failure. Sleep is not overload: it is one long silence,
+/// during which the others are on time.</summary>
 internal sealed class FailureDetector(int leaseMs)
 {
     /// <summary>How long a broken link may take to come back. Clients try several times within it.</summary>
@@ -14,8 +15,10 @@ internal sealed class FailureDetector(int leaseMs)
     private readonly HashSet<int> _awaited = [];
     private long _nowMs;
 
-    /// <summary>The time currently added to each timeout; zero on a quiet system.</summary>
+    /// <summary>The time that recent delays would add to a timeout; zero on a quiet system.</summary>
     public long GraceMs { get; private set; }
+
+    private int PeriodMs => BankMonitor.HeartbeatPeriodMs(leaseMs);
 
     public void Tick(long nowMs)
     {
@@ -51,12 +54,21 @@ internal sealed class FailureDetector(int leaseMs)
     public void Heard(int client)
     {
         Contact contact = Of(client);
-        contact.Delay.Observe(_nowMs - contact.HeardMs - BankMonitor.HeartbeatPeriodMs(leaseMs), _nowMs);
-        contact.HeardMs = _nowMs;
+        long silenceMs = _nowMs - contact.HeardMs;
+        if (IsLate(contact) && !contact.HasFailed && silenceMs <= leaseMs + GraceMs)
+        {
+            contact.Delay.Observe(silenceMs - PeriodMs, _nowMs);
+            contact.LateMs = _nowMs;
+        }
+
+        Renew(client);
     }
 
     /// <summary>Starts a new lease.</summary>
-    public void Renew(int client) => Of(client).HeardMs = _nowMs;
+    public void Renew(int client) => (Of(client).HeardMs, Of(client).HasFailed) = (_nowMs, false);
+
+    /// <summary>Whether a client has missed a whole heartbeat.</summary>
+    public bool IsSilent(int client) => _nowMs - Of(client).HeardMs > (2 * PeriodMs) + GraceMs;
 
     /// <summary>Restarts both timeouts of a member that must reconnect after the bank has started.</summary>
     public void Await(int member)
@@ -69,13 +81,38 @@ internal sealed class FailureDetector(int leaseMs)
     }
 
     /// <returns>Why the member must be removed; null if it is considered alive.</returns>
-    public string? Suspect(int member)
+    public string? Suspect(int member, IReadOnlyList<int> members)
     {
         Contact contact = Of(member);
-        return !contact.IsConnected && _nowMs - contact.LostMs >= ReconnectMs + GraceMs ? "has no link"
-            : _nowMs - contact.HeardMs > leaseMs + GraceMs ? "silent for a lease"
-            : null;
+        string? cause = FindTimeout(contact, graceMs: 0);
+        if (cause is not null && AreOthersLate(member, members))
+        {
+            cause = FindTimeout(contact, GraceMs);
+        }
+
+        contact.HasFailed |= cause is not null;
+        return cause;
     }
+
+    private string? FindTimeout(Contact contact, long graceMs)
+    {
+        if (!contact.IsConnected && _nowMs - contact.LostMs >= ReconnectMs + graceMs)
+        {
+            return "has no link";
+        }
+
+        return _nowMs - contact.HeardMs > leaseMs + graceMs ? "silent for a lease" : null;
+    }
+
+    // Earlier delays excuse a member's silence only if the overload has gone on during that silence.
+    private bool AreOthersLate(int member, IReadOnlyList<int> members)
+    {
+        long sinceMs = Of(member).HeardMs;
+        return _contacts.Count(other => other.Key != member
+            && (other.Value.LateMs > sinceMs || (IsLate(other.Value) && members.Contains(other.Key)))) >= Witnesses - 1;
+    }
+
+    private bool IsLate(Contact contact) => _nowMs - contact.HeardMs > PeriodMs + DelayEstimate.IgnoredMs;
 
     private void Reset(int client) => Of(client).HeardMs = Of(client).LostMs = _nowMs;
 
@@ -90,6 +127,12 @@ internal sealed class FailureDetector(int leaseMs)
         public long HeardMs { get; set; }
 
         public long LostMs { get; set; }
+
+        /// <summary>When a late message last arrived.</summary>
+        public long? LateMs { get; set; }
+
+        /// <summary>Whether its current silence has been taken for a failure.</summary>
+        public bool HasFailed { get; set; }
 
         public DelayEstimate Delay { get; } = new();
     }

@@ -5,7 +5,8 @@ namespace Blockchain.Core.Protocol;
 
 /// <summary>Rule 18: keeps the followers informed, at a cost that does not depend on the number of transfers. They get
 /// only the latest head, checkpoint and view, a few times a second, and fetch the blocks themselves.</summary>
-internal sealed class FollowerFeed(BankContext context, Roster roster, CommitLog log, ViewPublisher views)
+internal sealed class FollowerFeed(
+    BankContext context, Roster roster, CommitLog log, ViewPublisher views, JoinQueue joins)
 {
     private const long MinPeriodMs = 250;
     private const long MaxPeriodMs = 2_000;
@@ -65,6 +66,7 @@ internal sealed class FollowerFeed(BankContext context, Roster roster, CommitLog
             return;
         }
 
+        HashSet<int?> inLine = [.. joins.Line.Select(join => join.Follower)];
         foreach ((int client, Subscriber subscriber) in _subscribers)
         {
             if (context.NowMs - subscriber.HeardMs > TimeoutMs + roster.Detector.GraceMs
@@ -73,7 +75,7 @@ internal sealed class FollowerFeed(BankContext context, Roster roster, CommitLog
                 Remove(client);
                 context.Emit(new BankOutput.Disconnect(client));
             }
-            else if (roster.IsFollowing(client))
+            else if (roster.IsFollowing(client) && !inLine.Contains(client))
             {
                 SendNews(client);
             }

@@ -22,7 +22,7 @@ internal sealed class FrameRouter(
     public void Route(Frame frame)
     {
         LockSession? session = enrollment.Session;
-        if (frame.To != context.Id || frame.From == context.Id)
+        if (frame.To != context.Id || frame.From == context.Id || frame.Epoch < enrollment.View?.Epoch)
         {
             return;
         }

@@ -15,8 +15,7 @@ internal sealed class JoinCoalescer
     public void Arrived(int client) => _expected.Remove(client);
 
     /// <summary>Whether a view may be made now for the waiting joins.</summary>
-    /// <param name="areFollowers">Followers keep arriving one by one, so a large group paces even a single one.</param>
-    public bool TryAdmit(int members, int waiting, bool areFollowers, long nowMs, long graceMs)
+    public bool TryAdmit(int members, int waiting, long nowMs, long graceMs)
     {
         foreach ((int client, long sinceMs) in _expected)
         {
@@ -27,6 +26,6 @@ internal sealed class JoinCoalescer
         }
 
         int arriving = waiting + _expected.Count;
-        return (arriving <= 1 && !areFollowers) || _pacing.TryReserve(members + arriving, nowMs);
+        return arriving <= 1 || _pacing.TryReserve(members + arriving, nowMs);
     }
 }

@@ -10,16 +10,25 @@ internal sealed class JoinQueue(BankContext context)
 
     public IReadOnlyList<BankInput.Join> Waiting => _waiting;
 
+    /// <summary>The followers that wait for a round, in the order in which they asked.</summary>
+    public IEnumerable<BankInput.Join> Line => _waiting.Where(static join => join.Follower is not null);
+
+    public bool HasLine => _waiting.Exists(static join => join.Follower is not null);
+
+    public bool IsInLine(int client) => _waiting.Exists(join => join.Follower == client);
+
     public BankInput.Join? Find(PublicKey key) => _waiting.Find(join => join.Request.PublicKey == key);
 
     public BankInput.Join? Find(int account) =>
         context.Ledger.Find(account) is { } known ? Find(known.PublicKey) : null;
 
-    /// <summary>Queues a join in place of an earlier one with the same key.</summary>
+    /// <summary>Queues a join in place of an earlier one with the same key. A follower keeps its place in line.
+    /// </summary>
     public void Add(BankInput.Join join)
     {
+        int place = _waiting.FindIndex(other => other.Follower is not null && other.Follower == join.Follower);
         Refuse(join.Request.PublicKey, JoinRefusal.Repeated);
-        _waiting.Add(join);
+        _waiting.Insert(place < 0 ? _waiting.Count : Math.Min(place, _waiting.Count), join);
     }
 
     /// <summary>Removes the joins that match. The caller answers them.</summary>
@@ -40,7 +49,7 @@ internal sealed class JoinQueue(BankContext context)
             if (reasonFor(join.Request) is { } reason)
             {
                 _waiting.Remove(join);
-                context.Emit(new BankOutput.RefuseJoin(join.Call, reason));
+                context.Refuse(join, reason);
             }
         }
     }

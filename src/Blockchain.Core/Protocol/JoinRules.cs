@@ -29,8 +29,9 @@ internal sealed class JoinRules(
 
     /// <summary>Why a join is refused as it arrives; null if it is not.</summary>
     /// <param name="isKeyRetiring">Whether its key is being rotated out.</param>
-    public JoinRefusal? Check(JoinRequest request, bool isKeyRetiring)
+    public JoinRefusal? Check(BankInput.Join join, bool isKeyRetiring)
     {
+        JoinRequest request = join.Request;
         if (CheckRevoked(request) is { } revoked)
         {
             return revoked;
@@ -43,7 +44,7 @@ internal sealed class JoinRules(
             : (account is null ? ledger.HasKey(request.PublicKey) : isKeyRetiring) ? JoinRefusal.InvalidKey
             : gate.Phase == BankPhase.Alarmed ? JoinRefusal.Forked
             : account is null && IsNameRequested(request) ? (isDeferred ? JoinRefusal.Repeated : JoinRefusal.NameTaken)
-            : (isDeferred ? null : Forbid(request)) ?? CheckFreshness(request, account) ?? CheckRoom(request, account);
+            : (isDeferred ? null : Forbid(request)) ?? CheckFreshness(request, account) ?? CheckRoom(join, account);
     }
 
     /// <summary>Unlike a suspended client, a revoked one is refused during a restore too.</summary>
@@ -101,18 +102,24 @@ internal sealed class JoinRules(
         return request.IsLaterThan(presence.Asked.Incarnation, presence.Asked.Attempt) ? null : JoinRefusal.Repeated;
     }
 
-    private JoinRefusal? CheckRoom(JoinRequest request, Account? account)
+    private JoinRefusal? CheckRoom(BankInput.Join join, Account? account)
     {
-        if (request.Follows)
+        if (join.Request.Follows && !followers.HasRoomFor(account?.Id ?? 0))
         {
-            return !followers.HasRoomFor(account?.Id ?? 0) ? JoinRefusal.TooManyFollowers
-                : joins.Waiting.Count >= Limits.WaitingJoins ? JoinRefusal.Full
-                : null;
+            return JoinRefusal.TooManyFollowers;
+        }
+
+        // A join on a link holds no call open, and a follower waits in line for its place in the view.
+        if (join.Link is null && joins.Waiting.Count(other => other.Link is null) >= Limits.WaitingJoins)
+        {
+            return JoinRefusal.Full;
         }
 
         // Until the gate opens, the members of the last view may be gone, and this client may hold missing blocks.
-        bool isFull = gate.HasServed && ledger.Members.Count + joins.Waiting.Count >= maxMembers
+        bool needsPlace = gate.HasServed && !join.Request.Follows && join.Follower is null
             && !(account is not null && ledger.IsMember(account.Id));
-        return isFull || joins.Waiting.Count >= Limits.WaitingJoins ? JoinRefusal.Full : null;
+        return needsPlace && ledger.Members.Count + joins.Waiting.Count(other => other.Follower is null) >= maxMembers
+            ? JoinRefusal.Full
+            : null;
     }
 }

@@ -8,13 +8,13 @@ namespace Blockchain.Core.Protocol;
 /// <summary>
 /// Lamport's mutual exclusion for one member in one view. The rule numbers are those of his paper ("Time, Clocks, and
 /// the Ordering of Events in a Distributed System", 1978). In the critical section, the member has the bank apply its
-/// transfers.
+/// transfers. Followers may take a shortcut, which is in <see cref="Pipelining"/>.
 /// </summary>
 /// <param name="mutex">The clock and the request queue.</param>
 /// <param name="links">Reliable FIFO links to the other members.</param>
 internal sealed class LockSession(
     ClientContext context, int epoch, LamportMutex mutex, LinkSet links, IntentBook intents, Replica replica,
-    BankMonitor bank)
+    BankMonitor bank, Pipelining pipelining)
 {
     private const long AskAgainMs = 1_000;
 
@@ -67,7 +67,8 @@ internal sealed class LockSession(
     /// only over FIFO links.</summary>
     public void OnRequest(int from, PeerMessage.Request request)
     {
-        bool owesReply = mutex.OnRequest(request.Token, request.Transfers);
+        bool owesReply = mutex.OnRequest(request.Token, request.Transfers)
+            || pipelining.RepliesEarly(Own, request.Token);
         if (owesReply || context.State.AlwaysReplies || !context.Rules.HasFlag(ProtocolRules.Fifo))
         {
             links.Send(from, Clock, new PeerMessage.Reply(request.Token), context.NowMs);
@@ -78,11 +79,11 @@ internal sealed class LockSession(
     /// <param name="applied">What the bank recorded; null for nothing.</param>
     private void Release(OwnRequest own, Applied? applied)
     {
-        Invariant.Holds(own.HasEntered && mutex.Own == own.Token, "only the holder of the lock releases it");
+        Invariant.Holds(own.AwaitsBank && mutex.Own == own.Token, "only a request that had its turn is released");
         (Own, HasHadTurn) = (null, true);
         mutex.Release();
         links.Broadcast(Clock, new PeerMessage.Release(own.Token, applied), context.NowMs);
-        context.Tell(new ClientEvent.Left(own.Token));
+        context.Tell(new ClientEvent.Left(own.Token) { WasSentAhead = own.IsSentAhead });
         replica.TrySettle();
     }
 
@@ -108,7 +109,7 @@ internal sealed class LockSession(
     /// timestamp.</summary>
     public void TryEnter()
     {
-        if (Own is { HasEntered: false, Signature: not null } own
+        if (Own is { AwaitsBank: false, Signature: not null } own
             && (context.Rules.HasFlag(ProtocolRules.Heard) ? mutex.IsGranted : mutex.IsFirst))
         {
             own.HasEntered = true;
@@ -117,11 +118,20 @@ internal sealed class LockSession(
         }
     }
 
+    /// <inheritdoc cref="Pipelining.TrySendAhead"/>
+    public void TrySendAhead()
+    {
+        if (Own is { } own && pipelining.TrySendAhead(own, mutex))
+        {
+            AskBank();
+        }
+    }
+
     /// <summary>The critical section: sends the request to the bank. It is repeated until the bank answers or a new
     /// view voids it.</summary>
     public void AskBank()
     {
-        if (Own is not { HasEntered: true } own)
+        if (Own is not { AwaitsBank: true } own)
         {
             return;
         }
@@ -131,16 +141,16 @@ internal sealed class LockSession(
         {
             Abandon(own);
         }
-        else if (bank.IsUp && replica.IsConfirmedByBank)
+        else if (bank.IsUp && replica.IsConfirmedByBank && (!own.IsSentAhead || context.BankVersion.HasRounds))
         {
             intents.MarkSent(own.Transfers);
-            context.SendToBank(new ToBank.Apply(own.Signed()));
+            context.SendToBank(new ToBank.Apply(own.Signed()) { Predecessor = own.Predecessor });
         }
     }
 
     public void OnReceipt(FromBank.Receipt receipt)
     {
-        if (!IsInsideFor(receipt.Token))
+        if (!AwaitsBankFor(receipt.Token))
         {
             return;
         }
@@ -162,7 +172,7 @@ internal sealed class LockSession(
         Release(own, applied);
     }
 
-    /// <summary>Handles the bank's refusal of the request that this member is in the critical section for.</summary>
+    /// <summary>Handles the bank's refusal of the own request.</summary>
     public void OnRefused(Refusal reason)
     {
         // The request is repeated until a new view voids it. The bank makes one when it has recovered, and the operator
@@ -193,7 +203,7 @@ internal sealed class LockSession(
             $"the bank permanently refused request {own.Token}: {reason}"));
     }
 
-    public bool IsInsideFor(Token token) => Own is { HasEntered: true } && Own.Token == token;
+    public bool AwaitsBankFor(Token token) => Own is { AwaitsBank: true } && Own.Token == token;
 
     public void OnSigned(ClientInput.RequestSigned signed)
     {

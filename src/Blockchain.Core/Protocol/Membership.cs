@@ -9,9 +9,12 @@ namespace Blockchain.Core.Protocol;
 /// meanwhile share the next.</summary>
 internal sealed class Membership(
     BankContext context, Roster roster, JoinQueue joins, JoinRules rules, WriteGate gate, CommitLog log,
-    BankLedger writer, BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, FollowerFeed followers)
+    BankLedger writer, BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, Rounds rounds)
 {
     private const long RetireAfterMs = 1_000;
+
+    // Several times what the members of a view need for a turn each, unless one of them is slow.
+    private const long RoundMs = 1_000;
 
     // How long the operator's next order waits for a member to install the view, and to have its turn.
     private const long InstallTimeoutMs = 1_000;
@@ -20,6 +23,9 @@ internal sealed class Membership(
     private PendingChanges _pending = PendingChanges.None;
     private Urgency _urgency;
     private long _lastViewMs;
+
+    // How old a view must be before a new account may interrupt it. It doubles each time that one does.
+    private long _protectedMs = RoundMs;
 
     // Why the next view is wanted; null if none is.
     private string? _cause;
@@ -30,8 +36,8 @@ internal sealed class Membership(
         /// <summary>A follower has finished paying, and still answers requests.</summary>
         Retirement,
 
-        /// <summary>A follower wants an account or the lock.</summary>
-        FollowerJoin,
+        /// <summary>A follower wants an account.</summary>
+        NewFollower,
 
         /// <summary>Another client wants to join. It blocks nobody meanwhile.</summary>
         Join,
@@ -44,6 +50,8 @@ internal sealed class Membership(
     public bool IsOrderDue => !gate.MayWrite || !Ledger.ViewHasOrders || Ledger.Members.All(HasHadTurn);
 
     private LedgerState Ledger => context.Ledger;
+
+    private long ViewAgeMs => context.NowMs - _lastViewMs;
 
     /// <summary>Whether the other members must go on waiting for a client: it is a member, and not about to be removed.
     /// </summary>
@@ -100,12 +108,23 @@ internal sealed class Membership(
     {
         foreach (int member in Ledger.Members)
         {
-            if (roster.Detector.Suspect(member) is { } cause)
+            if (roster.Detector.Suspect(member, Ledger.Members) is { } cause)
             {
                 Remove(member, cause);
             }
         }
     }
+
+    public void RetireFinished()
+    {
+        foreach (int follower in rounds.Finished)
+        {
+            Retire(follower, isTakingPart: true);
+        }
+    }
+
+    /// <inheritdoc cref="Rounds.Describe"/>
+    public FromBank.InLine DescribeLine(int follower) => rounds.Describe(follower, isOverdue: ViewAgeMs > RoundMs);
 
     public void Remove(int client, string cause) => Remove(client, cause, Urgency.Immediate);
 
@@ -117,7 +136,7 @@ internal sealed class Membership(
     /// <summary>Asks for a view if a waiting join can be admitted now.</summary>
     public void TryAdmit(BankInput.Join? join)
     {
-        if (join is null || !rules.IsAdmissible(join))
+        if (join is null || IsInLine(join) || !rules.IsAdmissible(join))
         {
             return;
         }
@@ -131,10 +150,9 @@ internal sealed class Membership(
         Account? account = Ledger.FindOwner(join.Request.PublicKey);
         bool isMember = account is not null && Ledger.IsMember(account.Id);
         string what = account is null ? "opened an account" : isMember ? "started again" : "joined";
-        bool isFollower = join.Request.Follows || (account is not null && followers.Contains(account.Id));
         WantView(
             $"{join.Request.Name} {what}",
-            isMember ? Urgency.Immediate : isFollower ? Urgency.FollowerJoin : Urgency.Join);
+            isMember ? Urgency.Immediate : join.Request.Follows ? Urgency.NewFollower : Urgency.Join);
     }
 
     public void RotateKey(NewKey key, ISignatureScheme signatures)
@@ -184,12 +202,22 @@ internal sealed class Membership(
 
     public void ChangeViewIfDue()
     {
-        if (_cause is null || !gate.MayChangeView || !IsDue())
+        if (!gate.MayChangeView || !(rounds.IsDue(_pending.Leavers) || (_cause is not null && IsDue())))
         {
             return;
         }
 
-        ViewPlan plan = ViewPlanner.Plan(Ledger, gate.Policy, _pending, joins.Waiting, rules);
+        if (!rounds.IsTurnAwaited)
+        {
+            _protectedMs = RoundMs;
+        }
+        else if (_urgency == Urgency.NewFollower)
+        {
+            _protectedMs *= 2;
+        }
+
+        BankInput.Join[] entering = [.. joins.Waiting.Where(join => !IsInLine(join)).Union(StartRound())];
+        ViewPlan plan = ViewPlanner.Plan(Ledger, gate.Policy, _pending, entering, rules);
         Check(plan);
         foreach ((BankInput.Join join, JoinRefusal reason) in plan.Refused)
         {
@@ -201,8 +229,28 @@ internal sealed class Membership(
             RetireKey(account);
         }
 
-        joins.Take(plan.Admitted.Contains).ForEach(join => Welcome(join.Request));
-        Append(plan, _cause);
+        joins.Take(plan.Admitted.Contains).ForEach(Welcome);
+        Append(plan, _cause ?? string.Empty);
+    }
+
+    // A follower that has started again within the view needs a new one at once, like any member.
+    private bool IsInLine(BankInput.Join join) => join.Follower is { } follower && !Ledger.IsMember(follower);
+
+    /// <summary>Every view starts a round if a follower is waiting, since it voids all requests anyway.</summary>
+    private IReadOnlyList<BankInput.Join> StartRound()
+    {
+        RoundPlan round = rounds.Plan(_pending.Leavers);
+        foreach (BankInput.Join join in round.Entering.Where(IsInLine))
+        {
+            WantView($"{join.Request.Name} joined");
+        }
+
+        foreach (int follower in round.Leaving)
+        {
+            Retire(follower, isTakingPart: true);
+        }
+
+        return round.Entering;
     }
 
     private void Check(ViewPlan plan)
@@ -224,10 +272,9 @@ internal sealed class Membership(
     private bool HasHadTurn(int member)
     {
         Presence presence = roster[member];
-        long waitedMs = context.NowMs - _lastViewMs;
         bool isInstalling = presence.InstalledEpoch < Ledger.Epoch
             && presence.Version?.Protocol >= ToBank.Heartbeat.AfterOrdersSinceProtocol;
-        return !(isInstalling && waitedMs < InstallTimeoutMs) && !(presence.AwaitsTurn && waitedMs < TurnTimeoutMs);
+        return !(isInstalling && ViewAgeMs < InstallTimeoutMs) && !(presence.AwaitsTurn && ViewAgeMs < TurnTimeoutMs);
     }
 
     private void RetireKey(int account)
@@ -236,23 +283,16 @@ internal sealed class Membership(
         WantView($"{Ledger.Find(account)!.Name} has a new key");
     }
 
-    /// <summary>Rule 18: followers come and go only when every member that was waiting has had its turn.</summary>
-    private bool IsDue()
+    /// <summary>Rule 18: followers leave only when every member that was waiting has had its turn. A new account does
+    /// not wait that long for a slow member, but the more of them interrupt it, the more time it gets.</summary>
+    private bool IsDue() => _urgency switch
     {
-        bool areFollowers = _urgency <= Urgency.FollowerJoin;
-        if (areFollowers && Ledger.Members.Any(member => roster[member].AwaitsTurn))
-        {
-            return false;
-        }
-
-        return _urgency switch
-        {
-            Urgency.Immediate => true,
-            Urgency.Retirement => context.NowMs - _lastViewMs >= RetireAfterMs,
-            _ => coalescer.TryAdmit(
-                Ledger.Members.Count, joins.Waiting.Count, areFollowers, context.NowMs, roster.Detector.GraceMs),
-        };
-    }
+        Urgency.Immediate => true,
+        Urgency.Retirement => ViewAgeMs >= RetireAfterMs && !rounds.IsTurnAwaited,
+        Urgency.NewFollower when ViewAgeMs < _protectedMs && rounds.IsTurnAwaited => false,
+        _ => coalescer.TryAdmit(
+            Ledger.Members.Count, joins.Waiting.Count(join => !IsInLine(join)), context.NowMs, roster.Detector.GraceMs),
+    };
 
     private void Remove(int client, string cause, Urgency urgency)
     {
@@ -292,14 +332,20 @@ internal sealed class Membership(
         _cause = causes.Length <= Limits.CauseCharacters ? causes : _cause ?? string.Empty;
     }
 
-    private void Welcome(JoinRequest request)
+    private void Welcome(BankInput.Join join)
     {
+        JoinRequest request = join.Request;
         if (Ledger.FindOwner(request.PublicKey)?.Id is { } client && request.Incarnation >= roster[client].Incarnation)
         {
             Presence presence = roster[client];
             presence.Incarnation = presence.JoinedIncarnation = request.Incarnation;
             presence.Endpoint = request.Endpoint;
+            presence.Seat = join.Follower is null ? null : new Seat(Ledger.Epoch + 1, request.Pipelines);
             roster.Detector.Renew(client);
+            if (presence.Seat is not null)
+            {
+                (presence.IsIdle, presence.AwaitsTurn) = (false, true);
+            }
         }
     }
 

@@ -1,4 +1,10 @@
+using Blockchain.Core.Messages;
+
 namespace Blockchain.Core.Protocol;
+
+/// <summary>A follower's place in the lock group.</summary>
+/// <param name="Epoch">The view that admitted it.</param>
+internal sealed record Seat(int Epoch, bool Pipelines);
 
 /// <summary>What the bank knows of a client beside its account; gone when the bank restarts.</summary>
 internal sealed class Presence
@@ -30,6 +36,15 @@ internal sealed class Presence
     /// <summary>Whether its last heartbeat said that it awaits a turn, and it has not had one since.</summary>
     public bool AwaitsTurn { get; set; }
 
+    /// <summary>The latest view in which it has had a turn.</summary>
+    public int? TurnEpoch { get; set; }
+
+    /// <summary>How it was last admitted, if that was as a follower. It counts only while it is a member.</summary>
+    public Seat? Seat { get; set; }
+
+    /// <summary>How many blocks it has reported or been sent on its current link; null before its hello.</summary>
+    public long? KnownBlocks { get; set; }
+
     /// <summary>The view that its last heartbeat or request showed it to be in.</summary>
     public int InstalledEpoch { get; set; }
 
@@ -37,6 +52,18 @@ internal sealed class Presence
     public long? HelloDueMs { get; set; }
 
     public InstallProgress Progress { get; } = new();
+
+    public void OnHeartbeat(ToBank.Heartbeat heartbeat)
+    {
+        InstalledEpoch = heartbeat.Epoch;
+        OnSettled(heartbeat.Settled);
+
+        // A heartbeat can cross the view that admits the client, or the receipt that ends its turn.
+        bool isBeforeSeat = heartbeat.Epoch < Seat?.Epoch;
+        AwaitsTurn = (isBeforeSeat && AwaitsTurn) || (heartbeat.AwaitsTurn && heartbeat.Epoch != TurnEpoch);
+    }
+
+    public void OnSettled(long count) => KnownBlocks = count > KnownBlocks ? count : KnownBlocks;
 
     /// <summary>Lets a client with any incarnation join next.</summary>
     public void ForgetIncarnations() => (Incarnation, JoinedIncarnation, Asked) = (0, 0, default);

@@ -31,6 +31,7 @@ internal sealed class Reception(
         }
 
         followers.Remove(client);
+        presence.KnownBlocks = null;
         presence.IsSoleNewLink = !roster.IsConnected(client);
         presence.Progress.Restart();
         roster.Detector.Connected(client);
@@ -132,7 +133,7 @@ internal sealed class Reception(
             membership.Remove(client, "is running twice");
         }
 
-        (presence.IsSoleNewLink, presence.HelloDueMs) = (false, null);
+        (presence.IsSoleNewLink, presence.HelloDueMs, presence.KnownBlocks) = (false, null, hello.Settled);
         presence.Incarnation = Math.Max(presence.Incarnation, hello.Incarnation);
         if (presence.Endpoint != hello.Endpoint && hello.Incarnation == presence.Incarnation)
         {
@@ -147,7 +148,6 @@ internal sealed class Reception(
     public void OnJoin(BankInput.Join join)
     {
         JoinRequest request = reconciliation.Authenticate(join.Request);
-        join = join with { Request = request };
         foreach (KeyHandover earlier in request.KeyHandovers.Where(each => !Ledger.HasKey(each.From)))
         {
             // A join from before that key change must not open an account with the old key.
@@ -155,9 +155,12 @@ internal sealed class Reception(
         }
 
         int client = Ledger.FindOwner(request.PublicKey)?.Id ?? LedgerRecovery.UnknownClient;
-        if (Screen(request, client) is { } reason)
+        bool wantsRound = client != LedgerRecovery.UnknownClient && !request.Follows
+            && (request.Pipelines || join.Link is not null || followers.Contains(client));
+        join = join with { Request = request, Follower = wantsRound ? client : null };
+        if (Screen(join, client) is { } reason)
         {
-            context.Emit(new BankOutput.RefuseJoin(join.Call, reason));
+            context.Refuse(join, reason);
             return;
         }
 
@@ -175,11 +178,43 @@ internal sealed class Reception(
         reconciliation.OnJoin(client, request);
         membership.OpenGateIfDue();
         membership.TryAdmit(join);
+        if (TryKeepInLine(client))
+        {
+            log.SendDurable(client, log.DurableCount);
+        }
+    }
+
+    /// <summary>The link has proved the key, and its hello has given the address and the checkpoint.</summary>
+    public void OnJoin(int client, ToBank.Join asked)
+    {
+        Presence presence = roster[client];
+        if (Ledger.Find(client) is not { } account || presence.Version is not { } version)
+        {
+            return;
+        }
+
+        presence.OnSettled(asked.Settled);
+        JoinRequest request = new(
+            account.Name, account.PublicKey, asked.Incarnation, asked.Attempt, presence.Endpoint, Checkpoint: null);
+        BankInput.Join join = new(0, request with { Version = version, Pipelines = asked.Pipelines }) { Link = client };
+        if (!Gate.MayWrite || presence.HelloDueMs is not null)
+        {
+            context.Refuse(join, JoinRefusal.Recovering);
+        }
+        else if (presence.Asked != (asked.Incarnation, asked.Attempt))
+        {
+            OnJoin(join);
+        }
+        else if (joins.Find(client) is null && views.Current is not null && !TryAnswerAgain(join, client))
+        {
+            context.Refuse(join, JoinRefusal.Repeated);
+        }
     }
 
     public void OnHeartbeat(int client, ToBank.Heartbeat heartbeat)
     {
-        (roster[client].AwaitsTurn, roster[client].InstalledEpoch) = (heartbeat.AwaitsTurn, heartbeat.Epoch);
+        roster[client].OnHeartbeat(heartbeat);
+        TryKeepInLine(client);
         if (heartbeat.Epoch < views.View?.Epoch)
         {
             views.Send(client);
@@ -240,11 +275,28 @@ internal sealed class Reception(
     }
 
     // A client whose account was lost in a fork looks like a newcomer, but must be told the real cause.
-    private JoinRefusal? Screen(JoinRequest request, int client)
+    private JoinRefusal? Screen(BankInput.Join join, int client)
     {
-        JoinRefusal? reason = rules.Check(request, membership.IsRotatingKey(client));
+        JoinRefusal? reason = rules.Check(join, membership.IsRotatingKey(client));
         bool isHeard = reason is null or JoinRefusal.NameTaken or JoinRefusal.Uninvited or JoinRefusal.AdmissionClosed;
-        return isHeard && reconciliation.DetectFork(request) ? JoinRefusal.Forked : reason;
+        return isHeard && reconciliation.DetectFork(join.Request) ? JoinRefusal.Forked : reason;
+    }
+
+    /// <summary>A follower in line hears of new blocks only in answer to its own messages, and gets them on its link.
+    /// </summary>
+    /// <returns>False if the client is not such a follower.</returns>
+    private bool TryKeepInLine(int client)
+    {
+        if (!joins.IsInLine(client) || !Gate.MayWrite || roster.VersionOf(client) is not { HasRounds: true }
+            || !roster.IsConnected(client))
+        {
+            return false;
+        }
+
+        roster[client].IsIdle = followers.TryAdd(client);
+        log.SendBlocks(client);
+        context.Send(client, membership.DescribeLine(client));
+        return true;
     }
 
     // A resumed guardian's approval counts again, and an older client sends held transfers only in a new view.
@@ -291,7 +343,12 @@ internal sealed class Reception(
 
         presence.IsIdle = false;
         Gate.Reports.Joining(join.Request);
-        if (join.Request.Incarnation != presence.JoinedIncarnation || views.Current is not { } view
+        return TryAnswerAgain(join, client);
+    }
+
+    private bool TryAnswerAgain(BankInput.Join join, int client)
+    {
+        if (join.Request.Incarnation != roster[client].JoinedIncarnation || views.Current is not { } view
             || !Ledger.IsMember(client))
         {
             return false;

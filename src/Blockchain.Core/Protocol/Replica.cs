@@ -240,6 +240,16 @@ internal sealed class Replica(
         }
     }
 
+    /// <summary>Takes blocks that the bank sent unasked. Like fetched ones, they settle only under a durable hash.
+    /// </summary>
+    public void OnNewBlocks(FromBank.NewBlocks sent)
+    {
+        if (Chain.Replace(sent.From, sent.Blocks))
+        {
+            TrySettle();
+        }
+    }
+
     /// <summary>Stores a new checkpoint, at most once a second unless the client is quitting.</summary>
     public void StoreCheckpoint()
     {

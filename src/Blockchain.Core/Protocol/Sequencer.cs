@@ -7,47 +7,25 @@ namespace Blockchain.Core.Protocol;
 /// <summary>Appends members' requests (rule 7) and the operator's orders to the ledger.</summary>
 internal sealed class Sequencer(
     BankContext context, Roster roster, WriteGate gate, CommitLog log, BankLedger writer, BookingClock clock,
-    Membership membership, SuspensionRules suspensions)
+    Membership membership, SuspensionRules suspensions, ProtocolRules rules)
 {
+    private readonly HeldRequests _held = new(context.Ledger);
+
     private LedgerState Ledger => context.Ledger;
 
-    public void Apply(int client, SignedRequest request, bool signatureHolds)
+    /// <summary>Applies a request and then those that were waiting for it, or holds it for its predecessor.</summary>
+    public void OnApply(int client, ToBank.Apply apply, bool signatureHolds)
     {
-        if (!gate.MayWrite)
+        if (apply.Predecessor is { } predecessor && signatureHolds && gate.MayWrite
+            && !rules.HasFlag(ProtocolRules.NoPredecessor) && _held.TryHold(client, apply.Request, predecessor))
         {
-            Refuse(client, request.Token, Refusal.Recovering);
             return;
         }
 
-        if (signatureHolds && request.Transfers is [.., var last])
+        Apply(client, apply.Request, signatureHolds);
+        while (_held.TakeNext() is var (sender, request))
         {
-            clock.Paid(last.UnixMs);
-        }
-
-        writer.UnixMs = clock.UnixMs;
-        switch (writer.Apply(client, request, signatureHolds))
-        {
-            case ApplyResult.Applied applied:
-                (roster[client].AwaitsTurn, roster[client].InstalledEpoch) = (false, request.Epoch);
-                log.Persist(applied.FirstIndex, applied.Blocks, applied.Hashes);
-                context.Send(client, new FromBank.Receipt(
-                    request.Token, request.Token, applied.FirstIndex, applied.Outcomes, applied.Hashes[^1])
-                { BookedMs = applied.Blocks[0].BookedMs });
-                context.Tell(new BankEvent.Ordered(applied.FirstIndex, request.Token, applied.Outcomes));
-                if (request.Transfers.Any(static transfer => transfer.Terms is Setting.ApproveKey))
-                {
-                    membership.OnKeyApproved();
-                }
-
-                break;
-            case ApplyResult.Recorded recorded:
-                context.Send(client, new FromBank.Receipt(
-                    request.Token, recorded.Token, recorded.FirstIndex, recorded.Outcomes, recorded.Head)
-                { BookedMs = log.Read(recorded.FirstIndex).BookedMs });
-                break;
-            case ApplyResult.Refused refused:
-                Refuse(client, request.Token, refused.Reason);
-                break;
+            Apply(sender, request, signatureHolds: true);
         }
     }
 
@@ -130,6 +108,47 @@ internal sealed class Sequencer(
         if (TryBeginOrder())
         {
             membership.Record([], "the operator finalized a period");
+        }
+    }
+
+    private void Apply(int client, SignedRequest request, bool signatureHolds)
+    {
+        if (!gate.MayWrite)
+        {
+            Refuse(client, request.Token, Refusal.Recovering);
+            return;
+        }
+
+        if (signatureHolds && request.Transfers is [.., var last])
+        {
+            clock.Paid(last.UnixMs);
+        }
+
+        writer.UnixMs = clock.UnixMs;
+        switch (writer.Apply(client, request, signatureHolds))
+        {
+            case ApplyResult.Applied applied:
+                Presence payer = roster[client];
+                (payer.AwaitsTurn, payer.TurnEpoch, payer.InstalledEpoch) = (false, request.Epoch, request.Epoch);
+                log.Persist(applied.FirstIndex, applied.Blocks, applied.Hashes);
+                context.Send(client, new FromBank.Receipt(
+                    request.Token, request.Token, applied.FirstIndex, applied.Outcomes, applied.Hashes[^1])
+                { BookedMs = applied.Blocks[0].BookedMs });
+                context.Tell(new BankEvent.Ordered(applied.FirstIndex, request.Token, applied.Outcomes));
+                if (request.Transfers.Any(static transfer => transfer.Terms is Setting.ApproveKey))
+                {
+                    membership.OnKeyApproved();
+                }
+
+                break;
+            case ApplyResult.Recorded recorded:
+                context.Send(client, new FromBank.Receipt(
+                    request.Token, recorded.Token, recorded.FirstIndex, recorded.Outcomes, recorded.Head)
+                { BookedMs = log.Read(recorded.FirstIndex).BookedMs });
+                break;
+            case ApplyResult.Refused refused:
+                Refuse(client, request.Token, refused.Reason);
+                break;
         }
     }
 

@@ -34,6 +34,9 @@ internal sealed class TransferIntake
     /// <summary>The stored transfers that belong to another history.</summary>
     public IReadOnlyCollection<Transfer> Held => [.. _held.Values];
 
+    /// <summary>Whether it is known which of the stored transfers are held.</summary>
+    public bool KnowsHeld => _hasCheckedAnchors || _context.State is { Intents.Count: 0 } or { IntentAnchors: null };
+
     private LedgerState Ledger => _context.Ledger;
 
     /// <summary>Drops the stored transfers that have settled, or that belong to an incomplete batch.</summary>

@@ -9,6 +9,7 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
 {
     private readonly List<BankInput.Join> _admitted = [];
     private string _cause = string.Empty;
+    private int[] _pipelining = [];
 
     /// <summary>The view that was announced last; null before the first.</summary>
     public ViewInfo? View { get; private set; }
@@ -44,13 +45,13 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
             if (Ledger.FindOwner(join.Request.PublicKey) is not { Id: var id })
             {
                 // Recovered blocks have replaced the key of a waiting follower.
-                context.Emit(new BankOutput.RefuseJoin(join.Call, JoinRefusal.InvalidKey));
+                context.Refuse(join, JoinRefusal.InvalidKey);
                 continue;
             }
 
             if (join.Request.Incarnation < roster[id].Incarnation)
             {
-                context.Emit(new BankOutput.RefuseJoin(join.Call, JoinRefusal.Superseded));
+                context.Refuse(join, JoinRefusal.Superseded);
                 continue;
             }
 
@@ -89,19 +90,23 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
     public void Answer(BankInput.Join join, int id, ViewInfo view)
     {
         Invariant.Holds(view.Index < log.DurableCount, "a join is answered only with a durable view");
-        context.Emit(new BankOutput.AnswerJoin(
-            join.Call,
-            new JoinAccepted(
-                join.Request.Incarnation, id, Ledger.LedgerId, context.State.BankKey, context.State.LeaseMs, view)));
+        context.Accept(join, id, view);
     }
 
     /// <summary>Sends the announced view, if there is one.</summary>
     public void Send(int client)
     {
-        if (View is { } view)
+        if (View is not { } view)
         {
-            context.Send(client, new FromBank.NewView(view, Current is null ? string.Empty : _cause));
+            return;
         }
+
+        if (_pipelining.Contains(client) && roster.VersionOf(client) is { HasRounds: true })
+        {
+            context.Send(client, new FromBank.Round(view.Epoch, _pipelining));
+        }
+
+        context.Send(client, new FromBank.NewView(view, Current is null ? string.Empty : _cause));
     }
 
     private void Announce()
@@ -109,6 +114,7 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
         Invariant.Holds(log.IsViewDurable, "a view is announced only when it is durable");
         Invariant.Holds(View is null || View.Epoch <= Ledger.Epoch, "announced epochs never decrease");
         View = Describe();
+        _pipelining = [.. Ledger.Members.Where(id => roster[id].Seat is { Pipelines: true })];
         foreach (int client in roster.Active)
         {
             Send(client);

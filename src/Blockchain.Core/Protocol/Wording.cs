@@ -79,6 +79,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         ClientEvent.Requested requested => $"request {requested.Token}: {Of(requested.Transfers)}",
         ClientEvent.ReplyHeard heard => $"{Heard(heard)}   {heard.Heard}/{heard.Needed}",
         ClientEvent.Entered entered => $"request {entered.Token} enters the critical section",
+        ClientEvent.SentAhead sent => $"request {sent.Token} is sent ahead, to be applied after {sent.Predecessor}",
+        ClientEvent.Left { WasSentAhead: true } left => $"request {left.Token} is released",
         ClientEvent.Left left => $"request {left.Token} leaves the critical section",
         ClientEvent.Settled settled =>
             Place(settled.Block, settled.Index) + (settled.ConcernsBalance ? $"   {Balance(settled)}" : string.Empty),
@@ -101,6 +103,11 @@ public sealed partial class Wording(Func<int, string?> nameOf)
                 + "that means for this account.",
         _ => throw new InvariantException("the events of a client are closed"),
     };
+
+    /// <summary>What a follower in line is waiting for.</summary>
+    internal string Of(FromBank.InLine line) =>
+        "waiting for a turn, " + (line.Ahead == 0 ? "next in line" : $"behind {Count(line.Ahead, "other")} in line")
+        + (line.Slow.Count == 0 ? string.Empty : $"; the current round is waiting for {List(line.Slow)}");
 
     /// <summary>A payment, what came of it and its place in the chain.</summary>
     public string Place(Block.Payment block, long index) =>

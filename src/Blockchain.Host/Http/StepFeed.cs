@@ -17,6 +17,8 @@ public sealed class StepFeed(TimeProvider time) : IStepObserver
     /// <summary>Milliseconds since 1970, as steps say when they were.</summary>
     public double NowMs => (time.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalMilliseconds;
 
+    bool IStepObserver.IsHeard => IsHeard;
+
     // A step that nobody hears costs no more than to ask this.
     private bool IsHeard => Volatile.Read(ref _listeners) > 0;
 

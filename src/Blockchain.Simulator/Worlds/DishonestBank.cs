@@ -75,6 +75,10 @@ internal sealed class DishonestBank(World world, ulong seed)
         {
             ClientInput.Joined joined => [Falsify(joined.Answer)],
             ClientInput.Fetched fetched => Falsify(fetched, process),
+            FromBank.NewBlocks sent => [.. Falsify(new ClientInput.Fetched(sent.From, sent.Blocks), process).Select(
+                lie => lie is ClientInput.Fetched page
+                    ? new ClientInput.FromBank(new FromBank.NewBlocks(page.From, page.Blocks))
+                    : lie)],
             FromBank.Receipt receipt when _random.PerMille(300) =>
             [
                 new ClientInput.FromBank(new FromBank.Suspended([.. Ledger.Accounts.Select(account => account.Id)])),
@@ -100,6 +104,19 @@ internal sealed class DishonestBank(World world, ulong seed)
 
         Falsified.Add(nameof(JoinRequest));
         return request with { Name = $"not-{request.Name}" };
+    }
+
+    /// <summary>The message that the bank acts on: it may apply a request without waiting for its predecessor.
+    /// </summary>
+    public ToBank Falsify(ToBank message)
+    {
+        if (_perMille == 0 || message is not ToBank.Apply { Predecessor: not null } apply || !_random.PerMille(500))
+        {
+            return message;
+        }
+
+        Falsified.Add(nameof(ToBank.Apply.Predecessor));
+        return apply with { Predecessor = null };
     }
 
     private static object AnswerIn(ClientInput input) => (input as ClientInput.FromBank)?.Message ?? (object)input;
@@ -189,6 +206,10 @@ internal sealed class DishonestBank(World world, ulong seed)
             asked with { Question = asked.Question with { Index = Near(asked.Question.Index) } },
         FromBank.Suspended => new FromBank.Suspended([AnyAccount()]),
         FromBank.Attested attested => Falsify(attested, client),
+        FromBank.Admitted admitted => admitted with { View = Falsify(admitted.View) },
+        FromBank.Declined declined => declined with { Attempt = Near(declined.Attempt) },
+        FromBank.InLine => new FromBank.InLine(_random.Pick([0, int.MaxValue]), [AnyAccount(), int.MaxValue]),
+        FromBank.Round round => round with { Pipelining = [.. Ledger.Accounts.Select(account => account.Id)] },
         _ => throw new ViolationException("simulator", $"the bank cannot lie in {message.GetType().Name}"),
     };
 

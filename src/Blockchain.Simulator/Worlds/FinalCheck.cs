@@ -133,7 +133,8 @@ internal static class FinalCheck
         {
             bool there = places.TryGetValue(id, out long index);
             bool forgotten = operation.Batch.Append(id).Any(operation.Client.Disk.HasForgotten);
-            bool isGivenUp = operation.Held || operation.Batch.Append(id).Any(copied.Contains)
+            bool isGivenUp = operation.Held || operation.Canceled
+                || operation.Batch.Append(id).Any(copied.Contains)
                 || operation.Batch.Any(world.Checks.History.WasLost)
                 || (operation.Terms is TransferTerms.Collection && operation.Client.Disk.Erased.Contains(id));
             if (operation is { Client: { Liar: null, IsSuperseded: false, Retired: false }, Accepted: true }

@@ -310,6 +310,12 @@ public enum Happening
 
     /// <summary>Rotations by a client that has made more of them than a join carries.</summary>
     LongKeyHistory,
+
+    /// <summary>Requests that a follower sent to the bank before their predecessors were released.</summary>
+    SentAhead,
+
+    /// <summary>Transfers that a follower's user canceled in time.</summary>
+    Cancellation,
 }
 
 /// <summary>Counts of what happened.</summary>

@@ -14,13 +14,13 @@ public static class RuleWords
         where T : struct, Enum => rules.Equals(all)
             ? string.Empty
             : " --without " + string.Join(',', Enum.GetValues<T>()
-                .Where(rule => !rule.Equals(all) && !rules.HasFlag(rule)).Select(Word));
+                .Where(rule => !rule.Equals(all) && rules.HasFlag(rule) != all.HasFlag(rule)).Select(Word));
 
     /// <summary>Reads the names of rules to take out, with commas between them.</summary>
     public static bool TryParseWithout<T>(string text, T all, out T rules)
         where T : struct, Enum
     {
-        int left = Convert.ToInt32(all, null);
+        int removed = 0;
         rules = all;
         foreach (string word in text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
         {
@@ -31,10 +31,10 @@ public static class RuleWords
                 return false;
             }
 
-            left &= ~Convert.ToInt32(found[0], null);
+            removed |= Convert.ToInt32(found[0], null);
         }
 
-        rules = (T)Enum.ToObject(typeof(T), left);
+        rules = (T)Enum.ToObject(typeof(T), Convert.ToInt32(all, null) ^ removed);
         return true;
     }
 
@@ -48,6 +48,7 @@ public static class RuleWords
                 .Append(char.ToLowerInvariant(letter));
         }
 
-        return word.ToString();
+        // A flag that is set to take its rule out goes by the name of that rule.
+        return word.Replace("no-", string.Empty, 0, Math.Min(3, word.Length)).ToString();
     }
 }

@@ -382,7 +382,7 @@ internal sealed class SimulatedClient
                 StayInside(apply, player.InsideMs);
                 break;
             case ClientOutput.ToBank toBank:
-                _links.ToBank(toBank.Message);
+                _links.ToBank(_world.Dishonesty.Falsify(toBank.Message));
                 break;
             case ClientOutput.RedialBank:
                 _links.Break(Limits.Bank, 50);

@@ -168,6 +168,30 @@ internal sealed class Users(World world)
         };
         (to, Money money, string key) = MaybeAgain(client, to, new Money(amount));
         Pay(client, id, to, money, key);
+        if (client.Follows && _habits.PerMille(150))
+        {
+            client.AfterInThisLife(_habits.Between(0, 300), () => ChangeMind(client, id));
+        }
+    }
+
+    /// <summary>Cancels a transfer at any stage, or turns a trace on or off in the middle of a round.</summary>
+    private void ChangeMind(SimulatedClient client, TransferId id)
+    {
+        if (_habits.PerMille(200))
+        {
+            client.Step(new ClientInput.StrictTurns(IsOn: _habits.PerMille(300)));
+        }
+        else if (!client.Paused && client.Process!.CanCancel(id))
+        {
+            world.Coverage.Count(Happening.Cancellation);
+            TransferId[] before = [.. client.Process.Pending.Select(transfer => transfer.Id)];
+            ClientProcess process = client.Process;
+            client.Step(new ClientInput.Cancel(id));
+            foreach (TransferId canceled in before.Except(process.Pending.Select(transfer => transfer.Id)))
+            {
+                _transfers[canceled].Canceled = true;
+            }
+        }
     }
 
     /// <summary>Many name their payments, and ask again for what they are not sure to have paid.</summary>

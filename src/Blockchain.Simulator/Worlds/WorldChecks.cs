@@ -229,7 +229,8 @@ internal sealed class WorldChecks(World world)
 
     private static void CheckRevocation(BankProcess bank, BankOutput output)
     {
-        if (output is BankOutput.Send { Message: FromBank.Durable or FromBank.Receipt, Client: var client }
+        if (output is BankOutput.Send { Message: FromBank.Durable or FromBank.Receipt or FromBank.NewBlocks } send
+            && send.Client is var client
             && bank.Ledger.Find(client) is { IsClosed: true, Name: var name } && bank.Policy.Revoked.Contains(name))
         {
             throw new ViolationException("revocation", $"the bank still reports new blocks to {name}");
@@ -381,11 +382,15 @@ internal sealed class WorldChecks(World world)
         {
             case ClientEvent.Entered entered:
                 world.Coverage.Count(Happening.Entered);
-                if (!LiarInView() && _ordered.Hashes.ElementAtOrDefault((int)client.View!.Index) == client.View.Hash)
+                if (IsInHonestView(client))
                 {
                     _exclusion.Entered(client.View!.Epoch, entered.Token);
                 }
 
+                break;
+            case ClientEvent.SentAhead sent when IsInHonestView(client):
+                world.Coverage.Count(Happening.SentAhead);
+                _exclusion.SentAhead(client.View!.Epoch, sent.Token);
                 break;
             case ClientEvent.Left left:
                 _exclusion.Left(left.Token);
@@ -407,6 +412,9 @@ internal sealed class WorldChecks(World world)
                 break;
         }
     }
+
+    private bool IsInHonestView(ClientProcess client) =>
+        !LiarInView() && _ordered.Hashes.ElementAtOrDefault((int)client.View!.Index) == client.View.Hash;
 
     private bool HasSeenFork(ClientProcess client, Evidence evidence) => Recovery.HasForked
         && (Recovery.IsBehind || !History.IsCurrent(client.Ledger) || History.WasDropped(evidence.Other));

@@ -37,7 +37,7 @@ public sealed class FailureDetectionTests
 
         // One member returns every 200 ms, except the last. The one before it then keeps reconnecting.
         int now = 0;
-        while (detector.Suspect(members) is null && now < 60_000)
+        while (detector.Suspect(members, [.. Enumerable.Range(1, members)]) is null && now < 60_000)
         {
             now += 200;
             detector.Tick(now);

@@ -189,7 +189,7 @@ internal sealed class BankWait(
 
         // Like a member, a follower that has lost the bank answers from what it has.
         bool isReady = needs == Needs.Membership
-            ? status.Phase == ClientPhase.Member
+            ? status.IsReadyToPay
             : status.IsReady || (status is { HasFollowed: true, Phase: ClientPhase.Joining } && !session.BankReachable);
         return isReady ? null : status.Phase;
     }

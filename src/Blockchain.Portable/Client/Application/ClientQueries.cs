@@ -15,6 +15,9 @@ internal sealed record ClientStatus(
     int Accounts, int NextInQueue, bool IsReady, bool HasFollowed)
 {
     public long Blocks => Settled + Provisional;
+
+    /// <inheritdoc cref="ClientProcess.IsReadyToPay"/>
+    public bool IsReadyToPay { get; init; }
 }
 
 /// <summary>The request queue, earliest first.</summary>
@@ -37,7 +40,10 @@ internal sealed class ClientQueries(IClientSession session)
         process.Id, process.Clock, process.Phase, process.View?.Epoch ?? 0,
         [.. process.View?.Members.Select(member => member.Id) ?? []], process.Chain.SettledCount,
         process.Chain.Provisional.Count, process.Chain.Provisional is [.., var last] ? last.Hash : process.Ledger.Head,
-        process.Ledger.Accounts.Count, process.NextInQueue, process.IsReady, process.HasFollowed));
+        process.Ledger.Accounts.Count, process.NextInQueue, process.IsReady, process.HasFollowed)
+    {
+        IsReadyToPay = process.IsReadyToPay,
+    });
 
     public Task<Dictionary<int, string>> AccountNamesAsync() => session.ReadAsync(
         process => process.Ledger.Accounts.ToDictionary(account => account.Id, account => account.Name));

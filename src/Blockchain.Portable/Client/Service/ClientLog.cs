@@ -42,6 +42,7 @@ internal static class ClientLog
         ClientEvent.Following => (2017, "Following", LogLevel.Information),
         ClientEvent.Affected => (2018, "AccountAffected", LogLevel.Information),
         ClientEvent.Held => (2019, "TransferHeld", LogLevel.Warning),
+        ClientEvent.SentAhead => (2030, "RequestSentAhead", LogLevel.Information),
         _ => throw new InvariantException("the events of a client are closed"),
     };
 
@@ -52,6 +53,7 @@ internal static class ClientLog
         ClientEvent.Held e => [new("Txid", e.Transfer.Id), new("Amount", e.Transfer.Amount)],
         ClientEvent.Requested e => [new("Token", e.Token), new("Count", e.Transfers.Count)],
         ClientEvent.Entered e => [new("Token", e.Token)],
+        ClientEvent.SentAhead e => [new("Token", e.Token)],
         ClientEvent.Reordered e => [new("Token", e.Token), new("Index", e.Index)],
         ClientEvent.Left e => [new("Token", e.Token)],
         ClientEvent.Settled e =>

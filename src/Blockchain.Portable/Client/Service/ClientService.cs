@@ -49,6 +49,7 @@ internal sealed partial class ClientService(
     private ClientOutput.Sign? _unsigned;
     private ITimer _ticks = null!;
     private bool _isIdle;
+    private bool _isStrict;
     private volatile bool _isMember;
     private long _visits;
 
@@ -158,6 +159,12 @@ internal sealed partial class ClientService(
             for (int i = 0; i < MostBeforeFlush && inbox.Items.TryRead(out InboxItem? item); i++)
             {
                 _visits++;
+                if (_isStrict != (options.Value.Hold > TimeSpan.Zero || Trace.IsOn || steps is { IsHeard: true }))
+                {
+                    _isStrict = !_isStrict;
+                    await StepAsync(new ClientInput.StrictTurns(_isStrict), stoppingToken).ConfigureAwait(false);
+                }
+
                 if (item(_process) is { } input)
                 {
                     await StepAsync(input, stoppingToken).ConfigureAwait(false);

@@ -33,6 +33,10 @@ public sealed record JoinBody(
     /// <summary>Whether the client asks only to follow. A bank before 0.5.0 makes it a member instead.</summary>
     public bool? Follows { get; init; }
 
+    /// <summary>Whether the client is a follower that wants one turn, and pipelines. A bank before 0.7.0 ignores it.
+    /// </summary>
+    public bool? Pipelines { get; init; }
+
     /// <summary>The last 16 key changes that led to the key, oldest first. A bank before 0.6.0 ignores them.</summary>
     public KeyHandoverDto[]? KeyHandovers { get; init; }
 
@@ -46,6 +50,7 @@ public sealed record JoinBody(
             Version = version,
             UnixMs = request.UnixMs,
             Follows = request.Follows ? true : null,
+            Pipelines = request.Pipelines ? true : null,
             KeyHandovers = request.KeyHandovers is [] ? null : [.. request.KeyHandovers.Select(KeyHandoverDto.Of)],
             VersionSignature = sign(JoinProof.VersionDigest(join, version)).ToString(),
         };
@@ -78,6 +83,7 @@ public sealed record JoinBody(
             Version = VersionHeader.Read(Version),
             UnixMs = UnixMs is { } time ? Math.Max(0, time) : null,
             Follows = Follows == true,
+            Pipelines = Pipelines == true,
             KeyHandovers = KeyHandoverDto.Read(KeyHandovers, Limits.KeyHandovers),
         };
     }

@@ -5,6 +5,9 @@ namespace Blockchain.Host.Loop;
 /// <summary>Receives each step of a client, on its loop.</summary>
 internal interface IStepObserver
 {
+    /// <summary>Whether anybody is watching.</summary>
+    bool IsHeard { get; }
+
     /// <param name="process">The client after the step.</param>
     void Tell(ClientProcess process, long clockBefore, ClientInput input, IReadOnlyList<ClientOutput> outputs);
 
