@@ -67,15 +67,14 @@ internal sealed class CommitLog(BankContext context, Roster roster)
             }
         }
 
+        foreach (int client in FindWaiting(isChangingView))
+        {
+            SendBlocks(client);
+        }
+
         FromBank.Durable durable = DurableAt(index);
         foreach (int client in roster.Active)
         {
-            if (isChangingView || (_payers.Contains(client) && roster[client].Seat is { Pipelines: true }))
-            {
-                // No RELEASE brings the blocks of a view, and those of a round would take another round trip.
-                SendBlocks(client);
-            }
-
             // Only clients that have paid wait for this. To the others it can go with the next message.
             context.Emit(new BankOutput.Send(client, durable, CanWait: _payers.Count > 0 && !_payers.Contains(client)));
         }
@@ -148,6 +147,20 @@ internal sealed class CommitLog(BankContext context, Roster roster)
         {
             return false;
         }
+    }
+
+    /// <summary>The clients whose wait for a commit's blocks would add a round trip to a follower's payment. Among
+    /// ordinary members, a fetch is better: under overload, it lets them skip views that are already over.</summary>
+    private IEnumerable<int> FindWaiting(bool isChangingView)
+    {
+        if (!isChangingView)
+        {
+            return _payers.Where(payer => roster[payer].Seat is { Pipelines: true } && roster.IsConnected(payer));
+        }
+
+        return Ledger.Members.Any(IsFollower) ? roster.Active : roster.Active.Where(IsFollower);
+
+        bool IsFollower(int client) => roster[client].Seat is not null;
     }
 
     private void Remember(Block block)

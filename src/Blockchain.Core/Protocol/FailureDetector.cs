@@ -54,11 +54,18 @@ internal sealed class FailureDetector(int leaseMs)
     public void Heard(int client)
     {
         Contact contact = Of(client);
-        long silenceMs = _nowMs - contact.HeardMs;
-        if (IsLate(contact) && !contact.HasFailed && silenceMs <= leaseMs + GraceMs)
+        if (IsLate(contact))
         {
-            contact.Delay.Observe(silenceMs - PeriodMs, _nowMs);
-            contact.LateMs = _nowMs;
+            // A client that has slept is on time before and after. An overloaded one is late again and again.
+            long silenceMs = _nowMs - contact.HeardMs;
+            bool isSleep = (contact.HasFailed || silenceMs > leaseMs + GraceMs)
+                && !(contact.HeardMs - contact.ReturnedMs <= leaseMs);
+            contact.ReturnedMs = _nowMs;
+            if (!isSleep)
+            {
+                contact.Delay.Observe(silenceMs - PeriodMs, _nowMs);
+                contact.LateMs = _nowMs;
+            }
         }
 
         Renew(client);
@@ -129,6 +136,9 @@ internal sealed class FailureDetector(int leaseMs)
         public long LostMs { get; set; }
 
         /// <summary>When a late message last arrived.</summary>
+        public long? ReturnedMs { get; set; }
+
+        /// <summary>The same for one that was a sign of overload.</summary>
         public long? LateMs { get; set; }
 
         /// <summary>Whether its current silence has been taken for a failure.</summary>

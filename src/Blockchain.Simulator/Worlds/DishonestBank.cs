@@ -89,7 +89,8 @@ internal sealed class DishonestBank(World world, ulong seed)
 
         // An honest bank rarely sends these, so they count when they are invented.
         Falsified.UnionWith(told.Select(AnswerIn)
-            .Where(each => each is FromBank.Refused or FromBank.Suspended or ClientInput.JoinFailed)
+            .Where(each => each is FromBank.Refused or FromBank.Suspended or FromBank.Declined
+                or ClientInput.JoinFailed)
             .Select(each => each.GetType().Name).Append(kind));
         return told;
     }
@@ -206,6 +207,8 @@ internal sealed class DishonestBank(World world, ulong seed)
             asked with { Question = asked.Question with { Index = Near(asked.Question.Index) } },
         FromBank.Suspended => new FromBank.Suspended([AnyAccount()]),
         FromBank.Attested attested => Falsify(attested, client),
+        FromBank.Admitted admitted when _random.PerMille(300) =>
+            new FromBank.Declined(admitted.Incarnation, admitted.Attempt),
         FromBank.Admitted admitted => admitted with { View = Falsify(admitted.View) },
         FromBank.Declined declined => declined with { Attempt = Near(declined.Attempt) },
         FromBank.InLine => new FromBank.InLine(_random.Pick([0, int.MaxValue]), [AnyAccount(), int.MaxValue]),

@@ -181,11 +181,10 @@ internal sealed class Users(World world)
         {
             client.Step(new ClientInput.StrictTurns(IsOn: _habits.PerMille(300)));
         }
-        else if (!client.Paused && client.Process!.CanCancel(id))
+        else if (client is { Paused: false, Process: { } process } && process.CanCancel(id))
         {
             world.Coverage.Count(Happening.Cancellation);
-            TransferId[] before = [.. client.Process.Pending.Select(transfer => transfer.Id)];
-            ClientProcess process = client.Process;
+            TransferId[] before = [.. process.Pending.Select(transfer => transfer.Id)];
             client.Step(new ClientInput.Cancel(id));
             foreach (TransferId canceled in before.Except(process.Pending.Select(transfer => transfer.Id)))
             {

@@ -15,6 +15,7 @@ public sealed class MessageCodecTests
         "heartbeat", "apply", "relay", "leave", "view", "receipt", "refused", "durable", "signed",
         "relayed", "blocks", "lock state", "get blocks", "get lock state", "wall clock", "follow",
         "waiting heartbeat", "contact", "suspended", "challenge", "attest", "challenged", "attested",
+        "join", "apply after", "admitted", "declined", "in line", "round", "new blocks",
     ];
 
     public static TheoryData<string> Kinds => new(AllKinds);
@@ -129,7 +130,7 @@ public sealed class MessageCodecTests
             MessageCodec.Encode(MessageCodec.DecodeFrame(bytes)),
         "hello" or "hello with checkpoint" or "heartbeat" or "apply" or "relay" or "leave"
             or "blocks" or "lock state" or "wall clock" or "follow" or "waiting heartbeat" or "challenge"
-            or "attest" =>
+            or "attest" or "join" or "apply after" =>
             MessageCodec.Encode(MessageCodec.DecodeToBank(bytes)),
         _ => MessageCodec.Encode(MessageCodec.DecodeFromBank(bytes)),
     };
@@ -157,6 +158,19 @@ public sealed class MessageCodecTests
         "challenged" => MessageCodec.Encode(new FromBank.Challenged(random.Next(), Challenge(random))),
         "attested" => MessageCodec.Encode(new FromBank.Attested(random.Next(), Attestation(random))),
         "contact" => MessageCodec.Encode(new FromBank.Contact(new MemberInfo(random.Next(), Text(random)))),
+        "join" => MessageCodec.Encode(new ToBank.Join(random.NextInt64(), random.NextInt64(), 7, random.Next(2) == 0)),
+        "apply after" => MessageCodec.Encode(
+            new ToBank.Apply(new SignedRequest(random.Next(), Token(random), Transfers(random), Signature(random)))
+            {
+                Predecessor = Token(random),
+            }),
+        "admitted" => MessageCodec.Encode(new FromBank.Admitted(
+            random.NextInt64(), random.NextInt64(), new ViewInfo(2, 3, Hash(random), 4, [new(5, Text(random))]))),
+        "declined" => MessageCodec.Encode(new FromBank.Declined(random.NextInt64(), random.NextInt64())),
+        "in line" => MessageCodec.Encode(new FromBank.InLine(random.Next(), [.. Enumerable.Range(1, random.Next(9))])),
+        "round" => MessageCodec.Encode(new FromBank.Round(random.Next(), [.. Enumerable.Range(1, random.Next(9))])),
+        "new blocks" => MessageCodec.Encode(new FromBank.NewBlocks(
+            random.NextInt64(), [new Block.View(1, new BlockKey(new Token(1, 0), 0), 0, [1, 2], default)])),
         "leave" => MessageCodec.Encode(new ToBank.Leave()),
         "view" => MessageCodec.Encode(new FromBank.NewView(new ViewInfo(
             random.Next(),

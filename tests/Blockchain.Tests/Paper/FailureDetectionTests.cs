@@ -8,23 +8,48 @@ namespace Blockchain.Tests.Paper;
 public sealed class FailureDetectionTests
 {
     [Theory]
-    [InlineData(3, 0, true)]
-    [InlineData(2, 0, false)]
-    [InlineData(3, 20_000, false)]
-    public void The_lease_grows_only_while_several_members_are_late(int late, int quietMs, bool survives)
+    [InlineData(3, 3, true)]
+    [InlineData(2, 2, false)]
+    [InlineData(3, 0, false)]
+    public void The_lease_grows_only_while_several_members_are_late(int late, int stillLate, bool survives)
     {
         TestNetwork network = ViewRuleTests.Members(4);
-        network.RunFor(1_300, hold: envelope => envelope.To == 0 && envelope.From <= late);
-        network.RunFor(100);
-        Enumerable.Range(1, late).ToList().ForEach(network.ConnectBank);
-        network.RunFor(quietMs);
+        RunLate(late);
 
         network.Paused.Add(1);
-        network.RunFor(2_600);
+        RunLate(stillLate);
+        RunLate(stillLate);
         network.Bank.Ledger.IsMember(1).Should().Be(survives);
 
         network.RunFor(10_000);
         network.Bank.Ledger.Members.Should().Equal(2, 3, 4);
+
+        void RunLate(int members)
+        {
+            network.RunFor(1_300, hold: envelope => envelope.To == 0 && envelope.From <= members);
+            network.RunFor(100);
+            Enumerable.Range(1, members).Except(network.Paused).ToList().ForEach(network.ConnectBank);
+            network.Run();
+        }
+    }
+
+    [Theory]
+    [InlineData(8_000, 1)]
+    [InlineData(8_000, 3)]
+    [InlineData(1_400, 1)]
+    public void Frozen_members_cost_one_lease_after_others_have_slept(int sleepMs, int frozen)
+    {
+        TestNetwork network = ViewRuleTests.Members(7);
+        network.Paused.UnionWith([5, 6, 7]);
+        network.RunFor(sleepMs);
+        network.Paused.Clear();
+        network.RunFor(600);
+        network.Bank.Ledger.Members.Should().HaveCount(7);
+
+        network.Paused.UnionWith(Enumerable.Range(1, frozen));
+        network.RunFor(2_100);
+
+        network.Bank.Ledger.Members.Should().Equal(Enumerable.Range(frozen + 1, 7 - frozen));
     }
 
     [Theory]

@@ -1,3 +1,4 @@
+using System.Reflection;
 using Blockchain.Core;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
@@ -14,8 +15,9 @@ public sealed class DishonestBankTests
         HashSet<string> kinds =
         [
             nameof(ClientInput.Joined), nameof(ClientInput.JoinFailed), nameof(ClientInput.Fetched),
-            nameof(JoinRequest),
-            .. typeof(FromBank).GetNestedTypes().Where(kind => !kind.IsAssignableTo(typeof(FromBank.Query)))
+            nameof(JoinRequest), nameof(ToBank.Apply.Predecessor),
+            .. typeof(FromBank).GetNestedTypes(BindingFlags.Public | BindingFlags.NonPublic)
+                .Where(kind => kind.IsAssignableTo(typeof(FromBank)) && !kind.IsAssignableTo(typeof(FromBank.Query)))
                 .Select(kind => kind.Name),
         ];
         WorldOptions options = new(3, Fault.Liar | Fault.Follow | Fault.Firewall, ProtocolRules.All);

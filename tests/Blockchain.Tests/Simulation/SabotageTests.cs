@@ -20,6 +20,7 @@ public sealed class SabotageTests
     [InlineData("rejoin")]
     [InlineData("one-bank")]
     [InlineData("heard")]
+    [InlineData("predecessor")]
     [InlineData("fence,dedup")]
     [InlineData("catchup,dedup")]
     public void Taking_a_rule_out_is_found(string without)
