@@ -26,6 +26,9 @@ public sealed record TracedMessage(string Name, int From, int To, Token Token)
     /// <summary>Whether the bank passes it on, because the two members have no connection.</summary>
     public bool IsRelayed { get; init; }
 
+    /// <summary>Whether it is an APPLY from a client that has not entered the critical section.</summary>
+    internal bool IsSentAhead { get; init; }
+
     /// <summary>Why the bank refused; null for all but REFUSED.</summary>
     public Refusal? Reason { get; init; }
 
@@ -52,8 +55,11 @@ public sealed record TracedMessage(string Name, int From, int To, Token Token)
     internal static TracedMessage? Of(int client, ToBank message) => message switch
     {
         ToBank.Relay relay => Of(relay.Frame, isRelayed: true),
-        ToBank.Apply { Request: var request } =>
-            new TracedMessage("APPLY", client, Limits.Bank, request.Token) { Epoch = request.Epoch },
+        ToBank.Apply apply => new TracedMessage("APPLY", client, Limits.Bank, apply.Request.Token)
+        {
+            Epoch = apply.Request.Epoch,
+            IsSentAhead = apply.Predecessor is not null,
+        },
         _ => null,
     };
 

@@ -213,6 +213,11 @@ public static class TraceJson
             writer.WriteBoolean("relayed", true);
         }
 
+        if (message.IsSentAhead)
+        {
+            writer.WriteBoolean("ahead", true);
+        }
+
         if (message.Reason is { } reason)
         {
             writer.WriteString("reason", reason.ToString());

@@ -29,7 +29,7 @@ const bySequence = (a, b) => a.token.c - b.token.c || a.p - b.p;
  * @typedef {{ c: number, p: number }} Token
  * @typedef {{ t: number, p: number, token: Token, key: string, pays?: { to: number, amount: string }[], count?: number,
  *     entered?: number, ordered?: number, left?: number, epoch?: number, index?: number, status?: string,
- *     hash?: string, refused?: number, isBroken?: boolean }} Turn
+ *     hash?: string, refused?: number, isBroken?: boolean, isSentAhead?: boolean }} Turn
  *     One request, from asking to leaving; `t` is when it was asked for.
  * @typedef {{ t: number, key: string, kind: string, from: number, to: number, token: Token, epoch?: number,
  *     clock: number, sent?: number, received?: number, isLate?: boolean }} Message

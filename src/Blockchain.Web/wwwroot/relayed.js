@@ -24,7 +24,9 @@ export function advanceRelayed(run, turn, kind, t) {
     // A client that is alone in the view has no one to send a RELEASE to.
     const isOver = kind === "RELEASE" || kind === "RECEIPT" && run.viewAt(t)?.members.length === 1;
     if (kind === "APPLY") {
-        Object.assign(turn, { entered: turn.entered ?? t, left: undefined, isBroken: false });
+        // A request that is sent ahead waits at the bank, and never holds the lock.
+        const entered = turn.isSentAhead ? undefined : turn.entered ?? t;
+        Object.assign(turn, { entered, left: undefined, isBroken: false });
     } else if (isOver) {
         Object.assign(turn, { left: turn.left ?? t, isBroken: false });
     }

@@ -192,7 +192,7 @@ export class Run extends History {
     }
 
     /** A view voids earlier requests, and a client has at most one open. */
-    #observeTurn(p, { m: kind, from, token, e: epoch }, t) {
+    #observeTurn(p, { m: kind, from, token, e: epoch, ahead }, t) {
         // A view that this very step makes comes after its message.
         if (token.p !== p || epoch < this.views.findLast(view => view.t < t)?.epoch) {
             return;
@@ -204,6 +204,7 @@ export class Run extends History {
             turn = Object.assign(this.#turn(p, token, t), { epoch });
         }
         if (turn) {
+            turn.isSentAhead ||= ahead;
             advanceRelayed(this, turn, kind, t);
         }
     }

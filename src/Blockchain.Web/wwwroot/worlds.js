@@ -19,6 +19,7 @@ const RULES = {
     rejoin: ["a restarted client rejoins", "It has lost its request queue, so the bank must admit it to a new view."],
     "one-bank": ["the store rejects writes from a replaced bank", "Otherwise, a bank that paused could keep writing after a failover."],
     heard: ["the first in line waits to hear from everyone", "Otherwise, an earlier request could still be in flight."],
+    predecessor: ["the bank holds a pipelined request for its predecessor", "Otherwise, it could overtake an earlier request on the way to the bank."],
 };
 const LAST_SEED = 1000;
 

@@ -27,6 +27,7 @@ public sealed class RelayedClientTests(Chromium browser)
                 request: relay("REQUEST", 1),
                 again: relay("REQUEST", 1, 2),
                 apply: step({ m: "APPLY", from: 2, to: 0, e: 1, token }, [{ m: "RECEIPT", from: 0, to: 2, token }]),
+                ahead: step({ m: "APPLY", from: 2, to: 0, e: 1, token, ahead: true }),
                 release: relay("RELEASE", 2),
             };
             run.add({ event: "view", t: 0, epoch: 1, members: [2, 3] });
@@ -41,6 +42,7 @@ public sealed class RelayedClientTests(Chromium browser)
     [InlineData("list request request apply release request apply", "- waits waits holds - - -")]
     [InlineData("request apply list release", "- - holds -")]
     [InlineData("list request view request apply again", "- waits - - - waits")]
+    [InlineData("list request ahead apply release", "- waits waits waits -")]
     [InlineData("list alone apply", "- - -")]
     public async Task A_request_is_drawn_only_as_far_as_the_bank_has_seen_it(string script, string states)
     {

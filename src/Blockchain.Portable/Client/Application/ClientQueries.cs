@@ -36,6 +36,9 @@ internal sealed class ClientQueries(IClientSession session)
     /// <summary>Names the bank among those a transfer waits for. No account name contains a space.</summary>
     public const string TheBank = "the bank";
 
+    /// <summary>What a follower in line waits for while the rounds before it go on as usual.</summary>
+    public const string ATurn = "a turn";
+
     public Task<ClientStatus> StatusAsync() => session.ReadAsync(process => new ClientStatus(
         process.Id, process.Clock, process.Phase, process.View?.Epoch ?? 0,
         [.. process.View?.Members.Select(member => member.Id) ?? []], process.Chain.SettledCount,
@@ -108,24 +111,33 @@ internal sealed class ClientQueries(IClientSession session)
         return new TransferResult.Recorded(stored.Block, index, stored.Hash);
     }
 
-    /// <summary>Whom pending transfers wait for: the head of the queue and members that have not replied, or else the
-    /// bank.</summary>
+    /// <summary>Whom pending transfers wait for: the head of the queue and members that have not replied, those that
+    /// hold up the round before this follower's, or else the bank.</summary>
     public async Task<IReadOnlyList<string>> WaitingForAsync()
     {
-        string[] members = await session.ReadAsync(process => process.Unheard
-            .Except(process.Queue.Select(entry => entry.Token.Client))
-            .Prepend(process.NextInQueue).Where(id => id != 0 && id != process.Id)
-            .Select(Wording.With(process.Ledger).Account).ToArray());
+        string[] members = await session.ReadAsync(process => process.Line is { Slow: [] }
+            ? [ATurn]
+            : (process.Line?.Slow ?? process.Unheard).Except(process.Queue.Select(entry => entry.Token.Client))
+                .Prepend(process.NextInQueue).Where(id => id != 0 && id != process.Id)
+                .Select(Wording.With(process.Ledger).Account).ToArray());
         return members.Length > 0 && session.BankReachable ? members : [TheBank];
     }
 
     /// <summary>The same as a sentence, with the bank's reason if it is not accepting transfers.</summary>
-    public async Task<string> ExplainWaitAsync(CancellationToken cancellation) =>
-        await session.AskRefusalAsync(cancellation) is { } reason
-            ? $"waiting for the bank, which is not accepting transfers: {reason}. Accepted transfers are kept."
-            : await WaitingForAsync() switch
-            {
-                [TheBank] => "waiting for the bank",
-                var members => $"waiting for {string.Join(", ", members)} to reply or release the lock",
-            };
+    public async Task<string> ExplainWaitAsync(CancellationToken cancellation)
+    {
+        if (await session.AskRefusalAsync(cancellation) is { } reason)
+        {
+            return $"waiting for the bank, which is not accepting transfers: {reason}. Accepted transfers are kept.";
+        }
+
+        string? inLine = await session.ReadAsync(
+            process => process.Line is { } line ? Wording.With(process.Ledger).Of(line) : null);
+        return inLine ?? await WaitingForAsync() switch
+        {
+            [TheBank] => "waiting for the bank",
+            [ATurn] => "waiting for a turn",
+            var members => $"waiting for {string.Join(", ", members)} to reply or release the lock",
+        };
+    }
 }

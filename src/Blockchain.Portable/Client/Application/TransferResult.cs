@@ -30,7 +30,7 @@ internal abstract record TransferResult
     public sealed record Recorded(Block Block, long Index, Hash Hash) : TransferResult;
 
     /// <summary>It is stored on disk and will settle unless it is cancelled.</summary>
-    /// <param name="WaitingFor">The clients that it waits for, or "the bank".</param>
+    /// <param name="WaitingFor">The clients that it waits for, "a turn" or "the bank".</param>
     public sealed record Pending(Transfer Transfer, IReadOnlyList<string> WaitingFor) : TransferResult;
 
     /// <summary>It was entered on another history, and is held or not checked yet.</summary>
