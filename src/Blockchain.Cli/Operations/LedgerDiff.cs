@@ -17,12 +17,13 @@ namespace Blockchain.Cli.Operations;
 internal sealed record LedgerDifference(long Common, bool Diverged, LedgerSide[] Sources);
 
 /// <summary>What only one of two ledgers has.</summary>
-/// <param name="Unconfirmed">What its checkpoint does not cover.</param>
+/// <param name="Unconfirmed">What it has after its checkpoint, if it is an export or the bank's key was given.</param>
 /// <param name="Note">What the bank has not signed of it; null for nothing.</param>
 internal sealed record LedgerSide(string Source, LedgerEntry[] Only, LedgerEntry[] Unconfirmed, string? Note);
 
 /// <summary>A block, and its description with account names.</summary>
-internal sealed record LedgerEntry(string Text, BlockDto Block);
+/// <param name="Unconfirmed">Whether it needs a checkpoint and has none.</param>
+internal sealed record LedgerEntry(string Text, BlockDto Block, bool Unconfirmed);
 
 /// <summary>Lists what is at stake when an operator must choose between two histories.</summary>
 internal static class LedgerDiff
@@ -41,8 +42,8 @@ internal static class LedgerDiff
             throw new CliException(ExitCode.Usage, $"{a.Title} and {b.Title} are not copies of the same ledger.");
         }
 
-        LedgerSide ofA = await ReadAsync(a, first, comparison.Common, cancel);
-        LedgerSide ofB = await ReadAsync(b, second, comparison.Common, cancel);
+        LedgerSide ofA = await ReadAsync(a, first, comparison.Common, bankKey, cancel);
+        LedgerSide ofB = await ReadAsync(b, second, comparison.Common, bankKey, cancel);
         return new LedgerDifference(
             comparison.Common, comparison.Relation == LedgerRelation.Parted,
             [Except(ofA, ofB), Except(ofB, ofA)]);
@@ -71,7 +72,7 @@ internal static class LedgerDiff
     }
 
     private static async Task<LedgerSide> ReadAsync(
-        LedgerSource source, SourceResult audited, long from, CancellationToken cancel)
+        LedgerSource source, SourceResult audited, long from, string? bankKey, CancellationToken cancel)
     {
         LedgerState ledger = new();
         Wording names = Wording.With(ledger);
@@ -89,16 +90,18 @@ internal static class LedgerDiff
             {
                 entries.Add(new LedgerEntry(
                     EntryText.Of(block, names),
-                    BlockJson.From(block, raw.Index, previous, ledger.Head, settled: true)));
+                    BlockJson.From(block, raw.Index, previous, ledger.Head, settled: true), raw.Index >= counted));
             }
         }
 
         // A client is often ahead of its checkpoint, which does not matter if the other copy has those blocks too.
         string? note = audited.Kind == "client" && count <= from ? null : audited.Authentication.Caveat;
+
+        // Scripts look for an honest client's latest transfers in Only, so there they are just marked.
+        ILookup<bool, LedgerEntry> apart =
+            entries.ToLookup(entry => entry.Unconfirmed && (audited.Kind != "client" || bankKey is not null));
         return count == 0 || ledger.Head == audited.Hashes[count - 1]
-            ? new LedgerSide(
-                source.Title, [.. entries.Where(entry => entry.Block.Index < counted)],
-                [.. entries.Where(entry => entry.Block.Index >= counted)], note)
+            ? new LedgerSide(source.Title, [.. apart[false]], [.. apart[true]], note)
             : throw new IntegrityException(-1, $"{source.Title} changed while it was being read.");
 
         static void Fail(AuditFault fault) => throw new IntegrityException(fault.Index, fault.Explanation);

@@ -56,13 +56,11 @@ internal static class DiffVerb
         return difference.Sources.SelectMany(Describe).Prepend(string.Join("; ", notes.Prepend(verdict)));
     }
 
-    private static IEnumerable<string> Describe(LedgerSide side)
+    internal static IEnumerable<string> Describe(LedgerSide side)
     {
-        IEnumerable<string> only =
-            side.Only.Select(Line).DefaultIfEmpty("  nothing").Prepend($"only in {side.Source}:");
-        return side.Unconfirmed.Length == 0
-            ? only
-            : [.. only, $"unconfirmed in {side.Source}:", .. side.Unconfirmed.Select(Line)];
+        ILookup<bool, string> lines = side.Only.Concat(side.Unconfirmed).ToLookup(entry => entry.Unconfirmed, Line);
+        IEnumerable<string> only = lines[false].DefaultIfEmpty("  nothing").Prepend($"only in {side.Source}:");
+        return lines.Contains(true) ? [.. only, $"unconfirmed in {side.Source}:", .. lines[true]] : only;
 
         static string Line(LedgerEntry entry) => $"  block {entry.Block.Index}  {entry.Text}";
     }

@@ -3,6 +3,7 @@ using Blockchain.Bank.Store;
 using Blockchain.Cli;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Cli.Operations;
+using Blockchain.Cli.Verbs;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Files;
@@ -151,10 +152,25 @@ public sealed class AuthenticationTests : IDisposable
 
             LedgerSide side = (await LedgerDiff.RunAsync(Source(folder), Source(real), null, default)).Sources[0];
 
-            (side.Only.Length, side.Unconfirmed.Single().Block.Name).Should().Be((0, "extra"));
+            side.Only.Select(entry => (entry.Block.Name, entry.Unconfirmed)).Should().Equal(("extra", true));
+            string.Join('|', DiffVerb.Describe(side)).Should().Match("only in*|  nothing|unconfirmed in*extra*");
             (await CommandLine.RunAsync(["diff", folder, real, "--bank-key", _key])).Should()
                 .Be(checkpoint is null ? 4 : 0);
         }
+    }
+
+    [Fact]
+    public async Task Diff_lists_an_honest_clients_latest_transfer_under_only_unless_the_bank_key_is_given()
+    {
+        string before = new LedgerFile([.. _real.Blocks], _real.CheckpointAt(10)).WriteExport(_folder.File("real"));
+        _real.Request(new Token(20, 1), (2, 1_00, Outcome.Success));
+        string folder = new LedgerFile(_real.Blocks, _real.CheckpointAt(10)).WriteClientFolder(_folder.File("client"));
+
+        LedgerSide plain = (await LedgerDiff.RunAsync(Source(folder), Source(before), null, default)).Sources[0];
+        LedgerSide strict = (await LedgerDiff.RunAsync(Source(folder), Source(before), _key, default)).Sources[0];
+
+        (plain.Only.Length, plain.Unconfirmed.Length).Should().Be((1, 0));
+        (strict.Only.Length, strict.Unconfirmed.Length).Should().Be((0, 1));
     }
 
     [Fact]

@@ -233,7 +233,8 @@ public sealed class ForgerTests(ITestOutputHelper output) : IDisposable
         {
             LedgerDifference difference = await LedgerDiff.RunAsync(
                 ReleasedLedgerTests.Source(path), ReleasedLedgerTests.Source(bank), null, default);
-            difference.Sources[0].Only.Select(entry => entry.Text).Should().BeEmpty(story);
+            difference.Sources[0].Only.Where(entry => !entry.Unconfirmed).Select(entry => entry.Text).Should()
+                .BeEmpty(story);
         }
         catch (Exception refusal) when (refusal is CliException or IntegrityException)
         {
