@@ -81,6 +81,23 @@ public sealed class TabAccountTests(Chromium browser)
     }
 
     [TabFact]
+    public async Task A_tab_of_a_replaced_ledger_does_not_promise_its_pending_payment()
+    {
+        await using WebBank bank = await WebBank.CreateAsync("--tls");
+        await using Phone maria = new(browser);
+        await maria.JoinAsync(bank, "maria");
+        await maria.PayAliceAsync("seeds");
+        await maria.ReviewPaymentAsync("alice", "1", "late");
+        await bank.StartSuccessorAsync();
+        await maria.ConfirmAsync("Waiting");
+
+        await maria.SeeAsync("serves another ledger");
+        await maria.SeeAsync("The new ledger will not take it");
+        (await maria.Page.InnerTextAsync("body")).Should()
+            .NotContainAny("until the bank is back", "do not pay them another way", "goes through by itself");
+    }
+
+    [TabFact]
     public async Task A_claim_shows_its_progress_through_a_long_ledger()
     {
         await using WebBank bank = await WebBank.CreateAsync();

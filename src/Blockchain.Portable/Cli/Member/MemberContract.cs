@@ -37,6 +37,9 @@ internal sealed record RunningState(
     /// <summary>Whether the bank says that it is in ALARM.</summary>
     public bool IsBankAlarmed { get; init; }
 
+    /// <summary>Whether the bank's address serves another ledger, such as a successor.</summary>
+    public bool HasBankOtherLedger { get; init; }
+
     /// <summary>Whether other members have the same chain.</summary>
     public CopyStatus? Copy { get; init; }
 

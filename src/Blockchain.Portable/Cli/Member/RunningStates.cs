@@ -38,6 +38,7 @@ internal static class RunningStates
             Owed = new(owed.Owed.Length, owed.Claims.Length, [.. owed.Claims.TakeLast(MaxClaims)], owed.LowAllowances),
             IsBankRestoring = refusal is { IsRestoring: true },
             IsBankAlarmed = refusal is { IsAlarm: true },
+            HasBankOtherLedger = session.HasBankOtherLedger,
         };
     }
 }

@@ -38,6 +38,9 @@ internal sealed partial class BankLink(
     /// one.</summary>
     public string? Trouble { get; private set; }
 
+    /// <summary>Whether the <see cref="Trouble"/> is that the bank's address serves another ledger.</summary>
+    public bool HasOtherLedger => Trouble == BankCalls.OtherLedger(banks.Current);
+
     /// <summary>Sends a message with the next <see cref="Flush"/>; dropped when the link is down, and said again by the
     /// process when it is up. On the loop only.</summary>
     /// <returns>False if the message was dropped.</returns>

@@ -35,6 +35,9 @@ public interface IClientSession
     /// be started.</summary>
     bool IsAnswered { get; }
 
+    /// <summary>Whether the bank's address serves another ledger.</summary>
+    internal bool HasBankOtherLedger => false;
+
     /// <summary>The transfers that an earlier run had accepted, and of which its user may not have heard what came of
     /// them.</summary>
     IReadOnlyList<Transfer> Unfinished { get; }

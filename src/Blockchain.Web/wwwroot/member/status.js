@@ -59,6 +59,10 @@ export function tellBank(running) {
         banner(outage[0], outage[1], !running.isBankRestoring);
         return tellStatus(`${verified} Waiting for the bank.`, "warn");
     }
+    if (running.hasBankOtherLedger) {
+        banner("Your bank is no longer here.", `This page may be out of date. ${sentence(running.trouble ?? "")}`);
+        return tellStatus(`Offline. ${verified}`, "warn");
+    }
     if (performance.now() - reachableMs > CONNECTING_MS) {
         const last = contactMs ? ` It last reached the bank on ${when(contactMs)}.` : "";
         const pending = running.account?.pendingCount

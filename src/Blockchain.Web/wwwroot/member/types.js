@@ -13,7 +13,7 @@
  * @typedef {{ name: string, account: Account | null, verified: number, isCurrent: boolean, isBankReachable: boolean,
  *     trouble: string | null, waitingFor: string[] | null, lacksBackup: boolean, hasPageMoved: boolean,
  *     copy: Copy | null, publicKey: string | null, isReplacingKey: boolean, isBankRestoring: boolean,
- *     isBankAlarmed: boolean, owed: OwedNotices | null, total?: number | null }} Running
+ *     isBankAlarmed: boolean, hasBankOtherLedger: boolean, owed: OwedNotices | null, total?: number | null }} Running
  * @typedef {{ payer: string, collector: string, amount: string, key: string, memo: string, reason: string,
  *     sentIn: number | null }} OwedRow
  * @typedef {{ owedCount: number, claimCount: number, claims: OwedRow[],

@@ -126,8 +126,10 @@ export function subject(entry) {
 }
 
 /** @param {import("./types.js").Running} running */
-export const waiting = running => `Waiting for ${list(running.waitingFor ?? ["the bank"])}. It goes through by itself, `
-    + `as long as ${runner()} is open.`;
+export const waiting = running => running.hasBankOtherLedger
+    ? "The new ledger will not take it. Ask your treasurer whether it was paid before you pay again."
+    : `Waiting for ${list(running.waitingFor ?? ["the bank"])}. It goes through by itself, `
+        + `as long as ${runner()} is open.`;
 
 /** The end of a public key, to compare by phone. @param {string} key */
 export const checkCode = key => `${key.slice(-16).replace(/(.{4})(?!$)/g, "$1 ").toUpperCase()}`;
