@@ -3,6 +3,7 @@ using System.CommandLine.Help;
 using Blockchain.Benchmarks.Backups;
 using Blockchain.Benchmarks.Callers;
 using Blockchain.Benchmarks.Classes;
+using Blockchain.Benchmarks.Distance;
 using Blockchain.Benchmarks.Groups;
 using Blockchain.Benchmarks.Growth;
 using Blockchain.Benchmarks.Mining;
@@ -49,8 +50,9 @@ internal static class BenchCommand
         "--rounds", "Number of rounds. Results are medians.", "N", "5", Texts.Number(1, 1_000));
 
     private static readonly Setting<string?> Peers = new(
-        "--peers", "postgres: also start PostgreSQL and run the transfers under an advisory lock.", "LIST", null,
-        ParsePeers);
+        "--peers", "postgres: also start PostgreSQL and run the transfers under an advisory lock. With --distance, "
+            + "postgres skips release 0.6.0, and none skips PostgreSQL too.",
+        "LIST", null, ParsePeers);
 
     private static readonly Setting<string> Data = new(
         "--data", "Directory on the disk to measure; the default is the temporary directory. It is left unchanged.",
@@ -132,6 +134,12 @@ internal static class BenchCommand
         "--simulate", "With --class: use the simulator, with two processors slowed down by this factor.", "FACTOR",
         null, Texts.Number(1, 1_000));
 
+    private static readonly Setting<TimeSpan> RoundTrip = new(
+        "--distance", $"Measure {DistanceResult.DefaultFollowers} followers, or --class N, at this round-trip time "
+            + "from their bank, beside PostgreSQL and either release 0.6.0 or --against. At 100ms and the default "
+            + "size, a missed target fails the run.",
+        "DURATION", null, ParseDistance);
+
     private static readonly Option<bool> Upgraded = new("--upgraded")
     {
         Description = "Compare plain transfers on a format 3 ledger with those on a format 2 ledger.",
@@ -171,6 +179,8 @@ internal static class BenchCommand
             scripts/bench --class 30 --peers postgres
             scripts/bench --class 256 --simulate 1
             scripts/bench --class 30 --follow --against ../older
+            scripts/bench --native --distance 100ms
+            scripts/bench --distance 100ms --class 6 --peers none
             scripts/bench --stranger
             scripts/bench --growth --blocks 1000,100000
             scripts/bench --pow
@@ -187,7 +197,7 @@ internal static class BenchCommand
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
-                Tabs.Option, Callers.Option, Quick, Program.Option, Native, Json,
+                Tabs.Option, RoundTrip.Option, Callers.Option, Quick, Program.Option, Native, Json,
             ],
             RunAsync);
         command.Options.Add(new HelpOption());
@@ -215,19 +225,21 @@ internal static class BenchCommand
         int[]? callers = ReadCallers(context);
         BenchOptions options = ReadOptions(context, callers is not null);
         (bool isGrowth, int[] blocks) = ReadGrowth(settings);
-        bool asJson = settings.Read(Json);
-        (bool isPow, bool isRecovery) = (settings.Read(Pow), settings.Read(Recovery));
+        (bool asJson, bool isPow, bool isRecovery) = (settings.Read(Json), settings.Read(Pow), settings.Read(Recovery));
         (int backup, int imported, int entries) = (settings.Read(Backup), settings.Read(Import), settings.Read(Page));
         (int deposits, int rows, int tabs) = (settings.Read(Deposits), ReadList(settings), settings.Read(Tabs));
         (int members, int slowdown, bool follow) = ReadClass(settings);
+        DistanceOptions? distance = ReadDistance(context, members);
         (bool IsGiven, string Name)[] kinds =
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
             (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
             (options.Logging, "--logging"), (imported > 0, "--import"), (entries > 0, "--page"),
-            (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0, "--class"), (tabs > 0, "--tabs"),
+            (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0 && distance is null, "--class"),
+            (distance is not null, "--distance"), (tabs > 0, "--tabs"),
             (settings.IsGiven(Callers), "--callers"), (settings.Read(Quick), "--quick"),
-            (members == 0 && rows == 0 && callers is null && settings.IsGiven(Against), "--against"),
+            (members == 0 && rows == 0 && callers is null && distance is null && settings.IsGiven(Against),
+                "--against"),
         ];
         RefuseCombination(settings, kinds);
         ChooseProgram(settings, isInProcess: isPow || isGrowth || slowdown > 0);
@@ -250,12 +262,9 @@ internal static class BenchCommand
                 return await CallerRun.RunAsync(options, callers, other, asJson, context.Stopping);
             }
 
-            if (tabs > 0)
-            {
-                return await TabRun.RunAsync(options, tabs, asJson, context.Stopping);
-            }
-
-            return isGrowth ? await GrowAsync(options, blocks, asJson, context.Stopping)
+            return tabs > 0 ? await TabRun.RunAsync(options, tabs, asJson, context.Stopping)
+                : distance is { } far ? await DistanceRun.RunAsync(far, options.Data, other, asJson, context.Stopping)
+                : isGrowth ? await GrowAsync(options, blocks, asJson, context.Stopping)
                 : slowdown > 0 ? ClassCommand.Simulate(members, slowdown, follow, asJson)
                 : follow ? await ClassCommand.RunFollowersAsync(options, members, other, asJson, context.Stopping)
                 : members > 0 ? await ClassCommand.RunAsync(options, members, other, asJson, context.Stopping)
@@ -387,13 +396,39 @@ internal static class BenchCommand
         return (members, settings.Read(Simulate), follow);
     }
 
+    private static DistanceOptions? ReadDistance(VerbContext context, int members)
+    {
+        SettingsReader settings = context.Settings;
+        if (!settings.IsGiven(RoundTrip))
+        {
+            return null;
+        }
+
+        bool needsRelease = !settings.IsGiven(Against) && !settings.IsGiven(Peers);
+        string? release = needsRelease ? Environment.GetEnvironmentVariable("BLOCKCHAIN_RELEASE") : null;
+        if (settings.IsGiven(Clients) || settings.IsGiven(Seconds) || settings.IsGiven(Rounds) || settings.Read(Follow)
+            || settings.IsGiven(Simulate) || context.IsLogLevelGiven)
+        {
+            settings.Fault(
+                "--distance: cannot take --clients, --seconds, --rounds, --follow, --simulate or --log-level");
+        }
+        else if (needsRelease && release is null)
+        {
+            settings.Fault("--distance: needs --against, --peers, or scripts/bench, which builds release 0.6.0");
+        }
+
+        return new DistanceOptions(
+            settings.Read(RoundTrip), members > 0 ? members : DistanceResult.DefaultFollowers,
+            settings.Read(Peers) != "none", release is null ? null : Checkout.OfProgram(release));
+    }
+
     private static BenchOptions ReadOptions(VerbContext context, bool hasCallers)
     {
         SettingsReader settings = context.Settings;
         string data = settings.Read(Data) ?? Path.GetTempPath();
         TimeSpan seconds = !hasCallers || settings.IsGiven(Seconds) ? settings.Read(Seconds) : TimeSpan.FromSeconds(1);
         return new(
-            data, seconds, settings.Read(Rounds), settings.Read(Peers) is not null, context.LogLevel,
+            data, seconds, settings.Read(Rounds), settings.Read(Peers) == "postgres", context.LogLevel,
             settings.Read(Tls), settings.Read(Upgraded), settings.Read(Logging));
     }
 
@@ -477,7 +512,12 @@ internal static class BenchCommand
         }
     }
 
-    private static string ParsePeers(string text) => text == "postgres"
+    private static TimeSpan ParseDistance(string text) =>
+        Texts.Duration(text) is { TotalMilliseconds: >= 10 and <= 1_000 } time
+            ? time
+            : throw new FormatException("the round-trip time must be from 10ms to 1s");
+
+    private static string ParsePeers(string text) => text is "postgres" or "none"
         ? text
         : throw new FormatException("the only peer beside SQLite is postgres");
 }

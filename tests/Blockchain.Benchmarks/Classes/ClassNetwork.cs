@@ -28,6 +28,8 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
 
     public IReadOnlyList<ChildProcess> Processes => _processes;
 
+    public Uri Bank => new(_bank);
+
     public async Task StartBankAsync(CancellationToken cancel, int deposit = 1_000) => _bank = await ReadAddressAsync(
         Start("the bank", "bank", "--with-parent", "--listen", "127.0.0.1:0", "--deposit", $"{deposit}"), cancel);
 
@@ -57,7 +59,11 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
     }
 
     /// <summary>Starts more clients, a few at a time, and waits until each is a member or follows.</summary>
-    public async Task AddAsync(int clients, bool follow, CancellationToken cancel)
+    public Task AddAsync(int clients, bool follow, CancellationToken cancel) =>
+        AddAsync(clients, _bank, follow ? ["--follow"] : [], cancel);
+
+    /// <summary>The same, for clients that reach the bank at this address and take these options.</summary>
+    public async Task AddAsync(int clients, string bank, string[] options, CancellationToken cancel)
     {
         foreach (int[] group in Enumerable.Range(_addresses.Length, clients).Chunk(StartedAtOnce))
         {
@@ -66,9 +72,8 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
 
         async Task<string> StartAsync(int number)
         {
-            string[] role = follow ? ["--follow"] : [];
             ChildProcess client =
-                Start(NameOf(number), ["client", "--stay", "--bank", _bank, "--name", NameOf(number), .. role]);
+                Start(NameOf(number), ["client", "--stay", "--bank", bank, "--name", NameOf(number), .. options]);
             string address = await ReadAddressAsync(client, cancel);
             await ReadAsync(client, cancel);
             return address;
@@ -142,6 +147,12 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
         _http.Dispose();
         await Task.WhenAll(_processes.Select(async process =>
         {
+            // Otherwise disposing would signal its process id after the kill, when it may belong to another process.
+            if (process.IsPaused)
+            {
+                await process.ResumeAsync();
+            }
+
             await process.KillAsync();
             await process.DisposeAsync();
         }));

@@ -14,6 +14,8 @@ internal sealed class PostgresPeer : IPaymentSystem, IAsyncDisposable
     /// <summary>How many contend for the lock.</summary>
     public const int Contenders = 8;
 
+    public const int RecordBytes = 150;
+
     private const string Setup = """
         CREATE TABLE accounts (id int PRIMARY KEY, balance bigint NOT NULL);
         INSERT INTO accounts SELECT i, 1000000000 FROM generate_series(1, 256) i;
@@ -34,7 +36,6 @@ internal sealed class PostgresPeer : IPaymentSystem, IAsyncDisposable
         END $$ LANGUAGE plpgsql;
         """;
 
-    private const int RecordBytes = 150;
     private readonly PostgresServer _server;
     private readonly NpgsqlDataSource _source;
 
@@ -45,6 +46,8 @@ internal sealed class PostgresPeer : IPaymentSystem, IAsyncDisposable
     }
 
     public IReadOnlyList<int> ProcessIds => [_server.ProcessId];
+
+    public int Port => _server.Port;
 
     /// <summary>Starts a server and makes the tables.</summary>
     /// <exception cref="CliException">There is none on this machine, or it does not start.</exception>

@@ -1,0 +1,97 @@
+using System.Globalization;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Benchmarks.Distance;
+
+/// <summary>The round trip through the proxy, sampled throughout the run.</summary>
+internal sealed record ProbeResult(double P50Ms, double P99Ms, double WorstMs)
+{
+    public static ProbeResult Of(List<double> times) => new(
+        Math.Round(Stats.Median(times), 1), Math.Round(times.Order().ElementAt(times.Count * 99 / 100), 1),
+        Math.Round(times.Max(), 1));
+}
+
+/// <summary>The report of <c>scripts/bench --distance</c>. A baseline that was skipped is null.</summary>
+/// <param name="There">Release 0.6.0, or the program of <c>--against</c>.</param>
+internal sealed record DistanceResult(
+    int Followers, double DistanceMs, ProbeResult Proxy, SystemResult Here, SystemResult? There,
+    SystemResult? PostgresLock, SystemResult? PostgresProcedure)
+{
+    public const int DefaultFollowers = 60;
+
+    private const double TargetDistanceMs = 100;
+    private const double ProxyTolerance = 0.05;
+    private const double ProxyToleranceMs = 5;
+
+    private static readonly (string Title, Func<SystemResult, CaseResult> Read)[] Cases =
+    [
+        ("alone", system => system.Alone),
+        ("beside one", system => system.BesideOne),
+        ("again", system => system.Again),
+        ("all at once", system => system.AllAtOnce),
+        ("trickle", system => system.Trickle),
+        ("trickle and freeze", system => system.TrickleAndFreeze),
+    ];
+
+    private static readonly (string Title, Func<SystemResult, double> Read, double Limit)[] Targets =
+    [
+        ("alone", system => system.Alone.Worst, 2.5),
+        ("all at once, worst", system => system.AllAtOnce.Worst, 25),
+        ("trickle and freeze, median", system => system.TrickleAndFreeze.Median, 3),
+        ("trickle and freeze, worst", system => system.TrickleAndFreeze.Worst, 8),
+    ];
+
+    /// <summary>Whether the run has the size and distance for which the targets are set.</summary>
+    public bool HasTargets => Followers == DefaultFollowers && DistanceMs == TargetDistanceMs;
+
+    /// <summary>Why the run fails: missed targets, or a proxy whose delay was wrong.</summary>
+    public IEnumerable<string> Failures
+    {
+        get
+        {
+            if (Math.Abs(Proxy.P50Ms - DistanceMs) > Math.Max(ProxyToleranceMs, ProxyTolerance * DistanceMs))
+            {
+                yield return $"the proxy's round trip was {Format(Proxy.P50Ms)} ms. The machine may be overloaded.";
+            }
+
+            foreach ((string title, Func<SystemResult, double> read, double limit) in HasTargets ? Targets : [])
+            {
+                if (read(Here) > limit)
+                {
+                    yield return $"{title}: {Format(read(Here))} round trips, above the target of {Format(limit)}.";
+                }
+            }
+        }
+    }
+
+    /// <param name="thereName">What to call <see cref="There"/>.</param>
+    public IEnumerable<string> Lines(string thereName)
+    {
+        (string Name, SystemResult? Result)[] systems =
+        [
+            ("this program", Here), (thereName, There), (DistanceRun.LockName, PostgresLock),
+            (DistanceRun.ProcedureName, PostgresProcedure),
+        ];
+        TextTable table = new("case", "system", ">median", ">worst", ">views", ">kB/payment");
+        foreach ((string title, Func<SystemResult, CaseResult> read) in Cases)
+        {
+            foreach ((string name, SystemResult? result) in systems.Where(system => system.Result is not null))
+            {
+                CaseResult row = read(result!);
+                table.Add(
+                    ReferenceEquals(result, Here) ? title : string.Empty, name, Format(row.Median), Format(row.Worst),
+                    row.Views?.ToString(CultureInfo.InvariantCulture) ?? "-", Format(row.KbPerPayment));
+            }
+        }
+
+        return
+        [
+            $"{Followers} followers at {DistanceMs} ms; latency in round trips",
+            .. table.Lines(),
+            $"the proxy's round trip: p50 {Format(Proxy.P50Ms)} ms, p99 {Format(Proxy.P99Ms)} ms, "
+                + $"worst {Format(Proxy.WorstMs)} ms",
+        ];
+    }
+
+    private static string Format(double value) => value.ToString("F1", CultureInfo.InvariantCulture);
+}
