@@ -22,6 +22,38 @@ public sealed class RollingUpgradeTests
     [CommitFact(Commit060)]
     public Task A_rolling_upgrade_from_0_6_0_loses_nothing() => UpgradeUnderLoadAsync(Commit060);
 
+    [CommitFact(Commit060)]
+    public async Task Followers_of_0_6_0_and_of_this_version_pay_together_at_either_bank()
+    {
+        string[][] programs = [["dotnet", await BuildAsync(Commit060)], TestedProgram.Command];
+        await using FaultNetwork network = new(ProcessFaults.Seed, TimeSpan.FromSeconds(3));
+        await network.StartBankAsync();
+        foreach ((int program, bool follows) in new[] { (0, false), (0, true), (1, true), (1, true), (1, true) })
+        {
+            network.Command = programs[program];
+            Member client = network.Add();
+            client.Follows = follows;
+            client.Start();
+        }
+
+        await network.WaitForMembershipAsync();
+        using CancellationTokenSource enough = new();
+        Task[] loads = [.. network.Members.Select(member => member.LoadAsync(2, enough.Token))];
+        await AllProgressAsync(network);
+        foreach (string[] bank in programs)
+        {
+            await network.KillBankAsync();
+            network.Command = bank;
+            await network.StartBankAsync();
+            await AllProgressAsync(network);
+        }
+
+        await enough.CancelAsync();
+        await Task.WhenAll(loads);
+        await network.LeaveAndCheckAsync(await network.CheckAsync());
+        network.Members.SelectMany(member => member.Problems).Should().BeEmpty();
+    }
+
     [CommitFact(Commit050)]
     public async Task Release_0_5_0_refuses_a_ledger_or_backup_with_a_revocation_or_an_alarm()
     {
@@ -152,14 +184,14 @@ public sealed class RollingUpgradeTests
         await network.StartAsync(clients: 3);
         using CancellationTokenSource enough = new();
         List<Task> loads = [.. network.Members.Select(member => member.LoadAsync(4, enough.Token))];
-        await AllProgressAsync();
+        await AllProgressAsync(network);
         network.Command = TestedProgram.Command;
 
         // First a new client with the old bank, then old clients with the new bank.
         await UpgradeAsync(0);
         await network.KillBankAsync();
         await network.StartBankAsync();
-        await AllProgressAsync();
+        await AllProgressAsync(network);
         await UpgradeAsync(1);
         await UpgradeAsync(2);
 
@@ -170,9 +202,6 @@ public sealed class RollingUpgradeTests
         RunResult audit = await RunOldAsync(commit, network.Data, "verify", "bank");
         audit.ExitCode.Should().Be(0, $"the ledger keeps its format: {audit}");
 
-        Task AllProgressAsync() => Task.WhenAll(
-            network.Members.Select(each => each.WaitForAcknowledgedAsync(each.AcknowledgedCount + TransfersPerStep)));
-
         async Task UpgradeAsync(int index)
         {
             Member member = network.Members[index];
@@ -180,9 +209,12 @@ public sealed class RollingUpgradeTests
             await loads[index];
             member.Start();
             loads[index] = member.LoadAsync(4, enough.Token);
-            await AllProgressAsync();
+            await AllProgressAsync(network);
         }
     }
+
+    private static Task AllProgressAsync(FaultNetwork network) => Task.WhenAll(
+        network.Members.Select(each => each.WaitForAcknowledgedAsync(each.AcknowledgedCount + TransfersPerStep)));
 
     private static async Task<RunResult> RunOldAsync(string commit, TempFolder data, params string[] arguments)
     {
