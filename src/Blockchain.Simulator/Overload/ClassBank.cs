@@ -19,6 +19,7 @@ internal sealed class ClassBank
     private readonly List<Block> _blocks = [];
     private readonly List<Action<ClientInput>> _calls = [];
     private readonly Dictionary<int, Action<FromBank>> _links = [];
+    private readonly Dictionary<int, Action> _closers = [];
     private readonly HashSet<int> _retiring = [];
     private readonly Machine _machine;
     private int[] _members = [];
@@ -41,6 +42,8 @@ internal sealed class ClassBank
 
     public int Evictions { get; private set; }
 
+    public IReadOnlyList<Block> Blocks => _blocks;
+
     public void Join(JoinRequest request, Action<ClientInput> reply) => Loop.Post(Costs.HttpCall, () =>
     {
         _calls.Add(reply);
@@ -57,6 +60,9 @@ internal sealed class ClassBank
         accepted();
         Step(new BankInput.Connected(client));
     });
+
+    /// <summary>Registers what closes a client's current link when the bank asks for that.</summary>
+    public void OnClose(int client, Action close) => _closers[client] = close;
 
     public void Disconnect(int client) => Loop.Post(Costs.Message, () =>
     {
@@ -89,6 +95,9 @@ internal sealed class ClassBank
             {
                 case BankOutput.Send send:
                     _links.GetValueOrDefault(send.Client)?.Invoke(send.Message);
+                    break;
+                case BankOutput.Disconnect disconnect when _closers.Remove(disconnect.Client, out Action? close):
+                    close();
                     break;
                 case BankOutput.Persist persist:
                     _blocks.AddRange(persist.Blocks);

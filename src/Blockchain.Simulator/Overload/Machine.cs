@@ -41,6 +41,17 @@ internal sealed class Machine(int cores, int slowdown)
         private long _spentUs;
         private bool _isScheduled;
 
+        /// <summary>While it is set, the process starts no work, and its inbox fills.</summary>
+        public bool IsFrozen
+        {
+            get;
+            set
+            {
+                field = value;
+                Wake();
+            }
+        }
+
         public void Post(long costUs, Action effect)
         {
             _inbox.Enqueue((costUs * machine.Slowdown, effect));
@@ -56,7 +67,7 @@ internal sealed class Machine(int cores, int slowdown)
 
         public void Run(long sliceUs)
         {
-            if (sliceUs == 0 || !_inbox.TryPeek(out (long CostUs, Action Effect) work))
+            if (sliceUs == 0 || IsFrozen || !_inbox.TryPeek(out (long CostUs, Action Effect) work))
             {
                 machine._idleCores++;
                 _isScheduled = false;
@@ -80,7 +91,7 @@ internal sealed class Machine(int cores, int slowdown)
 
         private void Wake()
         {
-            if (!_isScheduled && _inbox.Count > 0)
+            if (!_isScheduled && !IsFrozen && _inbox.Count > 0)
             {
                 _isScheduled = true;
                 machine._runnable.Enqueue(this);
