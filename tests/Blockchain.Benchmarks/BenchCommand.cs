@@ -140,6 +140,11 @@ internal static class BenchCommand
             + "size, a missed target fails the run.",
         "DURATION", null, ParseDistance);
 
+    private static readonly Setting<int> Minutes = new(
+        "--minutes", "With --simulate and --distance: each follower pays once a minute and sleeps about every ten, "
+            + "for this many virtual minutes.",
+        "N", null, Texts.Number(1, 240));
+
     private static readonly Option<bool> Upgraded = new("--upgraded")
     {
         Description = "Compare plain transfers on a format 3 ledger with those on a format 2 ledger.",
@@ -181,6 +186,7 @@ internal static class BenchCommand
             scripts/bench --class 30 --follow --against ../older
             scripts/bench --native --distance 100ms
             scripts/bench --distance 100ms --class 6 --peers none
+            scripts/bench --class 300 --follow --simulate 1 --distance 100ms --minutes 60
             scripts/bench --stranger
             scripts/bench --growth --blocks 1000,100000
             scripts/bench --pow
@@ -197,7 +203,7 @@ internal static class BenchCommand
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
-                Tabs.Option, RoundTrip.Option, Callers.Option, Quick, Program.Option, Native, Json,
+                Tabs.Option, RoundTrip.Option, Minutes.Option, Callers.Option, Quick, Program.Option, Native, Json,
             ],
             RunAsync);
         command.Options.Add(new HelpOption());
@@ -229,7 +235,7 @@ internal static class BenchCommand
         (int backup, int imported, int entries) = (settings.Read(Backup), settings.Read(Import), settings.Read(Page));
         (int deposits, int rows, int tabs) = (settings.Read(Deposits), ReadList(settings), settings.Read(Tabs));
         (int members, int slowdown, bool follow) = ReadClass(settings);
-        DistanceOptions? distance = ReadDistance(context, members);
+        (DistanceOptions? distance, SimulatedDistance? phones) = (ReadDistance(context, members), ReadPhones(settings));
         (bool IsGiven, string Name)[] kinds =
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
@@ -265,6 +271,7 @@ internal static class BenchCommand
             return tabs > 0 ? await TabRun.RunAsync(options, tabs, asJson, context.Stopping)
                 : distance is { } far ? await DistanceRun.RunAsync(far, options.Data, other, asJson, context.Stopping)
                 : isGrowth ? await GrowAsync(options, blocks, asJson, context.Stopping)
+                : phones is not null ? phones.Run(members, slowdown, asJson)
                 : slowdown > 0 ? ClassCommand.Simulate(members, slowdown, follow, asJson)
                 : follow ? await ClassCommand.RunFollowersAsync(options, members, other, asJson, context.Stopping)
                 : members > 0 ? await ClassCommand.RunAsync(options, members, other, asJson, context.Stopping)
@@ -396,10 +403,25 @@ internal static class BenchCommand
         return (members, settings.Read(Simulate), follow);
     }
 
+    private static SimulatedDistance? ReadPhones(SettingsReader settings)
+    {
+        bool isWanted = settings.IsGiven(Simulate) && settings.IsGiven(RoundTrip);
+        if (isWanted && !settings.Read(Follow))
+        {
+            settings.Fault("--distance: needs --follow with --simulate");
+        }
+        else if (!isWanted && settings.IsGiven(Minutes))
+        {
+            settings.Fault("--minutes: needs --simulate and --distance");
+        }
+
+        return isWanted ? new SimulatedDistance(settings.Read(RoundTrip), settings.Read(Minutes)) : null;
+    }
+
     private static DistanceOptions? ReadDistance(VerbContext context, int members)
     {
         SettingsReader settings = context.Settings;
-        if (!settings.IsGiven(RoundTrip))
+        if (!settings.IsGiven(RoundTrip) || settings.IsGiven(Simulate))
         {
             return null;
         }
@@ -407,10 +429,9 @@ internal static class BenchCommand
         bool needsRelease = !settings.IsGiven(Against) && !settings.IsGiven(Peers);
         string? release = needsRelease ? Environment.GetEnvironmentVariable("BLOCKCHAIN_RELEASE") : null;
         if (settings.IsGiven(Clients) || settings.IsGiven(Seconds) || settings.IsGiven(Rounds) || settings.Read(Follow)
-            || settings.IsGiven(Simulate) || context.IsLogLevelGiven)
+            || context.IsLogLevelGiven)
         {
-            settings.Fault(
-                "--distance: cannot take --clients, --seconds, --rounds, --follow, --simulate or --log-level");
+            settings.Fault("--distance: cannot take --clients, --seconds, --rounds, --follow or --log-level");
         }
         else if (needsRelease && release is null)
         {
