@@ -20,6 +20,7 @@ internal sealed class ClassBank
     private readonly List<Action<ClientInput>> _calls = [];
     private readonly Dictionary<int, Action<FromBank>> _links = [];
     private readonly Dictionary<int, Action> _closers = [];
+    private readonly HashSet<int> _followers = [];
     private readonly HashSet<int> _retiring = [];
     private readonly Machine _machine;
     private int[] _members = [];
@@ -84,9 +85,13 @@ internal sealed class ClassBank
 
     private void Step(BankInput input)
     {
-        if (input is BankInput.Received { Message: ToBank.Follow { IsTakingPart: true }, Client: var follower })
+        if (input is BankInput.Received { Message: ToBank.Follow follow, Client: var follower })
         {
-            _retiring.Add(follower);
+            _followers.Add(follower);
+            if (follow.IsTakingPart && Process.Ledger.IsMember(follower))
+            {
+                _retiring.Add(follower);
+            }
         }
 
         foreach (BankOutput output in Process.Step(input))
@@ -113,6 +118,11 @@ internal sealed class ClassBank
                     break;
                 case BankOutput.RefuseJoin refusal:
                     _calls[(int)refusal.Call](new ClientInput.JoinFailed(refusal.Reason));
+                    break;
+                case BankOutput.Tell { Event: BankEvent.Ordered { Token.Client: var payer } }
+                    when _followers.Contains(payer):
+                    // It has had its turn, so the next round drops it without being asked to.
+                    _retiring.Add(payer);
                     break;
                 case BankOutput.Tell { Event: BankEvent.ViewMade }:
                     Evictions += _members.Count(id => !Process.Ledger.IsMember(id) && !_retiring.Remove(id));
