@@ -70,7 +70,7 @@ internal static class MembershipEndpoints
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            if (!await service.ReadAsync(static bank => bank.IsComplete, cancel))
+            if (!await service.ReadAsync(static bank => bank.Phase == BankPhase.Serving, cancel))
             {
                 throw;
             }

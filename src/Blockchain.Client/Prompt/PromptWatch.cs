@@ -193,7 +193,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 return Notices.Resorted(late, Wording);
             case ClientEvent.Rejected { Reason: SubmitFault.DuplicateId, Id: var id } when _accepted.Remove(id):
                 return Wording.Of(happened);
-            case ClientEvent.Held or ClientEvent.SentAhead:
+            case ClientEvent.Held or ClientEvent.SentAhead or ClientEvent.Released:
             case ClientEvent.ReplyHeard { Word: "REPLY" } when session.Trace is { IsOn: true }:
 
             // The command itself says why it is refused, and the link to the bank is looked at now and then.

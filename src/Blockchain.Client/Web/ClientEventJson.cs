@@ -37,6 +37,7 @@ internal static class ClientEventJson
             ("needed", heard.Needed)),
         ClientEvent.Entered entered => OfToken("entered", entered.Token),
         ClientEvent.SentAhead sent => OfToken("sent-ahead", sent.Token),
+        ClientEvent.Released released => OfToken("released", released.Token),
         ClientEvent.Left left => OfToken("left", left.Token),
         ClientEvent.Reordered late => OfToken(
             "reordered", late.Token, ("index", late.Index), ("rehashed", late.Rehashed.Count)),

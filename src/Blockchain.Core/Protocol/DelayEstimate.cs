@@ -17,9 +17,11 @@ internal sealed class DelayEstimate
     // It must outlast the silence that it excuses.
     private long DecayMs => Math.Max(MinDecayMs, 3 * _peakMs);
 
+    public static long GraceFor(long delayMs) => Math.Min(Factor * (delayMs - IgnoredMs), MaxGraceMs);
+
     public void Observe(long delayMs, long nowMs)
     {
-        long graceMs = Math.Min(Factor * (delayMs - IgnoredMs), MaxGraceMs);
+        long graceMs = GraceFor(delayMs);
         if (graceMs > GraceMs(nowMs))
         {
             (_peakMs, _peakAtMs) = (graceMs, nowMs);

@@ -1,7 +1,7 @@
 namespace Blockchain.Core.Protocol;
 
 /// <summary>Decides when the bank considers a member failed (rule 12). Its timeouts grow while heartbeats from several
-/// clients arrive late, which indicates overload rather than failure. Sleep is not overload: it is one long silence,
+/// clients arrive late, which indicates overload rather than failure. Sleep is not overload: it is a single silence,
 /// during which the others are on time.</summary>
 internal sealed class FailureDetector(int leaseMs)
 {
@@ -23,7 +23,7 @@ internal sealed class FailureDetector(int leaseMs)
     public void Tick(long nowMs)
     {
         _nowMs = nowMs;
-        GraceMs = _contacts.Values.Select(contact => contact.Delay.GraceMs(nowMs)).Where(grace => grace > 0)
+        GraceMs = _contacts.Values.Select(GraceFrom).Where(grace => grace > 0)
             .OrderDescending().ElementAtOrDefault(Witnesses - 1);
     }
 
@@ -56,26 +56,17 @@ internal sealed class FailureDetector(int leaseMs)
         Contact contact = Of(client);
         if (IsLate(contact))
         {
-            // A client that has slept is on time before and after. An overloaded one is late again and again.
-            long silenceMs = _nowMs - contact.HeardMs;
-            bool isSleep = (contact.HasFailed || silenceMs > leaseMs + GraceMs)
-                && !(contact.HeardMs - contact.ReturnedMs <= leaseMs);
-            contact.ReturnedMs = _nowMs;
-            if (!isSleep)
-            {
-                contact.Delay.Observe(silenceMs - PeriodMs, _nowMs);
-                contact.LateMs = _nowMs;
-            }
+            OnLate(contact, silenceMs: _nowMs - contact.HeardMs);
         }
 
         Renew(client);
     }
 
     /// <summary>Starts a new lease.</summary>
-    public void Renew(int client) => (Of(client).HeardMs, Of(client).HasFailed) = (_nowMs, false);
+    public void Renew(int client) => Of(client).HeardMs = _nowMs;
 
     /// <summary>Whether a client has missed a whole heartbeat.</summary>
-    public bool IsSilent(int client) => _nowMs - Of(client).HeardMs > (2 * PeriodMs) + GraceMs;
+    public bool IsSilent(int client) => _nowMs - Of(client).HeardMs > 2 * PeriodMs;
 
     /// <summary>Restarts both timeouts of a member that must reconnect after the bank has started.</summary>
     public void Await(int member)
@@ -92,14 +83,26 @@ internal sealed class FailureDetector(int leaseMs)
     {
         Contact contact = Of(member);
         string? cause = FindTimeout(contact, graceMs: 0);
-        if (cause is not null && AreOthersLate(member, members))
+        return cause is not null && AreOthersLate(member, members) ? FindTimeout(contact, GraceMs) : cause;
+    }
+
+    // A client that has slept is on time before and after, while an overloaded one is late again and again. A first
+    // delay therefore counts only for a lease, and not at all if it was long enough to be a failure.
+    private void OnLate(Contact contact, long silenceMs)
+    {
+        long delayMs = silenceMs - PeriodMs;
+        bool isAgain = contact.HeardMs - contact.LateMs <= leaseMs;
+        if (isAgain)
         {
-            cause = FindTimeout(contact, GraceMs);
+            contact.Delay.Observe(Math.Max(delayMs, contact.LastDelayMs), _nowMs);
         }
 
-        contact.HasFailed |= cause is not null;
-        return cause;
+        (contact.LateMs, contact.LastDelayMs) = (_nowMs, isAgain || silenceMs <= leaseMs + GraceMs ? delayMs : 0);
     }
+
+    private long GraceFrom(Contact contact) => Math.Max(
+        contact.Delay.GraceMs(_nowMs),
+        _nowMs - contact.LateMs < leaseMs ? DelayEstimate.GraceFor(contact.LastDelayMs) : 0);
 
     private string? FindTimeout(Contact contact, long graceMs)
     {
@@ -115,8 +118,10 @@ internal sealed class FailureDetector(int leaseMs)
     private bool AreOthersLate(int member, IReadOnlyList<int> members)
     {
         long sinceMs = Of(member).HeardMs;
-        return _contacts.Count(other => other.Key != member
-            && (other.Value.LateMs > sinceMs || (IsLate(other.Value) && members.Contains(other.Key)))) >= Witnesses - 1;
+        int late = _contacts.Count(other => other.Key != member
+            && ((other.Value.LateMs > sinceMs && other.Value.LastDelayMs > 0)
+                || (IsLate(other.Value) && members.Contains(other.Key))));
+        return late >= Witnesses - 1;
     }
 
     private bool IsLate(Contact contact) => _nowMs - contact.HeardMs > PeriodMs + DelayEstimate.IgnoredMs;
@@ -136,13 +141,10 @@ internal sealed class FailureDetector(int leaseMs)
         public long LostMs { get; set; }
 
         /// <summary>When a late message last arrived.</summary>
-        public long? ReturnedMs { get; set; }
-
-        /// <summary>The same for one that was a sign of overload.</summary>
         public long? LateMs { get; set; }
 
-        /// <summary>Whether its current silence has been taken for a failure.</summary>
-        public bool HasFailed { get; set; }
+        /// <summary>How late that message was; zero if the client had evidently slept.</summary>
+        public long LastDelayMs { get; set; }
 
         public DelayEstimate Delay { get; } = new();
     }

@@ -83,7 +83,7 @@ internal sealed class LockSession(
         (Own, HasHadTurn) = (null, true);
         mutex.Release();
         links.Broadcast(Clock, new PeerMessage.Release(own.Token, applied), context.NowMs);
-        context.Tell(new ClientEvent.Left(own.Token) { WasSentAhead = own.IsSentAhead });
+        context.Tell(own.HasEntered ? new ClientEvent.Left(own.Token) : new ClientEvent.Released(own.Token));
         replica.TrySettle();
     }
 

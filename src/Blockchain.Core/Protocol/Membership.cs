@@ -164,7 +164,6 @@ internal sealed class Membership(
         {
             _pending = pending;
             gate.Reports.WantWrite();
-            joins.Refuse(account.PublicKey, JoinRefusal.InvalidKey);
             RetireKey(account.Id);
         }
     }
@@ -202,16 +201,17 @@ internal sealed class Membership(
 
     public void ChangeViewIfDue()
     {
-        if (!gate.MayChangeView || !(rounds.IsDue(_pending.Leavers) || (_cause is not null && IsDue())))
+        if (_protectedMs > RoundMs && !rounds.IsTurnAwaited)
+        {
+            _protectedMs = RoundMs;
+        }
+
+        if (!gate.MayChangeView || !(IsRoundDue() || (_cause is not null && IsDue())))
         {
             return;
         }
 
-        if (!rounds.IsTurnAwaited)
-        {
-            _protectedMs = RoundMs;
-        }
-        else if (_urgency == Urgency.NewFollower)
+        if (_urgency == Urgency.NewFollower && rounds.IsTurnAwaited)
         {
             _protectedMs *= 2;
         }
@@ -236,7 +236,11 @@ internal sealed class Membership(
     // A follower that has started again within the view needs a new one at once, like any member.
     private bool IsInLine(BankInput.Join join) => join.Follower is { } follower && !Ledger.IsMember(follower);
 
-    /// <summary>Every view starts a round if a follower is waiting, since it voids all requests anyway.</summary>
+    // A member before 0.5.0 cannot say that it awaits a turn, so it is given the time for one.
+    private bool IsRoundDue() => rounds.IsDue(_pending.Leavers) && (ViewAgeMs >= RoundMs
+        || !Ledger.Members.Any(member => roster.VersionOf(member)?.Protocol < ToBank.Follow.SinceProtocol));
+
+    /// <summary>Any view can start a round, whatever it is made for.</summary>
     private IReadOnlyList<BankInput.Join> StartRound()
     {
         RoundPlan round = rounds.Plan(_pending.Leavers);
@@ -279,6 +283,7 @@ internal sealed class Membership(
 
     private void RetireKey(int account)
     {
+        joins.Refuse(Ledger.Find(account)!.PublicKey, JoinRefusal.InvalidKey);
         context.Emit(new BankOutput.Disconnect(account));
         WantView($"{Ledger.Find(account)!.Name} has a new key");
     }
@@ -340,7 +345,7 @@ internal sealed class Membership(
             Presence presence = roster[client];
             presence.Incarnation = presence.JoinedIncarnation = request.Incarnation;
             presence.Endpoint = request.Endpoint;
-            presence.Seat = join.Follower is null ? null : new Seat(Ledger.Epoch + 1, request.Pipelines);
+            presence.Seat = join.Follower is null ? null : new Seat(Ledger.Epoch + 1, context.NowMs, request.Pipelines);
             roster.Detector.Renew(client);
             if (presence.Seat is not null)
             {

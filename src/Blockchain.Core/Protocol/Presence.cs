@@ -4,7 +4,7 @@ namespace Blockchain.Core.Protocol;
 
 /// <summary>A follower's place in the lock group.</summary>
 /// <param name="Epoch">The view that admitted it.</param>
-internal sealed record Seat(int Epoch, bool Pipelines);
+internal sealed record Seat(int Epoch, long SinceMs, bool Pipelines);
 
 /// <summary>What the bank knows of a client beside its account; gone when the bank restarts.</summary>
 internal sealed class Presence
@@ -29,8 +29,8 @@ internal sealed class Presence
     /// <summary>Whether its link came up while the account had no other, and has not said hello yet.</summary>
     public bool IsSoleNewLink { get; set; }
 
-    /// <summary>Whether it has said on its current link that it only follows, and has not asked for the lock since.
-    /// </summary>
+    /// <summary>Whether it gets only a follower's updates: it has said on its current link that it only follows, is in
+    /// line, or has been dropped from a round.</summary>
     public bool IsIdle { get; set; }
 
     /// <summary>Whether its last heartbeat said that it awaits a turn, and it has not had one since.</summary>

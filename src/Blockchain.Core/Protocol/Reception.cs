@@ -31,6 +31,7 @@ internal sealed class Reception(
         }
 
         followers.Remove(client);
+        joins.Take(join => join.Link == client);
         presence.KnownBlocks = null;
         presence.IsSoleNewLink = !roster.IsConnected(client);
         presence.Progress.Restart();
@@ -75,6 +76,8 @@ internal sealed class Reception(
             return;
         }
 
+        // A join on the link is older than this message, so the follower has given up waiting.
+        joins.Take(join => join.Link == client).ForEach(join => context.Refuse(join, JoinRefusal.Repeated));
         roster[client].IsIdle = true;
         coalescer.Arrived(client);
         if (isAccepted)

@@ -218,7 +218,9 @@ internal sealed class Replica(
     {
         if (context.Id > 0 && CatchUp.IsDue(Chain.SettledCount, context.NowMs))
         {
-            Fetch([.. members.Where(member => member.Id != context.Id)]);
+            // Followers can rarely dial each other, so they return to the bank after one try.
+            int sources = context.State.Follows ? 1 : members.Count;
+            Fetch([.. members.Where(member => member.Id != context.Id).Take(sources)]);
         }
     }
 
@@ -233,7 +235,10 @@ internal sealed class Replica(
         }
 
         TrySettle();
-        CatchUp.Finished(helped && !IsAlarmed && Chain.ContiguousCount > fetched.From, context.NowMs);
+
+        // If the same blocks came another way meanwhile, the source is not to blame.
+        bool hasProgressed = helped ? Chain.ContiguousCount > fetched.From : Chain.SettledCount > fetched.From;
+        CatchUp.Finished(hasProgressed && !IsAlarmed, context.NowMs);
         if (helped)
         {
             CatchUp.Hurry();

@@ -11,6 +11,9 @@ internal sealed record RoundPlan(IReadOnlyList<BankInput.Join> Entering, IReadOn
 /// for a phone that has paid and gone to sleep. This class changes nothing.</summary>
 internal sealed class Rounds(BankContext context, Roster roster, JoinQueue joins, JoinRules rules)
 {
+    // How long a follower that joined before it had a transfer keeps its place against others.
+    private const long IdleSeatMs = 3_000;
+
     /// <summary>Whether a member is waiting for its first turn in this view, which a new view would void.</summary>
     public bool IsTurnAwaited => Ledger.Members.Any(member => roster[member].AwaitsTurn);
 
@@ -29,18 +32,23 @@ internal sealed class Rounds(BankContext context, Roster roster, JoinQueue joins
     /// <inheritdoc cref="IsDue"/>
     public RoundPlan Plan(IReadOnlySet<int> leavers)
     {
-        int[] seated = [.. Seated.Where(id => !leavers.Contains(id))];
-        int[] served = [.. seated.Where(id => !roster[id].AwaitsTurn).OrderBy(id => roster[id].Seat!.Epoch)];
-        List<int> leaving = [.. served.Where(Pipelines)];
+        if (Ledger.Members.Any(id => roster[id].AwaitsTurn && !leavers.Contains(id)))
+        {
+            // The round goes on in the next view. Every follower that was added to it could stop it again.
+            return new RoundPlan([], []);
+        }
+
+        int[] seated = [.. Seated.Where(id => !leavers.Contains(id)).OrderBy(id => roster[id].Seat!.Epoch)];
+        List<int> leaving = [.. seated.Where(Pipelines)];
 
         // A follower that takes strict turns may be showing the algorithm, so it gives way only to a payer.
-        Queue<int> lingering = new(served.Except(leaving));
+        Queue<int> lingering = new(seated.Except(leaving).Where(HasHadChance));
         int room = leaving.Count + Math.Min(
             Limits.RoundFollowers - seated.Length, rules.MaxMembers - Ledger.Members.Count + leavers.Count);
         List<BankInput.Join> entering = [];
         foreach (BankInput.Join join in joins.Line.Where(IsPresent))
         {
-            if (entering.Count >= room && roster[join.Follower!.Value].AwaitsTurn && lingering.TryDequeue(out int id))
+            if (entering.Count >= room && MayWantToPay(join) && lingering.TryDequeue(out int id))
             {
                 leaving.Add(id);
                 room++;
@@ -66,6 +74,13 @@ internal sealed class Rounds(BankContext context, Roster roster, JoinQueue joins
     }
 
     private bool Pipelines(int member) => roster[member].Seat!.Pipelines;
+
+    private bool HasHadChance(int member) => roster[member] is { Seat: { } seat } presence
+        && (presence.TurnEpoch >= seat.Epoch || context.NowMs - seat.SinceMs >= IdleSeatMs);
+
+    // Before 0.7.0, a command stores its transfer only once the client is a member.
+    private bool MayWantToPay(BankInput.Join join) =>
+        roster[join.Follower!.Value].AwaitsTurn || !join.Request.Version.HasRounds;
 
     // A follower that has gone to sleep keeps its place, and is passed over until it is heard again.
     private bool IsPresent(BankInput.Join join) =>

@@ -113,11 +113,18 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
     {
         Invariant.Holds(log.IsViewDurable, "a view is announced only when it is durable");
         Invariant.Holds(View is null || View.Epoch <= Ledger.Epoch, "announced epochs never decrease");
+        IReadOnlyList<MemberInfo> before = View?.Members ?? [];
         View = Describe();
         _pipelining = [.. Ledger.Members.Where(id => roster[id].Seat is { Pipelines: true })];
         foreach (int client in roster.Active)
         {
             Send(client);
+        }
+
+        // A follower that has left may be asleep, and so never say that it only follows again.
+        foreach (MemberInfo member in before.Where(member => !Ledger.IsMember(member.Id)))
+        {
+            roster[member.Id].IsIdle |= roster[member.Id].Seat is not null && roster.IsConnected(member.Id);
         }
     }
 }

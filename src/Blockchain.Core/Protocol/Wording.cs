@@ -80,7 +80,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
         ClientEvent.ReplyHeard heard => $"{Heard(heard)}   {heard.Heard}/{heard.Needed}",
         ClientEvent.Entered entered => $"request {entered.Token} enters the critical section",
         ClientEvent.SentAhead sent => $"request {sent.Token} is sent ahead, to be applied after {sent.Predecessor}",
-        ClientEvent.Left { WasSentAhead: true } left => $"request {left.Token} is released",
+        ClientEvent.Released released => $"request {released.Token} is released",
         ClientEvent.Left left => $"request {left.Token} leaves the critical section",
         ClientEvent.Settled settled =>
             Place(settled.Block, settled.Index) + (settled.ConcernsBalance ? $"   {Balance(settled)}" : string.Empty),

@@ -109,7 +109,7 @@ public sealed record ClientStep(
     /// <summary>Of a request with thousands of transfers only the first is told as settled.</summary>
     private static bool IsOfTheAlgorithm(ClientEvent told) => told
         is ClientEvent.Requested or ClientEvent.Entered or ClientEvent.Left or ClientEvent.Installed
-        or ClientEvent.Reordered or ClientEvent.Settled { Block.Key.Seq: 0 };
+        or ClientEvent.Released or ClientEvent.Reordered or ClientEvent.Settled { Block.Key.Seq: 0 };
 }
 
 /// <summary>A step of the bank.</summary>

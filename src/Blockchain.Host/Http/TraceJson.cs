@@ -266,6 +266,9 @@ public static class TraceJson
             case ClientEvent.Left left:
                 WriteToldHead(writer, "left", left.Token);
                 break;
+            case ClientEvent.Released released:
+                WriteToldHead(writer, "left", released.Token);
+                break;
             case ClientEvent.Reordered late:
                 WriteToldHead(writer, "reordered", late.Token);
                 writer.WriteNumber("index", late.Index);

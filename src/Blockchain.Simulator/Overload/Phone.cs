@@ -92,7 +92,10 @@ internal sealed class Phone(string name, Machine machine, ClassBank bank, int ro
                 Call(reply =>
                 {
                     bank.Join(join.Request, reply);
-                    machine.After(JoinTimeoutMs, () => reply(new ClientInput.JoinFailed(null)));
+
+                    // As in the real host, a bank that is serving ends a long wait by asking for another join.
+                    machine.After(JoinTimeoutMs, () => reply(new ClientInput.JoinFailed(
+                        bank.Process.Phase == BankPhase.Serving ? JoinRefusal.Repeated : null)));
                 });
                 break;
             case ClientOutput.Fetch { Source: Limits.Bank } fetch:

@@ -120,7 +120,9 @@ public sealed class OutputReferenceTests
 
         page.Drift().Should().BeEmpty();
         Names(source, @"ClientEvent\.(\w+) => \(").Should().BeEquivalentTo(
-            typeof(ClientEvent).GetNestedTypes().Select(type => type.Name), "logging an event without an id throws");
+            typeof(ClientEvent).GetNestedTypes(BindingFlags.Public | BindingFlags.NonPublic)
+                .Where(type => type.IsSubclassOf(typeof(ClientEvent))).Select(type => type.Name),
+            "logging an event without an id throws");
 
         IEnumerable<string> Properties(string start)
         {

@@ -15,6 +15,7 @@ public sealed class FailureDetectionTests
     {
         TestNetwork network = ViewRuleTests.Members(4);
         RunLate(late);
+        RunLate(late);
 
         network.Paused.Add(1);
         RunLate(stillLate);
@@ -36,7 +37,7 @@ public sealed class FailureDetectionTests
     [Theory]
     [InlineData(8_000, 1)]
     [InlineData(8_000, 3)]
-    [InlineData(1_400, 1)]
+    [InlineData(1_400, 3)]
     public void Frozen_members_cost_one_lease_after_others_have_slept(int sleepMs, int frozen)
     {
         TestNetwork network = ViewRuleTests.Members(7);

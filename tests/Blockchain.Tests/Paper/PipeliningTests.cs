@@ -31,7 +31,7 @@ public sealed class PipeliningTests
         _network.Run(envelope => envelope.Message is not (Frame or ToBank.Relay));
         _network.Clients.Should().OnlyContain(client => client.Process.Pending.Count == 0, "none needs a RELEASE");
         _network.Sent.Should().Contain("REQUEST", 6).And.Contain("RELEASE", 6);
-        _network.Clients[2].Happened<ClientEvent.Entered>().Should().BeEmpty();
+        _network.Clients[2].Events.Should().NotContain(told => told is ClientEvent.Entered || told is ClientEvent.Left);
     }
 
     [Fact]

@@ -191,6 +191,89 @@ public sealed class RoundTests
     }
 
     [Fact]
+    public void A_follower_of_0_6_0_gets_a_place_although_it_has_stored_no_transfer_yet()
+    {
+        const int Last = Limits.RoundFollowers + 1;
+        _network = Followers(Last);
+        for (int id = 1; id < Last; id++)
+        {
+            _network.Feed(id, new ClientInput.StrictTurns(IsOn: true));
+            _network.Pay(id, Last, "1.00");
+        }
+
+        _network.Run();
+        _network.Feed(Last, new ClientInput.BankConnected { Version = new("0.6.0", 5, 1, 4) });
+        TestClient old = _network.Clients[^1];
+        _network.Feed(Limits.Bank, new BankInput.Join(
+            0, new JoinRequest(old.Name, old.Key, 1, 99, old.Endpoint, null) { Version = new("0.6.0", 5, 1, 4) }));
+
+        _network.Bank.Ledger.Members.Should().HaveCount(Limits.RoundFollowers).And.Contain(Last);
+    }
+
+    [Fact]
+    public void A_view_that_removes_a_sleeper_adds_nobody_to_its_unfinished_round()
+    {
+        _network = Followers(4);
+        Enumerable.Range(1, 3).ToList().ForEach(id => _network.Pay(id, 4, "1.00"));
+        _network.Paused.Add(2);
+        _network.RunFor(500);
+        _network.Pay(4, 1, "1.00");
+
+        _network.RunFor(2_000);
+
+        _network.BankStored.OfType<Block.View>().TakeLast(3).Select(view => string.Join(' ', view.Members)).Should()
+            .Equal("2 3", "3", "4");
+    }
+
+    [Fact]
+    public void Followers_that_freeze_together_cost_one_lease_however_others_have_slept()
+    {
+        _network = Followers(8);
+        foreach (int sleepMs in (int[])[1_900, 6_000, 6_000])
+        {
+            Enumerable.Range(1, 3).ToList().ForEach(PayAndFreeze);
+            _network.Pay(8, 1, "0.01");
+            _network.RunFor(sleepMs);
+            _network.Paused.Clear();
+            _network.RunFor(600);
+        }
+
+        Enumerable.Range(4, 5).ToList().ForEach(id => _network.Pay(id, 1, "0.01"));
+        _network.Paused.UnionWith([5, 6, 7]);
+        _network.RunFor(2_100);
+
+        _network[8].Pending.Should().BeEmpty();
+    }
+
+    [Fact]
+    public void A_follower_that_froze_after_it_paid_is_sent_no_more_than_an_idle_one()
+    {
+        _network = Followers(4);
+        _network.Paused.Add(4);
+        PayAndFreeze(1);
+        for (int i = 0; i < 100; i++)
+        {
+            _network.Pay(2 + (i % 2), 1, "0.01");
+            _network.RunFor(50);
+        }
+
+        _network.Wire.Count(envelope => envelope.To == 1).Should()
+            .BeLessThan(_network.Wire.Count(envelope => envelope.To == 4) + 10);
+    }
+
+    [Fact]
+    public void A_follower_that_cancels_leaves_the_line()
+    {
+        _network = Followers(2);
+        _network.Pay(1, 2, "1.00");
+        _network.Feed(2, new ClientInput.Cancel(_network.Pay(2, 1, "1.00")));
+
+        _network.RunFor(11_000, hold: IsApply);
+
+        _network[2].Phase.Should().Be(ClientPhase.Following);
+    }
+
+    [Fact]
     public void A_lost_join_or_answer_is_repeated()
     {
         _network = Followers(2);
@@ -219,4 +302,11 @@ public sealed class RoundTests
     }
 
     private static bool IsApply(TestNetwork.Envelope envelope) => envelope.Message is ToBank.Apply;
+
+    private void PayAndFreeze(int follower)
+    {
+        _network.Pay(follower, follower + 1, "0.01");
+        _network.Run();
+        _network.Paused.Add(follower);
+    }
 }

@@ -4,10 +4,12 @@ namespace Blockchain.Tests.Simulation;
 
 public sealed class OverloadTests
 {
-    [Fact]
-    public void Sixty_clients_on_two_processors_share_views_and_none_is_evicted()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(4)]
+    public void Sixty_clients_on_two_processors_share_views_and_none_is_evicted(int slowdown)
     {
-        ClassOutcome outcome = ClassSimulation.Run(seed: 1, clients: 60, cores: 2);
+        ClassOutcome outcome = ClassSimulation.Run(seed: 1, clients: 60, cores: 2, slowdown);
 
         (outcome.Paid, outcome.Agreeing, outcome.Evictions).Should().Be((60, 60, 0));
         outcome.Views.Should().BeLessThanOrEqualTo(30);

@@ -77,14 +77,27 @@ internal sealed class BankWait(
 
         session.Join();
         bool needsBank = needs is Needs.Bank or Needs.Membership;
-        string? refusal = null;
+        (string? refusal, string? place) = (null, null);
         TimeSpan askAt = StallAfter;
-        while (await UnreadyPhaseAsync(needs, cancellationToken) is { } phase)
+        while (await UnreadyStatusAsync(needs, cancellationToken) is { } status)
         {
             TimeSpan waited = time.GetElapsedTime(since);
-            if (phase is ClientPhase.Stopped or ClientPhase.Leaving)
+            if (status.Phase is ClientPhase.Stopped or ClientPhase.Leaving)
             {
                 return needsBank ? throw new OperationCanceledException("the client has stopped") : null;
+            }
+
+            if (status.IsInLine && needs == Needs.Membership)
+            {
+                // Waiting for a round is not an outage, so it has no timeout.
+                if (waited > StallAfter)
+                {
+                    since = time.GetTimestamp();
+                    place = Report(await _queries.ExplainWaitAsync(cancellationToken), place);
+                }
+
+                await Task.Delay(LookAgain / 5, time, cancellationToken);
+                continue;
             }
 
             await CheckRestoreAsync(waited);
@@ -177,7 +190,7 @@ internal sealed class BankWait(
 
     /// <returns>Null once the client has what an operation needs. A follower joins the lock group only to pay.
     /// </returns>
-    private async Task<ClientPhase?> UnreadyPhaseAsync(Needs needs, CancellationToken cancellation)
+    private async Task<ClientStatus?> UnreadyStatusAsync(Needs needs, CancellationToken cancellation)
     {
         await (needs == Needs.Membership ? session.EnrollAsync(cancellation) : ValueTask.CompletedTask);
         if (session.IsKnownMember)
@@ -191,7 +204,7 @@ internal sealed class BankWait(
         bool isReady = needs == Needs.Membership
             ? status.IsReadyToPay
             : status.IsReady || (status is { HasFollowed: true, Phase: ClientPhase.Joining } && !session.BankReachable);
-        return isReady ? null : status.Phase;
+        return isReady ? null : status;
     }
 
     // A restored bank gives no link to a client whose account it has lost, which looks like a connection problem.

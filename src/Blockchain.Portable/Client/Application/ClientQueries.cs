@@ -18,6 +18,9 @@ internal sealed record ClientStatus(
 
     /// <inheritdoc cref="ClientProcess.IsReadyToPay"/>
     public bool IsReadyToPay { get; init; }
+
+    /// <summary>Whether it is a follower that is waiting for a round.</summary>
+    public bool IsInLine { get; init; }
 }
 
 /// <summary>The request queue, earliest first.</summary>
@@ -46,6 +49,7 @@ internal sealed class ClientQueries(IClientSession session)
         process.Ledger.Accounts.Count, process.NextInQueue, process.IsReady, process.HasFollowed)
     {
         IsReadyToPay = process.IsReadyToPay,
+        IsInLine = process.Line is not null,
     });
 
     public Task<Dictionary<int, string>> AccountNamesAsync() => session.ReadAsync(

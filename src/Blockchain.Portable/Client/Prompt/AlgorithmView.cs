@@ -104,7 +104,7 @@ internal sealed class AlgorithmView
 
     private static bool IsShown(ClientEvent happened) => happened
         is not (ClientEvent.Requested or ClientEvent.ReplyHeard or ClientEvent.Entered or ClientEvent.Left
-            or ClientEvent.SentAhead or ClientEvent.Installed or ClientEvent.Following);
+            or ClientEvent.SentAhead or ClientEvent.Released or ClientEvent.Installed or ClientEvent.Following);
 
     private static string Describe(ClientEvent happened, Wording names) => happened switch
     {

@@ -43,6 +43,7 @@ internal static class ClientLog
         ClientEvent.Affected => (2018, "AccountAffected", LogLevel.Information),
         ClientEvent.Held => (2019, "TransferHeld", LogLevel.Warning),
         ClientEvent.SentAhead => (2030, "RequestSentAhead", LogLevel.Information),
+        ClientEvent.Released => (2031, "RequestReleased", LogLevel.Information),
         _ => throw new InvariantException("the events of a client are closed"),
     };
 
@@ -54,6 +55,7 @@ internal static class ClientLog
         ClientEvent.Requested e => [new("Token", e.Token), new("Count", e.Transfers.Count)],
         ClientEvent.Entered e => [new("Token", e.Token)],
         ClientEvent.SentAhead e => [new("Token", e.Token)],
+        ClientEvent.Released e => [new("Token", e.Token)],
         ClientEvent.Reordered e => [new("Token", e.Token), new("Index", e.Index)],
         ClientEvent.Left e => [new("Token", e.Token)],
         ClientEvent.Settled e =>

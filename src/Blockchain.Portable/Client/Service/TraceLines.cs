@@ -60,6 +60,9 @@ internal sealed class TraceLines
                 _entries.Add(new Entry("leave the critical section", clock, clock));
                 AddSent("RELEASE", left.Token);
                 break;
+            case ClientEvent.Released released:
+                AddSent("RELEASE", released.Token);
+                break;
         }
     }
 
@@ -90,6 +93,7 @@ internal sealed class TraceLines
                 { Received: { Name: "RELEASE" } release } => queue.Add(release.Token),
                 { Event: ClientEvent.Requested own } => queue.Remove(own.Token),
                 { Event: ClientEvent.Left own } => queue.Add(own.Token),
+                { Event: ClientEvent.Released own } => queue.Add(own.Token),
                 _ => false,
             };
         }
