@@ -35,7 +35,8 @@ internal sealed class ForkWatch(BankContext context, WriteGate gate, LedgerRecov
             return false;
         }
 
-        if (Policy.Abandoned.Contains(held.Block))
+        // A client's hello can arrive after its fork report.
+        if (Policy.Abandoned.Contains(held.Block) || Policy.Fork?.Block == held.Block)
         {
             return true;
         }

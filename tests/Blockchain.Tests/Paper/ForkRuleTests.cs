@@ -69,6 +69,19 @@ public sealed class ForkRuleTests
         _bank.Process.Gate.Should().Be(GateState.Serving);
     }
 
+    [Fact]
+    public void A_hello_that_arrives_after_its_fork_report_leaves_no_blocks_to_wait_for()
+    {
+        _bank.Restart();
+        Hash[] hashes = [.. Enumerable.Range(0, 50).Select(i => Hash.Of([(byte)i]))];
+        Checkpoint checkpoint = _bank.Checkpoint(Divergence + hashes.Length - 1, hashes[^1]);
+        _bank.Step(new BankInput.ForkReported("bob", checkpoint, Divergence, hashes));
+        _bank.Hello(2, checkpoint: checkpoint);
+        _bank.Hello(1);
+
+        Resolve();
+    }
+
     [Theory]
     [InlineData(false, GateState.Alarm)]
     [InlineData(true, GateState.Recovering)]
