@@ -63,7 +63,8 @@ internal static class BankStatus
         AccountStatusDto DescribeAccount(Account account) => new(
             account.Id, account.Name, bank.Ledger.IsMember(account.Id), bank.IsConnected(account.Id),
             bank.Policy.IsSuspended(account), bank.VersionOf(account.Id)?.Release,
-            bank.UnrecoveredBlocks(account.Id), Names(bank, locks.GetValueOrDefault(account.Id)?.WaitingFor ?? []),
+            bank.UnrecoveredBlocks(account.Id),
+            Names(bank, locks.GetValueOrDefault(account.Id)?.WaitingFor ?? bank.FindSlow(account.Id)),
             account.CreditLimit.ToString(), account.IsClosed)
         {
             Follower = bank.IsFollowing(account.Id),

@@ -52,6 +52,14 @@ public sealed class LamportMutex
         ? []
         : [.. _lastHeard.Where(last => new Token(last.Value, last.Key) < own).Select(last => last.Key).Order()];
 
+    /// <summary>The other members that hold up the queue: the first in it, and those that owe the own request a reply
+    /// without being queued themselves.</summary>
+    internal IReadOnlyList<int> Blockers =>
+    [
+        .. Queue.Entries.Take(1).Select(entry => entry.Token.Client).Where(first => first != _self),
+        .. Unheard.Where(member => !Queue.HasRequestOf(member)),
+    ];
+
     /// <summary>Lamport's rule 1: takes the next time and queues the own request. The caller sends it to every other
     /// member.</summary>
     /// <returns>The token of the request.</returns>

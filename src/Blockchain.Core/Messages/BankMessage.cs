@@ -50,6 +50,10 @@ public abstract record ToBank
     /// <param name="Settled">The number of settled blocks.</param>
     internal sealed record Join(long Incarnation, long Attempt, long Settled, bool Pipelines) : ToBank;
 
+    /// <summary>The members that this member's first request in a view is waiting for. It precedes each heartbeat, so
+    /// that the bank can tell the followers in line who is slow.</summary>
+    internal sealed record Blocked(IReadOnlyList<int> By) : ToBank;
+
     /// <summary>"Apply this": rule 6, sent only inside the critical section, or ahead of it by rule 20.</summary>
     public sealed record Apply(SignedRequest Request) : ToBank
     {

@@ -20,18 +20,14 @@ internal static class ToBankCodec
     private const byte AttestKind = 27;
     private const byte JoinKind = 28;
     private const byte ApplyAfterKind = 29;
+    private const byte BlockedKind = 30;
 
     public static void Write(CanonicalWriter writer, ToBank message)
     {
         switch (message)
         {
             case ToBank.Hello hello:
-                writer.U8(HelloKind);
-                writer.U64(hello.Incarnation);
-                writer.Text(hello.Endpoint);
-                writer.U64(hello.Settled);
-                MessageFields.WriteFlag(writer, hello.Checkpoint is not null);
-                hello.Checkpoint?.Write(writer);
+                WriteHello(writer, hello);
                 break;
             case ToBank.Heartbeat heartbeat:
                 writer.U8(heartbeat.AwaitsTurn ? WaitingHeartbeatKind : HeartbeatKind);
@@ -43,6 +39,10 @@ internal static class ToBankCodec
                 break;
             case ToBank.Join join:
                 WriteJoin(writer, join);
+                break;
+            case ToBank.Blocked blocked:
+                writer.U8(BlockedKind);
+                MessageFields.WriteAccounts(writer, blocked.By);
                 break;
             case ToBank.Relay relay:
                 writer.U8(RelayKind);
@@ -96,6 +96,7 @@ internal static class ToBankCodec
                 new ToBank.Heartbeat(reader.U32(), reader.U64()) { AwaitsTurn = kind == WaitingHeartbeatKind },
             FollowKind => new ToBank.Follow(MessageFields.ReadFlag(ref reader)),
             JoinKind => new ToBank.Join(reader.U64(), reader.U64(), reader.U64(), MessageFields.ReadFlag(ref reader)),
+            BlockedKind => new ToBank.Blocked(MessageFields.ReadAccounts(ref reader, Limits.Members)),
             ApplyKind or ApplyAfterKind => new ToBank.Apply(new SignedRequest(
                 reader.U32(),
                 MessageFields.ReadToken(ref reader),
@@ -117,6 +118,16 @@ internal static class ToBankCodec
 
     private static Checkpoint? ReadCheckpoint(ref CanonicalReader reader) =>
         MessageFields.ReadFlag(ref reader) ? Checkpoint.Read(ref reader) : null;
+
+    private static void WriteHello(CanonicalWriter writer, ToBank.Hello hello)
+    {
+        writer.U8(HelloKind);
+        writer.U64(hello.Incarnation);
+        writer.Text(hello.Endpoint);
+        writer.U64(hello.Settled);
+        MessageFields.WriteFlag(writer, hello.Checkpoint is not null);
+        hello.Checkpoint?.Write(writer);
+    }
 
     private static void WriteApply(CanonicalWriter writer, ToBank.Apply apply)
     {

@@ -142,6 +142,10 @@ public sealed class BankProcess
     /// <summary>Whether a client is connected as a follower outside the view.</summary>
     public bool IsFollowing(int client) => _roster.IsFollowing(client);
 
+    /// <summary>The members that a follower in line is waiting for; empty for every other client.</summary>
+    internal IReadOnlyList<int> FindSlow(int client) =>
+        _joins.IsInLine(client) ? _membership.DescribeLine(client).Slow : [];
+
     /// <summary>The accounts that a restored bank is waiting for: those that have not reported, and those that hold
     /// blocks that it has not recovered.</summary>
     public IReadOnlyList<int> Awaited => _gate.Awaited;
@@ -258,6 +262,9 @@ public sealed class BankProcess
                 break;
             case ToBank.Join join:
                 _reception.OnJoin(client, join);
+                break;
+            case ToBank.Blocked blocked:
+                _roster[client].BlockedBy = blocked.By;
                 break;
             case ToBank.Heartbeat heartbeat:
                 _reception.OnHeartbeat(client, heartbeat);

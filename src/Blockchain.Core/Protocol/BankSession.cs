@@ -78,6 +78,11 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
         monitor.Sent();
         DeclareRole();
         enrollment.Joins.Repeat();
+        if (context.BankVersion.HasRounds && enrollment.Session is { Own: not null, HasHadTurn: false } session)
+        {
+            context.SendToBank(new ToBank.Blocked(session.Mutex.Blockers));
+        }
+
         context.SendToBank(new ToBank.Heartbeat(enrollment.View?.Epoch ?? 0, replica.Chain.SettledCount)
         {
             AwaitsTurn = BankHasFollowers && enrollment.AwaitsTurn,

@@ -15,6 +15,7 @@ internal sealed class Membership(
 
     // Several times what the members of a view need for a turn each, unless one of them is slow.
     private const long RoundMs = 1_000;
+    private const int ClassJoinViews = 30;
 
     // How long the operator's next order waits for a member to install the view, and to have its turn.
     private const long InstallTimeoutMs = 1_000;
@@ -24,8 +25,8 @@ internal sealed class Membership(
     private Urgency _urgency;
     private long _lastViewMs;
 
-    // How old a view must be before a new account may interrupt it. It doubles each time that one does.
-    private long _protectedMs = RoundMs;
+    // How often new accounts have voided the requests of members that are still waiting for a turn.
+    private int _interruptions;
 
     // Why the next view is wanted; null if none is.
     private string? _cause;
@@ -52,6 +53,10 @@ internal sealed class Membership(
     private LedgerState Ledger => context.Ledger;
 
     private long ViewAgeMs => context.NowMs - _lastViewMs;
+
+    // How old a view must be before a new account may interrupt it: one second, two, and then four for as long as a
+    // class takes to join. After that it doubles again, so that even the slowest member gets its turn.
+    private long ProtectedMs => RoundMs << Math.Max(Math.Min(_interruptions, 2), _interruptions - ClassJoinViews);
 
     /// <summary>Whether the other members must go on waiting for a client: it is a member, and not about to be removed.
     /// </summary>
@@ -201,9 +206,9 @@ internal sealed class Membership(
 
     public void ChangeViewIfDue()
     {
-        if (_protectedMs > RoundMs && !rounds.IsTurnAwaited)
+        if (_interruptions > 0 && !rounds.IsTurnAwaited)
         {
-            _protectedMs = RoundMs;
+            _interruptions = 0;
         }
 
         if (!gate.MayChangeView || !(IsRoundDue() || (_cause is not null && IsDue())))
@@ -213,7 +218,7 @@ internal sealed class Membership(
 
         if (_urgency == Urgency.NewFollower && rounds.IsTurnAwaited)
         {
-            _protectedMs *= 2;
+            _interruptions++;
         }
 
         BankInput.Join[] entering = [.. joins.Waiting.Where(join => !IsInLine(join)).Union(StartRound())];
@@ -294,7 +299,7 @@ internal sealed class Membership(
     {
         Urgency.Immediate => true,
         Urgency.Retirement => ViewAgeMs >= RetireAfterMs && !rounds.IsTurnAwaited,
-        Urgency.NewFollower when ViewAgeMs < _protectedMs && rounds.IsTurnAwaited => false,
+        Urgency.NewFollower when ViewAgeMs < ProtectedMs && rounds.IsTurnAwaited => false,
         _ => coalescer.TryAdmit(
             Ledger.Members.Count, joins.Waiting.Count(join => !IsInLine(join)), context.NowMs, roster.Detector.GraceMs),
     };

@@ -70,8 +70,15 @@ internal sealed class Rounds(BankContext context, Roster roster, JoinQueue joins
         int[] silent = [.. Ledger.Members.Where(roster.Detector.IsSilent)];
         return new FromBank.InLine(
             joins.Line.TakeWhile(join => join.Follower != follower).Count(),
-            silent.Length > 0 || !isOverdue ? silent : [.. Ledger.Members.Where(id => roster[id].AwaitsTurn)]);
+            silent.Length > 0 || !isOverdue ? silent : FindSlow());
     }
+
+    // A member that waits for others is not slow itself. One that waits for nobody has the lock, or cannot say.
+    private int[] FindSlow() =>
+    [
+        .. Ledger.Members.Where(id => roster[id].AwaitsTurn)
+            .SelectMany(id => roster[id].BlockedBy.Where(Ledger.IsMember).DefaultIfEmpty(id)).Distinct().Order(),
+    ];
 
     private bool Pipelines(int member) => roster[member].Seat!.Pipelines;
 

@@ -107,7 +107,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     /// <summary>What a follower in line is waiting for.</summary>
     internal string Of(FromBank.InLine line) =>
         "waiting for a turn, " + (line.Ahead == 0 ? "next in line" : $"behind {Count(line.Ahead, "other")} in line")
-        + (line.Slow.Count == 0 ? string.Empty : $"; the current round is waiting for {List(line.Slow)}");
+        + (line.Slow is [] ? "" : $"; the current round is waiting for {string.Join(", ", line.Slow.Select(Account))}");
 
     /// <summary>A payment, what came of it and its place in the chain.</summary>
     public string Place(Block.Payment block, long index) =>

@@ -15,7 +15,7 @@ public sealed class MessageCodecTests
         "heartbeat", "apply", "relay", "leave", "view", "receipt", "refused", "durable", "signed",
         "relayed", "blocks", "lock state", "get blocks", "get lock state", "wall clock", "follow",
         "waiting heartbeat", "contact", "suspended", "challenge", "attest", "challenged", "attested",
-        "join", "apply after", "admitted", "declined", "in line", "round", "new blocks",
+        "join", "apply after", "blocked", "admitted", "declined", "in line", "round", "new blocks",
     ];
 
     public static TheoryData<string> Kinds => new(AllKinds);
@@ -130,7 +130,7 @@ public sealed class MessageCodecTests
             MessageCodec.Encode(MessageCodec.DecodeFrame(bytes)),
         "hello" or "hello with checkpoint" or "heartbeat" or "apply" or "relay" or "leave"
             or "blocks" or "lock state" or "wall clock" or "follow" or "waiting heartbeat" or "challenge"
-            or "attest" or "join" or "apply after" =>
+            or "attest" or "join" or "apply after" or "blocked" =>
             MessageCodec.Encode(MessageCodec.DecodeToBank(bytes)),
         _ => MessageCodec.Encode(MessageCodec.DecodeFromBank(bytes)),
     };
@@ -164,6 +164,7 @@ public sealed class MessageCodecTests
             {
                 Predecessor = Token(random),
             }),
+        "blocked" => MessageCodec.Encode(new ToBank.Blocked([.. Enumerable.Range(1, random.Next(9))])),
         "admitted" => MessageCodec.Encode(new FromBank.Admitted(
             random.NextInt64(), random.NextInt64(), new ViewInfo(2, 3, Hash(random), 4, [new(5, Text(random))]))),
         "declined" => MessageCodec.Encode(new FromBank.Declined(random.NextInt64(), random.NextInt64())),

@@ -136,35 +136,56 @@ public sealed class RoundTests
     }
 
     [Fact]
-    public void A_newcomer_does_not_wait_for_a_slow_member_and_a_stream_of_them_does_not_starve_it()
+    public void The_line_is_told_of_the_slow_member_and_not_of_those_that_wait_for_it()
     {
-        const int SlowMs = 5_000;
+        _network = new TestNetwork(clients: 1);
+        _network.AddClient("victim", follows: true);
+        _network.AddClient("next", follows: true);
+        _network.RunFor(1_000);
+        _network.Pay(2, 1, "1.00");
+        _network.Pay(3, 1, "1.00");
+
+        _network.RunFor(2_000, hold: envelope => envelope is { To: 1, Message: Frame or FromBank.Relayed });
+
+        _network[3].Blockers.Should().Equal(1);
+        _network.Bank.FindSlow(3).Should().Equal(1);
+    }
+
+    [Theory]
+    [InlineData(3_000, 10_000)]
+    [InlineData(12_000, 200_000)]
+    public void Newcomers_wait_briefly_for_a_slow_member_and_a_stream_of_them_does_not_starve_it(int slowMs, int byMs)
+    {
         _network = new TestNetwork(clients: 2);
         _network.Pay(1, 2, "1.00");
         _network.RunFor(1_000, hold: IsApply);
 
-        List<TestClient> newcomers = [];
-        (int epoch, long sinceMs) = (0, 0);
-        while (_network[1].Pending.Count > 0 && newcomers.Count < 40)
+        List<long> waits = [];
+        (int epoch, long sinceMs, long endMs) = (0, 0, _network.NowMs + byMs);
+        while (_network[1].Pending.Count > 0 && _network.NowMs < endMs)
         {
-            TestClient newcomer = new($"newcomer-{newcomers.Count}") { Follows = true };
-            newcomers.Add(newcomer);
+            TestClient newcomer = new($"newcomer-{waits.Count}") { Follows = true };
             _network.Clients.Add(newcomer);
             newcomer.Start(ProtocolRules.All, Limits.RequestTransfers);
-            _network.RunFor(500, hold: envelope => IsApply(envelope) && !IsSlowMemberReady());
-            newcomers[0].Process.Id.Should().Be(3, "the first one is admitted at once");
+            long startMs = _network.NowMs;
+            while (newcomer.Process.Id == 0 && _network.NowMs < endMs)
+            {
+                _network.RunFor(50, hold: envelope => !IsSlowMemberReady() && IsApply(envelope));
+            }
+
+            waits.Add(_network.NowMs - startMs);
         }
 
         _network[1].Pending.Should().BeEmpty();
-        _network.RunFor(4_000);
-        newcomers.Should().OnlyContain(newcomer => newcomer.Process.IsReady);
+        waits[0].Should().BeLessThan(200);
+        waits.Take(30).Should().OnlyContain(wait => wait <= 4_100);
 
         bool IsSlowMemberReady()
         {
             (epoch, sinceMs) = _network.Bank.Ledger.Epoch == epoch
                 ? (epoch, sinceMs)
                 : (_network.Bank.Ledger.Epoch, _network.NowMs);
-            return _network.NowMs - sinceMs >= SlowMs;
+            return _network.NowMs - sinceMs >= slowMs;
         }
     }
 

@@ -121,9 +121,7 @@ internal sealed class ClientQueries(IClientSession session)
     {
         string[] members = await session.ReadAsync(process => process.Line is { Slow: [] }
             ? [ATurn]
-            : (process.Line?.Slow ?? process.Unheard).Except(process.Queue.Select(entry => entry.Token.Client))
-                .Prepend(process.NextInQueue).Where(id => id != 0 && id != process.Id)
-                .Select(Wording.With(process.Ledger).Account).ToArray());
+            : process.Blockers.Select(Wording.With(process.Ledger).Account).ToArray());
         return members.Length > 0 && session.BankReachable ? members : [TheBank];
     }
 
