@@ -49,11 +49,18 @@ internal static class LedgerDiff
             [Except(ofA, ofB), Except(ofB, ofA)]);
     }
 
-    private static LedgerSide Except(LedgerSide own, LedgerSide other)
+    internal static LedgerSide Except(LedgerSide own, LedgerSide other)
     {
         HashSet<string> shared =
             [.. other.Only.Where(entry => entry.Block.Txid is not null).Select(entry => entry.Text)];
-        return own with { Only = [.. own.Only.Where(entry => !shared.Contains(entry.Text))] };
+        ILookup<bool, LedgerEntry> isShared = own.Only.ToLookup(entry => shared.Contains(entry.Text));
+
+        // An unconfirmed entry must not hide the other side's and leave no trace.
+        return own with
+        {
+            Only = [.. isShared[false]],
+            Unconfirmed = [.. own.Unconfirmed, .. isShared[true].Where(entry => entry.Unconfirmed)],
+        };
     }
 
     private static async Task<SourceResult> AuditAsync(LedgerSource source, string? bankKey, CancellationToken cancel)

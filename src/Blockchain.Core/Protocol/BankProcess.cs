@@ -264,7 +264,7 @@ public sealed class BankProcess
                 _reception.OnJoin(client, join);
                 break;
             case ToBank.Blocked blocked:
-                _roster[client].BlockedBy = blocked.By;
+                _roster[client].Blocked = (Ledger.Epoch, blocked.By);
                 break;
             case ToBank.Heartbeat heartbeat:
                 _reception.OnHeartbeat(client, heartbeat);

@@ -10,6 +10,9 @@ namespace Blockchain.Core.Protocol;
 /// reports that block after it has stopped.</remarks>
 internal sealed class ForkWatch(BankContext context, WriteGate gate, LedgerRecovery recovery, JoinQueue joins)
 {
+    // The checkpoints that were last reported as forks. A client's hello can arrive after its report.
+    private readonly Queue<BlockRef> _reported = new();
+
     private LedgerState Ledger => context.Ledger;
 
     private BankPolicy Policy => gate.Policy;
@@ -35,15 +38,14 @@ internal sealed class ForkWatch(BankContext context, WriteGate gate, LedgerRecov
             return false;
         }
 
-        // A client's hello can arrive after its fork report.
-        if (Policy.Abandoned.Contains(held.Block) || Policy.Fork?.Block == held.Block)
+        if (Policy.Abandoned.Contains(held.Block))
         {
             return true;
         }
 
         if (held.Block.Index >= Ledger.Count && !gate.HasServed)
         {
-            return false;
+            return _reported.Contains(held.Block);
         }
 
         bool awaitsReport = version.Protocol >= BankInput.ForkReported.SinceProtocol
@@ -111,6 +113,12 @@ internal sealed class ForkWatch(BankContext context, WriteGate gate, LedgerRecov
             return;
         }
 
+        if (_reported.Count == Limits.Members)
+        {
+            _reported.Dequeue();
+        }
+
+        _reported.Enqueue(held.Block);
         SetMissing(Policy.Missing.Where(each => !report.Contains(each.Block)));
         recovery.Withdraw(report.Contains);
         if (Policy.Fork is { } fork && report.Contains(fork.Block))

@@ -36,8 +36,8 @@ internal sealed class Presence
     /// <summary>Whether its last heartbeat said that it awaits a turn, and it has not had one since.</summary>
     public bool AwaitsTurn { get; set; }
 
-    /// <summary>The members that it last said its request was waiting for.</summary>
-    public IReadOnlyList<int> BlockedBy { get; set; } = [];
+    /// <summary>The members that it last said its request was waiting for, and the bank's view at that time.</summary>
+    public (int Epoch, IReadOnlyList<int> By)? Blocked { get; set; }
 
     /// <summary>The latest view in which it has had a turn.</summary>
     public int? TurnEpoch { get; set; }

@@ -22,6 +22,7 @@ internal sealed class Replica(
     private long? _firstHead;
     private BlockRef? _coveringHead;
     private int _links;
+    private long _peerFetches;
 
     public LedgerChain Chain { get; } = new(context.Ledger, signatures);
 
@@ -218,9 +219,9 @@ internal sealed class Replica(
     {
         if (context.Id > 0 && CatchUp.IsDue(Chain.SettledCount, context.NowMs))
         {
-            // Followers can rarely dial each other, so they return to the bank after one try.
-            int sources = context.State.Follows ? 1 : members.Count;
-            Fetch([.. members.Where(member => member.Id != context.Id).Take(sources)]);
+            // Followers can rarely dial each other, so they return to the bank after each member.
+            MemberInfo[] others = [.. members.Where(member => member.Id != context.Id)];
+            Fetch(context.State.Follows && others.Length > 0 ? [others[_peerFetches % others.Length]] : others);
         }
     }
 
@@ -285,6 +286,7 @@ internal sealed class Replica(
     private void Fetch(MemberInfo[] others)
     {
         int source = CatchUp.Start([.. others.Select(member => member.Id)]);
+        _peerFetches += source == Limits.Bank ? 0 : 1;
         string endpoint = Array.Find(others, member => member.Id == source)?.Endpoint ?? string.Empty;
         context.Emit(new ClientOutput.Fetch(source, endpoint, Chain.ContiguousCount));
     }

@@ -73,12 +73,23 @@ internal sealed class Rounds(BankContext context, Roster roster, JoinQueue joins
             silent.Length > 0 || !isOverdue ? silent : FindSlow());
     }
 
-    // A member that waits for others is not slow itself. One that waits for nobody has the lock, or cannot say.
-    private int[] FindSlow() =>
-    [
-        .. Ledger.Members.Where(id => roster[id].AwaitsTurn)
-            .SelectMany(id => roster[id].BlockedBy.Where(Ledger.IsMember).DefaultIfEmpty(id)).Distinct().Order(),
-    ];
+    // A member that waits for others is not slow itself, unless they all wait for each other. One that waits for nobody
+    // has the lock, or cannot say.
+    private int[] FindSlow()
+    {
+        int[] named =
+        [
+            .. Ledger.Members.Where(id => roster[id].AwaitsTurn).SelectMany(id => BlockersOf(id).DefaultIfEmpty(id))
+                .Distinct().Order(),
+        ];
+        int[] slow = Array.FindAll(named, id => !BlockersOf(id).Any());
+        return slow.Length > 0 ? slow : named;
+    }
+
+    private IEnumerable<int> BlockersOf(int member) =>
+        roster[member] is { AwaitsTurn: true, Blocked: var (epoch, by) } && epoch == Ledger.Epoch
+            ? by.Where(Ledger.IsMember)
+            : [];
 
     private bool Pipelines(int member) => roster[member].Seat!.Pipelines;
 

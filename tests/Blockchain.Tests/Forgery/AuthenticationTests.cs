@@ -171,6 +171,8 @@ public sealed class AuthenticationTests : IDisposable
 
         (plain.Only.Length, plain.Unconfirmed.Length).Should().Be((1, 0));
         (strict.Only.Length, strict.Unconfirmed.Length).Should().Be((0, 1));
+        LedgerSide shared = LedgerDiff.Except(plain, other: plain);
+        (shared.Only.Length, shared.Unconfirmed.Length).Should().Be((0, 1), "it stays visible if both sides have it");
     }
 
     [Fact]

@@ -76,8 +76,10 @@ public sealed class ForkRuleTests
         Hash[] hashes = [.. Enumerable.Range(0, 50).Select(i => Hash.Of([(byte)i]))];
         Checkpoint checkpoint = _bank.Checkpoint(Divergence + hashes.Length - 1, hashes[^1]);
         _bank.Step(new BankInput.ForkReported("bob", checkpoint, Divergence, hashes));
+        Checkpoint earlier = _bank.Checkpoint(checkpoint.Index - 1, hashes[^2]);
+        _bank.Step(new BankInput.ForkReported("alice", earlier, Divergence, hashes[..^1]));
         _bank.Hello(2, checkpoint: checkpoint);
-        _bank.Hello(1);
+        _bank.Hello(1, checkpoint: earlier);
 
         Resolve();
     }

@@ -138,17 +138,20 @@ public sealed class RoundTests
     [Fact]
     public void The_line_is_told_of_the_slow_member_and_not_of_those_that_wait_for_it()
     {
-        _network = new TestNetwork(clients: 1);
-        _network.AddClient("victim", follows: true);
+        _network = new TestNetwork(clients: 3);
         _network.AddClient("next", follows: true);
         _network.RunFor(1_000);
         _network.Pay(2, 1, "1.00");
         _network.Pay(3, 1, "1.00");
+        _network.RunFor(600, hold: IsForSlowMember);
+        _network.Pay(4, 1, "1.00");
 
-        _network.RunFor(2_000, hold: envelope => envelope is { To: 1, Message: Frame or FromBank.Relayed });
+        _network.RunFor(2_000, hold: IsForSlowMember);
 
-        _network[3].Blockers.Should().Equal(1);
-        _network.Bank.FindSlow(3).Should().Equal(1);
+        _network[4].Blockers.Should().Equal(1);
+        _network.Bank.FindSlow(4).Should().Equal(1);
+
+        static bool IsForSlowMember(TestNetwork.Envelope sent) => sent is { To: 1, Message: Frame or FromBank.Relayed };
     }
 
     [Theory]

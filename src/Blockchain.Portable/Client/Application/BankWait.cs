@@ -78,6 +78,7 @@ internal sealed class BankWait(
         session.Join();
         bool needsBank = needs is Needs.Bank or Needs.Membership;
         (string? refusal, string? place) = (null, null);
+        long explainedAt = since;
         TimeSpan askAt = StallAfter;
         while (await UnreadyStatusAsync(needs, cancellationToken) is { } status)
         {
@@ -87,12 +88,13 @@ internal sealed class BankWait(
                 return needsBank ? throw new OperationCanceledException("the client has stopped") : null;
             }
 
-            if (status.IsInLine && needs == Needs.Membership)
+            if (status.IsInLine && needs == Needs.Membership && notice is not null)
             {
-                // Waiting for a round is not an outage, so it has no timeout.
-                if (waited > StallAfter)
+                // Waiting for a round is not an outage. A user who is told the reason decides how long to wait.
+                since = time.GetTimestamp();
+                if (time.GetElapsedTime(explainedAt) > StallAfter)
                 {
-                    since = time.GetTimestamp();
+                    explainedAt = since;
                     place = Report(await _queries.ExplainWaitAsync(cancellationToken), place);
                 }
 
