@@ -31,6 +31,8 @@ internal sealed class Reception(
         }
 
         followers.Remove(client);
+
+        // A join from the previous link gets no answer: this link may belong to a program that cannot read one.
         joins.Take(join => join.Link == client);
         presence.KnownBlocks = null;
         presence.IsSoleNewLink = !roster.IsConnected(client);

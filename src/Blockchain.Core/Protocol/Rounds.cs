@@ -7,8 +7,8 @@ namespace Blockchain.Core.Protocol;
 internal sealed record RoundPlan(IReadOnlyList<BankInput.Join> Entering, IReadOnlyList<int> Leaving);
 
 /// <summary>Rule 19: followers take turns in rounds of bounded size, so the cost of a payment does not depend on how
-/// many others want to pay. The view that admits the next round drops those that have had their turn, so nobody waits
-/// for a phone that has paid and gone to sleep. This class changes nothing.</summary>
+/// many others want to pay. The view that admits the next round drops those that have had their turn, so it does not
+/// wait for a phone that has paid and gone to sleep. This class changes nothing.</summary>
 internal sealed class Rounds(BankContext context, Roster roster, JoinQueue joins, JoinRules rules)
 {
     // How long a follower that joined before it had a transfer keeps its place against others.
