@@ -147,13 +147,23 @@ public sealed partial class ArrowTests
     /// <summary>A file, and what it says of itself.</summary>
     private sealed class Source
     {
+        // A public type cannot change its namespace, so these folders differ from theirs.
+        private static readonly Dictionary<string, string> ReleasedNamespaces = new()
+        {
+            ["src/Blockchain.Portable/AccountPage"] = "Blockchain.Cli.Member",
+            ["src/Blockchain.Portable/Backup"] = "Blockchain.Cli.Operations",
+            ["src/Blockchain.Portable/Lists"] = "Blockchain.Host.Csv",
+            ["src/Blockchain.Portable/Statements"] = "Blockchain.Host.Statements",
+        };
+
         private readonly HashSet<string> _words;
 
         public Source(string path, string text)
         {
             text = Comment().Replace(text, string.Empty);
             Path = path;
-            Folder = System.IO.Path.GetDirectoryName(path)!.Replace('\\', '/').Replace(".Portable/", ".")
+            string folder = System.IO.Path.GetDirectoryName(path)!.Replace('\\', '/');
+            Folder = ReleasedNamespaces.GetValueOrDefault(folder) ?? folder.Replace(".Portable/", ".")
                 .Replace("src/Open/", string.Empty).Replace("src/", string.Empty).Replace('/', '.');
             Namespace = NamespaceLine().Match(text).Groups[1].Value;
             Sees = [.. UsingLine().Matches(text).Select(line => line.Groups[1].Value)];
