@@ -52,12 +52,14 @@ public static class BankServices
         services.AddSingleton<ForkResolver>();
         services.AddSingleton<BankAdmin>();
         services.AddSingleton(static provider => new AccountLimit(OptionsOf(provider).Web?.ClassSize ?? 0));
+        services.AddSingleton<Classroom>();
         services.AddSingleton<UnknownKeyJoins>();
         services.AddSingleton<BankMetrics>();
         services.ConfigureHttpJsonOptions(static json =>
         {
             json.SerializerOptions.TypeInfoResolverChain.Insert(1, AdminJson.Default);
             json.SerializerOptions.TypeInfoResolverChain.Insert(2, ForkJson.Default);
+            json.SerializerOptions.TypeInfoResolverChain.Insert(3, ClassJson.Default);
         });
         services.Configure<OpenApiOptions>("v1", BankOpenApi.Describe);
         services.AddLazyMetrics(BankMetrics.Meter);

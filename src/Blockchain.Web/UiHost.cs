@@ -7,6 +7,7 @@ using Blockchain.Web.Access;
 using Blockchain.Web.Chains;
 using Blockchain.Web.Export;
 using Blockchain.Web.Feed;
+using Blockchain.Web.Lectures;
 using Blockchain.Web.Nodes;
 using Blockchain.Web.Processes;
 using Blockchain.Web.Worlds;
@@ -50,6 +51,9 @@ public sealed record UiOptions : ICheckedOptions
 
     /// <summary>If set, both servers show the invitation that this finds.</summary>
     internal Func<JoinCode?>? FindJoinCode { get; init; }
+
+    /// <summary>If set, the bank's tabs form a class.</summary>
+    internal LectureOptions? Lecture { get; init; }
 
     /// <inheritdoc/>
     public IEnumerable<string> Faults() => IPAddress.IsLoopback(Listen.Address)
@@ -162,6 +166,7 @@ public sealed class UiHost : IAsyncDisposable
         key.Use(_classroom);
         MapReadOnly(_classroom, _app.Services, About(options) with { HasOwn = false, Program = "blockchain" });
         MapJoinCode(_classroom, options);
+        _app.Services.GetService<LectureEndpoints>()?.MapReadOnly(_classroom, showsCode: static _ => true);
         try
         {
             Uri address = await WebListening.StartAsync(_classroom, listen.ToString(), cancel);
@@ -199,6 +204,12 @@ public sealed class UiHost : IAsyncDisposable
         {
             services.AddSingleton(options.Own).AddSingleton<ProcessEndpoints>();
         }
+
+        if (options.Lecture is not null)
+        {
+            services.AddSingleton(options.Lecture).AddSingleton<LectureService>().AddSingleton<LectureEndpoints>();
+            services.AddHostedService(provider => provider.GetRequiredService<LectureService>());
+        }
     }
 
     private static void Map(WebApplication app, UiOptions options)
@@ -212,6 +223,8 @@ public sealed class UiHost : IAsyncDisposable
 
         MapReadOnly(app, app.Services, About(options));
         app.Services.GetService<ProcessEndpoints>()?.Map(app, guard);
+        app.Services.GetService<LectureEndpoints>()?.MapReadOnly(app, guard.HasKey);
+        app.Services.GetService<LectureEndpoints>()?.MapControls(app, guard);
     }
 
     private RouteHandlerBuilder? MapJoinCode(WebApplication app, UiOptions options)

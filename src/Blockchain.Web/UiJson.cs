@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Blockchain.Open.Node.Http;
 using Blockchain.Web.Chains;
+using Blockchain.Web.Lectures;
 using Blockchain.Web.Nodes;
 using Blockchain.Web.Processes;
 using Blockchain.Web.Worlds;
@@ -30,6 +31,7 @@ internal sealed record JoinCode(string Url, string Svg, Uri? Classroom = null);
 [JsonSerializable(typeof(FoundDto))]
 [JsonSerializable(typeof(JoinCode))]
 [JsonSerializable(typeof(JudgementDto))]
+[JsonSerializable(typeof(LectureDto))]
 [JsonSerializable(typeof(LedgerDto))]
 [JsonSerializable(typeof(LessonDto[]))]
 [JsonSerializable(typeof(OutcomeDto))]

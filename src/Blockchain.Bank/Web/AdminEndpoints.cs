@@ -78,6 +78,8 @@ internal static class AdminEndpoints
             .WithSummary("Makes statements final up to a past day.");
         routes.MapPost(AdminRoutes.ConfirmDate, admin.ConfirmDateAsync).WithName("confirmDate")
             .WithSummary("Confirms a clock that the bank doubts.");
+        routes.MapPost(ClassRoutes.Plan, (ClassPlan plan, [FromServices] Classroom room, CancellationToken cancel) =>
+            room.RenewAsync(plan, cancel)).ExcludeFromDescription();
     }
 
     /// <summary>Adds the route that an account signs for, which needs no operator.</summary>

@@ -13,7 +13,7 @@ namespace Blockchain.Bank.Web;
 /// </summary>
 /// <remarks>Any receipt contains a checkpoint, and a key can sign any number of handovers, so such joins get only a
 /// share of the queue.</remarks>
-internal sealed class UnknownKeyJoins(BankService service, AccountLimit limit)
+internal sealed class UnknownKeyJoins(BankService service, AccountLimit limit, Classroom classroom)
 {
     private const int PlacesPerAccount = 4;
     private const int PlacesPerAddress = 16;
@@ -97,6 +97,13 @@ internal sealed class UnknownKeyJoins(BankService service, AccountLimit limit)
             || (ShareOf(bank, request, isInvited, caller) is { } share && TryReserve(bank, request.PublicKey, share)))
         {
             return request with { IsUninvited = true };
+        }
+
+        // Only tabs, which have no endpoint, count toward a class.
+        if (isInvited && request.Endpoint.Length == 0 && !classroom.TryReserve(request.PublicKey))
+        {
+            refusal = JoinRefusal.TooManyFollowers;
+            return null;
         }
 
         if (isInvited)

@@ -20,7 +20,9 @@ internal static class WebEndpoints
         + "frame-ancestors 'none'";
 
     private static readonly string[] WithoutProof =
-        [WebRoutes.Config, WebRoutes.Challenge, SharedRoutes.Ready, BankRoutes.Link];
+    [
+        WebRoutes.Config, WebRoutes.Challenge, SharedRoutes.Ready, BankRoutes.Link, ClassRoutes.Board, ClassRoutes.Code,
+    ];
 
     // A route that is added to a group shared with the main listener stays closed here until it is listed.
     private static readonly string[] Allowed =
@@ -64,6 +66,7 @@ internal static class WebEndpoints
         app.MapKeys();
         app.MapForks();
         app.MapUpgrade();
+        app.Services.GetRequiredService<ClassEndpoints>().Map(app);
         app.Map(BankRoutes.Link, context => links.ServeAsync(context, stopping));
     }
 

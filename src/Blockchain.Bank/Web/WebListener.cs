@@ -38,16 +38,20 @@ internal sealed class WebListener : IHostedService, IAsyncDisposable
         Share<UnknownKeyJoins>();
         Share<ForkReceiver>();
         Share<LinkEndpoint>();
+        Share<Classroom>();
 
         // Every rule for callers over TLS applies here, although any encryption is a proxy's.
         builder.Services.AddSingleton(new TlsPolicy { IsRequired = true });
         builder.Services.AddSingleton(_ => new StrangerLimits(options.ClassSize));
         builder.Services.AddSingleton<ProofGuard>().AddCors();
+        builder.Services.AddSingleton(_ => new ClassEndpoints(
+            bank.GetRequiredService<Classroom>(), bank.GetRequiredService<Invitation>(), options.ClassSize));
         builder.Services.AddHealthChecks().AddCheck<BankHealth>("bank");
         builder.Services.ConfigureHttpJsonOptions(static json =>
         {
             json.SerializerOptions.TypeInfoResolverChain.Insert(1, WebJson.Default);
             json.SerializerOptions.TypeInfoResolverChain.Insert(2, ForkJson.Default);
+            json.SerializerOptions.TypeInfoResolverChain.Insert(3, ClassJson.Default);
         });
         (_options, _app) = (options, builder.Build());
         _app.Urls.Add($"http://{WebListening.Parse(options.Listen)}");

@@ -1,5 +1,6 @@
 using Blockchain.Commands.Processes;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Web.Processes;
 
@@ -50,19 +51,25 @@ internal sealed class DemoControl(DemoNetwork network) : IOwnProcesses
     public Task ResumeAsync(string name) => Find(name).ResumeAsync();
 
     /// <inheritdoc/>
-    public async Task StartAsync(string name, CancellationToken cancel)
+    public Task StartAsync(string name, CancellationToken cancel) => ChangeAsync(
+        async () =>
+        {
+            if (!All.Any(one => one.Name == name && one.State != ProcessState.Ended))
+            {
+                await (name == BankName ? network.RestartBankAsync(cancel) : network.StartClientAsync(name, cancel));
+            }
+        },
+        cancel);
+
+    /// <summary>Starts or stops processes, while no other such change is under way.</summary>
+    public async Task ChangeAsync(Func<Task> change, CancellationToken cancel)
     {
         await _starting.WaitAsync(cancel);
         try
         {
-            if (All.Any(one => one.Name == name && one.State != ProcessState.Ended))
-            {
-                return;
-            }
-
             await TryAsync(async () =>
             {
-                await (name == BankName ? network.RestartBankAsync(cancel) : network.StartClientAsync(name, cancel));
+                await change();
                 return true;
             });
         }
@@ -78,7 +85,7 @@ internal sealed class DemoControl(DemoNetwork network) : IOwnProcesses
         {
             return await act();
         }
-        catch (CliException fault)
+        catch (Exception fault) when (fault is CliException or IOException or StoreFaultException)
         {
             throw new OwnProcessException(fault.Message, fault);
         }

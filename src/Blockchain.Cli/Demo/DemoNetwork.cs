@@ -77,13 +77,7 @@ internal sealed class DemoNetwork : IAsyncDisposable
         try
         {
             await network.StartBankAsync(tell, cancellation);
-            foreach (string name in options.Names)
-            {
-                // One after another, so that numbers and names go together.
-                await network.StartClientAsync(name, cancellation);
-            }
-
-            await network.MeetAsync(cancellation);
+            await network.StartClientsAsync(options.Names, cancellation);
             return network;
         }
         catch
@@ -98,6 +92,24 @@ internal sealed class DemoNetwork : IAsyncDisposable
     {
         await BankProcess.DisposeAsync();
         await LaunchBankAsync(Bank.Port, cancellation);
+    }
+
+    /// <summary>Stops everything, and starts a bank at the same addresses with these clients.</summary>
+    /// <param name="stopped">Called while nothing runs. The bank starts again even if it throws.</param>
+    public async Task RestartAsync(Action stopped, IReadOnlyList<string> names, CancellationToken cancellation)
+    {
+        await Task.WhenAll(_clients.Select(client => client.DisposeAsync().AsTask()));
+        _clients = [];
+        await BankProcess.DisposeAsync();
+        try
+        {
+            stopped();
+        }
+        finally
+        {
+            await LaunchBankAsync(Bank.Port, cancellation);
+            await StartClientsAsync(names, cancellation);
+        }
     }
 
     /// <summary>Starts a client, or one that has ended again: it has its account and its chain.</summary>
@@ -237,22 +249,29 @@ internal sealed class DemoNetwork : IAsyncDisposable
         }
 
         string[] arguments = ["--allow-remote", "--web", _web.Listen, "--web-class", $"{_web.ClassSize}"];
+        arguments = _web.Proxies.Count > 0 ? [.. arguments, "--web-proxy", string.Join(',', _web.Proxies)] : arguments;
         return _web.Url is { } url ? [.. arguments, "--web-url", url.AbsoluteUri] : arguments;
     }
 
     private static string Text(TimeSpan duration) =>
         string.Create(CultureInfo.InvariantCulture, $"{duration.TotalMilliseconds:0}ms");
 
-    private async Task MeetAsync(CancellationToken cancellation)
+    private async Task StartClientsAsync(IReadOnlyList<string> names, CancellationToken cancellation)
     {
+        foreach (string name in names)
+        {
+            // One after another, so that numbers and names go together.
+            await StartClientAsync(name, cancellation);
+        }
+
         foreach (DemoClient client in _clients)
         {
             int members = 0;
-            while (members < _options.Names.Count)
+            while (members < names.Count)
             {
                 ClockAnswer clock = await client.AskAsync("clock", WireJson.Default.ClockAnswer, cancellation);
                 members = clock.Phase == nameof(ClientPhase.Member) ? clock.Members.Length : 0;
-                await Task.Delay(members < _options.Names.Count ? LookAgain : TimeSpan.Zero, cancellation);
+                await Task.Delay(members < names.Count ? LookAgain : TimeSpan.Zero, cancellation);
             }
         }
     }

@@ -34,15 +34,23 @@ public static class FreshVerb
     /// <summary>Moves the folders of bank and clients.</summary>
     /// <returns>Where they are; null when there are none.</returns>
     /// <exception cref="StoreFaultException">One of them is open.</exception>
-    internal static string? PutAside(DataFolders folders, TimeProvider time)
+    internal static string? PutAside(DataFolders folders, TimeProvider time) =>
+        PutAside(folders, [folders.Bank, folders.Clients, folders.Picture], time);
+
+    /// <summary>The same for only the ledger that <c>ui</c> keeps, which must exist.</summary>
+    internal static string PutPictureAside(DataFolders folders) =>
+        Path.Combine(PutAside(folders, [folders.Picture], TimeProvider.System)!, Path.GetFileName(folders.Picture));
+
+    private static string? PutAside(DataFolders folders, string[] chosen, TimeProvider time)
     {
-        string[] found = [.. new[] { folders.Bank, folders.Clients, folders.Picture }.Where(Directory.Exists)];
+        string[] found = [.. chosen.Where(Directory.Exists)];
         if (found.Length == 0)
         {
             return null;
         }
 
-        foreach (string folder in Opened(folders).Concat(Opened(new DataFolders(folders.Picture))))
+        foreach (string folder in (found.Any(each => each != folders.Picture) ? Opened(folders) : [])
+            .Concat(Opened(new DataFolders(folders.Picture))))
         {
             // Taken and let go: whoever has it open is named.
             FolderLock.Take(folder).Dispose();

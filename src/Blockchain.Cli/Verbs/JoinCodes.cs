@@ -5,17 +5,21 @@ using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.Web;
+using Blockchain.Web.Lectures;
 
 namespace Blockchain.Cli.Verbs;
 
 /// <summary>Finds the link that <c>ui --join</c> shows.</summary>
 internal static class JoinCodes
 {
-    /// <summary>Makes the web UI show the current link of the bank in this data directory.</summary>
-    public static UiOptions Offer(UiOptions options, DataFolders folders) => options with
-    {
-        FindJoinCode = () => FindLink(folders) is { } link ? new JoinCode(link.AbsoluteUri, QrCode.Svg(link)) : null,
-    };
+    /// <summary>Makes the web UI show the current link of the bank in this data directory, and run its class.
+    /// </summary>
+    public static UiOptions Offer(UiOptions options, DataFolders folders, int size, ILectureProcesses? own) =>
+        options with
+        {
+            Lecture = new LectureOptions(size, () => AdminCredential.Find(new LedgerFolder(folders.Bank)), own),
+            FindJoinCode = () => FindLink(folders) is { } link ? new(link.AbsoluteUri, QrCode.Svg(link)) : null,
+        };
 
     /// <summary>Keeps the invitation of some other ledger off the projector.</summary>
     /// <exception cref="CliException">The data directory has no link to the bank that the web UI shows.</exception>
@@ -28,7 +32,7 @@ internal static class JoinCodes
             throw new CliException(
                 ExitCode.Failed,
                 $"{folders.Bank} has no browser link for the bank at {options.Bank.Authority}. Start that bank with "
-                    + "--web, and set BLOCKCHAIN_DATA to its data directory. Or stop it and omit --bank, so that 'ui' "
+                    + "--web, and give its data directory with --data. Or stop it and omit --bank, so that 'ui' "
                     + "starts its own.");
         }
     }

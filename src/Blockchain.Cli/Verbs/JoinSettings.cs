@@ -10,25 +10,32 @@ internal static class JoinSettings
 {
     // Browsers store an account under its site's address and port, so the port must not change between runs.
     private const int DefaultPort = 8082;
-    private const int ClassSize = 200;
 
     private static readonly Option<bool> Join = new("--join")
     {
-        Description = "With --allow-remote, show a QR code with which a class joins from their browsers.",
+        Description = "With --allow-remote or --web-url, run a class that joins from its browsers.",
     };
 
     private static readonly Setting<IPEndPoint> Listen = new(
-        "--web", $"Where --join serves the browser client. By default, port {DefaultPort} of the --classroom address.",
+        "--web",
+        $"Where --join serves the browser client. By default, port {DefaultPort} of --classroom, or of 127.0.0.1.",
         "ADDRESS", null, Texts.Endpoint);
 
     private static readonly Setting<Uri> Url = new(
         "--web-url", "The URL at which the class reaches --web, if not at this machine's main address.", "URL", null,
         WebListenerSettings.ParseOrigin);
 
-    public static IReadOnlyList<Symbol> Symbols => [Join, Listen.Option, Url.Option];
+    private static readonly Setting<IPAddress[]> Proxies = WebListenerSettings.Proxies();
+
+    private static readonly Setting<int> Size = new(
+        "--web-class", "With --join, how many students may attend. Others are told that the class is full.", "N",
+        $"{WebListenerOptions.MaxClassSize}", Texts.Number(1, WebListenerOptions.MaxClassSize));
+
+    public static IReadOnlyList<Symbol> Symbols => [Join, Listen.Option, Url.Option, Proxies.Option, Size.Option];
 
     /// <summary>Whether an option is given that only applies to a bank that <c>ui</c> starts.</summary>
-    public static bool ConfiguresBank(SettingsReader reader) => reader.IsGiven(Listen) || reader.IsGiven(Url);
+    public static bool ConfiguresBank(SettingsReader reader) =>
+        reader.IsGiven(Listen) || reader.IsGiven(Url) || reader.IsGiven(Proxies);
 
     /// <param name="classroom">Null without <c>--allow-remote</c>.</param>
     /// <returns>The web listener for a bank that <c>ui</c> starts; null without <c>--join</c>.</returns>
@@ -36,21 +43,26 @@ internal static class JoinSettings
     {
         if (!reader.Read(Join))
         {
-            if (ConfiguresBank(reader))
+            if (ConfiguresBank(reader) || reader.IsGiven(Size))
             {
-                reader.Fault("--web and --web-url require --join.");
+                reader.Fault("--web, --web-url, --web-proxy and --web-class require --join.");
             }
 
             return null;
         }
 
-        if (classroom is null)
+        IPEndPoint listen = reader.Read(Listen) ?? new(classroom?.Address ?? IPAddress.Loopback, DefaultPort);
+        if (classroom is null && !(reader.IsGiven(Url) && IPAddress.IsLoopback(listen.Address)))
         {
-            reader.Fault("--join requires --allow-remote.");
+            reader.Fault("--join requires --allow-remote, or --web-url for a proxy on this machine.");
             return null;
         }
 
-        IPEndPoint listen = reader.Read(Listen) ?? new IPEndPoint(classroom.Address, DefaultPort);
-        return new WebListenerOptions($"{listen}") { Url = reader.Read(Url), ClassSize = ClassSize };
+        return new WebListenerOptions($"{listen}")
+        {
+            Url = reader.Read(Url),
+            Proxies = reader.Read(Proxies) ?? [],
+            ClassSize = reader.Read(Size),
+        };
     }
 }

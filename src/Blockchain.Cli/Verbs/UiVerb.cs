@@ -62,6 +62,7 @@ public static class UiVerb
         "--export-client", "Write the browser client to this new folder, and exit. --bank is the link for browsers.",
         "DIR", null, Texts.Path);
 
+    private static readonly Setting<string> Data = CommonSettings.Data();
     private static readonly Option<bool> NoBrowser = Browser.Option();
 
     /// <summary>Makes the command.</summary>
@@ -73,7 +74,7 @@ public static class UiVerb
             + "blockchain ui --allow-remote --join",
         [
             Bank.Option, Node.Option, Listen.Option, Open.Option, Record.Option, AllowRemote, Classroom.Option,
-            .. JoinSettings.Symbols, ExportLessons.Option, ExportClient.Option, NoBrowser,
+            .. JoinSettings.Symbols, ExportLessons.Option, ExportClient.Option, Data.Option, NoBrowser,
         ],
         RunAsync);
 
@@ -95,6 +96,7 @@ public static class UiVerb
         CheckCombinations(settings, isJoining: web is not null);
         string? client = settings.Read(ExportClient);
         string? site = settings.Read(ExportLessons);
+        DataFolders data = DataFolders.Find(settings.Read(Data));
         bool isFixed = settings.IsGiven(Listen);
         bool isBrowserWanted = !settings.Read(NoBrowser) && Prompting.IsTerminal;
         settings.ThrowIfFaulty();
@@ -115,27 +117,29 @@ public static class UiVerb
             : open is not null ? PageOf(open)
             : settings.IsGiven(Node) ? "work" : string.Empty;
         bool isTold = open is not null || settings.IsGiven(Bank) || settings.IsGiven(Node);
-        if (await WatchedBank.FindAsync(options, isTold, DataFolders.Find(null), context.Stopping) is { } watching)
+        if (await WatchedBank.FindAsync(options, isTold, data, context.Stopping) is { } watching)
         {
             using KeyPair? key = watching.Key;
-            watching = web is null ? watching : await JoinRunningBankAsync(watching, context);
+            watching = web is null ? watching : await JoinRunningBankAsync(watching, data, web.ClassSize, context);
             return await ServeAsync(watching, page, isFixed, isBrowserWanted, context);
         }
 
-        DataFolders folders = new(DataFolders.Find(null).Picture);
+        DataFolders folders = new(data.Picture);
         Console.Out.WriteParagraph(
             $"No bank is running at {options.Bank}; starting one with clients. The ledger is kept in "
                 + $"{folders.Root} and resumes next time; 'fresh' starts over.");
         DemoOptions demo = new(folders.Root, NamesIn(folders), Deposit, Pace, Pace, options.Bank.Port, false);
         await using DemoNetwork network =
             await DemoNetwork.StartAsync(demo with { Web = web }, Console.Out.WriteLine, context.Stopping);
-        options = web is null ? options : JoinCodes.Offer(options, folders);
-        return await ServeAsync(
-            options with { Bank = network.Bank, Own = new DemoControl(network) },
-            page,
-            isFixed,
-            isBrowserWanted,
-            context);
+        DemoControl control = new(network);
+        options = options with { Bank = network.Bank, Own = control };
+        if (web is not null)
+        {
+            LectureProcesses own = new(network, control, Names, () => FreshVerb.PutPictureAside(data));
+            options = JoinCodes.Offer(options, folders, web.ClassSize, own);
+        }
+
+        return await ServeAsync(options, page, isFixed, isBrowserWanted, context);
     }
 
     private static void CheckCombinations(SettingsReader settings, bool isJoining)
@@ -167,7 +171,8 @@ public static class UiVerb
         }
     }
 
-    private static async Task<UiOptions> JoinRunningBankAsync(UiOptions options, VerbContext context)
+    private static async Task<UiOptions> JoinRunningBankAsync(
+        UiOptions options, DataFolders folders, int classSize, VerbContext context)
     {
         if (!context.Settings.IsGiven(Bank))
         {
@@ -179,12 +184,12 @@ public static class UiVerb
 
         if (JoinSettings.ConfiguresBank(context.Settings))
         {
-            throw new CliException(ExitCode.Usage, "with --bank, give --web and --web-url to that bank, not to 'ui'.");
+            throw new CliException(
+                ExitCode.Usage, "with --bank, give --web, --web-url and --web-proxy to that bank, not to 'ui'.");
         }
 
-        DataFolders folders = DataFolders.Find(null);
         await JoinCodes.CheckAsync(options, folders, context.Stopping);
-        return JoinCodes.Offer(options, folders);
+        return JoinCodes.Offer(options, folders, classSize, own: null);
     }
 
     /// <summary>Whoever took part before does so again.</summary>

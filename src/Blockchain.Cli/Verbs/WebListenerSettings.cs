@@ -16,9 +16,7 @@ internal sealed class WebListenerSettings
         "--web-url", "Public URL of --web behind a proxy or tunnel, such as https://bank.example.org.", "URL", null,
         ParseOrigin);
 
-    private readonly Setting<IPAddress[]> _proxies = new(
-        "--web-proxy", "IP addresses of proxies whose X-Forwarded-For header is believed, separated by commas.", "IPS",
-        null, static text => [.. text.Split(',', StringSplitOptions.TrimEntries).Select(ParseProxy)]);
+    private readonly Setting<IPAddress[]> _proxies = Proxies();
 
     private readonly Setting<Uri> _origin = new(
         "--web-origin", "Another site that hosts the browser client. It may call --web, and links lead there.", "URL",
@@ -30,6 +28,10 @@ internal sealed class WebListenerSettings
 
     public IReadOnlyList<Symbol> Symbols =>
         [_listen.Option, _url.Option, _proxies.Option, _origin.Option, _class.Option];
+
+    public static Setting<IPAddress[]> Proxies() => new(
+        "--web-proxy", "IP addresses of proxies whose X-Forwarded-For header is believed, separated by commas.", "IPS",
+        null, static text => [.. text.Split(',', StringSplitOptions.TrimEntries).Select(ParseProxy)]);
 
     /// <summary>An origin, with its host in the ASCII form that browsers send.</summary>
     public static Uri ParseOrigin(string text) => Uri.TryCreate(text, UriKind.Absolute, out Uri? url)

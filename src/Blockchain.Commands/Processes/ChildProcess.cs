@@ -23,6 +23,8 @@ public sealed class ChildProcess : IAsyncDisposable
     private readonly Channel<string> _lines = Channel.CreateBounded<string>(
         new BoundedChannelOptions(MaxLines) { FullMode = BoundedChannelFullMode.DropOldest });
 
+    private volatile bool _isDisposed;
+
     private ChildProcess(Process process, string title)
     {
         _process = process;
@@ -74,7 +76,7 @@ public sealed class ChildProcess : IAsyncDisposable
     public bool IsPaused { get; private set; }
 
     /// <summary>Whether it has ended.</summary>
-    public bool HasEnded => _process.HasExited;
+    public bool HasEnded => _isDisposed || _process.HasExited;
 
     /// <summary>Ends it without a warning, as a loss of power would.</summary>
     public async Task KillAsync()
@@ -188,6 +190,7 @@ public sealed class ChildProcess : IAsyncDisposable
         }
 
         await _pumps;
+        _isDisposed = true;
         _process.Dispose();
     }
 

@@ -30,6 +30,9 @@ internal sealed class ClientContext(ClientState state, ProtocolRules rules)
     /// <summary>Whether the host holds the lock on purpose, or shows each step to somebody.</summary>
     public bool TakesStrictTurns { get; set; }
 
+    /// <summary>Whether it also sends the replies that its own request makes redundant.</summary>
+    public bool AlwaysReplies { get => field || state.AlwaysReplies; set; }
+
     public ProtocolRules Rules => rules;
 
     public List<ClientOutput> Outputs { get; } = [];

@@ -69,7 +69,7 @@ internal sealed class LockSession(
     {
         bool owesReply = mutex.OnRequest(request.Token, request.Transfers)
             || pipelining.RepliesEarly(Own, request.Token);
-        if (owesReply || context.State.AlwaysReplies || !context.Rules.HasFlag(ProtocolRules.Fifo))
+        if (owesReply || context.AlwaysReplies || !context.Rules.HasFlag(ProtocolRules.Fifo))
         {
             links.Send(from, Clock, new PeerMessage.Reply(request.Token), context.NowMs);
         }

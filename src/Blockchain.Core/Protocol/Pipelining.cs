@@ -15,7 +15,7 @@ internal sealed class Pipelining(ClientContext context, CatchUp delays)
 
     /// <summary>Whether this client is a follower that nobody has slowed down or is watching.</summary>
     public bool IsWanted =>
-        context.State is { Follows: true, AlwaysReplies: false } && delays.DelayMs == 0 && !context.TakesStrictTurns;
+        context is { State.Follows: true, AlwaysReplies: false, TakesStrictTurns: false } && delays.DelayMs == 0;
 
     public void OnRound(FromBank.Round round) => _round = round;
 

@@ -196,7 +196,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
                 + "not expect that, tell the bank's operator at once.",
         JoinRefusal.Full => $"there are {Limits.Members} members already. Try again when one has left.",
         JoinRefusal.TooManyFollowers =>
-            $"the bank already has {Limits.Followers} followers, which is the limit. Try again when one has stopped.",
+            $"the bank already has {Limits.Followers} followers, which is the limit, or its class is full. Try again "
+            + "when one has stopped.",
         JoinRefusal.Superseded =>
             "a newer instance of this client has joined. Stop one of them, and check whether a copy of its folder is "
                 + "in use.",

@@ -32,6 +32,9 @@ internal sealed class AccountRoutes(MemberClient client)
         ("GET", ["page", "algorithm"]) => async (request, host) =>
             ApiResponse.Ok(await AlgorithmView.Of(host.Application).ReadAsync(request.Aborted)),
         ("POST", ["page", "algorithm"]) => RunLineAsync,
+        ("GET", ["page", "class"]) => async (request, host) =>
+            ApiResponse.Ok(await ClassView.Of(host).ReadAsync(request.Aborted)),
+        ("POST", ["page", "class"]) => TapAsync,
         _ when OwnerRoutes.Find(method, path) is { } owner => (request, host) => owner(request, host.Application),
         _ => null,
     };
@@ -73,6 +76,12 @@ internal sealed class AccountRoutes(MemberClient client)
     {
         TypedLine line = await request.ReadAsync(AlgorithmJson.Default.TypedLine);
         await AlgorithmView.Of(host.Application).RunAsync(line, request.Aborted);
+        return ApiResponse.Ok();
+    }
+
+    private static async Task<ApiResponse> TapAsync(ApiRequest request, RunningClient host)
+    {
+        await ClassView.Of(host).PayAsync(await request.ReadAsync(MemberJson.Default.Tap), request.Aborted);
         return ApiResponse.Ok();
     }
 

@@ -125,6 +125,8 @@ internal sealed record OwedNotices(int OwedCount, int ClaimCount, OwedRow[] Clai
 
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(PageState))]
+[JsonSerializable(typeof(ClassState))]
+[JsonSerializable(typeof(Tap))]
 [JsonSerializable(typeof(SetupRequest))]
 [JsonSerializable(typeof(InvitationAnswer))]
 [JsonSerializable(typeof(RejoinRequest))]

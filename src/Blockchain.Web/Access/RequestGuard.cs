@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
 using Blockchain.Host.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -40,11 +39,11 @@ internal sealed class RequestGuard
     /// about it.</summary>
     public async ValueTask<object?> DemandKeyAsync(
         EndpointFilterInvocationContext context, EndpointFilterDelegate next) =>
-        CryptographicOperations.FixedTimeEquals(
-            Encoding.UTF8.GetBytes(context.HttpContext.Request.Headers[Header].ToString()),
-            Encoding.UTF8.GetBytes(Key))
+        HasKey(context.HttpContext)
             ? await next(context)
             : Problems.Of(
                 StatusCodes.Status403Forbidden, ProblemTypes.Prefix + "forbidden", "Forbidden",
                 "open the URL that 'blockchain ui' prints, which includes the access key.");
+
+    public bool HasKey(HttpContext context) => PartyGuard.IsSame(context.Request.Headers[Header].ToString(), Key);
 }

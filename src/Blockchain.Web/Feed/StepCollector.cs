@@ -40,6 +40,9 @@ internal sealed class StepCollector(
     /// <summary>When the bank last ordered something whose balances are not yet told; 0 for never.</summary>
     private double _ordered;
 
+    /// <summary>Raised for each line of the bank's trace, including those that are left out of the log.</summary>
+    public event Action<StepLine>? BankStep;
+
     /// <summary>The bank, with the credentials in use.</summary>
     public ReadAccess Bank { get; private set; } = bank;
 
@@ -207,6 +210,11 @@ internal sealed class StepCollector(
                 }
 
                 _stroboscope.Add(line, line.TimeMs - ahead);
+                if (process.Address == Bank.Address)
+                {
+                    BankStep?.Invoke(line);
+                }
+
                 if (line.Event == "hello")
                 {
                     number = line.Process;

@@ -39,6 +39,17 @@ internal sealed class StepLog
         more.SetResult();
     }
 
+    /// <summary>Drops the lines so far, and makes the pages do the same: another ledger follows.</summary>
+    public void Restart()
+    {
+        lock (_gate)
+        {
+            _lines.Clear();
+        }
+
+        Add(EventJson.Write(("event", "begin")));
+    }
+
     /// <summary>Everything kept that came after a line.</summary>
     /// <param name="number">Number of the line; 0 for everything.</param>
     public StepPage After(long number)

@@ -1,7 +1,9 @@
 // One document serves all pages; the address says which.
+import { followLecture, lecture, onLecture } from "./class.js";
 import { $ } from "./dom.js";
 import { JOIN_KEY, offerJoining } from "./join.js";
 import { listenForKeys } from "./keys.js";
+import { LOBBY_KEY, offerLobby } from "./lobby.js";
 import { about, canAct, keepKey, learn } from "./server.js";
 
 const PAGES = {
@@ -14,14 +16,24 @@ const PAGES = {
 
 keepKey();
 await learn();
+await followLecture();
 const name = location.pathname.split("/").at(-1);
 const [title, module] = PAGES[name] ?? PAGES[""];
 document.title = `${title} · Blockchain`;
 document.body.className = name || "live";
 document.querySelector(`nav a[href="${name || "./"}"]`)?.setAttribute("aria-current", "page");
 const { open, keys } = await import(module);
-listenForKeys([...keys ?? [], ...about.canJoin ? [JOIN_KEY] : []]);
+const isLecturer = lecture !== null && canAct();
+listenForKeys([...keys ?? [], ...about.canJoin ? [JOIN_KEY] : [], ...isLecturer ? [LOBBY_KEY] : []]);
+if (isLecturer) {
+    offerLobby();
+}
 if (about.canJoin) {
     offerJoining(canAct());
+}
+if (name === "accounts" || name === "chain") {
+    // These draw again only when the ledger grows, and removing a student adds no block.
+    const removed = lecture?.removed.length;
+    onLecture(now => now.removed.length !== removed && !$("dialog[open]") && location.reload());
 }
 await open($("main"));

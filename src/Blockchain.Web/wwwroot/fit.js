@@ -33,6 +33,17 @@ export function fitScenario(run, room) {
     return { width: limit(room / total), weightOf: t => distances.get(t) ?? 1 };
 }
 
+/**
+ * Fits a whole run, however close that puts its steps.
+ * @param {import("./history.js").History} run
+ * @param {number} room The available width in pixels.
+ * @returns {{ width: number, weightOf: (t: number) => number }}
+ */
+export function squeeze(run, room) {
+    const each = room / Math.max(1, run.times.length);
+    return { width: limit(each), weightOf: () => Math.min(1, each / MIN_WIDTH) };
+}
+
 /** @param {number} width */
 const limit = width => Math.max(MIN_WIDTH, Math.min(MAX_WIDTH, width));
 

@@ -1,9 +1,11 @@
 // The QR code and link with which a class joins (`ui --join`).
+import { lecture, onLecture } from "./class.js";
 import { $, h, isTyping, show } from "./dom.js";
 import { get } from "./server.js";
 
 export const JOIN_KEY = ["J", "show or hide the code for joining"];
 const WAS_SHOWN = "join-code-shown";
+const NEWEST = 12;
 
 /**
  * Adds the Join button and its dialog.
@@ -11,11 +13,17 @@ const WAS_SHOWN = "join-code-shown";
  */
 export function offerJoining(isProjector) {
     const code = h("div", { class: "code" });
-    const link = h("div", { class: "links" });
+    const [link, newest] = [h("div", { class: "links" }), h("p", { class: "soft newest" })];
     const dialog = h("dialog", { class: "invitation", "aria-label": "Join" }, code,
-        h("form", { method: "dialog" }, h("h2", {}, "Scan to join"),
-            h("p", {}, "Your browser becomes a client with its own account. There is nothing to install."), link,
-            h("p", { id: "joined", role: "status" }), h("button", { autofocus: true }, "Hide (J)")));
+        h("form", { method: "dialog" }, h("h2", {}, "Scan to join"), link, h("p", { id: "joined", role: "status" }),
+            newest, h("button", { autofocus: true }, "Hide (J)")));
+    onLecture(({ students, size, isOpen }) => {
+        const awake = students.filter(one => one.isAwake);
+        const limit = awake.length >= size ? ". The class is full" : "";
+        show(dialog.querySelector("#joined"),
+            isOpen ? `${awake.length} connected${limit}` : h("span", { class: "bad" }, "Joining is locked"));
+        show(newest, awake.slice(-NEWEST).reverse().map(one => one.name).join(", "));
+    });
     document.body.append(dialog);
     $("#keys").before(h("button", { onclick: toggle, title: "Show the code for joining (J)" }, "Join"));
     addEventListener("keydown", event => {
@@ -37,8 +45,7 @@ export function offerJoining(isProjector) {
         try {
             const { url, svg, classroom } = await get("api/join");
             show(code, h("img", { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt: "QR code of the link" }));
-            show(link, h("a", { href: url, target: "_blank" }, url),
-                isProjector && h("p", {}, "No camera? Open this and press Join: ", h("code", {}, classroom)));
+            show(link, h("a", { href: url, target: "_blank" }, url), isProjector && withoutCamera(url, classroom));
         } catch (fault) {
             show(code);
             show(link, h("span", { class: "bad" }, /** @type {Error} */ (fault).message));
@@ -47,9 +54,18 @@ export function offerJoining(isProjector) {
     }
 }
 
+/** A bank from before 0.7.0 has no join code. @param {string} url @param {string | null} classroom */
+function withoutCamera(url, classroom) {
+    if (!lecture) {
+        return classroom && h("p", {}, "No camera? Open this and press Join: ", h("code", {}, classroom));
+    }
+    return h("p", {}, "No camera? Open ", h("code", {}, new URL(url).origin), " and type ",
+        h("code", { id: "join-code" }, lecture.code.replace(/.../, "$& ")));
+}
+
 /** @param {number} connected How many clients the bank relays for. */
 export function tellJoined(connected) {
-    if ($("#joined")) {
+    if ($("#joined") && !lecture) {
         show($("#joined"), `${connected} connected`);
     }
 }

@@ -19,8 +19,10 @@ export class Lanes {
     /**
      * @param {History} run
      * @param {() => void} onPin
+     * @param {() => number[]} [findStage] The clients that have a line instead of the busiest; empty for no such choice.
      */
-    constructor(run, onPin) {
+    constructor(run, onPin, findStage = () => []) {
+        this.findStage = findStage;
         this.run = run;
         this.onPin = onPin;
         this.heading = h("h2");
@@ -44,6 +46,10 @@ export class Lanes {
     at(t) {
         const { run } = this;
         const all = [...run.processes.keys()];
+        const stage = this.findStage();
+        if (stage.length > 0) {
+            return all.filter(p => p === 0 || stage.includes(p) || this.#pinned.has(p));
+        }
         if (run.clients.length <= this.#limit) {
             return all;
         }
@@ -59,7 +65,7 @@ export class Lanes {
         const stopped = run.clients.filter(({ p }) => run.gapOf(p, t))
             .sort((a, b) => run.gapOf(b.p, t).from - run.gapOf(a.p, t).from).slice(0, 1);
         const ranked =
-            [served.slice(0, 2), witness, stopped, run.waitingAt(t), members, served, present, run.clients].flat();
+            [served.slice(0, 2), witness, stopped, run.waitingAt(t), served, members, present, run.clients].flat();
         const chosen = [...new Set([...this.#pinned, ...ranked.map(one => one.p)])]
             .slice(0, Math.max(this.#limit, this.#pinned.size + 1));
         return all.filter(p => p === 0 || chosen.includes(p));

@@ -1,12 +1,15 @@
 // The ledger as it runs, or a file of steps.
+import { control, lecture, onLecture } from "./class.js";
 import { controls, raceButton } from "./controls.js";
 import { $, count, disc, h, payment, show, tellStatus } from "./dom.js";
 import { Feed } from "./feed.js";
 import { tellJoined } from "./join.js";
+import { mask, maskText } from "./member/names.js";
 import { PLAYER_KEYS, Player } from "./player.js";
 import { Processes } from "./processes.js";
+import { RaceView } from "./race.js";
 import { Run } from "./run.js";
-import { about, getLines } from "./server.js";
+import { about, canAct, getLines } from "./server.js";
 import { story } from "./story.js";
 import { welcome } from "./welcome.js";
 
@@ -20,7 +23,8 @@ const savedRun = async () => ({ title: "Recorded run", lines: await getLines("ap
 
 export async function open(main) {
     main.replaceChildren(
-        h("div", { class: "top" }, h("div", { id: "story", class: "hero", "aria-live": "polite" }), h("div", { id: "race" })),
+        h("div", { class: "top" }, h("div", { id: "story", class: "hero", "aria-live": "polite" }),
+            h("div", { class: "races" }, h("div", { id: "race" }), h("div", { id: "class-race" }))),
         h("section", { id: "player", "aria-label": "Diagram" }),
         h("p", { id: "notice", role: "status" }),
         h("section", { id: "blocks", "aria-label": "Latest blocks" }));
@@ -42,15 +46,34 @@ async function replay() {
 function follow(processes) {
     const run = new Run();
     let player;
+    let race;
     let said = 0;
     processes.addEventListener("change", () => {
         player?.rows.drawActions();
         $("#race").replaceChildren(...raceButton(processes));
     });
-    processes.addEventListener("say", ({ detail }) => {
-        $("#notice").className = detail.isBad ? "bad" : "";
-        $("#notice").textContent = detail.text;
+    const say = ({ text, isBad }) => {
+        $("#notice").className = isBad ? "bad" : "";
+        $("#notice").textContent = text;
         said = feed.now;
+    };
+    processes.addEventListener("say", ({ detail }) => say(detail));
+    onLecture(now => {
+        const renamed = run.clients.filter(one => one.name !== maskText(one.name));
+        renamed.forEach(one => one.name = maskText(one.name));
+        if (renamed.length > 0 || now.race) {
+            player?.close();
+            player = undefined;
+        }
+        if (now.race) {
+            race ??= new RaceView();
+            race.element.isConnected || $("main").append(race.element);
+            race.update(now, now.race);
+        } else {
+            race?.close();
+            race = undefined;
+        }
+        show($("#class-race"), canAct() && raceButtons(now, say));
     });
     const feed = new Feed("api/feed", line => {
         if (line.event === "begin") {
@@ -58,14 +81,17 @@ function follow(processes) {
             player = undefined;
             run.clear();
         } else if (line.event !== "now") {
-            run.add(line);
+            run.add(mask(line));
             if (line.event === "relayed") {
                 tellJoined(line.accounts.length);
             }
+        } else if (race) {
+            return;
         } else if (!player && run.clients.length > 0) {
             player = new Player($("#player"), run, {
                 present: () => feed.now - LAG_MS,
                 content: savedRun,
+                lanes: () => lecture?.stage ?? [],
                 actions: p => controls(run, processes, p),
                 onMoment(t) {
                     tell(run, t);
@@ -77,6 +103,14 @@ function follow(processes) {
             welcome($("#story"), $("#player"), run.processes.has(0));
         }
     });
+}
+
+function raceButtons({ stage, students }, say) {
+    const start = route => async () => say({ text: await control(route), isBad: true });
+    return [
+        stage.length > 0 && h("button", { onclick: start("race/stage") }, "Race the stage"),
+        students.some(one => one.isAwake) && h("button", { onclick: start("race/everyone") }, "Race everyone"),
+    ];
 }
 
 /** The sentence and the blocks of a moment. */

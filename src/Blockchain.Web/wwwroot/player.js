@@ -3,7 +3,7 @@ import { Axis } from "./axis.js";
 import { explain } from "./breach.js";
 import { Diagram, isSmall } from "./diagram.js";
 import { h } from "./dom.js";
-import { fitScenario, stepWidth } from "./fit.js";
+import { fitScenario, squeeze, stepWidth } from "./fit.js";
 import { countUntil } from "./history.js";
 import { onKeys } from "./keys.js";
 import { Lanes } from "./lanes.js";
@@ -60,7 +60,8 @@ export class Player {
      * @param options `present`: gives the present moment of a live picture; without it the run is whole.
      *     `content`: gives the title and trace to save.
      *     `onMoment`: hears which moment is shown. `onMessage`: hears whose arrow is clicked. `actions`: gives buttons for a process.
-     *     `isScenario`: whether a wide window shows the run as a slide.
+     *     `isScenario`: whether a wide window shows the run as a slide. `isSqueezed`: whether it must all fit.
+     *     `lanes`: gives the only clients that get a line; an empty list for the usual choice.
      */
     constructor(host, run, options) {
         this.run = run;
@@ -122,7 +123,7 @@ export class Player {
         this.picture = h("div", { class: "picture" });
         this.rows = new Rows(run, options.actions);
         this.overview = new Overview(run, part => this.go(run.first + part * (this.edge - run.first)));
-        this.lanes = new Lanes(run, () => this.rescale());
+        this.lanes = new Lanes(run, () => this.rescale(), options.lanes);
         this.notes = new Notes(run);
         this.replicas = new Replicas(run);
         this.steps = stepTable(run);
@@ -177,6 +178,9 @@ export class Player {
 
     get #fit() {
         const { run } = this;
+        if (this.options.isSqueezed) {
+            return squeeze(run, this.#room - 86);
+        }
         return this.#isSlide ? fitScenario(run, this.#room - 86)
             : { width: run.verdict ? stepWidth(run, this.#room - 60) : stepWidth(run, this.#room, this.edge) };
     }

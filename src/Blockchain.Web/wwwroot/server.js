@@ -1,6 +1,7 @@
 // What the pages ask of the server.
 import { parseJson } from "./amounts.js";
 import { $, h, show } from "./dom.js";
+import { mask } from "./member/names.js";
 
 const KEY = "key";
 const LOOK_AGAIN_MS = 2000;
@@ -51,8 +52,11 @@ const reach = (path, options) => fetch(path, options).then(read, () => {
 
 const keyHeader = () => ({ "X-Blockchain-Key": sessionStorage.getItem(KEY) ?? "" });
 
+/** Hides removed students in what comes from the ledger. A lesson's script may contain the same words. */
+const shown = (path, value) => /^api\/(ledger|chains|statement|tamper|steps)/.test(path) ? mask(value) : value;
+
 /** Asks for JSON. */
-export const get = async path => parseJson(await (await reach(path, { headers: keyHeader() })).text());
+export const get = async path => shown(path, parseJson(await (await reach(path, { headers: keyHeader() })).text()));
 
 /** Downloads a file. */
 export const getFile = async path => (await reach(path, { headers: keyHeader() })).blob();
@@ -60,7 +64,7 @@ export const getFile = async path => (await reach(path, { headers: keyHeader() }
 /** Asks for lines of JSON. */
 export async function getLines(path) {
     const text = await (await reach(path)).text();
-    return text.split("\n").filter(line => line.length > 0).map(line => JSON.parse(line));
+    return text.split("\n").filter(line => line.length > 0).map(line => shown(path, JSON.parse(line)));
 }
 
 /** Sends JSON and returns the answer, undefined when it has none. */
@@ -68,5 +72,5 @@ export async function post(path, body = {}) {
     const headers = { "Content-Type": "application/json", ...keyHeader() };
     const answer = await reach(path, { method: "POST", headers, body: JSON.stringify(body) });
     const text = await answer.text();
-    return text ? parseJson(text) : undefined;
+    return text ? shown(path, parseJson(text)) : undefined;
 }

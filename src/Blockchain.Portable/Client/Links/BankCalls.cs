@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
@@ -36,6 +37,9 @@ internal sealed class BankCalls : IDisposable
     /// <summary>The bank was silent: no call waits for it any longer, and none is made on a connection from
     /// before.</summary>
     public void Renew() => Interlocked.Exchange(ref _bank, Rest.Bank(_banks.Current, _keys)).Dispose();
+
+    /// <summary>Other routes of the bank, called with this account's key. The caller disposes of the result.</summary>
+    public T Connect<T>(JsonSerializerContext types) => Rest.Connect<T>(Address, types, _keys);
 
     /// <summary>Asks to join.</summary>
     /// <param name="known">The ledger to join; null for a client that has none yet, and takes the bank's.</param>

@@ -11,7 +11,8 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Prompt;
 
 /// <summary>The client's side of the Algorithm screen. Reading it keeps a follower in the lock group, and tracing.
-/// All of that lapses when the reads stop, because a page that is closed or frozen cannot say so.</summary>
+/// All of that lapses when the reads stop, because a page that is closed or frozen cannot say so. In a class,
+/// that applies only to the stage.</summary>
 internal sealed class AlgorithmView
 {
     private const int MaxKept = 100;
@@ -21,6 +22,7 @@ internal sealed class AlgorithmView
     private const int ResultsRecalled = 3;
     private const int Columns = 80;
 
+    private static readonly TimeSpan StageDelayLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan ClosesAfter = TimeSpan.FromSeconds(3);
     private static readonly ConditionalWeakTable<ClientApplication, AlgorithmView> ByClient = [];
     private static readonly string[] Offered = ["balance", "transfer", "delay", "cancel", "why", "queue", "clock"];
@@ -35,6 +37,7 @@ internal sealed class AlgorithmView
     private readonly ITimer _closing;
     private readonly Task _recalled;
     private volatile Tail? _tail;
+    private volatile Role _role;
 
     private AlgorithmView(ClientApplication app)
     {
@@ -50,19 +53,36 @@ internal sealed class AlgorithmView
         _ = ListenAsync(events);
     }
 
+    private enum Role
+    {
+        OutsideClass,
+        Audience,
+        Stage,
+    }
+
     /// <summary>The client's only view, which all its pages share.</summary>
     public static AlgorithmView Of(ClientApplication app) => ByClient.GetValue(app, static owner => new(owner));
 
     public async Task<AlgorithmState> ReadAsync(CancellationToken cancellation)
     {
         await _recalled;
-        KeepOpen();
-        await _app.Session.EnrollAsync(cancellation);
+        await TakePartAsync(cancellation);
         ChainRow[] chain = await ReadChainAsync();
         LockStatus status = await LockStatus.ReadAsync(_app.Session);
         string? delays = await _delays.DescribeAsync() is (true, var text) ? text : null;
-        _trace.Flush(line => Keep(_traced, line));
         return new(status, delays, Array.ConvertAll(chain, MarkIfMoved), _traced.ToArray(), _output.ToArray());
+    }
+
+    /// <summary>Follows the lecturer's plan. It must be repeated to stay on the stage.</summary>
+    public async Task AttendAsync(bool isOnStage, bool clearsDelays, CancellationToken cancellation)
+    {
+        _role = isOnStage ? Role.Stage : Role.Audience;
+        if (_delays.Delays.Longest > (isOnStage && !clearsDelays ? StageDelayLimit : TimeSpan.Zero))
+        {
+            await _delays.ChangeAsync(new PeerDelays(TimeSpan.Zero, []));
+        }
+
+        await TakePartAsync(cancellation);
     }
 
     /// <summary>Runs a line, or none of it if a command is invalid. It waits only until a transfer is stored.</summary>
@@ -75,7 +95,8 @@ internal sealed class AlgorithmView
         }
 
         IReadOnlyList<ReadResult> commands = CommandParser.Parse(line);
-        if (commands.Select(FindObjection).OfType<string>().FirstOrDefault() is { } objection)
+        if (commands.Select(read => FindObjection(read) ?? FindObjectionInClass(read)).OfType<string>()
+            .FirstOrDefault() is { } objection)
         {
             throw new FormatException(objection);
         }
@@ -141,10 +162,25 @@ internal sealed class AlgorithmView
         }
     }
 
+    private string? FindObjectionInClass(ReadResult read) => (_role, (read.Command as Command.Delay)?.Change) switch
+    {
+        (Role.Audience, { Longest.Ticks: > 0 }) => "only students on the stage can set delays.",
+        (Role.Stage, { } change) when change.Longest > StageDelayLimit =>
+            $"in a class, a delay is at most {StageDelayLimit.TotalSeconds:0}s.",
+        _ => null,
+    };
+
+    private async Task TakePartAsync(CancellationToken cancellation)
+    {
+        KeepOpen();
+        _trace.Flush(line => Keep(_traced, line));
+        await (_role == Role.Audience ? ValueTask.CompletedTask : _app.Session.EnrollAsync(cancellation));
+    }
+
     private void KeepOpen()
     {
         _closing.Change(ClosesAfter, Timeout.InfiniteTimeSpan);
-        _trace.IsOn = true;
+        _trace.IsOn = _role != Role.Audience;
     }
 
     // A forgotten delay would hold up the whole group at this client's next payment.

@@ -154,6 +154,9 @@ internal sealed partial class ClientService
     public ValueTask EnrollAsync(CancellationToken cancellationToken) =>
         options.Value.Follow ? inbox.PostAsync(new ClientInput.Enroll(), cancellationToken) : ValueTask.CompletedTask;
 
+    public ValueTask ReplyAlwaysAsync(bool isOn) =>
+        inbox.PostAsync(new ClientInput.ReplyAlways(isOn), CancellationToken.None);
+
     /// <inheritdoc/>
     public async Task<MemberDto[]> FollowersAsync(CancellationToken cancellationToken)
     {

@@ -2,6 +2,7 @@
 import { count, h, list, show, tokenChip } from "../dom.js";
 import { get } from "./api.js";
 import { blockList } from "./blocks.js";
+import { lecture } from "./class.js";
 import { facts, failure, hint, page, section } from "./parts.js";
 import { commandPrompt } from "./prompt.js";
 
@@ -15,10 +16,13 @@ const MAX_NAMES = 8;
 const names = all =>
     list(all.length > MAX_NAMES ? [...all.slice(0, MAX_NAMES), `${all.length - MAX_NAMES} more`] : all);
 
+/** A class's audience joins the lock group only to pay. */
+const isAudience = () => lecture.state?.isOnStage === false;
+
 /** @param {AlgorithmState} state */
 const summary = ({ lock: { clock, view, members, request, pending, missing }, delays }) => facts([
     ["Lamport clock", h("b", { id: "clock" }, clock)],
-    ["Lock group", members.length > 0 ? `${names(members)} (view ${view})` : "joining…"],
+    ["Lock group", members.length > 0 ? `${names(members)} (view ${view})` : isAudience() ? "not a member" : "joining…"],
     ["Your request", pending > 0 ? `${request} (${count(pending, "transfer")} pending)` : request],
     ["Missing replies", h("span", { id: "missing", class: missing.length > 0 && "warn" }, names(missing) || "none")],
     ["Delay", delays ? h("span", { class: "warn" }, delays) : "none"],
@@ -57,7 +61,8 @@ export function algorithmScreen(open) {
                 hint("Type \"help\" for the commands. A transfer is real, and is paid without a review."))),
             h("div", { class: "stack" }, section("Request queue", queue), section("Chain", chain.element)),
             section("Trace", trace.element)),
-        hint("While this screen is visible, every payment in the group waits for your reply."));
+        hint(lecture.state ? "Only students on the stage stay in the lock group, have a trace, and can set delays."
+            : "While this screen is visible, every payment in the group waits for your reply."));
 
     async function refresh() {
         /** @type {AlgorithmState} */

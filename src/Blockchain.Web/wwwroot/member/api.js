@@ -1,5 +1,6 @@
 // Requests to the page's client.
 import { host } from "./host.js";
+import { mask } from "./names.js";
 import { explain } from "./words.js";
 
 const KEY = "access-key";
@@ -85,7 +86,7 @@ export async function send(path, options = {}) {
 }
 
 /** @param {Blob} content @returns {Promise<any>} */
-const parse = async content => content.size === 0 ? null : JSON.parse(await content.text());
+const parse = async content => content.size === 0 ? null : mask(JSON.parse(await content.text()));
 
 /** @param {string} path @param {Record<string, string | number | boolean | null | undefined>} query */
 export function address(path, query) {

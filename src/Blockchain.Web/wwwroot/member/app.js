@@ -4,11 +4,14 @@ import { algorithmScreen } from "./algorithm.js";
 import { allowancesScreen } from "./allowances.js";
 import { bind, get, isBound, signIn } from "./api.js";
 import { correctScreen, wardScreen } from "./approvals.js";
+import { classOver, classStopped, classWelcome } from "./class-join.js";
+import { classScreen } from "./class-screen.js";
+import { checkForEnd, findClass, followClass, lecture } from "./class.js";
 import { entryScreen } from "./entry.js";
 import { guardiansScreen } from "./guardians.js";
 import { host } from "./host.js";
 import { listsScreen } from "./lists.js";
-import { moreScreen, updateMenu } from "./menu.js";
+import { moreScreen, updateMenu, useClassMenu } from "./menu.js";
 import { newKeyScreen, replacingScreen } from "./newkey.js";
 import { openingScreen, tellProgress } from "./opening.js";
 import { overviewScreen } from "./overview.js";
@@ -49,8 +52,8 @@ let drawn = "";
 let drawings = 0;
 let polls = 0;
 
-const openAccount = () =>
-    state?.running?.account && bind(state.running.account) ? /** @type {Open} */ (state.running) : null;
+const openAccount = () => !lecture.isOver && state?.running?.account && bind(state.running.account)
+    ? /** @type {Open} */ (state.running) : null;
 
 /** A reload ends whatever the tab was doing for its account, and frees it for another. */
 async function leaveAccount() {
@@ -68,20 +71,36 @@ function unusable({ name, account, isReplacingKey }) {
     return isReplacingKey ? replacingScreen() : openingScreen();
 }
 
+/** The screen while no account is open. @param {State} now */
+function closed(now) {
+    if (lecture.isOver) {
+        return classOver();
+    }
+    if (now.stopped) {
+        return (host.isClass && classStopped(now.stopped)) || stoppedScreen(now.stopped);
+    }
+    if (now.recovery) {
+        return recoveryScreen(now.recovery);
+    }
+    if (now.running) {
+        return unusable(now.running);
+    }
+    return host.isClass && !host.invitation?.includes("#claim:") ? classWelcome(now.accounts ?? [])
+        : welcome(now, drawings === 1);
+}
+
 /** @param {State} now @returns {Promise<Screen>} */
 async function choose(now) {
     const open = openAccount();
     if (!open) {
-        return {
-            element: now.stopped ? stoppedScreen(now.stopped)
-            : now.recovery ? recoveryScreen(now.recovery)
-            : now.running ? unusable(now.running)
-            : welcome(now, drawings === 1),
-        };
+        return { element: closed(now) };
+    }
+    if (host.isClass) {
+        await followClass(() => drawn = "");
     }
     const [, name, ...parameters] = location.hash.split("/");
     try {
-        return await (SCREENS.get(name) ?? overviewScreen)(open, ...parameters);
+        return await (SCREENS.get(name) ?? (host.isClass && !name ? classScreen : overviewScreen))(open, ...parameters);
     } catch (error) {
         return {
             element: page("This cannot be shown", failure(error),
@@ -131,13 +150,17 @@ async function refresh() {
     }
     state = answer;
     document.body.classList.remove("lost");
-    tellBank(state.running);
+    tellBank(lecture.isOver ? null : state.running);
+    if (host.isClass && !state.accounts && !state.running?.isBankReachable) {
+        checkForEnd();
+    }
     if (state.running) {
         tellProgress(state.running);
     }
     const open = openAccount();
     const subject = JSON.stringify(open ? [open.publicKey, open.account.publicKey, location.hash]
-        : [state.running?.name, !state.running?.account, state.running?.isReplacingKey, state.recovery, state.stopped]);
+        : [state.running?.name, !state.running?.account, state.running?.isReplacingKey, state.recovery, state.stopped,
+            lecture.isOver]);
     if (subject !== drawn) {
         drawn = subject;
         await draw(state);
@@ -148,7 +171,11 @@ async function refresh() {
 
 const navigate = () => signIn().then(refresh);
 
-if (host.isInsecure) {
+await findClass();
+if (host.isClass) {
+    useClassMenu();
+    $("header").append(h("p", { class: "insecure" }, "This is play money, for a class."));
+} else if (host.isInsecure) {
     $("header").append(h("p", { class: "insecure" }, "Not encrypted (plain HTTP). Not for real money."));
 }
 if (isStorageBlocked()) {

@@ -4,6 +4,9 @@ export const host = {
     /** Whether the client runs in this tab, and not in an installed program. */
     isTab: false,
 
+    /** Whether the tab's bank is running a lecture. */
+    isClass: false,
+
     /** Sends a request to the client. @type {(path: string, options: RequestInit) => Promise<Response>} */
     fetch: (path, options) => fetch(path, options),
 

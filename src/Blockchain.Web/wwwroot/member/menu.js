@@ -9,6 +9,14 @@ export const moreScreen = () => ({
             h("span", { class: "soft", "aria-hidden": true }, "›")))))),
 });
 
+/** In a class, the home screen is the class screen, which has the only Pay button that a student needs. */
+export function useClassMenu() {
+    document.body.classList.add("in-class");
+    $(".brand").lastChild.textContent = $("nav a[href='#/']").textContent = "Class";
+    $("nav a[href='#/pay']").classList.add("extra");
+    $("nav a[href='#/algorithm']").after(h("a", { href: "#/account" }, "Account"));
+}
+
 /** @param {boolean} isOpen Whether there is an account to navigate in. */
 export function updateMenu(isOpen) {
     $("nav").hidden = !isOpen;

@@ -59,9 +59,13 @@ export function tellBank(running) {
         banner(outage[0], outage[1], !running.isBankRestoring);
         return tellStatus(`${verified} Waiting for the bank.`, "warn");
     }
-    if (running.hasBankOtherLedger) {
+    if (running.hasBankOtherLedger && !host.isClass) {
         banner("Your bank is no longer here.", `This page may be out of date. ${sentence(running.trouble ?? "")}`);
         return tellStatus(`Offline. ${verified}`, "warn");
+    }
+    if (host.isClass && performance.now() - reachableMs > CONNECTING_MS) {
+        banner();
+        return tellStatus("Offline. Check your Wi-Fi; this page reconnects by itself.", "warn");
     }
     if (performance.now() - reachableMs > CONNECTING_MS) {
         const last = contactMs ? ` It last reached the bank on ${when(contactMs)}.` : "";

@@ -48,6 +48,10 @@
  *     pending: number, queue: { clock: number, client: number, first: string, count: number }[] }} LockStatus
  * @typedef {{ lock: LockStatus, delays: string | null, chain: ChainRow[], trace: string[],
  *     output: string[] }} AlgorithmState
+ * @typedef {{ notice: { startMs: number, isEntrant: boolean, isRunning: boolean, place: number, finished: number },
+ *     localStartMs: number, hasEntered: boolean }} OwnRace
+ * @typedef {{ isOnStage: boolean, lock: LockStatus, delayMs: number, payee: string | null, waitingFor: string[],
+ *     result: string | null, race: OwnRace | null, removed: { id: number, hiddenName: string }[] }} ClassState
  */
 
 /**

@@ -1,0 +1,117 @@
+using Blockchain.Bank.Service;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Bank.Web;
+
+/// <summary>The bank's part in a lecture: it holds the web UI's latest plan for the phones, and notes who attends.
+/// Nothing here is stored, and the class ends when the web UI stops renewing the plan.</summary>
+internal sealed class Classroom(BankService service, TimeProvider time)
+{
+    public static readonly TimeSpan PlanLease = TimeSpan.FromSeconds(30);
+
+    /// <summary>Several polls, because a phone that is verifying blocks polls late.</summary>
+    public static readonly TimeSpan AsleepAfter = TimeSpan.FromSeconds(8);
+
+    /// <summary>How long a sleeping phone counts toward the class size.</summary>
+    public static readonly TimeSpan SeatKept = TimeSpan.FromMinutes(10);
+
+    // Longer than a join takes. A newcomer that is still waiting asks again.
+    private static readonly TimeSpan SeatReserved = TimeSpan.FromSeconds(15);
+
+    private readonly Lock _gate = new();
+    private readonly Dictionary<PublicKey, (long At, int DelayMs)> _polled = [];
+    private readonly Dictionary<PublicKey, long> _reserved = [];
+    private volatile Renewal? _latest;
+
+    /// <summary>Null if no class is in progress.</summary>
+    public ClassPlan? Plan => Current?.Plan;
+
+    private Renewal? Current => _latest is { } latest && time.GetElapsedTime(latest.At) < PlanLease ? latest : null;
+
+    public async Task<ClassRoster> RenewAsync(ClassPlan plan, CancellationToken cancel)
+    {
+        (Dictionary<PublicKey, Student> students, long blocks) = await service.ReadAsync(
+            bank => (
+                bank.Ledger.Accounts.Where(each => !each.IsClosed).ToDictionary(each => each.PublicKey, Describe),
+                bank.DurableCount),
+            cancel);
+        _latest = new Renewal(time.GetTimestamp(), plan, students, Removal.In(students.Values));
+        return new ClassRoster(service.Policy.IsAdmissionOpen, blocks, [.. students.Values]);
+    }
+
+    /// <param name="key">The account key that the caller has proved; null for none.</param>
+    /// <returns>Null if no class is in progress.</returns>
+    public ClassBoard? Attend(PublicKey? key, int delayMs)
+    {
+        if (Current is not { Plan: var plan } current)
+        {
+            return null;
+        }
+
+        long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();
+        if (key is not { } own)
+        {
+            return new ClassBoard(nowMs);
+        }
+
+        lock (_gate)
+        {
+            _polled[own] = (time.GetTimestamp(), delayMs);
+        }
+
+        // An account is unknown here until the next renewal.
+        int id = current.Students.GetValueOrDefault(own)?.Id ?? 0;
+        RaceNotice? notice = plan.Race is { } race
+            ? new RaceNotice(
+                race.StartMs, race.Entrants?.Contains(id) != false, race.IsRunning,
+                Array.IndexOf(race.Finishers, id) + 1, race.Finishers.Length)
+            : null;
+        return new ClassBoard(
+            nowMs, plan.Stage.Contains(id), plan.DelayResets, notice,
+            Array.FindAll(current.Removed, other => other.Id != id));
+    }
+
+    /// <summary>Reserves a seat for a new account. A student who has an account needs none.</summary>
+    /// <returns>False if the class is full.</returns>
+    public bool TryReserve(PublicKey key)
+    {
+        if (Current is not { } current || !service.Policy.IsAdmissionOpen)
+        {
+            return true;
+        }
+
+        lock (_gate)
+        {
+            foreach (PublicKey old in _reserved.Keys.Where(each => time.GetElapsedTime(_reserved[each]) > SeatReserved))
+            {
+                _reserved.Remove(old);
+            }
+
+            int others = _polled.Keys.Where(each => time.GetElapsedTime(_polled[each].At) < SeatKept)
+                .Union(_reserved.Keys)
+                .Count(each => each != key && current.Students.GetValueOrDefault(each) is not { IsRemoved: true });
+            if (others >= current.Plan.Size)
+            {
+                return false;
+            }
+
+            _reserved[key] = time.GetTimestamp();
+            return true;
+        }
+    }
+
+    private Student Describe(Account account)
+    {
+        lock (_gate)
+        {
+            bool isRemoved = service.Policy.IsSuspended(account);
+            bool isAwake = _polled.TryGetValue(account.PublicKey, out (long At, int DelayMs) last) && !isRemoved
+                && time.GetElapsedTime(last.At) < AsleepAfter;
+            return new Student(account.Id, account.Name, isAwake, isRemoved, isAwake ? last.DelayMs : 0);
+        }
+    }
+
+    private sealed record Renewal(long At, ClassPlan Plan, Dictionary<PublicKey, Student> Students, Removal[] Removed);
+}

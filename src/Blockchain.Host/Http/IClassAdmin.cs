@@ -1,0 +1,16 @@
+using Refit;
+
+namespace Blockchain.Host.Http;
+
+/// <summary>The operator's routes that the web UI calls during a class.</summary>
+internal interface IClassAdmin : IDisposable
+{
+    [Post(ClassRoutes.Plan)]
+    Task<ClassRoster> RenewAsync([Body] ClassPlan plan, CancellationToken cancellationToken);
+
+    [Post(AdminRoutes.Suspension)]
+    Task SetSuspendedAsync(int account, bool suspended, CancellationToken cancellationToken);
+
+    [Post(AdminRoutes.Admission)]
+    Task SetAdmissionAsync(bool open, CancellationToken cancellationToken);
+}

@@ -1,0 +1,161 @@
+using System.Runtime.CompilerServices;
+using Blockchain.Client;
+using Blockchain.Client.Application;
+using Blockchain.Client.Links;
+using Blockchain.Client.Prompt;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Blockchain.Cli.Member;
+
+/// <param name="Payee">Whom the Pay button pays; null if there is nobody.</param>
+/// <param name="WaitingFor">Whom the pending transfers wait for.</param>
+/// <param name="Result">What became of the last tap.</param>
+internal sealed record ClassState(
+    bool IsOnStage, LockStatus Lock, int DelayMs, string? Payee, IReadOnlyList<string> WaitingFor, string? Result,
+    OwnRace? Race, Removal[] Removed);
+
+/// <param name="LocalStartMs">When the countdown ends, by this device's clock.</param>
+internal sealed record OwnRace(RaceNotice Notice, long LocalStartMs, bool HasEntered);
+
+/// <param name="Race">The <see cref="RaceNotice.StartMs"/> of the race that it enters; null for none.</param>
+/// <param name="TappedMs">How long after the countdown the student tapped.</param>
+internal sealed record Tap(long? Race = null, int TappedMs = 0);
+
+/// <summary>The client's side of the class screen. Reading it polls the lecturer's plan, which is how the bank knows
+/// that this phone is awake.</summary>
+internal sealed class ClassView
+{
+    public static readonly Money Amount = new(10);
+
+    private static readonly TimeSpan StageInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan AudienceInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan PollTimeout = TimeSpan.FromSeconds(5);
+    private static readonly ConditionalWeakTable<RunningClient, ClassView> ByClient = [];
+    private static readonly TimeProvider Time = TimeProvider.System;
+
+    private readonly RunningClient _client;
+    private readonly IClassApi _bank;
+    private volatile ClassBoard _board = new(0);
+    private volatile string? _result;
+    private ClassBoard? _applied;
+    private Task _poll = Task.CompletedTask;
+    private long _polledAt;
+
+    // The bank's clock minus this device's, from the poll with the shortest round trip since the last race.
+    private (long OffsetMs, TimeSpan RoundTrip) _clock = (0, TimeSpan.MaxValue);
+
+    private ClassView(RunningClient client)
+    {
+        _client = client;
+        _bank = client.Services.GetRequiredService<BankCalls>().Connect<IClassApi>(ClassJson.Default);
+        client.Disposing += _bank.Dispose;
+    }
+
+    private ClientApplication App => _client.Application;
+
+    private int DelayMs => (int)_client.Session.Delays.Delays.Longest.TotalMilliseconds;
+
+    public static ClassView Of(RunningClient client) => ByClient.GetValue(client, static owner => new(owner));
+
+    /// <summary>Only the first call waits for the bank. Calls must not overlap.</summary>
+    public async Task<ClassState> ReadAsync(CancellationToken cancellation)
+    {
+        if (_poll.IsCompleted && Time.GetElapsedTime(_polledAt) > (_board.IsOnStage ? StageInterval : AudienceInterval))
+        {
+            await _poll;
+            _poll = PollAsync();
+        }
+
+        await (_applied is null ? _poll : Task.CompletedTask);
+        ClassBoard board = _board;
+        await ApplyAsync(board, cancellation);
+        LockStatus status = await LockStatus.ReadAsync(App.Session);
+        OwnRace? race = board.Race is { } notice
+            ? new OwnRace(
+                notice, notice.StartMs - _clock.OffsetMs,
+                await App.Transfers.FindIdAsync(RaceEntry.KeyOf(notice.StartMs)) is not null)
+            : null;
+        return new ClassState(
+            board.IsOnStage, status, DelayMs, (await FindPayeeAsync())?.Name,
+            status.Pending > 0 ? await App.Queries.WaitingForAsync() : [], _result, race, board.Removed ?? []);
+    }
+
+    /// <summary>Pays, and waits only until the transfer is stored.</summary>
+    /// <exception cref="FormatException">Nothing was paid.</exception>
+    public async Task PayAsync(Tap tap, CancellationToken cancellation)
+    {
+        Account payee = await FindPayeeAsync() ?? throw new FormatException("there is nobody to pay yet.");
+        TransferOrder order = tap.Race is { } race
+            ? new($"{payee.Id}", Amount, RaceEntry.MemoOf(tap.TappedMs), RaceEntry.KeyOf(race))
+            : new($"{payee.Id}", Amount, string.Empty, string.Empty);
+        _result = null;
+        switch (await App.Transfers.PayAsync(order, wait: null, cancellation))
+        {
+            case TransferResult.Accepted accepted:
+                _ = ReportAsync(accepted.Submission.Settled, payee.Name);
+                break;
+            case TransferResult.Rejected rejected:
+                throw new FormatException(rejected.Reason.Summary);
+        }
+    }
+
+    // The account opened before this one, so that the money goes round and the button keeps its label.
+    private Task<Account?> FindPayeeAsync() => App.Session.ReadAsync(process => process.Ledger.Accounts
+        .Where(each => each.Id != process.Id && !each.IsClosed)
+        .ExceptBy(_board.Removed?.Select(student => student.Id) ?? [], each => each.Id)
+        .MaxBy(each => (each.Id < process.Id, each.Id)));
+
+    private async Task ReportAsync(Task<ClientEvent.Settled> settled, string payee)
+    {
+        await ((Task)settled).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (settled.IsCompletedSuccessfully && await settled is { Block: var block, Index: var index })
+        {
+            _result = block.Outcome == Outcome.Success
+                ? $"Paid {Amount} to {payee} with timestamp {block.Key.Token}, in block {index}."
+                : $"Not paid: {Wording.Of(block.Outcome)}.";
+        }
+    }
+
+    private async Task ApplyAsync(ClassBoard board, CancellationToken cancellation)
+    {
+        if (board.IsOnStage != _applied?.IsOnStage)
+        {
+            await _client.Session.ReplyAlwaysAsync(board.IsOnStage);
+        }
+
+        if (board.Race is null && _applied?.Race is not null)
+        {
+            // The device's clock may have been set since.
+            _clock.RoundTrip = TimeSpan.MaxValue;
+        }
+
+        bool clearsDelays = board.DelayResets != _applied?.DelayResets;
+        await AlgorithmView.Of(App).AttendAsync(board.IsOnStage, clearsDelays, cancellation);
+        _applied = board;
+    }
+
+    private async Task PollAsync()
+    {
+        _polledAt = Time.GetTimestamp();
+        using CancellationTokenSource timeout = new(PollTimeout, Time);
+        try
+        {
+            ClassBoard? board = await _bank.GetBoardAsync(DelayMs, timeout.Token);
+            TimeSpan roundTrip = Time.GetElapsedTime(_polledAt);
+            if (board is not null && roundTrip < _clock.RoundTrip)
+            {
+                _clock = (board.NowMs - (Time.GetUtcNow() - (roundTrip / 2)).ToUnixTimeMilliseconds(), roundTrip);
+            }
+
+            // A bank that has just restarted has no plan, and a removed name must not reappear meanwhile.
+            _board = board ?? new ClassBoard(0, Removed: _board.Removed);
+        }
+        catch (Exception fault) when (BankCalls.IsExpected(fault))
+        {
+            // The last plan holds, and the page shows whether the bank can be reached.
+        }
+    }
+}

@@ -1,0 +1,22 @@
+namespace Blockchain.Web.Lectures;
+
+/// <summary>What <c>ui --join</c> needs to run a class.</summary>
+/// <param name="Size">How many students may attend at a time.</param>
+/// <param name="FindAdmin">The bank's address with its admin token, which changes at every start.</param>
+/// <param name="Own">Null if someone else runs the bank.</param>
+internal sealed record LectureOptions(int Size, Func<Uri?> FindAdmin, ILectureProcesses? Own);
+
+/// <summary>The bank and the built-in clients, if the web UI has started them.</summary>
+internal interface ILectureProcesses
+{
+    /// <summary>The built-in clients' accounts.</summary>
+    IEnumerable<int> Accounts { get; }
+
+    /// <summary>Stops the built-in clients, or starts those that it has stopped. It is idempotent.</summary>
+    Task SetClientsRunningAsync(bool areRunning, CancellationToken cancel);
+
+    /// <summary>Moves the ledger aside, and starts a new one at the same addresses.</summary>
+    /// <param name="stopped">Called while nothing runs.</param>
+    /// <returns>Where the old ledger is.</returns>
+    Task<string> StartOverAsync(Action stopped, CancellationToken cancel);
+}

@@ -1,0 +1,54 @@
+// The class of `ui --join`, as the projector sees it, and the lecturer's requests.
+import { hideNames, mask } from "./member/names.js";
+import { about, get, post } from "./server.js";
+
+/**
+ * See Lecture.cs and Race.cs.
+ * @typedef {{ id: number, name: string, isAwake: boolean, isRemoved: boolean, delayMs: number }} Student
+ * @typedef {{ id: number, clock: number, view: number, block: number, tappedMs: number | null, isPaid: boolean }} Finisher
+ * @typedef {{ startMs: number, entrants: number[] | null, isRunning: boolean, lanes: number[], steps: number,
+ *     finishers: Finisher[] }} Race
+ * @typedef {{ nowMs: number, code: string, size: number, isOpen: boolean, canRestart: boolean, students: Student[],
+ *     removed: { id: number, hiddenName: string }[], stage: number[], race: Race | null }} Lecture
+ */
+
+const POLL_MS = 500;
+
+/** Null without a class. @type {Lecture | null} */
+export let lecture = null;
+
+/** @type {(() => void)[]} */
+const listeners = [];
+let polls = 0;
+
+/** Calls a function now and after each poll, if there is a class. @param {(now: Lecture) => void} listener */
+export function onLecture(listener) {
+    listeners.push(() => lecture && listener(lecture));
+    listeners.at(-1)?.();
+}
+
+async function refresh() {
+    const own = ++polls;
+    /** @type {Lecture | undefined} */
+    const now = await get("api/class").catch(() => undefined);
+    if (now && own === polls) {
+        hideNames(now.removed.map(({ id, hiddenName }) => ({ id, name: hiddenName })));
+        lecture = mask(now);
+        listeners.forEach(listener => listener());
+    }
+}
+
+/** Returns after the first poll, so that a page never shows a removed name. */
+export async function followLecture() {
+    if (/** @type {{ canJoin?: boolean }} */ (about).canJoin) {
+        await refresh();
+        setTimeout(followLecture, POLL_MS);
+    }
+}
+
+/** @param {string} control Its route. @returns {Promise<string>} What to tell the lecturer; empty for nothing. */
+export async function control(control) {
+    const text = await post(`api/class/${control}`).then(answer => answer?.text ?? "", error => error.message);
+    await refresh();
+    return text;
+}
