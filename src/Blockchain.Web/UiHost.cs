@@ -263,7 +263,7 @@ public sealed class UiHost : IAsyncDisposable
     private static AboutDto About(UiOptions options) => new(
         Path.GetFileName(options.File), options.Bank.GetLeftPart(UriPartial.Authority),
         options.Node.GetLeftPart(UriPartial.Authority), options.Own is not null,
-        Invocation.Command(), options.FindJoinCode is not null);
+        Invocation.Command(), options.FindJoinCode is not null, options.Lecture is not null);
 
     private static void MapPages(WebApplication app)
     {

@@ -14,7 +14,8 @@ namespace Blockchain.Web;
 /// <param name="Node">Address of the node of the open network that is asked first.</param>
 /// <param name="HasOwn">Whether there are processes that the pages may steer.</param>
 /// <param name="Program">How the program is called in a terminal here.</param>
-internal sealed record AboutDto(string? File, string Bank, string Node, bool HasOwn, string Program, bool CanJoin);
+internal sealed record AboutDto(
+    string? File, string Bank, string Node, bool HasOwn, string Program, bool CanJoin, bool HasClass);
 
 /// <summary>The link with which a browser joins the bank, and its QR code.</summary>
 /// <param name="Classroom">The classroom URL, which leads to the link and is short enough to type.</param>

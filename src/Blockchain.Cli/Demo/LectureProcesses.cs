@@ -12,9 +12,9 @@ internal sealed class LectureProcesses(
     // Null while they run. Only changes of the control touch it, and those do not overlap.
     private string[]? _stopped;
 
-    public IEnumerable<int> Accounts => network.Clients.Select(client => client.Id);
+    public IEnumerable<string> Names => names.Union(network.Clients.Select(client => client.Name));
 
-    public async Task SetClientsRunningAsync(bool areRunning, CancellationToken cancel)
+    public async Task SwitchClientsAsync(Func<bool> areWanted, CancellationToken cancel)
     {
         string[] starting = [];
         await control.ChangeAsync(SwitchAsync, cancel);
@@ -25,7 +25,7 @@ internal sealed class LectureProcesses(
 
         async Task SwitchAsync()
         {
-            if (areRunning)
+            if (areWanted())
             {
                 (starting, _stopped) = (_stopped ?? [], null);
                 return;

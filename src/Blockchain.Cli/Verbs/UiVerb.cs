@@ -117,29 +117,30 @@ public static class UiVerb
             : open is not null ? PageOf(open)
             : settings.IsGiven(Node) ? "work" : string.Empty;
         bool isTold = open is not null || settings.IsGiven(Bank) || settings.IsGiven(Node);
-        if (await WatchedBank.FindAsync(options, isTold, data, context.Stopping) is { } watching)
+        bool hasOwnLedger = web is not null && !isTold && settings.IsGiven(Data);
+        if (!hasOwnLedger && await WatchedBank.FindAsync(options, isTold, data, context.Stopping) is { } watching)
         {
             using KeyPair? key = watching.Key;
             watching = web is null ? watching : await JoinRunningBankAsync(watching, data, web.ClassSize, context);
             return await ServeAsync(watching, page, isFixed, isBrowserWanted, context);
         }
 
-        DataFolders folders = new(data.Picture);
         Console.Out.WriteParagraph(
-            $"No bank is running at {options.Bank}; starting one with clients. The ledger is kept in "
-                + $"{folders.Root} and resumes next time; 'fresh' starts over.");
-        DemoOptions demo = new(folders.Root, NamesIn(folders), Deposit, Pace, Pace, options.Bank.Port, false);
+            (hasOwnLedger ? "Starting a bank" : $"No bank is running at {options.Bank}; starting one")
+                + $" with clients. The ledger is kept in {data.Picture} and resumes next time; "
+                + $"{(web is null ? "'fresh'" : "New class")} starts over.");
+        DemoOptions demo = new(data.Picture, NamesIn(new(data.Picture)), Deposit, Pace, Pace, options.Bank.Port, false);
         await using DemoNetwork network =
             await DemoNetwork.StartAsync(demo with { Web = web }, Console.Out.WriteLine, context.Stopping);
+        return await ServeAsync(WithOwn(options, network, data, web), page, isFixed, isBrowserWanted, context);
+    }
+
+    private static UiOptions WithOwn(UiOptions options, DemoNetwork network, DataFolders data, WebListenerOptions? web)
+    {
         DemoControl control = new(network);
         options = options with { Bank = network.Bank, Own = control };
-        if (web is not null)
-        {
-            LectureProcesses own = new(network, control, Names, () => FreshVerb.PutPictureAside(data));
-            options = JoinCodes.Offer(options, folders, web.ClassSize, own);
-        }
-
-        return await ServeAsync(options, page, isFixed, isBrowserWanted, context);
+        LectureProcesses own = new(network, control, Names, () => FreshVerb.PutPictureAside(data));
+        return web is null ? options : JoinCodes.Offer(options, new DataFolders(data.Picture), web.ClassSize, own);
     }
 
     private static void CheckCombinations(SettingsReader settings, bool isJoining)
@@ -179,7 +180,8 @@ public static class UiVerb
             throw new CliException(
                 ExitCode.Failed,
                 $"a bank is already running at {options.Bank.Authority}. To invite the class to that ledger, add "
-                    + $"--bank {options.Bank.GetLeftPart(UriPartial.Authority)}. Otherwise stop it first.");
+                    + $"--bank {options.Bank.GetLeftPart(UriPartial.Authority)}. Otherwise stop it first, or give "
+                    + "--data for a ledger of the class's own.");
         }
 
         if (JoinSettings.ConfiguresBank(context.Settings))

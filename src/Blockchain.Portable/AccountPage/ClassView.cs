@@ -103,10 +103,8 @@ internal sealed class ClassView
     }
 
     // The account opened before this one, so that the money goes round and the button keeps its label.
-    private Task<Account?> FindPayeeAsync() => App.Session.ReadAsync(process => process.Ledger.Accounts
-        .Where(each => each.Id != process.Id && !each.IsClosed)
-        .ExceptBy(_board.Removed?.Select(student => student.Id) ?? [], each => each.Id)
-        .MaxBy(each => (each.Id < process.Id, each.Id)));
+    private Task<Account?> FindPayeeAsync() =>
+        App.Accounts.FindPreviousAsync(except: _board.Removed?.Select(student => student.Id) ?? []);
 
     private async Task ReportAsync(Task<ClientEvent.Settled> settled, string payee)
     {

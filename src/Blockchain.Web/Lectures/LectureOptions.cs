@@ -9,11 +9,12 @@ internal sealed record LectureOptions(int Size, Func<Uri?> FindAdmin, ILecturePr
 /// <summary>The bank and the built-in clients, if the web UI has started them.</summary>
 internal interface ILectureProcesses
 {
-    /// <summary>The built-in clients' accounts.</summary>
-    IEnumerable<int> Accounts { get; }
+    /// <summary>The built-in clients.</summary>
+    IEnumerable<string> Names { get; }
 
     /// <summary>Stops the built-in clients, or starts those that it has stopped. It is idempotent.</summary>
-    Task SetClientsRunningAsync(bool areRunning, CancellationToken cancel);
+    /// <param name="areWanted">Asked once no other change is under way, such as the start of a new class.</param>
+    Task SwitchClientsAsync(Func<bool> areWanted, CancellationToken cancel);
 
     /// <summary>Moves the ledger aside, and starts a new one at the same addresses.</summary>
     /// <param name="stopped">Called while nothing runs.</param>

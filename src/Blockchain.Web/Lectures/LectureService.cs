@@ -36,15 +36,15 @@ internal sealed class LectureService(LectureOptions options, StepCollector steps
         await base.StartAsync(cancellationToken);
     }
 
-    public async Task RemoveAsync(int student, CancellationToken cancel)
+    public async Task RemoveAsync(int id, CancellationToken cancel)
     {
-        if (!Array.Exists(Describe().Students, each => each.Id == student))
+        if (!Array.Exists(Describe().Students, each => each.Id == id))
         {
-            throw new FormatException($"no student has account {student}");
+            throw new FormatException($"no student has account {id}");
         }
 
         using IClassAdmin bank = Connect<IClassAdmin>(ClassJson.Default);
-        await bank.SetSuspendedAsync(student, suspended: true, cancel);
+        await bank.SetSuspendedAsync(id, suspended: true, cancel);
     }
 
     public async Task SetOpenAsync(bool isOpen, CancellationToken cancel)
@@ -82,7 +82,7 @@ internal sealed class LectureService(LectureOptions options, StepCollector steps
         {
             using IClassAdmin bank = Connect<IClassAdmin>(ClassJson.Default);
             ClassRoster roster = await bank.RenewAsync(_lecture.Plan(), cancel);
-            Student[] students = [.. roster.Students.ExceptBy(options.Own?.Accounts ?? [], student => student.Id)];
+            Student[] students = [.. roster.Students.ExceptBy(options.Own?.Names ?? [], student => student.Name)];
             IsSupported = true;
             if (_lecture.Update(roster with { Students = students }) is var (race, from))
             {
@@ -124,7 +124,7 @@ internal sealed class LectureService(LectureOptions options, StepCollector steps
     {
         try
         {
-            await (options.Own?.SetClientsRunningAsync(_lecture.NeedsBuiltInClients, cancel) ?? Task.CompletedTask);
+            await (options.Own?.SwitchClientsAsync(() => _lecture.NeedsBuiltInClients, cancel) ?? Task.CompletedTask);
         }
         catch (OwnProcessException)
         {

@@ -40,7 +40,7 @@ async function refresh() {
 
 /** Returns after the first poll, so that a page never shows a removed name. */
 export async function followLecture() {
-    if (/** @type {{ canJoin?: boolean }} */ (about).canJoin) {
+    if (/** @type {{ hasClass?: boolean }} */ (about).hasClass) {
         await refresh();
         setTimeout(followLecture, POLL_MS);
     }

@@ -62,5 +62,10 @@ export const list = words => words.length < 2 ? words.join("") : `${words.slice(
 /** "1 block", "2 blocks"; for a noun with another plural, that too. */
 export const count = (number, noun, nouns = `${noun}s`) => `${number} ${number === 1 ? noun : nouns}`;
 
+const ORDINALS = new Intl.PluralRules("en", { type: "ordinal" });
+
+/** "1st", "22nd". @param {number} place */
+export const ordinal = place => `${place}${{ one: "st", two: "nd", few: "rd" }[ORDINALS.select(place)] ?? "th"}`;
+
 export const isTyping = event =>
     event.target.matches?.("input:not([type=range]), select, textarea") || event.ctrlKey || event.metaKey || event.altKey;

@@ -1,6 +1,6 @@
 // A race of students: the countdown, then the leaders' diagram beside the finishing order, until it is dismissed.
 import { control } from "./class.js";
-import { count, h, show, tokenChip, who } from "./dom.js";
+import { count, h, ordinal, show, tokenChip, who } from "./dom.js";
 import { Player } from "./player.js";
 import { Run } from "./run.js";
 import { canAct, getLines } from "./server.js";
@@ -10,6 +10,9 @@ import { canAct, getLines } from "./server.js";
  * @typedef {import("./class.js").Race} Race
  * @typedef {import("./class.js").Finisher} Finisher
  */
+
+/** More labels would cover the arrows. The legend still tells them apart. */
+const MAX_LABELS = 26;
 
 /** @param {Finisher} a @param {Finisher | undefined} b */
 const isTie = (a, b) => a.clock === b?.clock;
@@ -22,7 +25,7 @@ const firstToTap = finishers => finishers.filter(one => one.tappedMs !== null)
  * The part of the bank's trace that concerns the lanes, as a run of its own.
  * @param {any[]} steps @param {Race} race @param {(id: number) => string} nameOf
  */
-export function raceTrace(steps, { lanes, finishers, startMs }, nameOf) {
+function raceTrace(steps, { lanes, startMs }, nameOf) {
     const isShown = (/** @type {{ from: number, to: number }} */ { from, to }) =>
         [from, to].every(p => p === 0 || lanes.includes(p));
     const isView = (/** @type {any} */ line) =>
@@ -37,7 +40,6 @@ export function raceTrace(steps, { lanes, finishers, startMs }, nameOf) {
     return [
         { event: "hello", t, p: 0, name: "bank", c: 0 },
         { event: "relayed", t, accounts: lanes, names: lanes.map(nameOf), balances: lanes.map(() => "") },
-        ...finishers.map(({ block, isPaid }) => ({ event: "block", t, index: block, status: isPaid ? "SUCCESS" : "ABORT" })),
         ...[...earlier, ...later].map(line => line.event === "view" ? line : { ...line, in: null, out: [] }).concat(own)
             .sort((a, b) => a.t - b.t),
     ];
@@ -67,14 +69,14 @@ function caption({ nowMs }, { startMs, entrants, finishers, isRunning }, nameOf)
     }
     const done = entrants ? `${finishers.length} of ${entrants.length} have paid.` : `${count(finishers.length, "student")} paid.`;
     const first = fastest && (fastest === winner ? `${nameOf(winner.id)} also tapped first.`
-        : `${nameOf(fastest.id)} tapped first, at ${fastest.tappedMs} ms, and finished ${finishers.indexOf(fastest) + 1}`
+        : `${nameOf(fastest.id)} tapped first, at ${fastest.tappedMs} ms, and finished ${ordinal(finishers.indexOf(fastest) + 1)}`
             + ` with timestamp (${fastest.clock},${fastest.id}) in view ${fastest.view}.`);
     return [[who(winner.id, nameOf(winner.id)), ` wins with timestamp (${winner.clock},${winner.id}).`], [done, " ", first]];
 }
 
 export class RaceView {
     #story = h("div", { class: "hero", "aria-live": "polite" });
-    #diagram = h("section", { id: "player", "aria-label": "Diagram of the race" });
+    #diagram = h("section", { class: "leaders", "aria-label": "Diagram of the race" });
     #countdown = h("p", { class: "countdown" });
     #order = h("section", { class: "order", "aria-label": "Finishing order", tabindex: 0 });
     /** @type {Player | undefined} */
@@ -119,7 +121,9 @@ export class RaceView {
         this.#player?.close();
         if (this.element.isConnected) {
             const trace = [{ format: "blockchain-steps", version: 1, command: "ui" }, ...lines];
-            this.#player = new Player(this.#diagram, Run.of(lines), {
+            const run = Run.of(lines);
+            this.#diagram.classList.toggle("unlabeled", run.messages.length > MAX_LABELS);
+            this.#player = new Player(this.#diagram, run, {
                 isScenario: true, isSqueezed: true, lanes: () => lanes, content: () => ({ title: "Race", lines: trace }),
             });
         }

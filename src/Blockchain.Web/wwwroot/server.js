@@ -7,7 +7,7 @@ const KEY = "key";
 const LOOK_AGAIN_MS = 2000;
 const SILENCE_MS = 6000;
 
-/** What this server shows, and how its program is called: { file, bank, node, hasOwn, canJoin, program }. */
+/** What this server shows, and how its program is called: { file, bank, node, hasOwn, canJoin, hasClass, program }. */
 export let about = {};
 
 /** Asks for it, and from then on whether the server is there: a page that stands still looks as if it were alive. */

@@ -10,7 +10,10 @@ public sealed class LectureTests
 
     [Theory]
     [InlineData("--join", "--join requires --allow-remote")]
+    [InlineData("--join --web-url https://class.test --web 192.0.2.1:0", "--join requires --allow-remote")]
     [InlineData("--web 127.0.0.1:0", "require --join")]
+    [InlineData("--web-proxy 127.0.0.1", "require --join")]
+    [InlineData("--web-class 30", "require --join")]
     [InlineData("--allow-remote --join --export-lessons site", "--join cannot be combined")]
     [InlineData("--export-client site", "--export-client requires --bank")]
     [InlineData("--export-client site --export-lessons site", "--export-client cannot be combined")]

@@ -50,6 +50,33 @@ public sealed class AlgorithmViewTests
     }
 
     [Fact]
+    public async Task In_a_class_only_the_stage_has_delays_and_they_are_capped()
+    {
+        await using Club club = await Club.StartAsync("ann");
+        AlgorithmView view = AlgorithmView.Of(club["ann"].Application);
+        await view.RunAsync(new("delay 60s", "key"), default);
+
+        (await AttendAsync(isOnStage: true)).Should().BeNull("it was set before the class was known");
+        (await RefusalAsync("delay 1s; delay ben 2001ms")).Should().Contain("at most 2s");
+        await view.RunAsync(new("delay 2s", "key"), default);
+        (await AttendAsync(isOnStage: true)).Should().Contain("by 2s");
+        (await AttendAsync(isOnStage: true, clearsDelays: true)).Should().BeNull();
+        await view.RunAsync(new("delay 2s", "key"), default);
+        (await AttendAsync(isOnStage: false)).Should().BeNull();
+        (await RefusalAsync("delay 1ms")).Should().Contain("only students on the stage");
+        await view.RunAsync(new("delay off; delay", "key"), default);
+
+        async Task<string?> AttendAsync(bool isOnStage, bool clearsDelays = false)
+        {
+            await view.AttendAsync(isOnStage, clearsDelays, default);
+            return (await view.ReadAsync(default)).Delays;
+        }
+
+        async Task<string> RefusalAsync(string line) =>
+            (await Assert.ThrowsAsync<FormatException>(() => view.RunAsync(new(line, "key"), default))).Message;
+    }
+
+    [Fact]
     public async Task A_line_with_a_file_a_wait_or_a_mistake_is_not_run_at_all()
     {
         await using Club club = await Club.StartAsync("ann");

@@ -31,7 +31,7 @@ public sealed class UnknownKeyTests : IAsyncLifetime
     public async Task Holders_of_a_checkpoint_neither_fill_the_queue_nor_open_accounts()
     {
         using AccountLimit limit = new();
-        UnknownKeyJoins joins = new(Bank, limit);
+        UnknownKeyJoins joins = new(Bank, limit, new Classroom(Bank, TimeProvider.System));
         Checkpoint old = Bank.Sign(0, Bank.LedgerId);
 
         Task<JoinResult?>[] strangers = [.. Enumerable.Range(0, Limits.WaitingJoins).Select(i =>
@@ -47,7 +47,7 @@ public sealed class UnknownKeyTests : IAsyncLifetime
     public async Task A_newcomer_that_waits_counts_once_against_the_rate_limit()
     {
         using AccountLimit limit = new();
-        UnknownKeyJoins joins = new(Bank, limit);
+        UnknownKeyJoins joins = new(Bank, limit, new Classroom(Bank, TimeProvider.System));
         JoinRequest request = Request("bob");
 
         Task<JoinResult?>[] attempts = [.. Enumerable.Range(1, 2 * AccountLimit.AtOnce).Select(i =>

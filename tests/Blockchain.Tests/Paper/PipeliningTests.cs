@@ -71,6 +71,24 @@ public sealed class PipeliningTests
     }
 
     [Theory]
+    [InlineData(false, 0)]
+    [InlineData(true, 6)]
+    public void Followers_that_are_told_to_reply_always_send_the_redundant_replies_too(bool isOn, int replies)
+    {
+        StartRound();
+        foreach (int id in Enumerable.Range(2, 3))
+        {
+            _network.Feed(id, new ClientInput.StrictTurns(IsOn: true));
+            _network.Feed(id, new ClientInput.ReplyAlways(isOn));
+        }
+
+        _network.Run();
+
+        Payers.Should().Equal(1, 2, 3, 4);
+        _network.Sent.GetValueOrDefault("REPLY").Should().Be(replies);
+    }
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public void A_follower_with_a_trace_or_a_delay_takes_a_strict_turn(bool isTraced)

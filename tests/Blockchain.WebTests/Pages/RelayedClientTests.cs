@@ -81,6 +81,26 @@ public sealed class RelayedClientTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task Those_who_have_paid_get_lines_before_idle_members()
+    {
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/worlds"), 1280, 720);
+
+        int[] lanes = await tab.Page.EvaluateAsync<int[]>("""
+            async () => {
+                const [{ Run }, { Lanes }] = await Promise.all([import("/run.js"), import("/lanes.js")]);
+                const [run, tabs] = [new Run(), [5, 6, 7]];
+                run.add({ event: "view", t: 1, epoch: 1, members: [1, 2, 3, 4] });
+                run.add({ event: "relayed", t: 2, accounts: tabs, names: ["a", "b", "c"], balances: ["1", "1", "1"] });
+                run.turns.push(...tabs.map(p => ({ t: p, p, token: { c: 1, p }, entered: p, left: p })));
+                return new Lanes(run, () => {}).at(10);
+            }
+            """);
+
+        lanes.Should().Equal(1, 2, 5, 6, 7, 0);
+    }
+
+    [BrowserFact]
     public async Task The_caption_names_the_members_that_a_tab_has_no_later_timestamp_from()
     {
         await using FakeBank bank = await FakeBank.StartAsync();

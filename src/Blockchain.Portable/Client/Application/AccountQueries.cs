@@ -31,6 +31,11 @@ internal sealed class AccountQueries(IClientSession session)
 {
     private const int MaxPendingShown = 20;
 
+    /// <summary>The open account before this one, or else the last; null if there is no other.</summary>
+    public Task<Account?> FindPreviousAsync(IEnumerable<int> except) => session.ReadAsync(process =>
+        process.Ledger.Accounts.Where(each => each.Id != process.Id && !each.IsClosed).ExceptBy(except, each => each.Id)
+            .MaxBy(each => (each.Id < process.Id, each.Id)));
+
     /// <summary>All accounts. Account N is at index N - 1.</summary>
     public Task<Party[]> PartiesAsync() =>
         session.ReadAsync(process => process.Ledger.Accounts.Select(Party.Of).ToArray());

@@ -1,5 +1,5 @@
 // A student's screen: everything that a lecture needs, on a small phone and without scrolling.
-import { h, list, show, tokenChip } from "../dom.js";
+import { h, list, ordinal, show, tokenChip } from "../dom.js";
 import { post } from "./api.js";
 import { lecture } from "./class.js";
 import { newKey } from "./drafts.js";
@@ -53,7 +53,8 @@ function offer({ race, payee, lock }) {
         return { label: "Pay now!", tap: { race: startMs, tappedMs: sinceMs }, race: "Go!" };
     }
     // The order of the others must not depend on who keeps tapping.
-    return { ...isRunning ? { label: "You have tapped" } : pay, race: place > 0 ? `You finished ${place} of ${finished}.` : "" };
+    const next = isRunning ? { label: "You have tapped" } : pay;
+    return { ...next, race: place > 0 ? `You finished ${ordinal(place)} of ${finished}.` : "" };
 }
 
 /** @param {import("./types.js").Open} open @returns {import("./types.js").Screen} */
@@ -100,7 +101,7 @@ export function classScreen(open) {
         show(clock, state.lock.clock);
         show(requests, queue(state));
         show(waiting, names(state.waitingFor) || "nobody");
-        show(news, race && h("b", {}, race, " "), state.result);
+        show(news, race && h("b", {}, race, " "), (!race || state.race?.hasEntered) && state.result);
         show(button, label);
         button.disabled = !body || !isSettled;
         delay.hidden = !state.isOnStage;

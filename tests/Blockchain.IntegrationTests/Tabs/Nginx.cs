@@ -1,0 +1,37 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.RegularExpressions;
+using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
+
+namespace Blockchain.IntegrationTests.Tabs;
+
+/// <summary>Serves a web listener as https://bank.test, with the manual's configuration.</summary>
+internal static class Nginx
+{
+    public static async Task<ProcessRunner> StartAsync(TempFolder folder, int port, int webPort)
+    {
+        using ECDsa key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using X509Certificate2 certificate = new CertificateRequest("CN=bank.test", key, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        await File.WriteAllTextAsync(folder.Sub("fullchain.pem"), certificate.ExportCertificatePem());
+        await File.WriteAllTextAsync(folder.Sub("privkey.pem"), key.ExportPkcs8PrivateKeyPem());
+        string server = SampleIn("operations.md")
+            .Replace("listen 443", $"listen 127.0.0.1:{port}").Replace(":8080;", $":{webPort};")
+            .Replace("bank.example.org", "bank.test").Replace("/etc/ssl/bank", folder.Path);
+        server.Should().ContainAll($"listen 127.0.0.1:{port}", $"127.0.0.1:{webPort}");
+        string[] modules = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
+        await File.WriteAllTextAsync(folder.Sub("nginx.conf"), $$"""
+            daemon off; master_process off; pid nginx.pid; {{SampleIn("teaching.md")}}
+            http { access_log off; {{string.Concat(modules.Select(each => $"{each}_temp_path {each};"))}} {{server}} }
+            """);
+        ProcessRunner nginx = ProcessRunner.StartFile(
+            TabFactAttribute.Find("nginx")!, folder, new Dictionary<string, string>(),
+            "-p", folder.Path, "-c", "nginx.conf", "-e", "stderr");
+        await Conditions.UntilAsync(() => File.Exists(folder.Sub("nginx.pid")), "nginx runs", ProcessRunner.Patience);
+        return nginx;
+    }
+
+    private static string SampleIn(string page) =>
+        Regex.Match(File.ReadAllText(Repository.PathOf("docs", page)), "(?s)```nginx(.*?)```").Groups[1].Value;
+}
