@@ -18,7 +18,7 @@ export function listenForKeys(table) {
 /**
  * Has keys act on a page, but not while the reader types, moves a control or presses a button with them.
  * @param find Gives what a key does; undefined for nothing.
- * @param signal Ends it.
+ * @param [signal] Ends it.
  */
 export const onKeys = (find, signal) => addEventListener("keydown", event => {
     const act = find(event);
