@@ -27,7 +27,7 @@ internal sealed class WebListener : IHostedService, IAsyncDisposable
     /// <param name="hosts">Host names to answer to, besides those of the machine.</param>
     public WebListener(IServiceProvider bank, WebListenerOptions options, string?[] hosts)
     {
-        WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(WireJson.Default, StopTimeout);
+        WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(WireJson.Default, StopTimeout, options.ClassSize);
         Share<ILoggerFactory>();
         Share<TimeProvider>();
         Share<KeyPair>();
@@ -55,6 +55,7 @@ internal sealed class WebListener : IHostedService, IAsyncDisposable
         });
         (_options, _app) = (options, builder.Build());
         _app.Urls.Add($"http://{WebListening.Parse(options.Listen)}");
+        _app.Use(ConnectionRoom.TrackRequestAsync);
         _app.MapWeb(options, hosts, _config.Task);
 
         void Share<T>()

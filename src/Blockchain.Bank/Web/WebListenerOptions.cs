@@ -21,7 +21,7 @@ internal sealed record WebListenerOptions(string Listen)
     /// <summary>The addresses whose X-Forwarded-For header is believed.</summary>
     public IReadOnlyList<IPAddress> Proxies { get; init; } = [];
 
-    /// <summary>How many people may join from one address at once; 0 keeps the usual rate limits.</summary>
+    /// <summary>How many people may join from one address at once; 0 keeps the usual limits.</summary>
     public int ClassSize { get; init; }
 
     public IEnumerable<string> Faults(bool allowRemote) =>

@@ -6,12 +6,16 @@ namespace Blockchain.Host.Http;
 
 /// <summary>
 /// Keeps room for new connections, however many a stranger opens. Connections that nothing has been proven on are
-/// limited in all; when one more comes, the address that has most of them loses its oldest one.
+/// limited in all; when one more comes, the address that has most of them loses the one that has been idle longest, or
+/// else its oldest request. Without <see cref="TrackRequestAsync"/>, every connection counts as idle.
 /// </summary>
 public sealed class ConnectionRoom(int most)
 {
+    /// <summary>The connections that a browser opens to one server.</summary>
+    internal const int PerBrowser = 6;
+
     private readonly Lock _gate = new();
-    private readonly Dictionary<IPAddress, LinkedList<ConnectionContext>> _callers = [];
+    private readonly Dictionary<IPAddress, Caller> _callers = [];
     private int _count;
 
     /// <summary>Says that the other side of a request has proven who it is: its connection stays.</summary>
@@ -22,7 +26,6 @@ public sealed class ConnectionRoom(int most)
     public async Task ServeAsync(ConnectionContext connection, ConnectionDelegate next)
     {
         Place place = Enter(connection);
-        connection.Features.Set(place);
         try
         {
             await next(connection);
@@ -30,6 +33,21 @@ public sealed class ConnectionRoom(int most)
         finally
         {
             place.Leave();
+        }
+    }
+
+    /// <summary>Middleware that marks a connection as busy during each request.</summary>
+    internal static async Task TrackRequestAsync(HttpContext context, RequestDelegate next)
+    {
+        Place? place = context.Features.Get<Place>();
+        place?.Mark(isBusy: true);
+        try
+        {
+            await next(context);
+        }
+        finally
+        {
+            place?.Mark(isBusy: false);
         }
     }
 
@@ -42,16 +60,17 @@ public sealed class ConnectionRoom(int most)
         {
             if (_count == most)
             {
-                dropped = _callers.Values.MaxBy(static connections => connections.Count)!.First!.Value;
+                dropped = _callers.Values.MaxBy(static each => each.Weight)!.FirstToDrop;
                 dropped.Features.Get<Place>()!.Leave();
             }
 
-            if (!_callers.TryGetValue(caller, out LinkedList<ConnectionContext>? own))
+            if (!_callers.TryGetValue(caller, out Caller? own))
             {
-                _callers[caller] = own = [];
+                _callers[caller] = own = new Caller();
             }
 
-            place = new Place(this, caller, own.AddLast(connection));
+            place = new Place(this, caller, own, own.Idle.AddLast(connection));
+            connection.Features.Set(place);
             _count++;
         }
 
@@ -59,19 +78,52 @@ public sealed class ConnectionRoom(int most)
         return place;
     }
 
-    /// <summary>The place of one connection.</summary>
-    private sealed class Place(ConnectionRoom room, IPAddress caller, LinkedListNode<ConnectionContext> node)
+    /// <summary>The connections of one address, each list in the order of entry.</summary>
+    private sealed class Caller
     {
+        public LinkedList<ConnectionContext> Idle { get; } = [];
+
+        public LinkedList<ConnectionContext> Busy { get; } = [];
+
+        public int Count => Idle.Count + Busy.Count;
+
+        /// <summary>Any address with an idle connection outweighs one browser that is downloading, but not an address
+        /// that holds many slow requests.</summary>
+        public int Weight => Count + (CanSpareIdle ? PerBrowser : 0);
+
+        public ConnectionContext FirstToDrop => (CanSpareIdle ? Idle : Busy).First!.Value;
+
+        // A new connection is idle until its request arrives. If slow requests could take every other place, the
+        // newcomers behind the same proxy or router would displace each other before that.
+        private bool CanSpareIdle => Idle.Count > Count / 16;
+    }
+
+    /// <summary>The place of one connection.</summary>
+    private sealed class Place(
+        ConnectionRoom room, IPAddress caller, Caller own, LinkedListNode<ConnectionContext> node)
+    {
+        public void Mark(bool isBusy)
+        {
+            lock (room._gate)
+            {
+                if (node.List is { } list)
+                {
+                    list.Remove(node);
+                    (isBusy ? own.Busy : own.Idle).AddLast(node);
+                }
+            }
+        }
+
         public void Leave()
         {
             lock (room._gate)
             {
-                if (node.List is not { } own)
+                if (node.List is not { } list)
                 {
                     return;
                 }
 
-                own.Remove(node);
+                list.Remove(node);
                 room._count--;
                 if (own.Count == 0)
                 {

@@ -13,8 +13,9 @@ internal sealed class StrangerLimits(int classSize = 0) : IDisposable
     /// <summary>Requests of strangers that are answered at once.</summary>
     public const int Requests = 100;
 
-    // A tab asks for its configuration, a challenge and a link. The rest is for reloads and retries.
-    private const int RequestsPerPerson = 10;
+    // A tab asks for its configuration, a challenge, a link and a few routes before it has an account. The rest is for
+    // reloads and retries.
+    private const int RequestsPerPerson = 20;
 
     // A site with all members of a ledger behind one address connects at once when the bank starts.
     private readonly CallerLimit _handshakes = new(ServiceDefaults.UnprovenConnections, TimeSpan.FromMilliseconds(10));
