@@ -66,7 +66,10 @@ internal sealed partial class BrowserFiles
         headers.Append(HeaderNames.Vary, HeaderNames.AcceptEncoding);
         headers.CacheControl = Fingerprinted().IsMatch(path) ? "max-age=31536000, immutable" : "no-cache";
         Content content = _files[path + suffix];
-        return TypedResults.Bytes(content.Bytes, TypeOf(path), entityTag: content.Tag).ExecuteAsync(context);
+
+        // A stream is sent in pieces. An array would be copied whole into the buffer of every slow connection.
+        MemoryStream body = new(content.Bytes, writable: false);
+        return TypedResults.Stream(body, TypeOf(path), entityTag: content.Tag).ExecuteAsync(context);
     }
 
     private static bool Accepts(HttpRequest request, string encoding) => request.GetTypedHeaders().AcceptEncoding
