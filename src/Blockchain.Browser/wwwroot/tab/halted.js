@@ -12,15 +12,16 @@ const REASONS = {
     full: ["This browser's storage is full", `Free some space, but keep this site's data. ${RETRY}`, "Try again"],
     lost: ["This browser's storage was cleared or has failed", "Your key may now exist only in this tab. Save a backup "
         + `before you leave, and restore it if your account is gone. ${RETRY}`, "Start again"],
-    failed: ["The client could not run", "Check your connection. This page needs a current browser with WebAssembly.",
-        "Try again"],
+    download: ["The download did not finish", "Try again in a moment.", "Try again"],
+    failed: ["The client could not run", "This page needs a current browser with WebAssembly.", "Try again"],
 };
 
 /** @param {import("./worker.js").Halt} halt @param {(name: string) => Promise<void>} saveBackup */
 export function haltedScreen({ reason, detail, accounts = [] }, saveBackup) {
     const [title, text, button] = REASONS[reason];
     const isElsewhere = reason === "elsewhere";
+    const cause = reason === "download" ? `${detail} ` : "";
     const backups = isElsewhere ? [] : accounts.map(name => action(`Save a backup of ${name}`, () => saveBackup(name)));
-    return h("main", {}, page(title, note(isElsewhere ? "plain" : "bad", text),
+    return h("main", {}, page(title, note(isElsewhere ? "plain" : "bad", cause + text),
         actions(backups, action(button, async () => location.reload())), reason === "failed" && hint(detail)));
 }

@@ -2,7 +2,9 @@
 import { download } from "../export.js";
 import { host } from "../member/host.js";
 import { isStorageBlocked, storeIfRoom } from "../member/storage.js";
+import { fetchFile } from "./download.js";
 import { haltedScreen } from "./halted.js";
+import { loadScripts, tellLoading } from "./start.js";
 
 const INVITATION = "invitation";
 const CLOSED = "closed";
@@ -101,8 +103,18 @@ async function start() {
     takeInvitation();
     addEventListener("hashchange", () => takeInvitation() && location.reload());
     worker = new Worker("/tab/worker.js", { type: "module" });
-    worker.onerror = event => isHalted || halt({ reason: "failed", detail: event.message ?? "A download failed." });
+    const workerScripts = new Promise((resolve, reject) => {
+        worker.addEventListener("message", resolve, { once: true });
+
+        // Only an error in a script has a message.
+        worker.onerror = ({ message }) => message
+            ? resolve(isHalted || halt({ reason: "failed", detail: message }))
+            : reject(new TypeError("the worker's scripts did not arrive"));
+    });
     worker.onmessage = ({ data }) => {
+        if (data.loading) {
+            return tellLoading(data.loading, data.fraction);
+        }
         if (data.halt) {
             return halt(data.halt);
         }
@@ -120,11 +132,15 @@ async function start() {
             "A private window forgets your key when you close it.",
         ],
     });
-    const [markup] = await Promise.all([fetch("/member/index.html").then(response => response.text()), openStored()]);
+    await loadScripts(workerScripts);
+    const [markup] = await Promise.all([fetchFile("/member/index.html").then(file => file.text()), openStored()]);
     if (!isHalted) {
         document.body = new DOMParser().parseFromString(markup, "text/html").body;
-        await import("../member/app.js");
+        await loadScripts(import("../member/app.js"));
+        history.replaceState(null, "");
     }
 }
 
-start().catch(error => halt({ reason: "failed", detail: String(error) }));
+start().catch(error => halt(error.name === "DownloadError"
+    ? { reason: "download", detail: error.message }
+    : { reason: "failed", detail: String(error) }));

@@ -1,5 +1,6 @@
 // Runs the client in a Web Worker, where it neither blocks the page nor has its timers throttled.
 import { dotnet } from "../_framework/dotnet.js";
+import { DownloadError, fetchFile } from "./download.js";
 import { Folder, ROOT } from "./folder.js";
 import { Store, StoreError } from "./store.js";
 
@@ -7,6 +8,9 @@ import { Store, StoreError } from "./store.js";
  * @typedef {{ id: number, method: string, path: string, query: string[], headers: string[], body: Uint8Array }} Call
  * @typedef {{ reason: string, detail: string, accounts?: string[] }} Halt
  */
+
+/** The approximate size of the .wasm files, for the progress bar. The runtime's manifest has no sizes. */
+const WASM_BYTES = 11.6e6;
 
 /** @type {Store} */
 let store;
@@ -36,7 +40,9 @@ function countSignature() {
 
 /** @param {unknown} error @param {string[]} [accounts] */
 const halt = (error, accounts) => postMessage({
-    halt: { reason: error instanceof StoreError ? error.reason : "failed", detail: String(error), accounts },
+    halt: error instanceof DownloadError
+        ? { reason: "download", detail: error.message }
+        : { reason: error instanceof StoreError ? error.reason : "failed", detail: String(error), accounts },
 });
 
 /** @param {StoreError} error */
@@ -46,15 +52,56 @@ async function stop(error) {
     await tab.StopAsync();
 }
 
+/** @param {string} cause */
+const onRetry = cause => postMessage({ loading: `${cause} Trying again…` });
+
+/** @param {ArrayBuffer} bytes */
+const toBase64 = bytes => btoa(String.fromCharCode(...new Uint8Array(bytes)));
+
+let loadedBytes = 0;
+
+/** @param {string} url @param {string} hash As in an `integrity` attribute, with which `fetch` reports no progress. */
+function fetchWasm(url, hash) {
+    let counted = 0;
+    return fetchFile(url, {
+        cache: "force-cache",
+        onRetry,
+        onProgress(bytes) {
+            loadedBytes += Math.max(0, bytes - counted);
+            counted = Math.max(counted, bytes);
+            const fraction = Math.min(loadedBytes / WASM_BYTES, 0.99);
+            postMessage({ loading: `Loading: ${Math.floor(100 * fraction)}%`, fraction });
+        },
+
+        // Plain HTTP has no Web Crypto.
+        isIntact: async body => crypto.subtle
+            ? hash === `sha256-${toBase64(await crypto.subtle.digest("SHA-256", body))}`
+            : WebAssembly.validate(body),
+    });
+}
+
+/** @returns {Promise<any>} */
+const createRuntime = () => new Promise((resolve, reject) => {
+    // The runtime would repeat a failed download and hide its cause, so it is left waiting.
+    const fail = (/** @type {unknown} */ error) => new Promise(() => reject(error));
+
+    // It imports its two scripts without a retry, so they are put into the browser's cache first.
+    /** @param {{ resources: Record<string, { name: string }[]> }} config */
+    const cacheScripts = ({ resources }) => Promise.all([...resources.jsModuleNative, ...resources.jsModuleRuntime]
+        .map(({ name }) => fetchFile(`/_framework/${name}`, { onRetry }).catch(fail)));
+
+    /** @param {string} _type @param {string} name @param {string} url @param {string} hash */
+    const load = (_type, name, url, hash) => name.endsWith(".wasm") ? fetchWasm(url, hash).catch(fail) : undefined;
+    dotnet.withOnConfigLoaded(cacheScripts).withResourceLoader(load).create().then(resolve, reject);
+});
+
 /** @returns {Promise<Record<string, (...parameters: unknown[]) => any>>} The exports of Tab.cs. */
 async function start() {
-    const config = await fetch("/client.json", { cache: "no-cache" });
-    if (!config.ok) {
-        throw new Error(`the server answered with status ${config.status}.`);
-    }
+    postMessage({ loading: "Loading: 0%", fraction: 0 });
+    const config = await fetchFile("/client.json", { cache: "no-cache", onRetry });
     const { bank, pin, api } = await config.json();
     store = await Store.open(`bank-${pin}`, stop);
-    const [runtime, stored] = await Promise.all([dotnet.create(), store.take()]);
+    const [runtime, stored] = await Promise.all([createRuntime(), store.take()]);
     folder = new Folder(runtime.Module.FS, stored);
     runtime.setModuleImports("store", { commit });
     runtime.setModuleImports("progress", { countSignature });

@@ -1,0 +1,49 @@
+// The first script of the page. It has no static imports, so it runs even if the other scripts fail to download.
+
+const RELOADS = 5;
+const STALL_MS = 60_000;
+
+/** @param {number} milliseconds */
+const sleep = milliseconds => new Promise(resolve => setTimeout(resolve, milliseconds));
+
+/** Updates the start screen, if it is still shown. @param {string} text @param {number} [fraction] */
+export function tellLoading(text, fraction) {
+    document.querySelector("#loading p")?.replaceChildren(text);
+    if (fraction !== undefined) {
+        document.querySelector("#loading progress")?.setAttribute("value", `${fraction}`);
+    }
+}
+
+/** Waits for scripts. A browser remembers a failed import until the page is reloaded, so a retry is a reload.
+ * @param {Promise<unknown>} scripts Rejects with a TypeError if a download fails, as `import` does. */
+export async function loadScripts(scripts) {
+    try {
+        return await Promise.race([scripts, sleep(STALL_MS).then(() => Promise.reject(new TypeError("stalled")))]);
+    } catch (error) {
+        if (!(error instanceof TypeError)) {
+            throw error;
+        }
+        console.warn(error);
+    }
+    tellLoading("A script did not arrive. Trying again…");
+    for (let reloads = history.state?.reloads ?? 0; reloads < RELOADS; reloads++) {
+        await sleep(2 ** reloads * (500 + 1000 * Math.random()));
+
+        // Reloading without a server would leave the browser's own error page, which does not retry.
+        const probe = fetch("/", { cache: "no-store" }).catch(() => {});
+        if ((await Promise.race([probe, sleep(STALL_MS)]))?.ok) {
+            history.replaceState({ reloads: reloads + 1 }, "");
+            location.reload();
+            return new Promise(() => {});
+        }
+    }
+    history.replaceState(null, "");
+    throw Object.assign(new Error("The page's scripts did not arrive from the server."), { name: "DownloadError" });
+}
+
+loadScripts(import("./main.js")).catch(error => {
+    document.querySelector("#loading progress")?.remove();
+    tellLoading(error.name === "DownloadError"
+        ? `${error.message} Reload the page to try again.`
+        : `This page needs a current browser. ${error}`);
+});

@@ -1,0 +1,129 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Blockchain.WebTests.Support;
+using Fault = Blockchain.IntegrationTests.Tabs.FaultyNetwork.Fault;
+
+namespace Blockchain.IntegrationTests.Tabs;
+
+[Collection(BrowserTests.Name)]
+public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
+{
+    private const string Runtime = "/_framework/System.Private.CoreLib.";
+    private const string Welcome = "Choose an account name";
+
+    // Retries take longer than Playwright waits by default.
+    private const float TimeoutMs = 180_000;
+
+    private readonly FaultyNetwork _network = new();
+    private readonly Phone _phone = new(browser);
+    private WebBank _bank = null!;
+
+    public async Task InitializeAsync()
+    {
+        _bank = await WebBank.CreateAsync("--web-url", $"http://class.test:{_network.Port}");
+        _ = _network.ForwardAsync(_bank.WebPort);
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _phone.DisposeAsync();
+        _network.Dispose();
+        await _bank.DisposeAsync();
+    }
+
+    [TabFact]
+    public async Task A_stalled_file_shows_its_progress_and_is_fetched_again()
+    {
+        _network.Plan(Runtime, Fault.Stall);
+
+        await OpenAsync();
+
+        // The bar includes the part of this file that has arrived.
+        double others = SizeOfWasm(file => !file.Contains("CoreLib", StringComparison.Ordinal)) / ExpectedWasmBytes();
+        await _phone.Page.WaitForFunctionAsync(
+            "others => document.querySelector('progress').value > others + 0.01", others);
+        (await _phone.Page.EvaluateAsync<double>("document.querySelector('progress').value")).Should().BeLessThan(0.99);
+        await _phone.SeeAsync("Loading: ");
+        await _phone.SeeAsync(Welcome);
+        ExpectedWasmBytes().Should().BeApproximately(SizeOfWasm(_ => true), 1e6, "the bar should end near 100%");
+    }
+
+    [TabFact]
+    public async Task Cut_damaged_and_refused_files_are_fetched_again_without_a_reload()
+    {
+        _network.Plan("/client.json", Fault.Busy);
+        _network.Plan("/member/index.html", Fault.Unavailable);
+        _network.Plan("/_framework/dotnet.runtime.", Fault.Unavailable);
+        _network.Plan("/_framework/Blockchain.Core.", Fault.NotFound);
+        _network.Plan("/_framework/Blockchain.Portable.", Fault.Empty);
+        _network.Plan(Runtime, Fault.Cut, times: 3);
+
+        await OpenAsync();
+
+        await _phone.SeeAsync(Welcome);
+        _network.PlannedFaults.Should().Be(0);
+        (await _phone.Page.EvaluateAsync<string>("performance.getEntriesByType('navigation')[0].type"))
+            .Should().Be("navigate");
+        _phone.ExpectNoErrors();
+    }
+
+    [TabFact]
+    public async Task Scripts_that_fail_to_download_reload_the_page_and_keep_the_invitation()
+    {
+        _network.Plan("/tab/halted.js", Fault.Busy);
+        _network.Plan("/tab/store.js", Fault.Unavailable);
+        _network.Plan("/member/pay.js", Fault.Unavailable);
+
+        await OpenAsync();
+
+        await _phone.SeeAsync(Welcome);
+        _network.PlannedFaults.Should().Be(0);
+        await _phone.TypeAsync(Welcome, "bob");
+        await _phone.PressAsync("Open my account");
+        await _phone.OnAsync("Your account is ready");
+    }
+
+    [TabFact]
+    public async Task A_download_that_keeps_failing_names_its_cause()
+    {
+        _network.Plan(Runtime, Fault.Busy, times: 6);
+
+        await OpenAsync();
+
+        await _phone.OnAsync("The download did not finish");
+        (await _phone.Page.InnerTextAsync("body")).Should().Contain("busy (status 429)").And.NotContain("browser");
+        _network.PlannedFaults.Should().Be(0);
+        await _phone.PressAsync("Try again");
+        await _phone.SeeAsync(Welcome);
+    }
+
+    [TabFact]
+    public async Task A_later_visit_to_a_new_ledger_downloads_nothing_large()
+    {
+        await _phone.JoinAsync(_bank, "bob");
+        await _phone.QuitAsync();
+        _network.TakeBytes().Should().BeGreaterThan(3_000_000);
+        await _bank.StartSuccessorAsync();
+
+        await _phone.OpenAsync((await _bank.RunAsync("invite", "--web")).Trim());
+
+        await _phone.SeeAsync(Welcome);
+        _network.TakeBytes().Should().BeLessThan(100_000);
+    }
+
+    private static string Site => Environment.GetEnvironmentVariable("BLOCKCHAIN_BROWSER_FILES")!;
+
+    private static double SizeOfWasm(Func<string, bool> isCounted) =>
+        Directory.GetFiles(Path.Combine(Site, "_framework"), "*.wasm").Where(isCounted)
+            .Sum(file => new FileInfo(file).Length);
+
+    private static double ExpectedWasmBytes() => double.Parse(
+        Regex.Match(File.ReadAllText(Path.Combine(Site, "tab", "worker.js")), "WASM_BYTES = (.+);").Groups[1].Value,
+        CultureInfo.InvariantCulture);
+
+    private async Task OpenAsync()
+    {
+        await _phone.OpenAsync(_bank.Link);
+        _phone.Page.SetDefaultTimeout(TimeoutMs);
+    }
+}
