@@ -4,6 +4,7 @@ using Blockchain.Benchmarks.Backups;
 using Blockchain.Benchmarks.Callers;
 using Blockchain.Benchmarks.Classes;
 using Blockchain.Benchmarks.Distance;
+using Blockchain.Benchmarks.Downloads;
 using Blockchain.Benchmarks.Groups;
 using Blockchain.Benchmarks.Growth;
 using Blockchain.Benchmarks.Mining;
@@ -113,6 +114,10 @@ internal static class BenchCommand
         "--list", "With --against: compare how long 'pay --dry-run' takes for this many rows.", "N", null,
         Texts.Number(1, 100_000));
 
+    private static readonly Setting<int> Phones = new(
+        "--downloads", "Measure this many simulated browsers that download the client over one 100 Mbit/s link.", "N",
+        null, Texts.Number(1, DownloadRun.MaxPhones));
+
     private static readonly Setting<int> Page = new(
         "--page", "Measure how long the account page takes to open with this many entries, against 100.", "N", null,
         Texts.Number(PageRun.FewEntries, 100_000));
@@ -195,12 +200,14 @@ internal static class BenchCommand
             scripts/bench --import 250
             scripts/bench --deposits 1500
             scripts/bench --list 100000 --against ../older
+            scripts/bench --downloads 300
             scripts/bench --page 100000
             scripts/bench --tabs 20
             scripts/bench --micro --filter '*HashLink*' --job short   (microbenchmarks, with BenchmarkDotNet)
             """,
             [
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
+                Phones.Option,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
                 Tabs.Option, RoundTrip.Option, Minutes.Option, Callers.Option, Quick, Program.Option, Native, Json,
@@ -227,7 +234,7 @@ internal static class BenchCommand
         SettingsReader settings = context.Settings;
         int[] clients = settings.Read(Clients) ?? [];
         (bool isTls, bool isStranger) = (settings.Read(Tls), settings.Read(Stranger));
-        int connections = settings.Read(Connections);
+        (int connections, int downloads) = (settings.Read(Connections), settings.Read(Phones));
         int[]? callers = ReadCallers(context);
         BenchOptions options = ReadOptions(context, callers is not null);
         (bool isGrowth, int[] blocks) = ReadGrowth(settings);
@@ -239,6 +246,7 @@ internal static class BenchCommand
         (bool IsGiven, string Name)[] kinds =
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
+            (downloads > 0, "--downloads"),
             (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
             (options.Logging, "--logging"), (imported > 0, "--import"), (entries > 0, "--page"),
             (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0 && distance is null, "--class"),
@@ -280,6 +288,7 @@ internal static class BenchCommand
                 : imported > 0 ? await ImportRun.RunAsync(options, imported, asJson, context.Stopping)
                 : deposits > 0 ? await DepositRun.RunAsync(options, deposits, asJson, context.Stopping)
                 : rows > 0 ? await ListRun.RunAsync(options, rows, other!, asJson, context.Stopping)
+                : downloads > 0 ? await DownloadRun.RunAsync(options, downloads, asJson, context.Stopping)
                 : entries > 0 ? await PageRun.RunAsync(options, entries, asJson, context.Stopping)
                 : isRecovery ? await RecoverAsync(options, asJson, context.Stopping)
                 : other is null ? await RunAsync(options, clients, asJson, context.Stopping)
