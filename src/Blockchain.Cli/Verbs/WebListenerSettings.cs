@@ -23,7 +23,7 @@ internal sealed class WebListenerSettings
         null, ParseOrigin);
 
     private readonly Setting<int> _class = new(
-        "--web-class", "Raise the rate limits so that this many people can join at once from one IP address.", "N",
+        "--web-class", "Raise the rate and connection limits so that this many people can join at once.", "N",
         null, Texts.Number(1, WebListenerOptions.MaxClassSize));
 
     public IReadOnlyList<Symbol> Symbols =>

@@ -118,6 +118,9 @@ async function start() {
         if (data.halt) {
             return halt(data.halt);
         }
+        if (data.bank) {
+            return Object.assign(host.bank, data.bank);
+        }
         if (data.signatures) {
             return import("../member/opening.js").then(opening => opening.tellSignatures(data.signatures));
         }

@@ -100,6 +100,7 @@ async function start() {
     postMessage({ loading: "Loading: 0%", fraction: 0 });
     const config = await fetchFile("/client.json", { cache: "no-cache", onRetry });
     const { bank, pin, api } = await config.json();
+    postMessage({ bank: { pin, api: api ?? location.origin } });
     store = await Store.open(`bank-${pin}`, stop);
     const [runtime, stored] = await Promise.all([createRuntime(), store.take()]);
     folder = new Folder(runtime.Module.FS, stored);

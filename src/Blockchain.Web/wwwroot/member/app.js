@@ -171,19 +171,24 @@ async function refresh() {
 
 const navigate = () => signIn().then(refresh);
 
-await findClass();
-if (host.isClass) {
-    useClassMenu();
-    $("header").append(h("p", { class: "insecure" }, "This is play money, for a class."));
-} else if (host.isInsecure) {
-    $("header").append(h("p", { class: "insecure" }, "Not encrypted (plain HTTP). Not for real money."));
+async function start() {
+    show($("main"), host.isTab && page("Starting…"));
+    await findClass();
+    if (host.isClass) {
+        useClassMenu();
+        $("header").append(h("p", { class: "insecure" }, "This is play money, for a class."));
+    } else if (host.isInsecure) {
+        $("header").append(h("p", { class: "insecure" }, "Not encrypted (plain HTTP). Not for real money."));
+    }
+    addEventListener("hashchange", navigate);
+    document.addEventListener("visibilitychange", refresh);
+    navigate();
 }
+
 if (isStorageBlocked()) {
     replace($("main"), page("Allow site data for this page", note("plain", "Your browser blocks cookies and site data "
         + `for ${location.hostname}. This page needs site data so that it never makes a payment twice. Allow it in the `
         + "browser's settings, and then reload."), action("Reload", async () => location.reload())));
 } else {
-    addEventListener("hashchange", navigate);
-    document.addEventListener("visibilitychange", refresh);
-    navigate();
+    start();
 }

@@ -1,7 +1,7 @@
 // A student's screens before the account is open, and after it has stopped.
 import { h } from "../dom.js";
 import { post } from "./api.js";
-import { checkForEnd, lecture } from "./class.js";
+import { checkForEnd } from "./class.js";
 import { host } from "./host.js";
 import { action, actions, field, form, hint, input, note, page, replace } from "./parts.js";
 
@@ -24,7 +24,7 @@ const suggestName = () => `${ANIMALS[random(ANIMALS.length)]}${100 + random(900)
 
 /** @param {string} code @returns {Promise<string>} The invitation. */
 async function redeem(code) {
-    const response = await fetch(`${lecture.api}/class/code`, {
+    const response = await fetch(`${host.bank.api}/class/code`, {
         method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ code }),
     }).catch(() => null);
     const answer = await response?.json().catch(() => null);

@@ -12,15 +12,12 @@ const ATTEMPTS = 5;
 const END_CHECK_MS = 5000;
 
 export const lecture = {
-    /** The origin of the bank's web listener. */
-    api: "",
     /** Whether another ledger has replaced this page's. */
     isOver: false,
     /** Null until the account is open. @type {ClassState | null} */
     state: null,
 };
 
-let pin = "";
 let checkedMs = -Infinity;
 
 /** @param {string} url @returns {Promise<any>} Null if there is nothing. */
@@ -36,11 +33,13 @@ async function fetchJson(url) {
 export async function findClass() {
     for (let attempt = 1; host.isTab && attempt <= ATTEMPTS; attempt++) {
         try {
-            const config = await fetchJson("/client.json");
-            [pin, lecture.api] = [config.pin, config.api ?? location.origin];
-            host.isClass = await fetchJson(`${lecture.api}/class`) !== null;
+            host.isClass = await fetchJson(`${host.bank.api}/class`) !== null;
             return;
         } catch {
+            // A page that is hosted elsewhere must also start while its bank is down.
+            if (host.bank.api !== location.origin) {
+                return;
+            }
             await new Promise(resolve => setTimeout(resolve, attempt * RETRY_MS));
         }
     }
@@ -50,8 +49,8 @@ export async function findClass() {
 export async function checkForEnd() {
     if (!lecture.isOver && performance.now() - checkedMs > END_CHECK_MS) {
         checkedMs = performance.now();
-        const config = await fetchJson(`${lecture.api}/client.json`).catch(() => null);
-        lecture.isOver = config !== null && config.pin !== pin;
+        const config = await fetchJson(`${host.bank.api}/client.json`).catch(() => null);
+        lecture.isOver = config !== null && config.pin !== host.bank.pin;
     }
 }
 

@@ -4,6 +4,9 @@ export const host = {
     /** Whether the client runs in this tab, and not in an installed program. */
     isTab: false,
 
+    /** A tab's bank: the pin of its key, and the origin of its web listener. */
+    bank: { pin: "", api: "" },
+
     /** Whether the tab's bank is running a lecture. */
     isClass: false,
 
