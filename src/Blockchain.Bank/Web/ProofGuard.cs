@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Blockchain.Bank.Service;
 using Blockchain.Core.Bytes;
@@ -8,8 +9,8 @@ using Microsoft.AspNetCore.Http;
 namespace Blockchain.Bank.Web;
 
 /// <summary>Issues the web listener's challenges, and finds out which key a caller holds. A challenge is derived from
-/// the time and a secret of this run, so nothing is stored per caller. Access is decided afterward, on every request.
-/// </summary>
+/// the time and a secret of this run, so nothing is stored for a caller without an account. Access is decided
+/// afterward, on every request.</summary>
 internal sealed class ProofGuard(BankService service, KeyPair keys, TimeProvider time)
 {
     /// <summary>A challenge is issued for one period, and accepted until the end of the next.</summary>
@@ -17,6 +18,9 @@ internal sealed class ProofGuard(BankService service, KeyPair keys, TimeProvider
 
     private readonly byte[] _secret = RandomNumberGenerator.GetBytes(Hash.Size);
     private readonly Hash _pin = Pin.Of(keys.PublicKey);
+
+    // Each key's last valid header. A tab repeats it with every poll, and verifying it costs more than the answer.
+    private readonly ConcurrentDictionary<PublicKey, string> _verified = new();
 
     private long CurrentPeriod => time.GetUtcNow().UtcTicks / Period.Ticks;
 
@@ -47,8 +51,10 @@ internal sealed class ProofGuard(BankService service, KeyPair keys, TimeProvider
         }
 
         // A key without an account grants nothing, so its signature is not worth checking.
-        if (proof.Key is { } key && service.Knows(key) && proof.IsSignedFor(_pin))
+        if (proof.Key is { } key && service.Knows(key)
+            && (PartyGuard.IsSame(header, _verified.GetValueOrDefault(key)) || proof.IsSignedFor(_pin)))
         {
+            _verified[key] = header;
             context.Features.Set(new WebCaller(key));
         }
 

@@ -73,6 +73,10 @@ public sealed class WebGuardTests : IAsyncLifetime
         (await ReadAsync($"{challenge}.{_bank.Keys.PublicKey}")).Should().Be(400);
         clock.Now += ProofGuard.Period;
         (await ReadAsync(valid)).Should().Be(200);
+        (await ReadAsync(valid)).Should().Be(200, "the bank remembers it");
+        string forged = $"{challenge}.{_bank.Keys.PublicKey}.{other.Sign(digest)}";
+        (await ReadAsync(forged)).Should().Be(403, "it remembers the proof, not the key");
+        (await ReadAsync(forged)).Should().Be(403, "it remembers only valid proofs");
         clock.Now += ProofGuard.Period;
         (await ReadAsync(valid)).Should().Be(401);
         (await _bank.ReadAsync(_bank.Uninvited, _bank.Keys)).Should().ContainSingle("the transport signs again");
