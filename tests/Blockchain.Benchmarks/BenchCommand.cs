@@ -7,6 +7,7 @@ using Blockchain.Benchmarks.Distance;
 using Blockchain.Benchmarks.Downloads;
 using Blockchain.Benchmarks.Groups;
 using Blockchain.Benchmarks.Growth;
+using Blockchain.Benchmarks.Hall;
 using Blockchain.Benchmarks.Mining;
 using Blockchain.Benchmarks.Network;
 using Blockchain.Benchmarks.Peers;
@@ -192,6 +193,7 @@ internal static class BenchCommand
             scripts/bench --native --distance 100ms
             scripts/bench --distance 100ms --class 6 --peers none
             scripts/bench --class 300 --follow --simulate 1 --distance 100ms --minutes 60
+            scripts/bench --hall 30,300
             scripts/bench --stranger
             scripts/bench --growth --blocks 1000,100000
             scripts/bench --pow
@@ -207,7 +209,7 @@ internal static class BenchCommand
             """,
             [
                 Clients.Option, Seconds.Option, Rounds.Option, Peers.Option, Data.Option, Against.Option, Tls,
-                Phones.Option,
+                Phones.Option, HallCommand.Sizes.Option, HallCommand.Screenshots.Option,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
                 Tabs.Option, RoundTrip.Option, Minutes.Option, Callers.Option, Quick, Program.Option, Native, Json,
@@ -232,7 +234,7 @@ internal static class BenchCommand
     private static async Task<int> RunAsync(VerbContext context)
     {
         SettingsReader settings = context.Settings;
-        int[] clients = settings.Read(Clients) ?? [];
+        (int[] clients, HallCommand? hall) = (settings.Read(Clients) ?? [], HallCommand.Read(settings));
         (bool isTls, bool isStranger) = (settings.Read(Tls), settings.Read(Stranger));
         (int connections, int downloads) = (settings.Read(Connections), settings.Read(Phones));
         int[]? callers = ReadCallers(context);
@@ -251,7 +253,7 @@ internal static class BenchCommand
             (options.Logging, "--logging"), (imported > 0, "--import"), (entries > 0, "--page"),
             (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0 && distance is null, "--class"),
             (distance is not null, "--distance"), (tabs > 0, "--tabs"),
-            (settings.IsGiven(Callers), "--callers"), (settings.Read(Quick), "--quick"),
+            (settings.IsGiven(Callers), "--callers"), (settings.Read(Quick), "--quick"), (hall is not null, "--hall"),
             (members == 0 && rows == 0 && callers is null && distance is null && settings.IsGiven(Against),
                 "--against"),
         ];
@@ -271,18 +273,15 @@ internal static class BenchCommand
         try
         {
             options = options with { Data = scratch.FullName };
-            if (callers is not null)
-            {
-                return await CallerRun.RunAsync(options, callers, other, asJson, context.Stopping);
-            }
-
-            return tabs > 0 ? await TabRun.RunAsync(options, tabs, asJson, context.Stopping)
+            return callers is not null ? await CallerRun.RunAsync(options, callers, other, asJson, context.Stopping)
+                : tabs > 0 ? await TabRun.RunAsync(options, tabs, asJson, context.Stopping)
                 : distance is { } far ? await DistanceRun.RunAsync(far, options.Data, other, asJson, context.Stopping)
                 : isGrowth ? await GrowAsync(options, blocks, asJson, context.Stopping)
                 : phones is not null ? phones.Run(members, slowdown, asJson)
                 : slowdown > 0 ? ClassCommand.Simulate(members, slowdown, follow, asJson)
                 : follow ? await ClassCommand.RunFollowersAsync(options, members, other, asJson, context.Stopping)
                 : members > 0 ? await ClassCommand.RunAsync(options, members, other, asJson, context.Stopping)
+                : hall is not null ? await hall.RunAsync(options.Data, asJson, context.Stopping)
                 : isStranger ? await BotherAsync(options, connections, asJson, context.Stopping)
                 : backup > 0 ? await BackUpAsync(options, backup, asJson, context.Stopping)
                 : imported > 0 ? await ImportRun.RunAsync(options, imported, asJson, context.Stopping)
@@ -529,7 +528,7 @@ internal static class BenchCommand
 
     private static int[] ParseClients(string text) => ParseNumbers(text, FewestClients, MostClients);
 
-    private static int[] ParseNumbers(string text, int least, int most)
+    internal static int[] ParseNumbers(string text, int least, int most)
     {
         Func<string, int> number = Texts.Number(least, most);
         try

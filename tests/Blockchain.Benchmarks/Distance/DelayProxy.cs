@@ -23,6 +23,9 @@ internal sealed class DelayProxy : IDisposable
     /// <summary>TCP payload so far, in both directions.</summary>
     public long Bytes => Interlocked.Read(ref _bytes);
 
+    /// <summary>Until this completes, connections stay open and deliver nothing.</summary>
+    public Task Resumed { get; set; } = Task.CompletedTask;
+
     /// <summary>Sends one byte back and forth through a proxy until stopped, at least once.</summary>
     /// <returns>The round trips, in milliseconds.</returns>
     public static async Task<List<double>> ProbeAsync(DelayLine line, CancellationToken stop)
@@ -52,10 +55,11 @@ internal sealed class DelayProxy : IDisposable
     /// <summary>Stops accepting. Open connections last until their ends close them.</summary>
     public void Dispose() => _listener.Dispose();
 
-    private static async Task DeliverAsync(Task arrival, Task previous, Socket to, byte[] bytes)
+    private async Task DeliverAsync(Task arrival, Task previous, Socket to, byte[] bytes)
     {
         await arrival;
         await previous;
+        await Resumed;
         try
         {
             if (bytes is [])

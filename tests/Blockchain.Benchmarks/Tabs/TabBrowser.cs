@@ -14,7 +14,7 @@ internal sealed class TabBrowser(IBrowserContext context, string name) : IAsyncD
     private const int TimeoutMs = 300_000;
     private const int JoinTimeoutMs = 1_800_000;
 
-    private IPage Page => context.Pages[0];
+    public IPage Page => context.Pages[0];
 
     public static async Task<TabBrowser> LaunchAsync(IPlaywright playwright, string data, string name)
     {
