@@ -148,7 +148,7 @@ export class Diagram {
         ];
         return s("g", { class: tint(p), "data-process": p },
             s("circle", { class: "fill", cx: 12, cy: y, r: 12 }),
-            s("text", { class: "number", x: 12, y: y + 4.5 }, p ? String(p) : "B"), ...words);
+            s("text", { class: p > 99 ? "number long" : "number", x: 12, y: y + 4.5 }, p ? String(p) : "B"), ...words);
     }
 
     /**

@@ -49,7 +49,7 @@ export const tint = p => p === 0 ? "p0" : `p${(p - 1) % COLOURS + 1}`;
 
 /** The number of a process on its colour. */
 export const disc = (p, size = "") =>
-    h("span", { class: `disc ${tint(p)} ${size}`, "aria-hidden": "true" }, p ? String(p) : "B");
+    h("span", { class: `disc ${tint(p)} ${size}${p > 99 ? " long" : ""}`, "aria-hidden": "true" }, p ? String(p) : "B");
 
 /** Number and name together. */
 export const who = (p, name) => h("span", { class: `who ${tint(p)}` }, disc(p, "small"), h("span", {}, name));

@@ -69,6 +69,7 @@ function follow(processes) {
             race ??= new RaceView();
             race.element.isConnected || $("main").append(race.element);
             race.update(now, now.race);
+            tellStatus(`${count(now.students.filter(one => one.isAwake).length, "student")} awake`);
         } else {
             race?.close();
             race = undefined;

@@ -6,6 +6,7 @@ import { onKeys } from "./keys.js";
 /** @typedef {import("./class.js").Student} Student */
 
 export const LOBBY_KEY = ["C", "show the class and its controls"];
+const BY_NAME = new Intl.Collator(undefined, { numeric: true });
 
 /** Adds the Class button and its dialog. */
 export function offerLobby() {
@@ -65,7 +66,7 @@ export function offerLobby() {
             return;
         }
         const { students, stage: chosen, isOpen, canRestart } = lecture;
-        const present = students.filter(one => !one.isRemoved);
+        const present = students.filter(one => !one.isRemoved).sort((a, b) => BY_NAME.compare(a.name, b.name));
         const awake = present.filter(one => one.isAwake).length;
         show(heading, `${count(present.length, "student")}, ${awake} awake${isOpen ? "" : ". Joining is locked"}`);
         show(lock, isOpen ? "Lock joining" : "Unlock joining");
