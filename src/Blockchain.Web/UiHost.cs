@@ -114,8 +114,18 @@ public sealed class UiHost : IAsyncDisposable
         UiHost host = new(app, recorder);
         RequestGuard guard = app.Services.GetRequiredService<RequestGuard>();
         host.MapJoinCode(app, options)?.AddEndpointFilter(guard.DemandKeyAsync);
-        Uri address = await WebListening.StartAsync(app, options.Listen.ToString(), cancel);
-        host.Address = new Uri(address, $"/#key={guard.Key}");
+        try
+        {
+            Uri address = await WebListening.StartAsync(app, options.Listen.ToString(), cancel);
+            host.Address = new Uri(address, $"/#key={guard.Key}");
+        }
+        catch (ListenFaultException)
+        {
+            // Its services have started, and would run beside those of a host on another port.
+            await host.DisposeAsync();
+            throw;
+        }
+
         if (options.Classroom is { } classroom)
         {
             await host.StartClassroomAsync(options, classroom, cancel);

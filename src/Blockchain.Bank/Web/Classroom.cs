@@ -28,6 +28,8 @@ internal sealed class Classroom(BankService service, TimeProvider time)
     /// <summary>Null if no class is in progress.</summary>
     public ClassPlan? Plan => Current?.Plan;
 
+    public bool IsInUse => Current is not null;
+
     private Renewal? Current => _latest is { } latest && time.GetElapsedTime(latest.At) < PlanLease ? latest : null;
 
     public async Task<ClassRoster> RenewAsync(ClassPlan plan, CancellationToken cancel)

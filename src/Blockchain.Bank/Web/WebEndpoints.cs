@@ -20,16 +20,14 @@ internal static class WebEndpoints
         + "frame-ancestors 'none'";
 
     private static readonly string[] WithoutProof =
-    [
-        WebRoutes.Config, WebRoutes.Challenge, SharedRoutes.Ready, BankRoutes.Link, ClassRoutes.Board, ClassRoutes.Code,
-    ];
+        [WebRoutes.Config, WebRoutes.Challenge, SharedRoutes.Ready, BankRoutes.Link, ClassRoutes.Code];
 
     // A route that is added to a group shared with the main listener stays closed here until it is listed.
     private static readonly string[] Allowed =
     [
         .. WithoutProof, BankRoutes.Accounts, BankRoutes.Account, BankRoutes.Ledger, BankRoutes.Members,
         BankRoutes.Checkpoint, BankRoutes.Join, BankRoutes.Leave, BankRoutes.Keys, BankRoutes.Upgrade,
-        BankRoutes.ForkReport,
+        BankRoutes.ForkReport, ClassRoutes.Board,
     ];
 
     /// <param name="hosts">Host names that it answers to, besides those of the machine.</param>
@@ -40,6 +38,7 @@ internal static class WebEndpoints
         CancellationToken stopping = app.Lifetime.ApplicationStopping;
         BankService service = app.Services.GetRequiredService<BankService>();
         ProofGuard proofs = app.Services.GetRequiredService<ProofGuard>();
+        Classroom room = app.Services.GetRequiredService<Classroom>();
         LinkEndpoint links = app.Services.GetRequiredService<LinkEndpoint>();
 
         ErrorPages.Use(app, app.Logger, BankProblems.Of, BankProblems.Expected);
@@ -58,7 +57,7 @@ internal static class WebEndpoints
         app.Use(EmptyParameters.RejectAsync);
         app.UseWebSockets(new WebSocketOptions { KeepAliveInterval = TimeSpan.Zero });
 
-        app.MapGet(WebRoutes.Config, () => config);
+        app.MapGet(WebRoutes.Config, async () => await config with { IsClass = options.IsLecture || room.IsInUse });
         app.MapGet(WebRoutes.Challenge, proofs.Issue);
         app.MapHealthChecks(SharedRoutes.Ready, ServiceDefaults.Readiness());
         app.MapLedger();

@@ -24,6 +24,10 @@ internal sealed record WebListenerOptions(string Listen)
     /// <summary>How many people may join from one address at once; 0 keeps the usual limits.</summary>
     public int ClassSize { get; init; }
 
+    /// <summary>Whether <c>ui --join</c> has started the bank. Tabs then form a class even before its first plan.
+    /// </summary>
+    public bool IsLecture { get; init; }
+
     public IEnumerable<string> Faults(bool allowRemote) =>
         new[] { WebListening.FaultOf(Listen, allowRemote), BrowserFiles.FaultOf(Files) }.OfType<string>();
 }

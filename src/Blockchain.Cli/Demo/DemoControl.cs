@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Blockchain.Commands.Processes;
 using Blockchain.Host;
 using Blockchain.Host.Files;
@@ -85,7 +86,8 @@ internal sealed class DemoControl(DemoNetwork network) : IOwnProcesses
         {
             return await act();
         }
-        catch (Exception fault) when (fault is CliException or IOException or StoreFaultException)
+        catch (Exception fault) when (fault is CliException or IOException or StoreFaultException or Win32Exception
+            or UnauthorizedAccessException)
         {
             throw new OwnProcessException(fault.Message, fault);
         }

@@ -248,7 +248,8 @@ internal sealed class DemoNetwork : IAsyncDisposable
             return [];
         }
 
-        string[] arguments = ["--allow-remote", "--web", _web.Listen, "--web-class", $"{_web.ClassSize}"];
+        string[] arguments =
+            ["--allow-remote", "--web", _web.Listen, "--web-class", $"{_web.ClassSize}", "--web-lecture"];
         arguments = _web.Proxies.Count > 0 ? [.. arguments, "--web-proxy", string.Join(',', _web.Proxies)] : arguments;
         return _web.Url is { } url ? [.. arguments, "--web-url", url.AbsoluteUri] : arguments;
     }

@@ -9,33 +9,15 @@ namespace Blockchain.Cli.Demo;
 internal sealed class LectureProcesses(
     DemoNetwork network, DemoControl control, IReadOnlyList<string> names, Func<string> putAside) : ILectureProcesses
 {
-    // Null while they run. Only changes of the control touch it, and those do not overlap.
-    private string[]? _stopped;
+    // Only changes of the control touch it, and those do not overlap.
+    private readonly Queue<string> _stopped = [];
 
     public IEnumerable<string> Names => names.Union(network.Clients.Select(client => client.Name));
 
-    public async Task SwitchClientsAsync(Func<bool> areWanted, CancellationToken cancel)
-    {
-        string[] starting = [];
-        await control.ChangeAsync(SwitchAsync, cancel);
-        foreach (string name in starting)
-        {
-            await control.StartAsync(name, cancel);
-        }
+    private IEnumerable<DemoClient> Running => network.Clients.Where(client => client.Process is { HasEnded: false });
 
-        async Task SwitchAsync()
-        {
-            if (areWanted())
-            {
-                (starting, _stopped) = (_stopped ?? [], null);
-                return;
-            }
-
-            DemoClient[] running = [.. network.Clients.Where(client => client.Process is { HasEnded: false })];
-            _stopped = [.. running.Select(client => client.Name).Union(_stopped ?? [])];
-            await Task.WhenAll(running.Select(client => client.Process!.KillAsync()));
-        }
-    }
+    public Task SwitchClientsAsync(Func<bool> areWanted, CancellationToken cancel) =>
+        control.ChangeAsync(() => areWanted() ? StartNextAsync(cancel) : StopAllAsync(), cancel);
 
     public async Task<string> StartOverAsync(Action stopped, CancellationToken cancel)
     {
@@ -45,8 +27,21 @@ internal sealed class LectureProcesses(
 
         void Reset()
         {
-            (place, _stopped) = (putAside(), null);
+            place = putAside();
+            _stopped.Clear();
             stopped();
         }
     }
+
+    // The lecturer may have started it meanwhile.
+    private Task StartNextAsync(CancellationToken cancel) =>
+        _stopped.TryDequeue(out string? name) && !Running.Any(client => client.Name == name)
+            ? network.StartClientAsync(name, cancel)
+            : Task.CompletedTask;
+
+    private Task StopAllAsync() => Task.WhenAll(Running.Select(client =>
+    {
+        _stopped.Enqueue(client.Name);
+        return client.Process!.KillAsync();
+    }));
 }

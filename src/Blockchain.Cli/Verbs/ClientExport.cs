@@ -36,7 +36,7 @@ internal static class ClientExport
         }
 
         // A site that was exported earlier already names the listener.
-        config = config with { Api = config.Api ?? origin };
+        config = config with { Api = config.Api ?? origin, IsClass = false };
         Copy(source, folder);
         File.WriteAllText(
             Path.Join(folder, WebRoutes.Config), JsonSerializer.Serialize(config, WebJson.Default.ClientConfig));

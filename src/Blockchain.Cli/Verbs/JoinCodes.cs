@@ -14,10 +14,11 @@ internal static class JoinCodes
 {
     /// <summary>Makes the web UI show the current link of the bank in this data directory, and run its class.
     /// </summary>
-    public static UiOptions Offer(UiOptions options, DataFolders folders, int size, ILectureProcesses? own) =>
+    /// <param name="size">Null for no class.</param>
+    public static UiOptions Offer(UiOptions options, DataFolders folders, int? size, ILectureProcesses? own) =>
         options with
         {
-            Lecture = new LectureOptions(size, () => AdminCredential.Find(new LedgerFolder(folders.Bank)), own),
+            Lecture = size is { } seats ? new(seats, () => AdminCredential.Find(new(folders.Bank)), own) : null,
             FindJoinCode = () => FindLink(folders) is { } link ? new(link.AbsoluteUri, QrCode.Svg(link)) : null,
         };
 

@@ -28,14 +28,17 @@ internal static class JoinSettings
     private static readonly Setting<IPAddress[]> Proxies = WebListenerSettings.Proxies();
 
     private static readonly Setting<int> Size = new(
-        "--web-class", "With --join, how many students may attend. Others are told that the class is full.", "N",
-        $"{WebListenerOptions.MaxClassSize}", Texts.Number(1, WebListenerOptions.MaxClassSize));
+        "--web-class", "How many students may attend with --join. With --bank, there is a class only if this is given.",
+        "N", $"{WebListenerOptions.MaxClassSize}", Texts.Number(1, WebListenerOptions.MaxClassSize));
 
     public static IReadOnlyList<Symbol> Symbols => [Join, Listen.Option, Url.Option, Proxies.Option, Size.Option];
 
     /// <summary>Whether an option is given that only applies to a bank that <c>ui</c> starts.</summary>
     public static bool ConfiguresBank(SettingsReader reader) =>
         reader.IsGiven(Listen) || reader.IsGiven(Url) || reader.IsGiven(Proxies);
+
+    /// <summary>A running bank may have real money, so its tabs form a class only if a size is given.</summary>
+    public static int? ClassSizeOfRunningBank(SettingsReader reader) => reader.IsGiven(Size) ? reader.Read(Size) : null;
 
     /// <param name="classroom">Null without <c>--allow-remote</c>.</param>
     /// <returns>The web listener for a bank that <c>ui</c> starts; null without <c>--join</c>.</returns>

@@ -121,7 +121,7 @@ public static class UiVerb
         if (!hasOwnLedger && await WatchedBank.FindAsync(options, isTold, data, context.Stopping) is { } watching)
         {
             using KeyPair? key = watching.Key;
-            watching = web is null ? watching : await JoinRunningBankAsync(watching, data, web.ClassSize, context);
+            watching = web is null ? watching : await JoinRunningBankAsync(watching, data, context);
             return await ServeAsync(watching, page, isFixed, isBrowserWanted, context);
         }
 
@@ -173,7 +173,7 @@ public static class UiVerb
     }
 
     private static async Task<UiOptions> JoinRunningBankAsync(
-        UiOptions options, DataFolders folders, int classSize, VerbContext context)
+        UiOptions options, DataFolders folders, VerbContext context)
     {
         if (!context.Settings.IsGiven(Bank))
         {
@@ -191,7 +191,7 @@ public static class UiVerb
         }
 
         await JoinCodes.CheckAsync(options, folders, context.Stopping);
-        return JoinCodes.Offer(options, folders, classSize, own: null);
+        return JoinCodes.Offer(options, folders, JoinSettings.ClassSizeOfRunningBank(context.Settings), own: null);
     }
 
     /// <summary>Whoever took part before does so again.</summary>

@@ -26,8 +26,14 @@ internal sealed class WebListenerSettings
         "--web-class", "Raise the rate and connection limits so that this many people can join at once.", "N",
         null, Texts.Number(1, WebListenerOptions.MaxClassSize));
 
+    private readonly Option<bool> _lecture = new("--web-lecture")
+    {
+        Description = "For 'ui --join': open every tab on the class screen.",
+        Hidden = true,
+    };
+
     public IReadOnlyList<Symbol> Symbols =>
-        [_listen.Option, _url.Option, _proxies.Option, _origin.Option, _class.Option];
+        [_listen.Option, _url.Option, _proxies.Option, _origin.Option, _class.Option, _lecture];
 
     public static Setting<IPAddress[]> Proxies() => new(
         "--web-proxy", "IP addresses of proxies whose X-Forwarded-For header is believed, separated by commas.", "IPS",
@@ -58,6 +64,7 @@ internal sealed class WebListenerSettings
             Origin = reader.Read(_origin),
             Proxies = reader.Read(_proxies) ?? [],
             ClassSize = reader.Read(_class),
+            IsLecture = reader.Read(_lecture),
         };
     }
 

@@ -20,7 +20,7 @@ public static class PartyGuard
     [
         SharedRoutes.Live, SharedRoutes.Ready, SharedRoutes.Metrics, SharedRoutes.Link, BankRoutes.Join,
         BankRoutes.Leave, BankRoutes.Keys, BankRoutes.Upgrade, BankRoutes.ForkReport, WebRoutes.Config,
-        WebRoutes.Challenge, ClassRoutes.Board, ClassRoutes.Code,
+        WebRoutes.Challenge, ClassRoutes.Code,
     ];
 
     private static readonly TimeSpan RecheckInterval = TimeSpan.FromSeconds(1);

@@ -18,6 +18,7 @@ internal sealed class Lecture(int size, TimeProvider time)
 {
     public const int MaxStage = 5;
     public const int RandomStage = 4;
+    public const int ReconnectMs = 10_000;
 
     // Without the letters and digits that look alike on a projector.
     private const string CodeAlphabet = "ABCDEFGHJKMNPQRSTUVWXYZ23456789";
@@ -26,6 +27,7 @@ internal sealed class Lecture(int size, TimeProvider time)
     private readonly string _code = RandomNumberGenerator.GetString(CodeAlphabet, 6);
     private ClassRoster _roster = new(IsOpen: true, 0, []);
     private int[] _stage = [];
+    private long _keepStageUntilMs;
     private int _delayResets;
     private Race? _race;
     private string? _lastView;
@@ -50,9 +52,12 @@ internal sealed class Lecture(int size, TimeProvider time)
     public (Race Race, long From)? Update(ClassRoster roster) => Locked<(Race, long)?>(() =>
     {
         _roster = roster;
-        _stage = [.. _stage.Intersect(Awake)];
+        _stage = NowMs < _keepStageUntilMs ? _stage : [.. _stage.Intersect(Awake)];
         return _race?.NextBlock < roster.Blocks ? (_race, _race.NextBlock) : null;
     });
+
+    /// <summary>A bank that was away takes every phone for asleep until it has polled again.</summary>
+    public void OnBankUnreachable() => Change(() => _keepStageUntilMs = NowMs + ReconnectMs);
 
     public void Read(Race race, BlockDto[] blocks) => Change(() => race.Read(blocks, NowMs));
 

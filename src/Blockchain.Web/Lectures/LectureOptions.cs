@@ -12,7 +12,8 @@ internal interface ILectureProcesses
     /// <summary>The built-in clients.</summary>
     IEnumerable<string> Names { get; }
 
-    /// <summary>Stops the built-in clients, or starts those that it has stopped. It is idempotent.</summary>
+    /// <summary>Stops the built-in clients, or starts the next one that it has stopped. Call it repeatedly.
+    /// </summary>
     /// <param name="areWanted">Asked once no other change is under way, such as the start of a new class.</param>
     Task SwitchClientsAsync(Func<bool> areWanted, CancellationToken cancel);
 

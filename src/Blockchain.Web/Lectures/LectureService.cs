@@ -27,8 +27,7 @@ internal sealed class LectureService(LectureOptions options, StepCollector steps
 
     public LectureDto Describe() => _lecture.Describe(canRestart: options.Own is not null);
 
-    /// <summary>Posts the first plan before the link is shown, so that no phone gets the ordinary account page.
-    /// </summary>
+    /// <summary>Posts the first plan before the link and the code are shown.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
         steps.BankStep += line => _lecture.Record(line);
@@ -91,9 +90,9 @@ internal sealed class LectureService(LectureOptions options, StepCollector steps
             }
         }
         catch (Exception fault) when (fault is HttpRequestException or ApiException or StoreFaultException
-            || (fault is OperationCanceledException && !cancel.IsCancellationRequested))
+            or IOException || (fault is OperationCanceledException && !cancel.IsCancellationRequested))
         {
-            // The page says that the bank is down.
+            _lecture.OnBankUnreachable();
         }
         finally
         {

@@ -54,7 +54,7 @@ export function offerJoining(isProjector) {
     }
 }
 
-/** A bank from before 0.7.0 has no join code. @param {string} url @param {string | null} classroom */
+/** Only a class has a join code. @param {string} url @param {string | null} classroom */
 function withoutCamera(url, classroom) {
     if (!lecture) {
         return classroom && h("p", {}, "No camera? Open this and press Join: ", h("code", {}, classroom));

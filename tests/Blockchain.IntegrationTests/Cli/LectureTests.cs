@@ -68,6 +68,26 @@ public sealed class LectureTests
         (await RunAsync(data, [.. join, "--web", AnyPort])).Errors.Should().Contain("to that bank");
     }
 
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("--web-class 30", true)]
+    public async Task The_tabs_of_a_running_bank_form_a_class_only_if_a_size_is_given(string option, bool isClass)
+    {
+        using TempFolder data = new(), home = new();
+        await using ProcessRunner bank = StartBank(data);
+        (string url, string web) = await AddressesAsync(bank);
+
+        await using ProcessRunner ui = Start(home,
+        [
+            "ui", "--bank", url, "--node", url, "--listen", AnyPort, "--allow-remote", "--classroom", AnyPort,
+            "--join", "--data", data.Path, .. option.Split(' ', StringSplitOptions.RemoveEmptyEntries),
+        ]);
+        await ui.WaitForOutputAsync("Link to join: ");
+
+        using HttpClient http = new();
+        (await http.GetStringAsync($"{web}/client.json")).Contains("isClass").Should().Be(isClass);
+    }
+
     [Fact]
     public async Task An_export_has_the_local_code_and_the_banks_address_but_no_invitation()
     {

@@ -10,7 +10,9 @@ namespace Blockchain.IntegrationTests.Tabs;
 [Collection(BrowserTests.Name)]
 public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
 {
+    // A page that hides this name must still understand the status of a transfer.
     private const string Rude = "SUCCESS";
+    private const string RudeMemo = "nasty";
 
     private readonly TempFolder _data = new();
     private readonly Phone _ann = new(browser), _ben = new(browser), _rude = new(browser), _late = new(browser);
@@ -114,11 +116,18 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await _ben.SeeAsync("Only students on the stage can set delays");
         await _ben.SeeAsync("not a member");
         await _ben.GoAsync("Class", "ben");
+        await _rude.GoAsync("Algorithm", "Algorithm");
+        await _rude.RunAsync($"t ben 1 {RudeMemo}");
+        await _rude.GoAsync("Class", Rude);
+        await _rude.SeeAsync("9.00");
 
         await ControlAsync("Choose at random");
         await Task.WhenAll(_ann.SeeAsync("On stage"), _ben.SeeAsync("On stage"), _rude.SeeAsync("On stage"));
         await _projector.SeeAsync("3 clients, bank up");
         await Assertions.Expect(Screen.Locator(".heads .name")).ToHaveTextAsync(["ann", "ben", Rude, "bank"]);
+        await PressAsync("Kill");
+        await PressAsync("Start");
+        await _projector.SeeAsync("3 clients, bank up");
         await Button(_ben.Page, "Pay 0.10 to ann").ClickAsync();
         await _ben.SeeAsync("Paid 0.10 to ann");
     }
@@ -183,7 +192,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await PressAsync("Dismiss");
         await _ben.GoAsync("Account", "ben");
         await _ben.SeeAsync("removed-6");
-        (await _ben.Page.InnerTextAsync("body")).Should().NotContain(Rude);
+        (await _ben.Page.InnerTextAsync("body")).Should().NotContainAny(Rude, RudeMemo);
         await Screen.Locator("nav").GetByText("Accounts").ClickAsync();
         await _projector.SeeAsync("removed-6");
         (await Screen.InnerTextAsync("body")).Should().NotContain(Rude);

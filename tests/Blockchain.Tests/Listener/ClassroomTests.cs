@@ -40,13 +40,27 @@ public sealed class ClassroomTests : IAsyncLifetime
         (await WebBank.RefusalOfAsync(student.RenewAsync(Plan, default))).Should().Be("forbidden");
         (await _bank.StatusAsync($"POST {ClassRoutes.Plan}", admin)).Should().Be(404);
         (await PollAsync(null)).Should().BeNull();
+        (await IsClassAsync()).Should().BeFalse();
         (await RedeemAsync(Plan.Code)).StatusCode.Should().Be(HttpStatusCode.NotFound);
 
         await RenewAsync(Plan);
         (await PollAsync(null)).Should().NotBeNull();
+        (await IsClassAsync()).Should().BeTrue();
+        (await _bank.StatusAsync($"GET {ClassRoutes.Board}")).Should().Be(400, "it needs a key or the invitation");
 
         _clock.Skipped += Classroom.PlanLease;
         (await PollAsync(null)).Should().BeNull();
+        (await IsClassAsync()).Should().BeFalse();
+    }
+
+    [Fact]
+    public async Task A_bank_that_was_started_for_a_lecture_has_a_class_before_the_first_plan()
+    {
+        await using WebBank bank = new();
+        bank.Options = bank.Options with { IsLecture = true };
+        await bank.StartAsync();
+
+        (await IsClassAsync(bank)).Should().BeTrue();
     }
 
     [Theory]
@@ -137,6 +151,9 @@ public sealed class ClassroomTests : IAsyncLifetime
         (await _bank.ReadAsync(_bank.Invited)).Select(each => each.Balance).Should().Equal("10.10", "9.90");
     }
 
+    private async Task<bool> IsClassAsync(WebBank? bank = null) => (await _http.GetFromJsonAsync(
+        new Uri((bank ?? _bank).Listener, WebRoutes.Config), WebJson.Default.ClientConfig))!.IsClass;
+
     private IClassAdmin ConnectAdmin() =>
         Rest.Connect<IClassAdmin>(AdminCredential.Find(_bank.Site.Folder)!, ClassJson.Default);
 
@@ -154,7 +171,7 @@ public sealed class ClassroomTests : IAsyncLifetime
 
     private Task<ClassBoard?> PollAsync(KeyPair? keys) => _bank.RunAsync(async () =>
     {
-        using IClassApi api = Rest.Connect<IClassApi>(_bank.Uninvited, ClassJson.Default, keys);
+        using IClassApi api = Rest.Connect<IClassApi>(_bank.Invited, ClassJson.Default, keys);
         return await api.GetBoardAsync(delayMs: 0, default);
     });
 

@@ -1,4 +1,5 @@
 using System.Net;
+using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Web;
 using Blockchain.Web.Feed;
@@ -40,6 +41,45 @@ public sealed class LectureTests
         _lecture.Plan().Stage.Should().BeEquivalentTo([5, 6, 7, 8]);
         _lecture.ClearStage();
         _lecture.NeedsBuiltInClients.Should().BeTrue();
+    }
+
+    [Fact]
+    public void The_stage_waits_for_its_phones_after_the_bank_was_away()
+    {
+        _lecture.SetOnStage(1, isOnStage: true);
+        _lecture.OnBankUnreachable();
+
+        _lecture.Update(Roster(blocks: 10, asleep: 1));
+        _lecture.Plan().Stage.Should().Equal(1);
+
+        _clock.Now += TimeSpan.FromMilliseconds(Lecture.ReconnectMs);
+        _lecture.Update(Roster(blocks: 10, asleep: 1));
+        _lecture.Plan().Stage.Should().BeEmpty();
+    }
+
+    [Fact]
+    public async Task A_web_UI_that_cannot_listen_leaves_no_lecture_running()
+    {
+        await using Site other = await Site.StartAsync(new UiOptions());
+        StoppedClients clients = new();
+        UiOptions options = new()
+        {
+            Listen = new IPEndPoint(IPAddress.Loopback, new Uri(other.Origin).Port),
+            Bank = new Uri(other.Origin),
+            Node = new Uri(other.Origin),
+            Lecture = new LectureOptions(300, () => null, clients),
+        };
+
+        await Assert.ThrowsAsync<ListenFaultException>(() => UiHost.StartAsync(options, null, default));
+
+        // A lecture that starts later has its turn twice before this ends.
+        StoppedClients later = new();
+        await using Site running = await Site.StartAsync(options with { Lecture = new(300, () => null, later) });
+        await later.Switches.WaitAsync();
+        int before = clients.Switches.CurrentCount;
+        await later.Switches.WaitAsync();
+        await later.Switches.WaitAsync();
+        clients.Switches.CurrentCount.Should().Be(before);
     }
 
     [Fact]
@@ -140,6 +180,19 @@ public sealed class LectureTests
         (Race race, long from) = _lecture.Update(Roster(blocks[^1].Index + 1))!.Value;
         from.Should().Be(blocks[0].Index);
         _lecture.Read(race, blocks);
+    }
+
+    private sealed class StoppedClients : ILectureProcesses
+    {
+        public SemaphoreSlim Switches { get; } = new(0);
+
+        public IEnumerable<string> Names => [];
+
+        public Task SwitchClientsAsync(Func<bool> areWanted, CancellationToken cancel) =>
+            Task.FromResult(Switches.Release());
+
+        public Task<string> StartOverAsync(Action stopped, CancellationToken cancel) =>
+            throw new NotSupportedException();
     }
 
     private sealed class Clock : TimeProvider

@@ -119,7 +119,7 @@ async function start() {
             return halt(data.halt);
         }
         if (data.bank) {
-            return Object.assign(host.bank, data.bank);
+            return Object.assign(host, data.bank);
         }
         if (data.signatures) {
             return import("../member/opening.js").then(opening => opening.tellSignatures(data.signatures));

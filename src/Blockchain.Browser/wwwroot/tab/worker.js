@@ -99,8 +99,8 @@ const createRuntime = () => new Promise((resolve, reject) => {
 async function start() {
     postMessage({ loading: "Loading: 0%", fraction: 0 });
     const config = await fetchFile("/client.json", { cache: "no-cache", onRetry });
-    const { bank, pin, api } = await config.json();
-    postMessage({ bank: { pin, api: api ?? location.origin } });
+    const { bank, pin, api, isClass = false } = await config.json();
+    postMessage({ bank: { pin, isClass } });
     store = await Store.open(`bank-${pin}`, stop);
     const [runtime, stored] = await Promise.all([createRuntime(), store.take()]);
     folder = new Folder(runtime.Module.FS, stored);

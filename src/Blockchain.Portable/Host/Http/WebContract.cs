@@ -19,7 +19,12 @@ internal static class WebRoutes
 /// <param name="Bank">The address that the installed program would use, without a fragment.</param>
 /// <param name="Pin">The pin of the bank's key, in hexadecimal.</param>
 /// <param name="Api">The origin of the web listener; null for the site's own.</param>
-internal sealed record ClientConfig(string Bank, string Pin, string? Api);
+internal sealed record ClientConfig(string Bank, string Pin, string? Api)
+{
+    /// <summary>Whether the bank is running a lecture, so that a tab opens on the class screen.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsClass { get; init; }
+}
 
 /// <summary>What a caller signs for a <see cref="KeyProof"/>, in hexadecimal.</summary>
 internal sealed record ChallengeDto(string Pin, string Challenge);

@@ -6,7 +6,7 @@ import { bind, get, isBound, signIn } from "./api.js";
 import { correctScreen, wardScreen } from "./approvals.js";
 import { classOver, classStopped, classWelcome } from "./class-join.js";
 import { classScreen } from "./class-screen.js";
-import { checkForEnd, findClass, followClass, lecture } from "./class.js";
+import { checkForEnd, followClass, lecture } from "./class.js";
 import { entryScreen } from "./entry.js";
 import { guardiansScreen } from "./guardians.js";
 import { host } from "./host.js";
@@ -171,24 +171,18 @@ async function refresh() {
 
 const navigate = () => signIn().then(refresh);
 
-async function start() {
-    show($("main"), host.isTab && page("Starting…"));
-    await findClass();
-    if (host.isClass) {
-        useClassMenu();
-        $("header").append(h("p", { class: "insecure" }, "This is play money, for a class."));
-    } else if (host.isInsecure) {
-        $("header").append(h("p", { class: "insecure" }, "Not encrypted (plain HTTP). Not for real money."));
-    }
-    addEventListener("hashchange", navigate);
-    document.addEventListener("visibilitychange", refresh);
-    navigate();
+if (host.isClass) {
+    useClassMenu();
+    $("header").append(h("p", { class: "insecure" }, "This is play money, for a class."));
+} else if (host.isInsecure) {
+    $("header").append(h("p", { class: "insecure" }, "Not encrypted (plain HTTP). Not for real money."));
 }
-
 if (isStorageBlocked()) {
     replace($("main"), page("Allow site data for this page", note("plain", "Your browser blocks cookies and site data "
         + `for ${location.hostname}. This page needs site data so that it never makes a payment twice. Allow it in the `
         + "browser's settings, and then reload."), action("Reload", async () => location.reload())));
 } else {
-    start();
+    addEventListener("hashchange", navigate);
+    document.addEventListener("visibilitychange", refresh);
+    navigate();
 }

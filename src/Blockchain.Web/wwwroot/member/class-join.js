@@ -24,7 +24,7 @@ const suggestName = () => `${ANIMALS[random(ANIMALS.length)]}${100 + random(900)
 
 /** @param {string} code @returns {Promise<string>} The invitation. */
 async function redeem(code) {
-    const response = await fetch(`${host.bank.api}/class/code`, {
+    const response = await fetch("/class/code", {
         method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify({ code }),
     }).catch(() => null);
     const answer = await response?.json().catch(() => null);

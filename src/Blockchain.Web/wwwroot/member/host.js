@@ -4,10 +4,10 @@ export const host = {
     /** Whether the client runs in this tab, and not in an installed program. */
     isTab: false,
 
-    /** A tab's bank: the pin of its key, and the origin of its web listener. */
-    bank: { pin: "", api: "" },
+    /** In a tab, the pin of the bank's key. */
+    pin: "",
 
-    /** Whether the tab's bank is running a lecture. */
+    /** Whether the tab's bank was running a lecture when the page loaded. */
     isClass: false,
 
     /** Sends a request to the client. @type {(path: string, options: RequestInit) => Promise<Response>} */

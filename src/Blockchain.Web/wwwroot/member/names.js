@@ -21,20 +21,25 @@ export function hideNames(removed) {
 /** @param {string} text */
 export const maskText = text => text.replace(/\w(?:[\w.-]*[\w-])?/g, word => labels.get(word.toLowerCase()) ?? word);
 
-/** Empties the display name and the memo of a removed student's party, statement entry or block. @param {any} value */
+/** Empties the display name and the memo of a removed student's party, entry or block. @param {any} value */
 function dropOwnWords(value) {
-    const isRemoved = (/** @type {unknown} */ name) => labels.has(`${name}`.toLowerCase());
+    const isRemoved = (/** @type {unknown} */ name) => typeof name === "string" && labels.has(name.toLowerCase());
     const isAuthor = [...labels.values()].includes(`removed-${value.client}`);
     const fields = [
         isRemoved(value.name) && [value, "displayName"],
         isRemoved(value.counterparty) && [value, "counterpartyDisplayName"],
-        isAuthor && [value, "memo"],
+        (isAuthor || isRemoved(value.counterparty) || isRemoved(value.other?.name)) && [value, "memo"],
         isAuthor && [value.setting, "text"],
     ];
     for (const [owner, field] of fields.filter(each => each !== false)) {
         if (owner?.[field]) {
             owner[field] = "";
         }
+    }
+
+    // A row of the Algorithm screen's chain ends with its memo, in quotation marks.
+    if (typeof value.entry === "string" && maskText(value.entry) !== value.entry) {
+        value.entry = value.entry.replace(/ ".*/, "");
     }
 }
 
