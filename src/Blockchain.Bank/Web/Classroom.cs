@@ -104,6 +104,14 @@ internal sealed class Classroom(BankService service, TimeProvider time)
         }
     }
 
+    public void CancelReservation(PublicKey key)
+    {
+        lock (_gate)
+        {
+            _reserved.Remove(key);
+        }
+    }
+
     private Student Describe(Account account)
     {
         lock (_gate)

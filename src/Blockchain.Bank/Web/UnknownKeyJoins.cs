@@ -43,6 +43,11 @@ internal sealed class UnknownKeyJoins(BankService service, AccountLimit limit, C
         JoinRefusal? refusal = null;
         JoinResult? result =
             await service.JoinAsync(bank => Screen(bank, verified, isInvited, caller, out refusal), cancel);
+        if (result?.Refusal == JoinRefusal.NameTaken)
+        {
+            classroom.CancelReservation(request.PublicKey);
+        }
+
         if (isInvited && result?.Refusal == JoinRefusal.Uninvited)
         {
             // The restore did not bring its key back. Its next join is a newcomer's.

@@ -28,6 +28,7 @@ internal sealed class Lecture(int size, TimeProvider time)
     private ClassRoster _roster = new(IsOpen: true, 0, []);
     private int[] _stage = [];
     private long _keepStageUntilMs;
+    private bool _isBankAway;
     private int _delayResets;
     private Race? _race;
     private string? _lastView;
@@ -51,13 +52,14 @@ internal sealed class Lecture(int size, TimeProvider time)
     /// <returns>The race and its next block, if the ledger has blocks that it has not read.</returns>
     public (Race Race, long From)? Update(ClassRoster roster) => Locked<(Race, long)?>(() =>
     {
-        _roster = roster;
+        (_roster, _isBankAway) = (roster, false);
         _stage = NowMs < _keepStageUntilMs ? _stage : [.. _stage.Intersect(Awake)];
         return _race?.NextBlock < roster.Blocks ? (_race, _race.NextBlock) : null;
     });
 
     /// <summary>A bank that was away takes every phone for asleep until it has polled again.</summary>
-    public void OnBankUnreachable() => Change(() => _keepStageUntilMs = NowMs + ReconnectMs);
+    public void OnBankUnreachable() =>
+        Change(() => (_isBankAway, _keepStageUntilMs) = (true, NowMs + ReconnectMs));
 
     public void Read(Race race, BlockDto[] blocks) => Change(() => race.Read(blocks, NowMs));
 
@@ -88,6 +90,7 @@ internal sealed class Lecture(int size, TimeProvider time)
 
     public void StartRace(bool isForEveryone) => Change(() =>
     {
+        Require(!_isBankAway, "the bank is not running");
         Require(_race is null, "dismiss the last race first");
         Require(Awake.Length > 0, "no student's phone is awake");
         Require(isForEveryone || _stage.Length > 0, "put some students on the stage first");

@@ -15,6 +15,8 @@ const PAGES = {
 };
 
 keepKey();
+// Opening the URL of a restarted server changes only its fragment.
+addEventListener("hashchange", () => location.hash.startsWith("#key=") && location.reload());
 await learn();
 await followLecture();
 const name = location.pathname.split("/").at(-1);

@@ -32,12 +32,12 @@ export async function open(main) {
             h("section", { "aria-label": "Blocks" }, foldSwitch(), h("div", { id: "pages" }), h("div", { id: "rows", class: "table", tabindex: 0 })),
             h("section", { id: "lab", class: "card", "aria-label": "Tamper lab" })));
     await refresh();
-    const block = blocks[wanted] ?? blocks.findLast(one => one.status === "SUCCESS");
+    const block = blocks[wanted] ?? blocks.findLast(one => one.status === "SUCCESS" && isEditable(one));
     if (wanted !== null) {
         first = Math.max(0, Math.min(blocks.length - SHOWN, Number(wanted) - SHOWN / 2));
     }
     draw();
-    if (block?.kind === "TRANSFER") {
+    if (block && isEditable(block)) {
         choose(block.index);
     }
     setTimeout(poll, LOOK_AGAIN_MS);
@@ -151,9 +151,12 @@ function drawFolded(run) {
         h("td", { class: "what soft" }, words), drawHashes(run.at(-1).index));
 }
 
+/** The form sends the memo that the page shows, so a hidden one would count as a change. */
+const isEditable = block => block.kind === "TRANSFER" && !block.isMemoHidden;
+
 function drawBlock(block) {
     const isChosen = change?.index === block.index;
-    const isPayment = block.kind === "TRANSFER";
+    const isPayment = isEditable(block);
     const token = h("span", { class: `token ${tint(block.client)}` }, `${block.clock},${block.client}`);
     return h("tr", { class: isChosen ? "chosen" : isPayment ? "payment" : "", onclick: () => isPayment && choose(block.index) },
         h("td", {}, isPayment ? h("button", { class: "quiet", "aria-label": `Change block ${block.index}` }, String(block.index)) : String(block.index)),

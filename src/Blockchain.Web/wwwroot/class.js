@@ -12,6 +12,9 @@ import { about, get, post } from "./server.js";
  *     removed: { id: number, hiddenName: string }[], stage: number[], race: Race | null }} Lecture
  */
 
+/** The event that is dispatched on the window once a new class has started. */
+export const NEW_CLASS = "new-class";
+
 const POLL_MS = 500;
 
 /** Null without a class. @type {Lecture | null} */

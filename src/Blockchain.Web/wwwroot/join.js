@@ -1,5 +1,5 @@
 // The QR code and link with which a class joins (`ui --join`).
-import { lecture, onLecture } from "./class.js";
+import { NEW_CLASS, lecture, onLecture } from "./class.js";
 import { $, h, isTyping, show } from "./dom.js";
 import { get } from "./server.js";
 
@@ -9,7 +9,7 @@ const NEWEST = 12;
 
 /**
  * Adds the Join button and its dialog.
- * @param {boolean} isProjector Whether the dialog opens by itself, once per browser tab.
+ * @param {boolean} isProjector Whether the dialog opens by itself, once per browser tab and class.
  */
 export function offerJoining(isProjector) {
     const code = h("div", { class: "code" });
@@ -31,9 +31,15 @@ export function offerJoining(isProjector) {
             toggle();
         }
     });
-    if (isProjector && sessionStorage.getItem(WAS_SHOWN) === null) {
-        sessionStorage.setItem(WAS_SHOWN, "");
-        toggle();
+    addEventListener(NEW_CLASS, showOnce);
+    showOnce();
+
+    function showOnce() {
+        const current = lecture?.code ?? "";
+        if (isProjector && sessionStorage.getItem(WAS_SHOWN) !== current) {
+            sessionStorage.setItem(WAS_SHOWN, current);
+            toggle();
+        }
     }
 
     // Fetches the link each time, because `invite --new` replaces it.

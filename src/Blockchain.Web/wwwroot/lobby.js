@@ -1,5 +1,5 @@
 // The lecturer's dialog: who is in the class, who is on the stage, and the controls.
-import { control, lecture, onLecture } from "./class.js";
+import { NEW_CLASS, control, lecture, onLecture } from "./class.js";
 import { $, count, h, show, who } from "./dom.js";
 import { onKeys } from "./keys.js";
 
@@ -34,17 +34,18 @@ export function offerLobby() {
         show(notice, await control(route));
     }
 
-    function startOver() {
+    async function startOver() {
         if (confirm("Start a new class? Every student must scan again. The old ledger is kept.")) {
             show(notice, "Starting a new class…");
-            run("new");
+            await run("new");
+            dispatchEvent(new Event(NEW_CLASS));
         }
     }
 
     /** @param {Student} student @param {boolean} isOnStage */
     function rowOf({ id, name, isAwake, delayMs }, isOnStage) {
         const key = `${id} ${name} ${isOnStage}`;
-        const remove = () => confirm(`Remove account ${id} from the class, and hide its name?`) && run(`remove/${id}`);
+        const remove = () => confirm(`Remove ${name} (account ${id}) from the class?`) && run(`remove/${id}`);
         const row = rows.get(key) ?? h("li", {},
             h("button", { onclick: () => run(`stage/${isOnStage ? "drop" : "add"}/${id}`) }, who(id, name)), h("small"),
             h("button", { class: "quiet", title: "Remove", "aria-label": `Remove ${name}`, onclick: remove }, "×"));

@@ -74,7 +74,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         _site = $"https://bank.test:{port}";
         string guide = await File.ReadAllTextAsync(Repository.PathOf("docs", "teaching.md"));
         string[] command = Regex.Match(guide, "scripts/blockchain (ui --join .*)").Groups[1].Value
-            .Replace("https://class.example.org", _site).Split(' ');
+            .Replace("https://class.example.org", _site).Replace("~/", "").Split(' ');
         _processes.Add(await Nginx.StartAsync(_data, port, webPort));
         ProcessRunner ui = ProcessRunner.Start(
             _data, [.. command, "--web", $"127.0.0.1:{webPort}", "--listen", "127.0.0.1:0", "--web-class", "3"]);
@@ -118,6 +118,9 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await _ben.GoAsync("Class", "ben");
         await _rude.GoAsync("Algorithm", "Algorithm");
         await _rude.RunAsync($"t ben 1 {RudeMemo}");
+        await _rude.Page.EvaluateAsync($$"""
+            import("/member/api.js").then(api => api.post("/display-name", { text: "{{RudeMemo}}", key: "name" }))
+            """);
         await _rude.GoAsync("Class", Rude);
         await _rude.SeeAsync("9.00");
 
@@ -187,14 +190,18 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await ControlAsync($"Remove {Rude}");
         await ControlAsync("Lock joining");
         await _rude.OnAsync("You have been removed");
-        await Screen.Locator(".race .heads .name").GetByText("removed-6").WaitForAsync();
+        await Screen.Locator(".race .heads .name").GetByText("removed#6").WaitForAsync();
         (await Screen.InnerTextAsync("main")).Should().NotContain(Rude);
         await PressAsync("Dismiss");
         await _ben.GoAsync("Account", "ben");
-        await _ben.SeeAsync("removed-6");
+        await _ben.SeeAsync("removed#6");
         (await _ben.Page.InnerTextAsync("body")).Should().NotContainAny(Rude, RudeMemo);
+        await _ben.GoAsync("Algorithm", "Algorithm");
+        await _ben.RunAsync("balance all");
+        await _ben.SeeAsync("removed#6  ");
+        (await _ben.Page.InnerTextAsync("body")).Should().NotContainAny($"{Rude} pays", RudeMemo);
         await Screen.Locator("nav").GetByText("Accounts").ClickAsync();
-        await _projector.SeeAsync("removed-6");
+        await _projector.SeeAsync("removed#6");
         (await Screen.InnerTextAsync("body")).Should().NotContain(Rude);
 
         await _late.PressAsync("Try again");
@@ -207,13 +214,15 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
     private async Task StartNewClassAsync()
     {
         await Screen.Locator("nav").GetByText("Live").ClickAsync();
-        await ControlAsync("New class", "The old ledger is in");
+        await PressAsync("Class");
+        await PressAsync("New class");
+        await _projector.SeeAsync("The old ledger is in");
         await Task.WhenAll(_ann.OnAsync("This class has ended"), _rude.OnAsync("This class has ended"));
-        await PressAsync("Join");
         await _ann.Page.GotoAsync(await Screen.Locator(".invitation a:visible").InnerTextAsync());
         await EnterAsync(_ann, "ann");
         await _ann.SeeAsync("Pay 0.10 to carol");
         await Screen.Keyboard.PressAsync("j");
+        await PressAsync("Close");
         await PressAsync("All pay at once");
 
         string old = Path.Combine(Directory.GetDirectories(_data.Sub("course", "before")).Single(), "ui", "bank");
@@ -228,11 +237,10 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
 
     private Task PressAsync(string button) => Button(Screen, button).ClickAsync();
 
-    private async Task ControlAsync(string button, string? notice = null)
+    private async Task ControlAsync(string button)
     {
         await PressAsync("Class");
         await Screen.RunAndWaitForResponseAsync(() => PressAsync(button), answer => answer.Request.Method == "POST");
-        await (notice is null ? Task.CompletedTask : _projector.SeeAsync(notice));
         await PressAsync("Close");
     }
 }

@@ -96,6 +96,7 @@ public sealed class ClassroomTests : IAsyncLifetime
         using KeyPair ann = KeyPair.Create(), ben = KeyPair.Create(), cat = KeyPair.Create();
         await RenewAsync(Plan);
         await JoinAsync("ann", ann);
+        (await WebBank.RefusalOfAsync(JoinAsync("ann", cat))).Should().Be("name-taken");
         await JoinAsync("ben", ben);
         (await WebBank.RefusalOfAsync(JoinAsync("cat", cat))).Should().Be("too-many-followers");
 

@@ -74,6 +74,18 @@ public sealed class ClassroomTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task An_open_page_takes_the_key_of_a_URL_that_is_pasted_into_it()
+    {
+        await using Site site = await Site.StartAsync(Shared with { FindJoinCode = () => Code });
+        await using Tab tab = await browser.OpenAsync(new Uri(site.Origin));
+        await tab.Page.GetByRole(AriaRole.Button, new() { Name = "Join" }).WaitForAsync();
+
+        await tab.Page.GotoAsync($"{site.PageOf("/")}");
+
+        await tab.Page.GetByText(Code.Url).WaitForAsync();
+    }
+
+    [BrowserFact]
     public async Task A_student_can_follow_links_between_pages()
     {
         await using FakeBank bank = await FakeBank.StartAsync();

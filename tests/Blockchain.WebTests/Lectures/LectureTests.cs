@@ -1,5 +1,4 @@
 using System.Net;
-using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Web;
 using Blockchain.Web.Feed;
@@ -48,6 +47,7 @@ public sealed class LectureTests
     {
         _lecture.SetOnStage(1, isOnStage: true);
         _lecture.OnBankUnreachable();
+        _lecture.Invoking(each => each.StartRace(false)).Should().Throw<FormatException>().WithMessage("the bank*");
 
         _lecture.Update(Roster(blocks: 10, asleep: 1));
         _lecture.Plan().Stage.Should().Equal(1);

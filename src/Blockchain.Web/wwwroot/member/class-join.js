@@ -9,10 +9,12 @@ const ANIMALS = ("badger beaver bison camel cobra condor crane dingo eagle falco
     + "jaguar koala lemur llama lynx marmot moose newt ocelot orca otter panda puffin quail raven robin salmon seal "
     + "sloth tapir tiger toucan walrus zebra").split(" ");
 
-/** A title and what to do, by the cause of a stop. @type {Record<string, [string, string]>} */
+/** A title, advice, and a button if trying again cannot help. @type {Record<string, [string, string, string?]>} */
 const CAUSES = {
     "too-many-followers": ["The class is full", "Share a neighbor's phone, or try again later."],
     "admission-closed": ["Joining is locked", "Ask the lecturer to unlock it, and try again."],
+    "name-taken": ["That name is taken", "Someone else has just chosen it.", "Choose another name"],
+    "uninvited": ["The link is no longer valid", "Scan the code on the projector again.", "Start over"],
     "suspended": ["You have been removed", "The lecturer has removed this account from the class."],
 };
 
@@ -67,9 +69,10 @@ export function classWelcome(accounts) {
 
 /** @param {import("./types.js").Stopped} stopped @returns {HTMLElement | undefined} Nothing for any other cause. */
 export function classStopped({ name, cause }) {
-    const [title, advice] = CAUSES[cause] ?? [];
-    return title ? page(title, h("div", { role: "alert" }, note("plain", advice)),
-        action("Try again", () => post("/page/open", { name }))) : undefined;
+    const [title, advice, startOver] = CAUSES[cause] ?? [];
+    const button = startOver ? action(startOver, () => post("/page/close"))
+        : action("Try again", () => post("/page/open", { name }));
+    return title ? page(title, h("div", { role: "alert" }, note("plain", advice)), button) : undefined;
 }
 
 export function classOver() {

@@ -8,23 +8,24 @@ const TEXT_FIELDS = new Set([
     "guardians", "guardianOf", "approvers", "account",
 ]);
 
-/** Labels by lower-case name. @type {Map<string, string>} */
+/** Labels by lower-case name. No account can be called like one. @type {Map<string, string>} */
 let labels = new Map();
 
 /** @param {{ id: number, name: string }[]} removed @returns {boolean} Whether the list has changed. */
 export function hideNames(removed) {
     const before = [...labels].join();
-    labels = new Map(removed.map(({ id, name }) => [name.toLowerCase(), `removed-${id}`]));
+    labels = new Map(removed.map(({ id, name }) => [name.toLowerCase(), `removed#${id}`]));
     return [...labels].join() !== before;
 }
 
-/** @param {string} text */
-export const maskText = text => text.replace(/\w(?:[\w.-]*[\w-])?/g, word => labels.get(word.toLowerCase()) ?? word);
+/** A row of "balance all" ends with the display name. @param {string} text */
+export const maskText = text => text.replace(/\w(?:[\w.-]*[\w-])?/g, word => labels.get(word.toLowerCase()) ?? word)
+    .replace(/^( *\d+ +removed#\d+ +-?[\d.]+) .*/gm, "$1");
 
 /** Empties the display name and the memo of a removed student's party, entry or block. @param {any} value */
 function dropOwnWords(value) {
     const isRemoved = (/** @type {unknown} */ name) => typeof name === "string" && labels.has(name.toLowerCase());
-    const isAuthor = [...labels.values()].includes(`removed-${value.client}`);
+    const isAuthor = [...labels.values()].includes(`removed#${value.client}`);
     const fields = [
         isRemoved(value.name) && [value, "displayName"],
         isRemoved(value.counterparty) && [value, "counterpartyDisplayName"],
@@ -51,9 +52,10 @@ export function mask(value, field = "") {
     if (labels.size === 0 || typeof value !== "object" || value === null) {
         return value;
     }
+    const { memo } = value;
     dropOwnWords(value);
     for (const key of Object.keys(value)) {
         value[key] = mask(value[key], Array.isArray(value) ? field : key);
     }
-    return value;
+    return memo === value.memo ? value : Object.assign(value, { isMemoHidden: true });
 }

@@ -65,7 +65,7 @@ export function tellBank(running) {
     }
     if (host.isClass && performance.now() - reachableMs > CONNECTING_MS) {
         banner();
-        return tellStatus("Offline. Check your Wi-Fi; this page reconnects by itself.", "warn");
+        return tellStatus("No answer from the bank. Reconnecting…", "warn");
     }
     if (performance.now() - reachableMs > CONNECTING_MS) {
         const last = contactMs ? ` It last reached the bank on ${when(contactMs)}.` : "";
