@@ -63,7 +63,9 @@ export function offerJoining(isProjector) {
 /** Only a class has a join code. @param {string} url @param {string | null} classroom */
 function withoutCamera(url, classroom) {
     if (!lecture) {
-        return classroom && h("p", {}, "No camera? Open this and press Join: ", h("code", {}, classroom));
+        // Behind a proxy, the class may not reach this machine.
+        const isReachable = classroom !== null && new URL(classroom).hostname === new URL(url).hostname;
+        return isReachable && h("p", {}, "No camera? Open this and press Join: ", h("code", {}, classroom));
     }
     return h("p", {}, "No camera? Open ", h("code", {}, new URL(url).origin), " and type ",
         h("code", { id: "join-code" }, lecture.code.replace(/.../, "$& ")));

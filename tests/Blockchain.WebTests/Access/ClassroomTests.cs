@@ -61,6 +61,7 @@ public sealed class ClassroomTests(Chromium browser)
         ILocator link = tab.Page.GetByText(Code.Url);
 
         await link.WaitForAsync();
+        (await tab.Page.InnerTextAsync(".invitation")).Should().NotContain("127.0.0.1", "the link has another host");
         (await tab.Page.GetByAltText("QR code").BoundingBoxAsync())!.Width.Should().BeGreaterThan(600);
         await tab.Page.Keyboard.PressAsync("j");
         await link.WaitForAsync(new() { State = WaitForSelectorState.Hidden });

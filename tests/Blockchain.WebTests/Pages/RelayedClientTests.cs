@@ -101,6 +101,24 @@ public sealed class RelayedClientTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task A_removed_name_is_hidden_as_a_whole_word_and_only_in_text()
+    {
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/worlds"));
+
+        string masked = await tab.Page.EvaluateAsync<string>("""
+            async () => {
+                const { hideNames, mask } = await import("/member/names.js");
+                hideNames([{ id: 4, name: "abort" }, { id: 5, name: "removed" }]);
+                const value = { status: "ABORT", trace: ["Abort pays abort.2, then removed."] };
+                return JSON.stringify(mask(mask(value)));
+            }
+            """);
+
+        masked.Should().Be("""{"status":"ABORT","trace":["removed#4 pays abort.2, then removed#5."]}""");
+    }
+
+    [BrowserFact]
     public async Task The_caption_names_the_members_that_a_tab_has_no_later_timestamp_from()
     {
         await using FakeBank bank = await FakeBank.StartAsync();

@@ -18,8 +18,11 @@ export function hideNames(removed) {
     return [...labels].join() !== before;
 }
 
+/** A label counts as one word, so that masking it again changes nothing. */
+const WORD = /removed#\d+|\w(?:[\w.-]*[\w-])?/g;
+
 /** A row of "balance all" ends with the display name. @param {string} text */
-export const maskText = text => text.replace(/\w(?:[\w.-]*[\w-])?/g, word => labels.get(word.toLowerCase()) ?? word)
+export const maskText = text => text.replace(WORD, word => labels.get(word.toLowerCase()) ?? word)
     .replace(/^( *\d+ +removed#\d+ +-?[\d.]+) .*/gm, "$1");
 
 /** Empties the display name and the memo of a removed student's party, entry or block. @param {any} value */
