@@ -121,10 +121,13 @@ internal sealed class DownloadRun(string[] paths, int phones, CancellationToken 
     private static HttpClient CreateBrowser(Uri site, string header, SharedLink link) =>
         new(new SocketsHttpHandler
         {
-            UseProxy = false, MaxConnectionsPerServer = ConnectionsPerPhone, ConnectCallback = link.ConnectAsync,
+            UseProxy = false,
+            MaxConnectionsPerServer = ConnectionsPerPhone,
+            ConnectCallback = link.ConnectAsync,
         })
         {
-            BaseAddress = site, DefaultRequestHeaders = { { "Accept-Encoding", header } },
+            BaseAddress = site,
+            DefaultRequestHeaders = { { "Accept-Encoding", header } },
         };
 
     private static async Task<bool> TryFetchAsync(HttpClient browser, string path, CancellationToken deadline)

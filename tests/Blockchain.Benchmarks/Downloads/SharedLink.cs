@@ -24,7 +24,8 @@ internal sealed class SharedLink(double bytesPerSecond)
         // With loopback's large buffers and segments, the kernel would take whole files from the server at once.
         Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp)
         {
-            NoDelay = true, ReceiveBufferSize = WindowBytes,
+            NoDelay = true,
+            ReceiveBufferSize = WindowBytes,
         };
         try
         {
