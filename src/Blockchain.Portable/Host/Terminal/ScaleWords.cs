@@ -14,13 +14,17 @@ public static partial class ScaleWords
     /// <summary>Whether a cell of a list is the name of a unit.</summary>
     public static bool IsUnit(string cell) => Unit().IsMatch(cell);
 
-    /// <summary>The unit at the start of <paramref name="text"/>, or null. A capitalized word is a name.</summary>
+    /// <summary>The unit at the start of <paramref name="text"/>, or null. A capitalized word before another one, as
+    /// in Million Mile Run, starts a name.</summary>
     internal static string? AtStart(string text) => Leading().Match(text) is { Success: true } word ? word.Value : null;
 
     [GeneratedRegex($@"^({Units})\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Unit();
 
     [GeneratedRegex(
-        $@"^(?!K \p{{Lu}}\p{{Ll}})(({Units}|{Suffixes})(?=[.,:!)]*(\s|\z))|[ckKmp](?=[,:!)]*\s|[.,:!)]*\z))")]
+        $@"^(?!K \p{{Lu}}\p{{Ll}})(({Units}|{Suffixes}|(?i:cents|centimes|centavos|pennies))(?=[.,:!)]*(\s|\z))"
+            + $@"|(?!Pence )(?i:{Units})(?=[.,:!)]*\s\p{{Ll}})|(?!Penny)(?i:{Units}|{Suffixes})(?=[.,:!)]*\z)"
+            + @"|[ckKmp](?=[,:!)]*\s|[.,:!)]*\z))",
+        RegexOptions.CultureInvariant)]
     private static partial Regex Leading();
 }
