@@ -36,12 +36,13 @@ internal sealed record DepositCheck
         string conflict = use.IsRetry
             ? $"{order.Key} is already deposited in block {index}; only the date differs: "
                 + $"{(date is null ? "none" : $"{date:O}")} was recorded. Do not deposit it again. "
-                + "A different deposit needs a new key or prefix."
+                + "A different deposit needs a new key. A new prefix treats every row as new."
             : KeyUse.Of(transfer with { Memo = first.Memo }, ledger).IsRetry
                 ? $"{order.Key} is already deposited in block {index}, with the memo \"{first.Memo}\". Use a new key "
                     + "only for a second deposit."
             : $"the idempotency key {order.Key} belongs to another deposit (block {index}: "
-                + $"{Wording.With(ledger).Of(first)}, memo \"{first.Memo}\"). Choose another key.";
+                + $"{Wording.With(ledger).Of(first)}, memo \"{first.Memo}\"). Another key would deposit "
+                + "this one as well.";
         return use.IsRetry && date == order.ValueDate
             ? new() { Repeats = (first.Id, index) }
             : new() { Refusal = ("payment-key-used", conflict) };

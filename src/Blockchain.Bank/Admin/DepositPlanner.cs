@@ -15,11 +15,11 @@ internal sealed class DepositPlanner
     // Work on the event loop is split, because payers wait for it.
     private const int RowsPerTurn = 64;
 
-    private readonly List<DepositRowDto> _rows = [];
     private readonly ListChecker _checker;
     private readonly ILookup<string, Transfer> _earlier;
     private readonly DateOnly? _date;
     private readonly bool _allowSimilar;
+    private List<DepositRowDto> _rows = [];
     private decimal _total;
     private byte _format;
 
@@ -42,8 +42,11 @@ internal sealed class DepositPlanner
     {
         DateOnly? date = Bookkeeper.ReadDate(body.Date);
         OrderRunner orders = new(service);
-        ListLedger ledger = await orders.RunAsync(
-            static bank => new ListLedger(bank.Ledger.Accounts, bank.Ledger.KeyedDeposits), cancel);
+        (ListLedger ledger, DepositOverlap overlap) = await orders.RunAsync(
+            bank => Tuple.Create(
+                new ListLedger(bank.Ledger.Accounts, bank.Ledger.KeyedDeposits),
+                new DepositOverlap(bank.Ledger, body.AllowSimilar ? null : body.Options?.KeyPrefix)),
+            cancel);
         AmountList list = Errors.Parse(() => AmountList.Parse(
             body.File, ListLayout.Deposits, body.Options ?? ListOptions.None, ledger, body.AllowSimilar));
         DepositPlanner planner = new(ledger.Keyed, date, body.AllowSimilar);
@@ -53,14 +56,36 @@ internal sealed class DepositPlanner
         }
 
         Errors.ThrowIfAny(planner._checker.Errors);
+        string[] notes = [.. list.Notes, .. planner.Screen(overlap.Find(planner._rows), body.Strict)];
         string? objection = await service.ReadAsync(bank => FormatGuard.FindObjection(bank, planner._format), cancel);
         string[] warnings = ListErrors.Lines(planner._checker.Warnings.Concat(list.Warnings));
         return new DepositListDto(
             DryRun: true, [.. planner._rows], planner._total.ToString("0.00", CultureInfo.InvariantCulture),
-            [.. list.Notes], objection is null ? warnings : [.. warnings, objection])
+            notes, objection is null ? warnings : [.. warnings, objection])
         {
             Remarks = list.Columns.RemarkLines,
         };
+    }
+
+    /// <returns>The notes about the rows that are held.</returns>
+    private string[] Screen(List<(DepositRowDto Row, Transfer Earlier)> shared, bool isStrict)
+    {
+        if (shared.Count == 0)
+        {
+            return [];
+        }
+
+        (int line, string fact) = (shared[0].Row.Line, DepositOverlap.Describe(shared));
+        if (!isStrict)
+        {
+            _checker.Warnings.Add((line, $"{fact} If they are the same, add --strict, which holds such rows and "
+                + "deposits the rest. If they are further deposits, add --allow-similar."));
+            return [];
+        }
+
+        HashSet<int> held = [.. shared.Select(each => each.Row.Line)];
+        _rows = _rows.ConvertAll(row => held.Contains(row.Line) ? row with { Status = RowStates.Held } : row);
+        return [$"line {line} is held: {fact}"];
     }
 
     private DepositPlanner Add(BankProcess bank, ListRow[] rows)
@@ -103,10 +128,11 @@ internal sealed class DepositPlanner
             _format = Math.Max(_format, order.Format);
         }
 
+        string repeated = row.IsUncertain ? RowStates.Held : RowStates.DepositedBefore;
         _total += entry.Amount.Minor / 100m;
         _rows.Add(new DepositRowDto(
             row.Line, account.Id, account.Name, entry.Amount.ToString(), entry.Key, entry.Memo,
             order.ValueDate?.ToString("O", CultureInfo.InvariantCulture),
-            result == RowResult.Repeated ? RowStates.DepositedBefore : RowStates.Ready, check.Repeats?.Block));
+            result == RowResult.Repeated ? repeated : RowStates.Ready, row.IsUncertain ? null : check.Repeats?.Block));
     }
 }

@@ -80,13 +80,14 @@ internal sealed class ImportPlan
     private static string? AdviseCorrection(KnownAccount account, long change)
     {
         string rest = $"{new Money(Math.Abs(change))} 'opening balance corrected' --key opening-{account.Name}";
+        const string Condition = " If the imported balance was wrong, and this row is right,";
         return change switch
         {
             0 => null,
-            > 0 => $" To correct the balance, run: blockchain admin deposit {account.Name} {rest}",
+            > 0 => $"{Condition} run: blockchain admin deposit {account.Name} {rest}",
             _ when account.IsManaged =>
-                $" To correct the balance, run: blockchain client --manage INVITATION -c \"withdraw {rest}\"",
-            _ => $" To correct the balance, have {account.Name} run: withdraw {rest}",
+                $"{Condition} run: blockchain client --manage INVITATION -c \"withdraw {rest}\"",
+            _ => $"{Condition} have {account.Name} run: withdraw {rest}",
         };
     }
 

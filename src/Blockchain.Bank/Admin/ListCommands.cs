@@ -47,12 +47,13 @@ internal static class ListCommands
 
     /// <summary>Has the bank check the whole list, then deposits its rows in batches.</summary>
     /// <param name="date">The value date of rows that have none.</param>
-    public static AdminAction Deposit(ListRequest request, string? date, bool allowSimilar) => async (bank, cancel) =>
+    public static AdminAction Deposit(
+        ListRequest request, string? date, bool allowSimilar, bool isStrict = false) => async (bank, cancel) =>
     {
         (byte[] file, ListOptions? options) = await request.LoadAsync(
             (content, chosen) => AmountList.Parse(content, ListLayout.Deposits, chosen, ListLedger.Empty).Columns,
             cancel);
-        DepositListBody body = new(file, date, allowSimilar) { Options = options };
+        DepositListBody body = new(file, date, allowSimilar) { Options = options, Strict = isStrict };
         DepositListDto list = await ListRequest.SendAsync(options, () => bank.CheckDepositsAsync(body, cancel));
         await request.ReviewAsync(list.Remarks, list.Warnings, list.Rows.Select(row => row.Status), "deposit");
         if (!request.IsDryRun)

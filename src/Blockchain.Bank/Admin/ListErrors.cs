@@ -38,7 +38,7 @@ internal sealed class ListErrors(string nothing)
         if (warnings.Length > 0 && !isConfirmed)
         {
             throw Refuse(
-                "confirmation-required", $"{nothing}. Check these warnings, and add --yes to accept them:", warnings);
+                "confirmation-required", $"{nothing}. --yes books the list despite these warnings:", warnings);
         }
     }
 

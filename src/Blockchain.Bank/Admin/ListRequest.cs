@@ -22,7 +22,7 @@ internal sealed record ListRequest(
         {
             throw new CliException(
                 ExitCode.Failed,
-                $"{error.Message.TrimEnd('.')}. The options for lists need a running bank of version 0.6.0 or later.",
+                $"{error.Message.TrimEnd('.')}. The running bank may be too old for these options. Upgrade it.",
                 error);
         }
     }

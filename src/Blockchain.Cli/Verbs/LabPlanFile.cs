@@ -46,7 +46,7 @@ internal static partial class LabPlanFile
             warn($"{path} is not UTF-8, so it is read as {ListText.Assumed}. Check the names.");
         }
 
-        ListHeader header = ListHeader.Find(text, Layout);
+        ListHeader header = HeaderSearch.Find(text, Layout);
         Dictionary<string, PlanRow> rows = [];
         foreach (CsvRecord record in CsvRecords.Read(text, header.Delimiter)
             .Where(record => record.Line > header.Record.Line))

@@ -211,10 +211,14 @@ public sealed class PromptSession : IDisposable
                     await SubmitAsync(transfer);
                     break;
                 default:
-                    Reply reply = read.Command is Command.Pay pay
-                        ? await ListCommand.LoadAndRunAsync(
-                            pay, loaded => _runner.RunAsync(loaded, cancellationToken), _ask, cancellationToken)
-                        : await _runner.RunAsync(read.Command, cancellationToken);
+                    Reply reply = await (read.Command switch
+                    {
+                        Command.Pay pay => ListCommand.LoadAndRunAsync(
+                            pay, loaded => _runner.RunAsync(loaded, cancellationToken), _ask, cancellationToken),
+                        Command.CollectOwed retry => OwedCommand.ConfirmAndRunAsync(
+                            retry, (step, _) => _runner.RunAsync(step, cancellationToken), _ask),
+                        var other => _runner.RunAsync(other, cancellationToken),
+                    });
                     _watch.Listed = reply.IsError ? [] : _watch.Listed;
                     if (reply.Json is not TransferAnswer { Replayed: false })
                     {

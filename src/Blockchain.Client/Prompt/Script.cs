@@ -34,15 +34,17 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
     /// <returns>The exit code of the first command that failed, else 0.</returns>
     public async Task<int> RunAsync(IScriptTarget target, CancellationToken cancellation)
     {
+        ListDialog? dialog = ReadAnswer is null ? null : new(Notice, question => AskAsync(question, cancellation));
         while (await PeekAsync(target, cancellation) is { Command: not Command.Exit } read)
         {
             Reply reply = read.Command switch
             {
                 null => Reply.Error(ExitCode.Usage, "command", read.Fault!.Message),
                 Command.Pay pay => await ListCommand.LoadAndRunAsync(
-                    pay, loaded => target.RunAsync(loaded, read.Source + loaded.Answers, cancellation),
-                    ReadAnswer is null ? null : new ListDialog(Notice, question => AskAsync(question, cancellation)),
+                    pay, loaded => target.RunAsync(loaded, read.Source + loaded.Answers, cancellation), dialog,
                     cancellation),
+                Command.CollectOwed retry => await OwedCommand.ConfirmAndRunAsync(
+                    retry, (step, options) => target.RunAsync(step, read.Source + options, cancellation), dialog),
                 var command => await target.RunAsync(command, read.Source!, cancellation),
             };
             _unrun.Dequeue();

@@ -34,6 +34,24 @@ internal sealed class CollectionHistory(int payer, int collector)
         }
     }
 
+    /// <summary>The block in which one transfer since a failure, or all up to it, came to exactly an amount, less
+    /// refunds; null for none.</summary>
+    public long? FindExactPayment(FailedCollection failure, Money amount, LedgerState ledger)
+    {
+        decimal total = 0;
+        foreach ((TransferId id, long index) in _transfers.Where(each => each.Index > failure.Index))
+        {
+            long kept = ledger.FindRefundable(id)?.Remaining.Minor ?? 0;
+            total += kept;
+            if (kept == amount.Minor || total == amount.Minor)
+            {
+                return index;
+            }
+        }
+
+        return null;
+    }
+
     /// <summary>What the payer has sent since each failure, less refunds, by the failure's key.</summary>
     public Dictionary<string, SentSince> SumTransfers(LedgerState ledger)
     {
@@ -60,6 +78,8 @@ internal sealed class CollectionHistory(int payer, int collector)
 /// <param name="Latest">The block of the last one.</param>
 internal readonly record struct SentSince(decimal Total, long Latest)
 {
+    public string Sum => FormattableString.Invariant($"{Total:0.00}");
+
     /// <summary>The last block if the transfers could have paid an amount; otherwise null. A transfer does not say
     /// what it pays: it may be an installment, a rounded amount, or the total of several rows.</summary>
     public long? Covering(Money amount) => Total > 0 && Total >= amount.Minor / 100m ? Latest : null;

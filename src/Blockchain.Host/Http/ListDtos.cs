@@ -47,6 +47,11 @@ public sealed record DepositListBody(byte[] File, string? Date = null, bool Allo
     /// <summary>What the columns mean; null if the headings say so. A bank before 0.6.0 refuses it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ListOptions? Options { get; init; }
+
+    /// <summary>Whether to hold a row with a derived key if another deposit has its account, amount and value date.
+    /// It is omitted when false, because a bank before 0.7.0 refuses it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Strict { get; init; }
 }
 
 /// <summary>A list of deposits that has no errors; the members are those of <see cref="ImportDto"/>.</summary>
@@ -57,7 +62,7 @@ public sealed record DepositListDto(bool DryRun, DepositRowDto[] Rows, string To
 }
 
 /// <summary>One deposit of a list.</summary>
-/// <param name="Status">READY in a dry run, SUCCESS, or DEPOSITED_BEFORE.</param>
+/// <param name="Status">READY in a dry run, SUCCESS, DEPOSITED_BEFORE or HELD.</param>
 public sealed record DepositRowDto(
     int Line, int Id, string Name, string Amount, string Key, string Memo, string? Date, string Status, long? Block);
 
@@ -80,6 +85,9 @@ public static class RowStates
 
     /// <summary>An earlier command deposited it.</summary>
     public const string DepositedBefore = "DEPOSITED_BEFORE";
+
+    /// <summary>It is not deposited now, because an earlier command may have deposited it.</summary>
+    public const string Held = "HELD";
 
     /// <summary>This command imported it.</summary>
     public const string Imported = "IMPORTED";

@@ -5,6 +5,7 @@ using Blockchain.Core;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Cli.Member;
 
@@ -31,13 +32,20 @@ internal static class ListEndpoint
             return down.ToProblem();
         }
 
-        ListOptions options = new(Chosen("column"), Chosen("where"), Chosen("ignore"), request.Parameter("key"));
-        string text = ListText.Decode(content).Text;
-        ListHeader header = ListHeader.FindLikeliest(text, TransferList.LayoutOf(collect), options);
-        ListAnswer unread = new([], [], [], "0.00", []) { Columns = dryRun ? DescribeColumns(text, header) : [] };
-        if (header.Missing.Any())
+        ListOptions options = new(Chosen("column"), Chosen("where"), Chosen("ignore"), request.Parameter("key"))
         {
-            return ApiResponse.Ok(unread with { Missing = [.. header.Missing] });
+            Sign = request.Parameter("sign"),
+        };
+        (string text, ListLayout layout) = (ListText.Decode(content).Text, TransferList.LayoutOf(collect));
+        ListHeader header = request.Parameter<bool>("byPosition") == true
+            ? HeaderSearch.WithoutHeadings(text, layout, options)
+            : HeaderSearch.FindLikeliest(text, layout, options);
+        ListAnswer unread = new([], [], [], "0.00", []) { Columns = dryRun ? DescribeColumns(text, header) : [] };
+        string[] missing =
+            [.. header.Missing, .. header.Named.Where(header.IsAmbiguous).Select(header.RoleOf).OfType<string>()];
+        if (missing.Length > 0)
+        {
+            return ApiResponse.Ok(unread with { Missing = missing });
         }
 
         TransferList list = await TransferList.ReadAsync(app, content, collect, options, allowSimilar);
@@ -49,6 +57,7 @@ internal static class ListEndpoint
         BatchOrder order = new(list.Rows)
         {
             IsCollection = collect,
+            IsStrict = true,
             DryRun = dryRun,
             Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: allowSimilar),
             Warnings = list.Warnings,
@@ -81,10 +90,24 @@ internal static class ListEndpoint
         ]);
         return
         [
-            .. from column in header.Named.Take(MaxMenus)
-               let role = header.RoleOf(column)
-               select new ListAnswerColumn(header.HeadingOf(column), role, role is null ? ValuesOf(column) : []),
+            .. from column in Enumerable.Range(0, MaxMenus)
+               where header.IsNamed(column) || records.Value.Any(record => record[column].Trim().Length > 0)
+               let role = header.IsAmbiguous(column) ? null : header.RoleOf(column)
+               select new ListAnswerColumn(
+                   header.ReferenceTo(column), LabelOf(column), role, role is null ? ValuesOf(column) : []),
         ];
+
+        string LabelOf(int column)
+        {
+            if (header.ReferenceTo(column) != ListHeader.PositionOf(column))
+            {
+                return header.HeadingOf(column);
+            }
+
+            string sample = records.Value.Prepend(header.Record).Skip(header.IsInFile ? 0 : 1)
+                .Select(record => record[column].Trim()).FirstOrDefault(cell => cell.Length > 0, "empty");
+            return $"Column {column + 1} ({FieldText.Excerpt(sample)})";
+        }
 
         string[] ValuesOf(int column)
         {

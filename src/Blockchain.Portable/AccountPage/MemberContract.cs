@@ -127,9 +127,10 @@ internal sealed record ListAnswer(
     public IReadOnlyList<string> Remarks { get; init; } = [];
 }
 
+/// <param name="Heading">How an option names it, which may be by its position.</param>
 /// <param name="Role">What it is used for; null for nothing.</param>
 /// <param name="Values">Those by which rows can be chosen; empty if there are many.</param>
-internal sealed record ListAnswerColumn(string Heading, string? Role, IReadOnlyList<string> Values);
+internal sealed record ListAnswerColumn(string Heading, string Label, string? Role, IReadOnlyList<string> Values);
 
 /// <param name="Status">The name of a <see cref="BatchStatus"/>.</param>
 internal sealed record ListAnswerRow(

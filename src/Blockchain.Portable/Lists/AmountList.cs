@@ -27,9 +27,9 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         bool allowSimilar = false)
     {
         (string text, bool isAssumed) = ListText.Decode(content);
-        ListHeader header = ListHeader.Find(text, layout, options);
-        RequireHeadings(header, ledger);
+        ListHeader header = HeaderSearch.Find(text, layout, options);
         (List<CsvRecord> titles, List<CsvRecord> all, List<CsvRecord> totals) = Split(text, header);
+        RequireHeadings(header, titles, ledger);
         RowReader reader = new(header, isAssumed, ledger, all);
         List<CsvRecord> kept = RowFilter.Apply(header, all, reader.IsDamaged);
         ILookup<bool, CsvRecord> byIsSkipped = kept.ToLookup(reader.HasNothingToPay);
@@ -37,23 +37,26 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         ILookup<bool, CsvRecord> byIsMisplaced = titles.ToLookup(title => reader.CountTransferLines(title) > 0);
         List<CsvRecord> transfers = [.. byIsSkipped[false]];
         UnusedColumns columns = UnusedColumns.Of(header, transfers);
-        List<ListRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(reader.Review);
+        EqualRows equal = new(header, reader.Keys, all, kept, ledger);
+        List<ListRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(row => equal.Mark(reader.Review(row)));
         ListRow[] damagedTotals = [.. CheckTotalsAreIntact(header, reader, ledger, totals)];
         ListRow[] results =
         [
             .. byIsMisplaced[true].Select(title =>
                 new ListRow(title.Line, null, "this looks like a transfer, but it is above the headings.")),
-            .. columns.Conflicts.Select(conflict => new ListRow(header.Record.Line, null, conflict.ToString())),
+            .. columns.Conflicts.Select(conflict => new ListRow(header.Line, null, conflict.ToString())),
             .. header.Key < 0 ? DerivedKeys.Check(rows, reader.AmountsByKey(), ledger, allowSimilar) : rows,
             .. damagedTotals is [] && kept.Count == all.Count ? TotalRows.Check(header, totals, rows) : damagedTotals,
         ];
         string?[] notes =
         [
             RowFilter.Note("ignored lines above the headings", byIsMisplaced[false]),
+            header is { IsInferred: true, IsInFile: true } ? $"line {header.Line} is read as the headings." : null,
             header.DescribeIgnored(),
             RowFilter.Note("lines read as totals, and not paid", totals),
             RowFilter.Describe(header, all, kept, totals.Count),
             RowFilter.Note("skipped lines whose amount is zero", byIsBlank[false]),
+            equal.Note,
             isAssumed && transfers.TrueForAll(record => Ascii.IsValid(record[header.Memo]))
                 ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
                 : null,
@@ -64,6 +67,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             Warnings = all.Count == 0 ? [] :
             [
                 .. FindGaps(header, all, totals), .. FindDoubts(rows, [.. byIsBlank[true]]),
+                .. RowFilter.FindUnmatched(header, all), .. equal.Warnings,
 
                 // Scripts rely on 'pay' only noting such a column.
                 .. layout == ListLayout.Deposits ? UnusedColumns.FindMisnamed(header, transfers) : [],
@@ -72,13 +76,22 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
     }
 
     // Choosing columns by the cells of the first transfer would leave that one out.
-    private static void RequireHeadings(ListHeader header, ListLedger ledger)
+    private static void RequireHeadings(ListHeader header, List<CsvRecord> titles, ListLedger ledger)
     {
-        if (MemberCells.ValueOf(header.Record[header.Amount]) is not null
-            && ledger.NameOf(header.HeadingOf(header.Party)) is not null)
+        if (header.IsInferred && titles.Append(header.Record).FirstOrDefault(NamesAccount) is { } row)
         {
-            throw new InvalidDataException($"line {header.Record.Line} is a transfer. Add a heading row above it.");
+            throw new InvalidDataException(
+                $"line {row.Line} names an account, but '{FieldText.Excerpt(row[header.Amount])}' is not an amount.");
         }
+
+        if (MemberCells.ValueOf(header.Record[header.Amount]) is not null && NamesAccount(header.Record))
+        {
+            throw new InvalidDataException(
+                $"line {header.Line} is a transfer. Add a heading row above it, or choose the columns by position.");
+        }
+
+        bool NamesAccount(CsvRecord record) =>
+            record.Raw.Length > 0 && ledger.NameOf(ListHeader.OneLine(record[header.Party])) is not null;
     }
 
     private static (List<CsvRecord> Titles, List<CsvRecord> Transfers, List<CsvRecord> Totals) Split(
@@ -89,9 +102,11 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         {
             if (record.Line > header.Record.Line)
             {
-                (TotalRows.IsOne(header, record) ? totals : transfers).Add(record);
+                bool isTotal = TotalRows.IsOne(header, record)
+                    && RowFilter.AdmitsTotal(header, record, !TotalRows.IsUnlabeled(header, record));
+                (isTotal ? totals : transfers).Add(record);
             }
-            else if (record.Line < header.Record.Line && ListHeader.DeclaredDelimiter(record.Raw) is null)
+            else if (record.Line < header.Record.Line && HeaderSearch.DeclaredDelimiter(record.Raw) is null)
             {
                 titles.Add(record);
             }

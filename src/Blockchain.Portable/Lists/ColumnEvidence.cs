@@ -3,21 +3,31 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Host.Csv;
 
 /// <summary>Looks for clear evidence that an unused column changes what the rows mean.</summary>
-internal sealed class ColumnEvidence(ListColumn column)
+internal sealed class ColumnEvidence
 {
     private const Sense Sides = Sense.Outgoing | Sense.Incoming;
-    private readonly ListHeader _header = column.Header;
-    private readonly Sense _heading = ColumnWords.OfHeading(column.Heading);
-    private readonly string[] _values = Filled([.. column.Values]);
+    private const Sense Debit = Sense.Outgoing | Sense.Unmistakable;
+    private const Sense Incomplete = Sense.Failed | Sense.Unsettled;
+    private readonly ListColumn _column;
+    private readonly ListHeader _header;
+    private readonly Topic _topic;
+    private readonly string[] _values;
+    private readonly Sense[] _senses;
+
+    public ColumnEvidence(ListColumn column)
+    {
+        (_column, _header, _topic) = (column, column.Header, ColumnWords.TopicOf(column.Heading));
+        _values = Filled([.. column.Values]);
+        _senses = [.. _values.Select(ColumnWords.Of).Distinct()];
+    }
+
+    /// <summary>Whether a value would be evidence under another heading.</summary>
+    public bool IsDoubtful => (IsDeposit || IsImport || _values.Length > 1)
+        && (Any(Debit) || Any(Sense.Doubtful) || (!IsImport && (Any(Sense.Failed) || Any(Sense.Unsettled))));
 
     private bool IsDeposit => _header.Layout == ListLayout.Deposits;
 
     private bool IsImport => _header.Layout == ListLayout.Members;
-
-    private bool NamesDirection => _heading.HasFlag(Sense.Direction) || _heading.HasFlag(Sides);
-
-    private bool NamesKind => ColumnWords.Split(column.Heading) is [_, ..] words
-        && words.All(word => ColumnWords.Of(word) == Sense.Kind);
 
     /// <summary>What the column says, as a clause; null if there is no evidence.</summary>
     public string? Find()
@@ -27,7 +37,7 @@ internal sealed class ColumnEvidence(ListColumn column)
             return null;
         }
 
-        if (HasBothSides() || IsNamedAfterItsValues() || RepeatsAmountWithSigns() || AlternatesWithCredits())
+        if (HasBothSides() || HasKnownPair() || RepeatsAmountWithSigns() || AlternatesWithCredits())
         {
             return "shows rows that go in opposite directions";
         }
@@ -53,14 +63,13 @@ internal sealed class ColumnEvidence(ListColumn column)
     /// <summary>The role for which this column is as likely as the one that has it; null for none.</summary>
     public string? FindRivalRole()
     {
-        string[] words = ColumnWords.Split(ListHeader.Fold(column.Heading));
-        if (IsImport && _header.Amount >= 0 && words.Contains("balance") && IsOtherBalance())
+        if (IsImport && _header.Amount >= 0 && IsOtherBalance())
         {
             return "balance";
         }
 
-        // 'name' stands in for 'to' only where there is no such column.
-        string role = _header.Layout.Canonical([ListHeader.Fold(column.Heading), _header.Layout.Required[0]])[0];
+        // 'name' stands in for 'to' only where there is no such _column.
+        string role = _header.Layout.Canonical([ListHeader.Fold(_column.Heading), _header.Layout.Required[0]])[0];
         int holder = _header.At(role);
         return holder >= 0 && (!_header.IsChosen(holder) || (_header.IsDebt && holder == _header.Amount)) ? role : null;
     }
@@ -72,41 +81,51 @@ internal sealed class ColumnEvidence(ListColumn column)
     private static bool Disagree(string[] currencies) =>
         currencies.Any(one => currencies.Any(other => !Currencies.Agree(one, other)));
 
-    private bool Any(Sense sense) => _values.Any(value => ColumnWords.Of(value).HasFlag(sense));
+    private bool Any(Sense sense) => Array.Exists(_senses, each => each.HasFlag(sense));
 
-    private bool All(Sense senses) => _values.All(value => (ColumnWords.Of(value) & senses) != 0);
+    private bool All(Sense senses) => Array.TrueForAll(_senses, each => (each & senses) != 0);
 
     private bool IsOtherBalance() => !_header.IsChosen(_header.Amount)
-        && (_heading.HasFlag(Sense.Closing) || ListHeader.Fold(_header.HeadingOf(_header.Amount)) != "balance")
-        && column.Records.Any(row => column.CellOf(row) is [_, ..] cell && MemberCells.ValueOf(cell) is { } other
+        && (_topic == Topic.ClosingBalance
+            || (_topic == Topic.LaterBalance && ListHeader.Fold(_header.HeadingOf(_header.Amount)) != "balance"))
+        && _column.Records.Any(row => _column.CellOf(row) is [_, ..] cell && MemberCells.ValueOf(cell) is { } other
             && other != MemberCells.ValueOf(row[_header.Amount]));
 
     private bool HasBothSides() => Any(Sense.Outgoing) && Any(Sense.Incoming)
-        && (NamesDirection || (NamesKind && (All(Sides) || _values.All(value => value.Length > 1)))
-            || (Any(Sense.Outgoing | Sense.Unmistakable) && Any(Sense.Incoming | Sense.Unmistakable))
+        && (_topic == Topic.Side
+            || (_topic is Topic.Direction or Topic.Kind && (All(Sides) || _values.All(value => value.Length > 1)))
+            || (Any(Debit) && Any(Sense.Incoming | Sense.Unmistakable))
             || HoldsOnlyDirections());
 
     // Single letters could be grades. In a list of payments, DR and CR could be initials, and in and out attendance.
     private bool HoldsOnlyDirections() => All(Sides) && (IsDeposit || IsImport
         ? Any(Sense.Unmistakable) || !_values.Any(value => value is [var only] && char.IsLetter(only))
-        : Any(Sense.Outgoing | Sense.Unmistakable));
+        : Any(Debit));
 
-    private bool IsNamedAfterItsValues() => IsDeposit && _values.Length > 1
-        && !_values.Except(ColumnWords.Split(column.Heading), StringComparer.OrdinalIgnoreCase).Any();
+    private bool HasKnownPair() => IsDeposit && ColumnWords.IsPair(_column.Heading, _values);
+
+    // Among other kinds of payment, "debit" may be a card.
+    private bool HoldsDirections() => _topic switch
+    {
+        Topic.Side => true,
+        Topic.Direction => All(Sides) || Any(Debit),
+        Topic.Kind => _values.Any(value => ColumnWords.Of(value).HasFlag(Debit)
+            && (All(Sides) || !value.Equals("debit", StringComparison.OrdinalIgnoreCase))),
+        _ => false,
+    };
 
     // Whoever pays a list may call all of it debits or credits, but the bank only credits.
-    private bool HasDebitsToCredit() => (IsDeposit || IsImport) && !_header.IsDebt
-        && (NamesDirection || (Any(Sense.Outgoing | Sense.Unmistakable) && (NamesKind || All(Sides))))
-        && column.Records.Any(row => ColumnWords.Of(column.CellOf(row)).HasFlag(Sense.Outgoing)
-            && column.CellOf(row) != "-" && MemberCells.ValueOf(row[_header.Amount]) > 0);
+    private bool HasDebitsToCredit() => (IsDeposit || IsImport) && !_header.IsDebt && HoldsDirections()
+        && _column.Records.Any(row => ColumnWords.Of(_column.CellOf(row)).HasFlag(Sense.Outgoing)
+            && _column.CellOf(row) != "-" && MemberCells.ValueOf(row[_header.Amount]) > 0);
 
     private bool RepeatsAmountWithSigns()
     {
         HashSet<bool> agreements = [];
-        foreach (CsvRecord row in column.Records.Where(row => column.CellOf(row) is not ("" or "-")))
+        foreach (CsvRecord row in _column.Records.Where(row => _column.CellOf(row) is not ("" or "-")))
         {
             decimal? amount = MemberCells.ValueOf(row[_header.Amount]);
-            if (MemberCells.ValueOf(column.CellOf(row)) is not { } copy || (copy != amount && -copy != amount))
+            if (MemberCells.ValueOf(_column.CellOf(row)) is not { } copy || (copy != amount && -copy != amount))
             {
                 return false;
             }
@@ -123,12 +142,12 @@ internal sealed class ColumnEvidence(ListColumn column)
     // Bank exports often have a debit and a credit column, and fill one of them in each row.
     private bool AlternatesWithCredits()
     {
-        return Is(column.Index, Sense.Outgoing) && _header.Unused.Any(other =>
-            Is(other, Sense.Incoming) && IsEverAlone(column.Index, other) && IsEverAlone(other, column.Index));
+        return Is(_column.Index, Sense.Outgoing) && _header.Unused.Any(other =>
+            Is(other, Sense.Incoming) && IsEverAlone(_column.Index, other) && IsEverAlone(other, _column.Index));
 
         bool Is(int at, Sense side) => _header.HeadingOf(at) is [_, _, ..] word && ColumnWords.Of(word).HasFlag(side);
 
-        bool IsEverAlone(int one, int other) => column.Records.Any(row => IsSet(row[one]) && !IsSet(row[other]));
+        bool IsEverAlone(int one, int other) => _column.Records.Any(row => IsSet(row[one]) && !IsSet(row[other]));
 
         static bool IsSet(string cell) => cell.Any(c => c is (>= '1' and <= '9') or 'x' or 'X');
     }
@@ -136,20 +155,21 @@ internal sealed class ColumnEvidence(ListColumn column)
     // A member's status says nothing about the balance, and payments that are pending or all failed are yet to be paid.
     private bool HasFailures()
     {
-        if (IsImport || !_heading.HasFlag(Sense.Status))
+        if (IsImport || _topic != Topic.Status)
         {
             return false;
         }
 
         return IsDeposit
-            ? Any(Sense.Failed) || (Any(Sense.Unsettled) && _values.Length > 1)
+            ? Any(Sense.Failed)
+                || (Any(Sense.Unsettled) && _values.Length > 1 && (Any(Sense.Completed) || All(Incomplete)))
             : Any(Sense.Failed) && !All(Sense.Unsettled)
-                && column.Values.Any(value => !ColumnWords.Of(value).HasFlag(Sense.Failed));
+                && _column.Values.Any(value => !ColumnWords.Of(value).HasFlag(Sense.Failed));
     }
 
     private bool HasUnit()
     {
-        if (_heading.HasFlag(Sense.Unit))
+        if (_topic is Topic.Unit or Topic.Currency)
         {
             return _values.Any(ScaleWords.IsUnit);
         }
@@ -162,14 +182,14 @@ internal sealed class ColumnEvidence(ListColumn column)
     }
 
     private bool AreMost(Func<string, bool> matches) =>
-        2 * column.Cells.Count(matches) > column.Cells.Count(cell => cell is not ("" or "-"));
+        2 * _column.Cells.Count(matches) > _column.Cells.Count(cell => cell is not ("" or "-"));
 
     private bool MixesCurrencies()
     {
         string[] known = [.. _values.Select(Currencies.Of).OfType<string>().Distinct()];
         IEnumerable<string> signs =
-            column.Records.Select(row => Currencies.Of(CellAmount.Of(row[_header.Amount]).Currency)).OfType<string>();
-        if (!_heading.HasFlag(Sense.Currency))
+            _column.Records.Select(row => Currencies.Of(CellAmount.Of(row[_header.Amount]).Currency)).OfType<string>();
+        if (_topic != Topic.Currency)
         {
             bool isOnlyCurrencies = _values.All(value => Currencies.Of(value) is not null);
             return Array.FindAll(known, currency => !Currencies.IsWordlike(currency)) is [_, ..] codes
@@ -177,7 +197,7 @@ internal sealed class ColumnEvidence(ListColumn column)
                 && Disagree(isOnlyCurrencies ? [.. codes.Union(signs)] : codes);
         }
 
-        bool hasOthers = ListHeader.Fold(column.Heading) == "currency" && _values.Length > 1
+        bool hasOthers = ListHeader.Fold(_column.Heading) == "currency" && _values.Length > 1
             && _values.Any(value => Currencies.Of(value) is null);
         return hasOthers || (known.Length > 0 && Disagree([.. known.Union(signs)]));
     }

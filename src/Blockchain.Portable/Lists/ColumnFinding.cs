@@ -4,8 +4,12 @@ namespace Blockchain.Host.Csv;
 /// <param name="Choices">The ways to answer it.</param>
 internal sealed record ColumnFinding(string Text, ColumnChoice[] Choices)
 {
-    /// <summary>One example of each kind of answer.</summary>
-    public string Advice => string.Join("; ", Choices.DistinctBy(choice => choice.Purpose));
+    /// <summary>Every answer, because a single example would choose who gets money.</summary>
+    public string Advice => string.Join(
+        "; ",
+        from choice in Choices
+        group string.Join<ListOption>(' ', choice.Options) by choice.Purpose into alike
+        select $"{alike.Key}: {string.Join(" or ", alike)}");
 
     public override string ToString() => $"{Text}; {Advice}";
 }
@@ -13,11 +17,11 @@ internal sealed record ColumnFinding(string Text, ColumnChoice[] Choices)
 /// <summary>An answer to a <see cref="ColumnFinding"/>, and the options that give it.</summary>
 internal sealed record ColumnChoice(string Purpose, params ListOption[] Options)
 {
-    public static ColumnChoice Use(string purpose, string role, string heading) =>
-        new(purpose, new ListOption(ListSyntax.Column, $"{role}={heading}"));
+    public static ColumnChoice Use(string purpose, string role, string column) =>
+        new(purpose, new ListOption(ListSyntax.Column, $"{role}={column}"));
 
-    public static ColumnChoice Ignore(string purpose, string heading) =>
-        new(purpose, new ListOption(ListSyntax.Ignore, heading));
+    public static ColumnChoice Ignore(string purpose, string column) =>
+        new(purpose, new ListOption(ListSyntax.Ignore, column));
 
     public override string ToString() => $"{Purpose}: {string.Join<ListOption>(' ', Options)}";
 }

@@ -2,61 +2,107 @@ using System.Text.RegularExpressions;
 
 namespace Blockchain.Host.Csv;
 
-/// <summary>What a word in a heading or a cell indicates.</summary>
+/// <summary>What a whole heading says that its column holds.</summary>
+internal enum Topic
+{
+    None,
+
+    /// <summary>Nothing but debits and credits.</summary>
+    Side,
+
+    /// <summary>A direction, of money or of something else.</summary>
+    Direction,
+    Kind,
+    Status,
+    Unit,
+    Currency,
+    ClosingBalance,
+
+    /// <summary>A balance that is later than an opening balance.</summary>
+    LaterBalance,
+}
+
+/// <summary>What the value of a cell indicates.</summary>
 [Flags]
 internal enum Sense
 {
     None = 0,
-    Direction = 1 << 0,
-    Kind = 1 << 1,
-    Status = 1 << 2,
-    Unit = 1 << 3,
-    Currency = 1 << 4,
-    Debt = 1 << 5,
-    Closing = 1 << 6,
-    Outgoing = 1 << 7,
-    Incoming = 1 << 8,
-    Failed = 1 << 9,
-    Unsettled = 1 << 10,
+    Outgoing = 1 << 0,
+    Incoming = 1 << 1,
+    Completed = 1 << 2,
+    Failed = 1 << 3,
+    Unsettled = 1 << 4,
 
     /// <summary>The value needs no heading to be understood.</summary>
-    Unmistakable = 1 << 11,
+    Unmistakable = 1 << 5,
+
+    /// <summary>The value deserves a remark, but is never evidence by itself.</summary>
+    Doubtful = 1 << 6,
 }
 
-/// <summary>The words that make an unused column a conflict. Do not add languages: a remark shows the user any column
-/// that divides the rows, without a vocabulary.</summary>
+/// <summary>The closed lists of headings and values that can make an unused column a conflict. An addition refuses
+/// lists that an earlier release booked. None is needed: a remark shows any column that divides the rows.</summary>
 internal static partial class ColumnWords
 {
-    private static readonly (Sense Sense, string Words)[] Table =
+    private static readonly (Topic Topic, string Headings)[] HeadingTable =
     [
-        (Sense.Direction, "direction sign flow dc drcr crdr cdtdbtind"),
-        (Sense.Kind, "type side indicator transaction"),
-        (Sense.Status, "status state"),
-        (Sense.Unit, "unit units scale denomination"),
-        (Sense.Unit | Sense.Currency, "currency ccy"),
-        (Sense.Unit | Sense.Unmistakable, "cents"),
-        (Sense.Debt, "owes owed owing debt due arrears"),
-        (Sense.Closing, "closing ending"),
+        (Topic.Side, "dc,drcr,crdr,cdtdbtind,credit debit indicator,debit credit indicator"),
+        (Topic.Direction, "direction,sign,flow"),
+        (Topic.Kind, "type,side,indicator,transaction,transaction type"),
+        (Topic.Status, "status,state,transaction status,transfer status,payment status,order status"),
+        (Topic.Unit, "unit,units,scale,denomination"),
+        (Topic.Currency, "currency,ccy,currency code"),
+        (Topic.ClosingBalance, "closing balance,ending balance"),
+        (Topic.LaterBalance, "current balance,new balance,final balance"),
+    ];
+
+    // Each has the outgoing side first.
+    private static readonly string[][] Pairs =
+    [
+        .. ("debit credit,débit crédit,debet credit,debet kredit,debito credito,débito crédito,dr cr,db cr,d c,d k,"
+            + "soll haben,s h,af bij,dare avere,debe haber,out in,outgoing incoming,withdrawal deposit,- +")
+            .Split(',').Select(pair => pair.Split(' ')),
+    ];
+
+    private static readonly (Sense Sense, string Values)[] ValueTable =
+    [
+        (Sense.Unmistakable, "cents"),
         (Sense.Outgoing | Sense.Unmistakable, "debit débit dbit soll outgoing outflow withdrawal"),
         (Sense.Incoming | Sense.Unmistakable, "credit crédit crdt haben incoming inflow deposit"),
         (Sense.Outgoing, "debits dr db d s out sent expense payable -"),
-        (Sense.Incoming, "credits cr c h in received income receivable +"),
+        (Sense.Incoming, "credits cr c h in income receivable +"),
+        (Sense.Incoming | Sense.Completed, "received"),
+        (Sense.Completed, "completed complete paid success successful succeeded settled booked cleared posted"),
+        (Sense.Doubtful, "af debet debito débito dare debe"),
         (Sense.Failed, "denied declined rejected canceled cancelled reversed void"),
         (Sense.Failed | Sense.Unsettled, "failed"),
         (Sense.Unsettled, "pending refunded returned"),
     ];
 
-    private static readonly Dictionary<string, Sense> Senses = Table
-        .SelectMany(row => row.Words.Split(' '), (row, word) => (word, row.Sense))
+    private static readonly Dictionary<string, Topic> Topics = HeadingTable
+        .SelectMany(row => row.Headings.Split(','), (row, heading) => (heading, row.Topic))
+        .Concat(Pairs.SelectMany(HeadingsOf, (_, heading) => (heading, Topic.Side)))
+        .ToDictionary(StringComparer.OrdinalIgnoreCase);
+
+    private static readonly Dictionary<string, Sense> Senses = ValueTable
+        .SelectMany(row => row.Values.Split(' '), (row, value) => (value, row.Sense))
         .ToDictionary(StringComparer.OrdinalIgnoreCase);
 
     public static Sense Of(string value) => Senses.GetValueOrDefault(value.TrimEnd('.'));
 
-    /// <summary>All that the words of a heading indicate.</summary>
-    public static Sense OfHeading(string heading) => Split(heading).Aggregate(Sense.None, (all, one) => all | Of(one));
+    /// <summary>Disregards case and punctuation.</summary>
+    public static Topic TopicOf(string heading) => Topics.GetValueOrDefault(string.Join(' ', Split(heading)));
 
-    public static string[] Split(string heading) => [.. Word().Matches(heading).Select(word => word.Value)];
+    /// <summary>Whether a column has both values of a known pair, no others, and names them in its heading.</summary>
+    public static bool IsPair(string heading, string[] values) => values.Length == 2 && Array.Exists(
+        Pairs, pair => pair.Intersect(values, StringComparer.OrdinalIgnoreCase)
+            .Intersect(Split(heading), StringComparer.OrdinalIgnoreCase).Count() == 2);
 
-    [GeneratedRegex(@"[\p{L}\p{M}]+|(?<=^|/)[+-](?=/|\z)")]
+    private static string[] HeadingsOf(string[] pair) =>
+        [$"{pair[0]} {pair[1]}", $"{pair[1]} {pair[0]}", $"{pair[0]} or {pair[1]}", $"{pair[1]} or {pair[0]}"];
+
+    private static IEnumerable<string> Split(string heading) => Word().Matches(heading).Select(word => word.Value);
+
+    [GeneratedRegex(@"[\p{L}\p{M}\p{N}]+|(?<=^|/)[+-](?=/|\z)")]
     private static partial Regex Word();
 }

@@ -5,11 +5,13 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Host.Csv;
 
 /// <summary>The keys of a list that has none: <c>PREFIX:ACCOUNT:OCCURRENCE</c>. Ledgers keep them, so a change to
-/// their form or numbering would pay old lists again.</summary>
+/// their form or numbering would pay old lists again. Negative amounts have a minus sign before the account.</summary>
 internal static class DerivedKeys
 {
     // What a key leaves beside the longest name, two colons and six digits.
     private const int MaxPrefixLength = 24;
+    private const long DayMs = 86_400_000;
+    private const int MaxDays = 1_000_000;
 
     /// <summary>Returns an error message, or null.</summary>
     public static string? CheckPrefix(string prefix) => FieldText.CheckKey(prefix)
@@ -29,8 +31,10 @@ internal static class DerivedKeys
 
         int[] others = [.. header.Named.Except([header.Party, header.Amount])
             .OrderBy(column => ListHeader.Fold(header.Record[column]), StringComparer.Ordinal)];
+        string start = header.Sign < 0 ? $"{prefix}:-" : $"{prefix}:";
         return records
-            .Select(record => (Record: record, Amount: CellAmount.Of(record[header.Amount]).Value))
+            .Where(record => header.Sign >= 0 || MemberCells.ValueOf(record[header.Amount]) < 0)
+            .Select(record => (Record: record, Amount: header.AmountOf(record).Value))
             .Where(row => row.Amount > 0)
             .GroupBy(row => ledger.NameOf(row.Record[header.Party].Trim()))
             .Where(account => account.Key is not null)
@@ -38,7 +42,7 @@ internal static class DerivedKeys
                 .OrderBy(row => row.Amount)
                 .ThenBy(row => row.Record[header.Memo], StringComparer.Ordinal)
                 .ThenBy(row => string.Join('\0', others.Select(column => row.Record[column])), StringComparer.Ordinal)
-                .Select((row, index) => (row.Record.Line, $"{prefix}:{account.Key}:{index + 1}")))
+                .Select((row, index) => (row.Record.Line, $"{start}{account.Key}:{index + 1}")))
             .ToDictionary();
     }
 
@@ -49,7 +53,6 @@ internal static class DerivedKeys
         List<ListRow> rows, Dictionary<string, decimal?> amounts, ListLedger ledger, bool allowSimilar)
     {
         HashSet<string?> listed = [.. rows.Select(row => row.Entry?.Key)];
-        ILookup<string, Transfer> booked = ledger.Keyed.ToLookup(each => each.PaymentKey);
         Transfer[] unlisted = Array.FindAll(ledger.Keyed, each => !allowSimilar && !listed.Contains(each.PaymentKey));
         ILookup<(string, Money, string), Transfer> alike =
             unlisted.ToLookup(each => (StemOf(each.PaymentKey), each.Amount, each.Memo));
@@ -60,12 +63,13 @@ internal static class DerivedKeys
         // A display name may have meant another account when the list last ran.
         ILookup<(string, Money, string), Transfer> moved = vanished.SelectMany(account => account)
             .ToLookup(each => (PrefixOf(each.PaymentKey), each.Amount, each.Memo));
-        return rows.ConvertAll(row =>
-            row is { Entry: { } entry, Error: null } ? row with { Error = FindError(entry) } : row);
+        return rows.ConvertAll(row => row is { Entry: { } entry, Error: null }
+            ? row with { Error = FindError(entry), KeyUsedOn = ledger.FindKeyed(entry.Key) is { } t ? DayOf(t) : null }
+            : row);
 
         string? FindError(ListEntry entry)
         {
-            if (booked[entry.Key].FirstOrDefault() is { } first)
+            if (ledger.FindKeyed(entry.Key) is { } first)
             {
                 return (first.Amount, first.Memo) == (entry.Amount, entry.Memo)
                     ? null
@@ -84,6 +88,10 @@ internal static class DerivedKeys
                 : null;
         }
     }
+
+    /// <summary>The day, in UTC, on which a transfer or deposit was made.</summary>
+    public static string DayOf(Transfer transfer) =>
+        $"{DateOnly.FromDateTime(DateTime.UnixEpoch).AddDays((int)Math.Clamp(transfer.UnixMs / DayMs, 0, MaxDays)):O}";
 
     private static string StemOf(string key) => KeyForms.Retyped(key[..(key.LastIndexOf(':') + 1)]);
 

@@ -16,6 +16,8 @@ internal sealed class ListColumn(ListHeader header, IReadOnlyList<CsvRecord> rec
 
     public string Heading => header.HeadingOf(index);
 
+    public string Reference => header.ReferenceTo(index);
+
     /// <summary>Its distinct values, including the empty one, in the order in which they first appear.</summary>
     public IEnumerable<string> Values => Cells.Distinct(StringComparer.OrdinalIgnoreCase);
 
@@ -30,11 +32,14 @@ internal sealed class ListColumn(ListHeader header, IReadOnlyList<CsvRecord> rec
         return string.Join(";  ", values.Take(MaxShown).Select(Describe)) + (values.Length > MaxShown ? ";  ..." : "");
     }
 
-    private string Describe(string value)
+    /// <summary>The number of some rows, and their total.</summary>
+    public static string Sum(ListHeader header, CsvRecord[] rows)
     {
-        CsvRecord[] rows = [.. records.Where(row => CellOf(row).Equals(value, StringComparison.OrdinalIgnoreCase))];
-        string text = $"{(value.Length == 0 ? "(empty)" : FieldText.Excerpt(value))}  {RowFilter.Count(rows.Length)}";
         decimal total = rows.Sum(row => MemberCells.ValueOf(row[header.Amount]) ?? 0);
-        return header.Amount < 0 ? text : string.Create(CultureInfo.InvariantCulture, $"{text}  {total:0.00}");
+        return RowFilter.Count(rows.Length)
+            + (header.Amount < 0 ? null : string.Create(CultureInfo.InvariantCulture, $"  {total:0.00}"));
     }
+
+    private string Describe(string value) => $"{(value.Length == 0 ? "(empty)" : FieldText.Excerpt(value))}  "
+        + Sum(header, [.. records.Where(row => CellOf(row).Equals(value, StringComparison.OrdinalIgnoreCase))]);
 }

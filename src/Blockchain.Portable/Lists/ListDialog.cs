@@ -36,6 +36,9 @@ internal sealed record ListDialog(Action<string> Say, Func<string, Task<string?>
         }
     }
 
+    public async Task<bool> ConfirmAsync(string question) =>
+        (await Ask($"{question} [y/N] "))?.Trim().ToLowerInvariant() is "y" or "yes";
+
     private async Task<ColumnChoice?> ChooseAsync(ColumnFinding conflict)
     {
         Say(conflict.Text);

@@ -1,28 +1,31 @@
+using System.Globalization;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Host.Csv;
 
-/// <summary>The heading row of a list, and what each column is used for. Finding it also determines the delimiter.
-/// </summary>
+/// <summary>The heading row of a list, and what each column is used for.</summary>
 internal sealed class ListHeader
 {
-    private const int MaxTitleRows = 50;
     private const int MaxListed = 60;
-    private readonly string[] _names;
+    private readonly List<string> _names;
     private readonly Dictionary<string, int> _roles = [];
     private readonly HashSet<int> _chosen = [];
     private readonly HashSet<int> _ignored;
     private readonly List<string> _unknown = [];
+    private readonly ListSample _sample;
+    private ILookup<string, string>? _byName;
+    private int[] _ambiguous = [];
 
-    private ListHeader(CsvRecord record, char delimiter, ListLayout layout, ListOptions options)
+    public ListHeader(CsvRecord record, ListSample sample, ListLayout layout, ListOptions options)
     {
-        _names = Array.ConvertAll(record.Cells, Fold);
-        (Record, Delimiter, Layout, Options) = (record, delimiter, layout, options);
-        Width = Array.FindLastIndex(_names, name => name.Length > 0) + 1;
-        _ignored = [.. (options.Ignore ?? []).SelectMany(ColumnsNamed)];
+        _names = [.. record.Cells.Select(Fold)];
+        (Record, _sample, Layout, Options) = (record, sample, layout, options);
+        Sign = ListSyntax.SignOf(options);
+        _ignored = [.. (options.Ignore ?? []).SelectMany(heading => ColumnsNamed(heading, isUsed: false))];
         Conditions = (options.Where ?? []).SelectMany(ReadCondition).ToLookup(each => each.Column, each => each.Value);
         AssignRoles();
+        Width = _names.FindLastIndex(name => name.Length > 0) + 1;
         (Party, Amount, Key, Memo) = (At(layout.Required[0]), At(layout.Amount), At("key"), At("memo"));
         (Own, Date) = (At(layout.Own), At("date"));
     }
@@ -31,9 +34,23 @@ internal sealed class ListHeader
 
     public ListOptions Options { get; }
 
+    /// <summary>For a file without a heading row, one of positions that precedes its first record.</summary>
     public CsvRecord Record { get; }
 
-    public char Delimiter { get; }
+    public bool IsInFile => Record.Raw.Length > 0;
+
+    /// <summary>Whether no heading was needed, so that the file's amounts decided where the rows begin.</summary>
+    public bool IsInferred { get; init; }
+
+    public bool UsesPositions { get; private set; }
+
+    /// <summary>The line for messages about columns.</summary>
+    public int Line => Math.Max(1, Record.Line);
+
+    public char Delimiter => _sample.Delimiter;
+
+    /// <summary>The sign of the amounts to keep; 0 for any.</summary>
+    public int Sign { get; }
 
     /// <summary>The number of columns up to the last named one.</summary>
     public int Width { get; }
@@ -69,8 +86,8 @@ internal sealed class ListHeader
     /// <summary>The required roles that no column has.</summary>
     public IEnumerable<string> Missing => Layout.Required.Where(IsVacant);
 
-    // Among rows that lack roles, the likeliest has the most text, and comes first.
-    private (int, int) Rank => (-Named.Count(column => MemberCells.ValueOf(Record[column]) is null), Record.Line);
+    /// <summary>How many columns that the options name, and how many required ones, are not there.</summary>
+    public (int Unknown, int Missing) Faults => (_unknown.Count, Missing.Count());
 
     private IEnumerable<string> Vacant => Layout.Known.Where(role => role != Layout.Own && IsVacant(role));
 
@@ -79,37 +96,15 @@ internal sealed class ListHeader
 
     public static string OneLine(string text) => text.Replace('\n', ' ').Replace('\t', ' ').Trim();
 
-    /// <param name="options">Null for a command that takes none.</param>
-    /// <exception cref="InvalidDataException">There is no usable heading row.</exception>
-    public static ListHeader Find(string text, ListLayout layout, ListOptions? options = null)
-    {
-        ListHeader header = FindLikeliest(text, layout, options ?? ListOptions.None);
-        return (header.CheckMissing(options is not null) ?? header.CheckAmbiguous()) is { } error
-            ? throw new InvalidDataException(error)
-            : header;
-    }
+    public static string PositionOf(int column) => $"#{column + 1}";
 
-    /// <summary>The row that is most like a heading row, even if it lacks columns.</summary>
-    /// <exception cref="InvalidDataException">The text is empty, or the options are malformed.</exception>
-    public static ListHeader FindLikeliest(string text, ListLayout layout, ListOptions options)
-    {
-        if (ListSyntax.Check(options, layout) is { } error)
-        {
-            throw new InvalidDataException(error);
-        }
+    /// <summary>Why the file cannot be read with this heading row; null if it can.</summary>
+    public string? Check(bool takesOptions) => CheckMissing(takesOptions) ?? CheckAmbiguous(takesOptions);
 
-        return (DeclaredDelimiter(text)?.ToString() ?? ",;\t|")
-            .SelectMany(delimiter => CsvRecords.Read(text, delimiter).Take(MaxTitleRows)
-                .Select(record => new ListHeader(record, delimiter, layout, options)))
-            .MinBy(row => (row._unknown.Count, row.Missing.Count(), row.Missing.Any() ? row.Rank : default))
-            ?? throw new InvalidDataException($"it has no heading row. {layout.Rule}");
-    }
-
-    /// <summary>The delimiter in Excel's first line <c>sep=;</c>, if there is one.</summary>
-    public static char? DeclaredDelimiter(ReadOnlySpan<char> text) =>
-        text.TrimStart('"') is ['s' or 'S', 'e' or 'E', 'p' or 'P', '=', (',' or ';' or '\t' or '|') and var sep, ..]
-            ? sep
-            : null;
+    /// <summary>A row's amount; without its minus sign if the user has chosen the negative ones.</summary>
+    public CellAmount AmountOf(CsvRecord record) => Sign < 0 && MemberCells.Signed(record[Amount]) is (var amount, true)
+        ? amount
+        : CellAmount.Of(record[Amount]);
 
     public bool IsNamed(int column) => column < Width && _names[column].Length > 0;
 
@@ -126,7 +121,8 @@ internal sealed class ListHeader
             if (!IsNamed(column) && !string.IsNullOrWhiteSpace(record[column]))
             {
                 return $"the row has more cells than headings: '{FieldText.Excerpt(record[column])}' in column "
-                    + $"{column + 1} has no heading. Quote cells that contain the delimiter, or name the column.";
+                    + $"{column + 1} has no heading. Quote cells that contain the delimiter. If it is a column of its "
+                    + $"own, give it a heading, or refer to it as '{PositionOf(column)}'.";
             }
         }
 
@@ -134,7 +130,7 @@ internal sealed class ListHeader
     }
 
     public bool IsRepeatedBy(CsvRecord record) =>
-        record[Amount].Equals(Record[Amount], StringComparison.OrdinalIgnoreCase);
+        Record[Amount].Length > 0 && record[Amount].Equals(Record[Amount], StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Says which named columns are not used; null if all are.</summary>
     public string? DescribeIgnored()
@@ -160,27 +156,51 @@ internal sealed class ListHeader
     /// <summary>What a column is used for; null for nothing.</summary>
     public string? RoleOf(int column) => _roles.FirstOrDefault(role => role.Value == column).Key;
 
+    /// <summary>Whether a column is used by a heading that another one has too.</summary>
+    public bool IsAmbiguous(int column) => _ambiguous.Contains(column);
+
     /// <summary>Whether the user gave a column its role.</summary>
     public bool IsChosen(int column) => _chosen.Contains(column);
 
-    /// <summary>A heading as an option names it.</summary>
     public string HeadingOf(int column) => OneLine(Record[column]);
 
-    /// <summary>A heading as a message shows it.</summary>
-    public string Quoted(int column) => $"'{FieldText.Excerpt(HeadingOf(column))}'";
+    /// <summary>A column as an option names it: by its position, if its heading is missing or repeated.</summary>
+    public string ReferenceTo(int column) => HasOwnHeading(column) ? HeadingOf(column) : PositionOf(column);
+
+    /// <summary>A column as a message shows it.</summary>
+    public string Quoted(int column) => HasOwnHeading(column) || HeadingOf(column).Length == 0
+        ? $"'{FieldText.Excerpt(ReferenceTo(column))}'"
+        : $"'{FieldText.Excerpt(HeadingOf(column))}' ({PositionOf(column)})";
+
+    private bool HasOwnHeading(int column) => Fold(Record[column]) is [_, ..] name
+        && !(_byName ??= _names.ToLookup(each => each))[name].Skip(1).Any();
 
     private bool IsVacant(string role) => At(role) < 0 && (role != "key" || Options.KeyPrefix is null);
 
-    private int[] ColumnsNamed(string heading)
+    // A heading such as #3 takes precedence over the position.
+    private int[] ColumnsNamed(string heading, bool isUsed = true)
     {
         string name = Fold(heading);
-        int[] columns = [.. Named.Where(column => _names[column] == name)];
-        if (columns.Length == 0)
+        int[] columns = [.. Enumerable.Range(0, _names.Count).Where(at => name.Length > 0 && _names[at] == name)];
+        if (columns.Length > 0)
         {
-            _unknown.Add(heading);
+            _ambiguous = isUsed && columns.Length > 1 ? columns : _ambiguous;
+            return columns;
         }
 
-        return columns;
+        // A column to ignore may first appear far down the file.
+        if (name is ['#', .. var digits]
+            && ushort.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out ushort position)
+            && position > 0 && (!isUsed || position <= _sample.Width))
+        {
+            UsesPositions = true;
+            _names.AddRange(Enumerable.Repeat(string.Empty, Math.Max(0, position - _names.Count)));
+            _names[position - 1] = _names[position - 1] is "" ? name : _names[position - 1];
+            return [position - 1];
+        }
+
+        _unknown.Add(heading);
+        return [];
     }
 
     // Both the heading and the value may contain '='.
@@ -206,9 +226,9 @@ internal sealed class ListHeader
         string[] free = [.. _names.Select((name, at) => IsChosen(at) || _ignored.Contains(at) ? string.Empty : name)];
         foreach ((int column, string role) in Layout.Canonical(free).Index())
         {
-            if (Layout.Known.Contains(role))
+            if (Layout.Known.Contains(role) && !_roles.TryAdd(role, column) && free[At(role)] == free[column])
             {
-                _roles.TryAdd(role, column);
+                _ambiguous = [At(role), column];
             }
         }
     }
@@ -220,8 +240,10 @@ internal sealed class ListHeader
             return null;
         }
 
-        string fact = $"line {Record.Line} names no column '{FieldText.Excerpt(name)}'. Its headings are "
-            + $"{string.Join(", ", Named.Take(MaxListed).Select(Quoted))}.";
+        string fact = IsInFile
+            ? $"line {Record.Line} names no column '{FieldText.Excerpt(name)}'. Its headings are "
+                + $"{string.Join(", ", Named.Take(MaxListed).Select(Quoted))}."
+            : $"it has no heading row, and no column '{FieldText.Excerpt(name)}'.";
         if (_unknown.Count > 0)
         {
             return fact;
@@ -234,10 +256,12 @@ internal sealed class ListHeader
 
         string columns = string.Join(' ', Missing.Select(role => $"{ListSyntax.Column} {role}=HEADING"));
         string keys = Missing.Contains("key") ? " For a list without keys, add --key PREFIX, such as dues-2027." : "";
-        return takesOptions ? $"{fact} {Layout.Rule} Say which to use: {columns}.{keys}" : $"{fact} {Layout.Rule}";
+        return takesOptions
+            ? $"{fact} {Layout.Rule} Say which to use: {columns}. A position such as #2 can replace a heading.{keys}"
+            : $"{fact} {Layout.Rule}";
     }
 
-    private string? CheckAmbiguous()
+    private string? CheckAmbiguous(bool takesOptions)
     {
         if (Record.HasBadQuote)
         {
@@ -249,9 +273,11 @@ internal sealed class ListHeader
             return $"the column {Quoted(both)} is both used and ignored.";
         }
 
-        if (Named.Except(_ignored).CountBy(at => _names[at]).FirstOrDefault(name => name.Value > 1).Key is { } twice)
+        if (_ambiguous is [var first, var second, ..])
         {
-            return $"line {Record.Line} names the column '{FieldText.Excerpt(twice)}' twice. Remove or rename one.";
+            string positions = $", or choose one by its position, '{PositionOf(first)}' or '{PositionOf(second)}'";
+            return $"line {Record.Line} names the column '{FieldText.Excerpt(_names[first])}' twice. Remove or rename "
+                + $"one{(takesOptions ? positions : null)}.";
         }
 
         return Key >= 0 && Options.KeyPrefix is not null

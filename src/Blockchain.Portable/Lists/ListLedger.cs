@@ -10,6 +10,7 @@ internal sealed class ListLedger
     private readonly string[] _numbered;
     private readonly HashSet<string> _names;
     private readonly Lazy<ILookup<string, string>> _displayed;
+    private ILookup<string, Transfer>? _byKey;
 
     public ListLedger(IEnumerable<Account> accounts, IEnumerable<Transfer> keyed)
     {
@@ -26,6 +27,9 @@ internal sealed class ListLedger
     public Transfer[] Keyed { get; }
 
     public static bool IsNumber(string cell) => cell.Length > 0 && cell.All(char.IsAsciiDigit);
+
+    public Transfer? FindKeyed(string key) =>
+        (_byKey ??= Keyed.ToLookup(each => each.PaymentKey))[key].FirstOrDefault();
 
     /// <summary>The name of the one account that a cell means; null for none or several.</summary>
     public string? NameOf(string cell)

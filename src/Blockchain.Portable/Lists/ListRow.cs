@@ -7,7 +7,14 @@ namespace Blockchain.Host.Csv;
 /// <param name="Entry">Null if the row could not be read.</param>
 /// <param name="Error">Why it must not be booked. Does not apply to an entry that the ledger already has.</param>
 /// <param name="Warning">Why it might not mean what it says.</param>
-public sealed record ListRow(int Line, ListEntry? Entry, string? Error = null, string? Warning = null);
+public sealed record ListRow(int Line, ListEntry? Entry, string? Error = null, string? Warning = null)
+{
+    /// <summary>The day on which its derived key was first used; null if it has not been.</summary>
+    internal string? KeyUsedOn { get; init; }
+
+    /// <summary>Whether that may have been for another row. See <see cref="EqualRows"/>.</summary>
+    internal bool IsUncertain { get; init; }
+}
 
 /// <summary>The well-formed cells of a row.</summary>
 /// <param name="Party">Name or number of the account that is paid, collected from or credited.</param>

@@ -30,6 +30,9 @@ internal static class ListSyntax
     public const string Ignore = "--ignore";
     public const string Key = "--key";
     public const string StrictColumns = "--strict-columns";
+    public const string Sign = "--sign";
+    public const string Positive = "positive";
+    public const string Negative = "negative";
     public const string Usage = "[--column ROLE=HEADING] [--where HEADING=VALUE] [--ignore HEADING] [--strict-columns]";
 
     public static readonly string[] Repeatable = [Column, Where, Ignore];
@@ -58,9 +61,22 @@ internal static class ListSyntax
         }
 
         words = words with { Words = rest.ConvertAll(at => words.Words[at]), Raw = rest.ConvertAll(i => words.Raw[i]) };
-        Arguments arguments = new(command, words, [.. valued, .. Repeatable], [.. flags, StrictColumns]);
-        return (arguments, options with { KeyPrefix = arguments[Key], StrictColumns = arguments.Has(StrictColumns) });
+        Arguments arguments = new(command, words, [.. valued, .. Repeatable, Sign], [.. flags, StrictColumns]);
+        return (arguments, options with
+        {
+            KeyPrefix = arguments[Key],
+            StrictColumns = arguments.Has(StrictColumns),
+            Sign = arguments[Sign],
+        });
     }
+
+    /// <summary>1 or -1; 0 if the options name no valid sign.</summary>
+    public static int SignOf(ListOptions options) => options.Sign?.ToLowerInvariant() switch
+    {
+        Positive or "+" => 1,
+        Negative or "-" => -1,
+        _ => 0,
+    };
 
     /// <summary>Returns an error message if the options fit no file, or null.</summary>
     public static string? Check(ListOptions options, ListLayout layout)
@@ -87,6 +103,11 @@ internal static class ListSyntax
         if (Array.Exists(options.Ignore ?? [], string.IsNullOrWhiteSpace))
         {
             return $"{Ignore} takes a heading.";
+        }
+
+        if (options.Sign is not null && SignOf(options) == 0)
+        {
+            return $"{Sign} takes {Positive} or {Negative}.";
         }
 
         if (options.KeyPrefix is not { } prefix)

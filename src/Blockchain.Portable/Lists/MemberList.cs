@@ -40,7 +40,7 @@ public sealed class MemberList
     internal static MemberList Parse(ReadOnlySpan<byte> content, ListOptions options)
     {
         (string text, bool isAssumed) = ListText.Decode(content);
-        ListHeader header = ListHeader.Find(text, ListLayout.Members, options);
+        ListHeader header = HeaderSearch.Find(text, ListLayout.Members, options);
         ClosingTitle? closing = CsvRecords.Read(text, header.Delimiter)
             .TakeWhile(record => record.Line < header.Record.Line)
             .Select(record => ClosingTitle.Parse(record[0])).FirstOrDefault(title => title is not null);
@@ -50,7 +50,8 @@ public sealed class MemberList
         foreach (CsvRecord record in CsvRecords.Read(text, header.Delimiter)
             .Where(record => record.Line != header.Record.Line))
         {
-            bool isTotal = closing is null && totals.IsOne(record);
+            bool isTotal = closing is null && totals.IsOne(record)
+                && RowFilter.AdmitsTotal(header, record, isLabeled: totals.CheckLabel(record) is null);
             (record.Line < header.Record.Line ? titles : isTotal ? sums : members).Add(record);
             if (Math.Max(members.Count, sums.Count) > Limits.ImportedAccounts)
             {
@@ -62,6 +63,8 @@ public sealed class MemberList
         MemberList list = new(UnusedColumns.Of(header, kept)) { Closing = closing };
         list.ReadTitles(reader, titles.FindAll(title => ClosingTitle.Parse(title[0]) is null));
         list._warnings.Add((1, closing?.CheckComplete(members)));
+        list._warnings.Add((header.Line, CheckInferred(header)));
+        list._warnings.AddRange(RowFilter.FindUnmatched(header, members)!);
         list.CheckUnused(header, kept);
         list._notes.Add(RowFilter.Describe(header, members, kept, sums.Count));
         list.ReadMembers(header, reader, kept, isAssumed);
@@ -74,11 +77,21 @@ public sealed class MemberList
     /// <summary>Whether a row has this name, even one with an error.</summary>
     public bool Contains(string name) => _names.Contains(name);
 
+    // Any word can be the name of a new member, so only a balance shows that the first row is one.
+    private static string? CheckInferred(ListHeader header) => header switch
+    {
+        { IsInferred: true, IsInFile: true } =>
+            "this row is read as the headings. If it is a member, write its balance.",
+        { IsInferred: true, Amount: < 0 } =>
+            "this row is read as a member. If it holds the headings, choose a column by its heading.",
+        _ => null,
+    };
+
     private void ReadTitles(MemberReader reader, List<CsvRecord> titles)
     {
         _errors.AddRange(titles.Where(reader.IsMember)
             .Select(record => (record.Line, "this looks like a member, but it is above the headings.")));
-        int[] lines = [.. titles.Where(title => ListHeader.DeclaredDelimiter(title.Raw) is null).Select(t => t.Line)];
+        int[] lines = [.. titles.Where(t => HeaderSearch.DeclaredDelimiter(t.Raw) is null).Select(t => t.Line)];
         _notes.Add(lines.Length == 0 ? null : $"ignored lines above the headings: {string.Join(", ", lines)}");
     }
 
@@ -86,7 +99,7 @@ public sealed class MemberList
     private void CheckUnused(ListHeader header, List<CsvRecord> members)
     {
         _notes.Add(header.DescribeIgnored());
-        _errors.AddRange(Columns.Conflicts.Select(conflict => (header.Record.Line, conflict.ToString())));
+        _errors.AddRange(Columns.Conflicts.Select(conflict => (header.Line, conflict.ToString())));
         _warnings.AddRange(UnusedColumns.FindMisnamed(header, members).Select(each => (each.Line, (string?)each.Text)));
     }
 

@@ -2,24 +2,38 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Host.Csv;
 
-/// <summary>Applies <c>--where</c>.</summary>
+/// <summary>Applies <c>--where</c> and <c>--sign</c>.</summary>
 internal static class RowFilter
 {
     /// <param name="isDamaged">Such a row is kept for its error, because its cells may be in the wrong columns.</param>
     /// <exception cref="InvalidDataException">No row matches.</exception>
     public static List<CsvRecord> Apply(ListHeader header, List<CsvRecord> records, Func<CsvRecord, bool> isDamaged)
     {
-        if (header.Conditions.Count == 0 || records.Count == 0)
+        if ((header.Conditions.Count == 0 && header.Sign == 0) || records.Count == 0)
         {
             return records;
         }
 
-        List<CsvRecord> kept = records.FindAll(record =>
-            header.Conditions.All(values => values.Contains(ListHeader.Fold(record[values.Key]))) || isDamaged(record));
+        List<CsvRecord> kept = records.FindAll(record => Matches(header, record) || isDamaged(record));
         return kept.Count > 0
             ? kept
             : throw new InvalidDataException($"no row has the chosen values. {DescribeValues(header, records)}");
     }
+
+    /// <summary>Whether a row that looks like a total can be one. If the filter excludes it, it may as well be a bank
+    /// fee, unless it has a label and nothing in the filter's columns.</summary>
+    public static bool AdmitsTotal(ListHeader header, CsvRecord record, bool isLabeled) => Matches(header, record)
+        || (isLabeled && HasSign(header, record) && header.Conditions.All(values => record[values.Key].Trim() == ""));
+
+    /// <summary>A warning for each chosen value that no row has, if its column leaves rows out.</summary>
+    public static IEnumerable<(int Line, string Text)> FindUnmatched(ListHeader header, List<CsvRecord> records) =>
+        from values in header.Conditions
+        where values.Skip(1).Any()
+        let present = records.Select(record => record[values.Key]).Distinct().Select(ListHeader.Fold).ToHashSet()
+        where !present.IsSubsetOf(values)
+        from value in values.Except(present)
+        select (header.Line, $"no row has the value '{FieldText.Excerpt(value)}' under {header.Quoted(values.Key)}, "
+            + $"which has:  {new ListColumn(header, records, values.Key).Describe()}");
 
     /// <summary>A note with the values of the rows that were left out, to expose a misspelled one; null for none.
     /// </summary>
@@ -38,12 +52,27 @@ internal static class RowFilter
     public static string Count(int rows) => rows == 1 ? "1 row" : $"{rows} rows";
 
     /// <summary>A note that lists the lines of some records; null for none.</summary>
-    public static string? Note(string label, IEnumerable<CsvRecord> records) => records.Any()
-        ? $"{label}: {FieldText.Excerpt(string.Join(", ", records.Select(record => record.Line)))}"
-        : null;
+    public static string? Note(string label, IEnumerable<CsvRecord> records) =>
+        Note(label, records.Select(record => record.Line));
 
-    private static string DescribeValues(ListHeader header, List<CsvRecord> records) => string.Join(
-        ". ",
-        from values in header.Conditions
-        select $"By {header.Quoted(values.Key)}:  {new ListColumn(header, records, values.Key).Describe()}");
+    public static string? Note(string label, IEnumerable<int> lines) =>
+        lines.Any() ? $"{label}: {FieldText.Excerpt(string.Join(", ", lines))}" : null;
+
+    private static bool Matches(ListHeader header, CsvRecord record) => HasSign(header, record)
+        && header.Conditions.All(values => values.Contains(ListHeader.Fold(record[values.Key])));
+
+    // A row whose amount cannot be read is kept for its error.
+    private static bool HasSign(ListHeader header, CsvRecord record) => header.Sign == 0
+        || record.Cells.Length <= header.Amount || MemberCells.ValueOf(record[header.Amount]) is not { } amount
+        || Math.Sign(amount) == header.Sign || (amount == 0 && RowReader.MayBeSplit(header, record, header.Amount));
+
+    private static string DescribeValues(ListHeader header, List<CsvRecord> records)
+    {
+        IEnumerable<string> parts =
+            from values in header.Conditions
+            select $"By {header.Quoted(values.Key)}:  {new ListColumn(header, records, values.Key).Describe()}";
+        CsvRecord[] opposite = [.. records.Where(record => !HasSign(header, record))];
+        string sign = $"Not {(header.Sign > 0 ? ListSyntax.Positive : ListSyntax.Negative)}:  ";
+        return string.Join(". ", opposite is [] ? parts : parts.Append(sign + ListColumn.Sum(header, opposite)));
+    }
 }

@@ -15,12 +15,21 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
     private readonly Dictionary<int, string> _keys = DerivedKeys.Assign(header, records, ledger);
     private readonly bool? _isDayFirst = CellDate.IsDayFirst(records.Select(record => record[header.Date]));
     private readonly bool _expectsNames = ListHeader.Fold(header.Record[header.Party]) != header.Layout.Required[0];
+
+    // Beside the names of accounts, numbers are account numbers too.
+    private readonly bool _doubtsNumbers = header.IsChosen(header.Party) && records
+        .Select(record => record[header.Party].Trim())
+        .All(cell => ListLedger.IsNumber(cell) || ledger.NameOf(cell) is null);
+
     private (string Sign, int Line)? _currency;
     private bool _hasTextAfterAmount;
 
+    /// <summary>The derived key of each line that has one.</summary>
+    public Dictionary<int, string> Keys => _keys;
+
     public ListRow Read(CsvRecord record)
     {
-        CellAmount amount = CellAmount.Of(record[header.Amount]);
+        CellAmount amount = header.AmountOf(record);
         if ((CheckShape(record) ?? CheckAmount(record, amount)) is { } error)
         {
             return new ListRow(record.Line, null, error);
@@ -63,7 +72,7 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
 
     /// <summary>The amount that each derived key stands for.</summary>
     public Dictionary<string, decimal?> AmountsByKey() => records.Where(record => _keys.ContainsKey(record.Line))
-        .ToDictionary(record => _keys[record.Line], record => CellAmount.Of(record[header.Amount]).Value);
+        .ToDictionary(record => _keys[record.Line], record => header.AmountOf(record).Value);
 
     /// <summary>Whether a row is intact, and its amount is zero or empty.</summary>
     public bool HasNothingToPay(CsvRecord record) => record.Cells.Length > header.Amount
@@ -109,7 +118,7 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
 
     private string? CheckFields(CsvRecord record, string memo, out Money amount)
     {
-        string? amountError = FieldText.ParseAmount(CellAmount.Of(record[header.Amount]).Plain, out amount);
+        string? amountError = FieldText.ParseAmount(header.AmountOf(record).Plain, out amount);
         return CheckParty(record[header.Party].Trim()) ?? amountError ?? FieldText.CheckMemo(memo)
             ?? (header.Key < 0 ? null : FieldText.CheckKey(record[header.Key]));
     }
@@ -128,10 +137,26 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
             return null;
         }
 
-        string[] beside = [.. record.Cells.Where((_, at) => header.RoleOf(at) is null).SelectMany(ledger.Displaying)];
-        return beside.Length == 0 || beside.Contains(name)
-            ? null
-            : $"account {FieldText.Excerpt(party)} is {name}, but the row has the display name of {beside[0]}.";
+        string[] cells =
+            [.. record.Cells.Where((cell, at) => header.RoleOf(at) is null && !ListLedger.IsNumber(cell))];
+        string[] displayed = [.. cells.SelectMany(ledger.Displaying)];
+        string?[] named = _doubtsNumbers ? [.. cells.Select(ledger.NameOf)] : [];
+        string fact = $"account {FieldText.Excerpt(party)} is {name}";
+        if (displayed.Contains(name) || (displayed is [] && named.Contains(name)))
+        {
+            return null;
+        }
+
+        if (displayed is [var other, ..])
+        {
+            return $"{fact}, but the row has the display name of {other}.";
+        }
+
+        fact += named.OfType<string>().FirstOrDefault() is { } first ? $", but the row names {first}" : null;
+        return _doubtsNumbers
+            ? $"{fact}. If the numbers under {header.Quoted(header.Party)} are not account numbers, choose a "
+                + "column of names."
+            : null;
     }
 
     private bool IsTransfer(string line) =>
@@ -182,8 +207,9 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
 
         if (amount.Value is null && MemberCells.ValueOf(record[header.Amount]) < 0)
         {
-            return $"{FieldText.Excerpt(record[header.Amount])} is refused: the amount is negative. Remove the row, or "
-                + "subtract it from another row of that account.";
+            return $"{FieldText.Excerpt(record[header.Amount])} is refused: the amount is negative. Remove the row, "
+                + "or subtract it from another row of that account. To book only the positive amounts, add --sign "
+                + "positive; to book only the negative ones, without their sign, add --sign negative.";
         }
 
         if (amount.Value == 0 && CheckSplitAmount(record) is var (likely, maybe) && (likely ?? maybe) is { } split)

@@ -40,7 +40,7 @@ internal static partial class TotalRows
 
             above += section;
             decimal[] sums = next == 0 ? [all] : section == 0 ? [above] : [above, section];
-            if (!Readings(CellAmount.Of(total[header.Amount])).Any(sums.Contains))
+            if (!Readings(header.AmountOf(total)).Any(sums.Contains))
             {
                 yield return new ListRow(total.Line, null, string.Create(
                     CultureInfo.InvariantCulture,

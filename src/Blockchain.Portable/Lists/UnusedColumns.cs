@@ -7,7 +7,6 @@ internal sealed class UnusedColumns
 {
     private const int MaxGroups = 4;
     private const int MaxValueLength = 80;
-    private const Sense Unwanted = Sense.Outgoing | Sense.Failed | Sense.Unsettled;
 
     /// <summary>They refuse the list until an option answers them.</summary>
     public List<ColumnFinding> Conflicts { get; } = [];
@@ -44,28 +43,23 @@ internal sealed class UnusedColumns
                 record[column].Any(char.IsAsciiDigit) && MemberCells.ValueOf(record[column]) is not null);
             if ((MeantBy(column) ?? (mayBeBalance ? "balance" : null)) is { } role)
             {
-                string heading = header.HeadingOf(column);
-                ColumnChoice[] choices = [.. UsesOf(role, heading), ColumnChoice.Ignore("to leave it out", heading)];
+                string name = header.ReferenceTo(column);
+                ColumnChoice[] choices = [.. UsesOf(role, name), ColumnChoice.Ignore("to leave it out", name)];
                 ColumnFinding finding = new($"the column {header.Quoted(column)} is ignored", choices);
-                yield return (header.Record.Line, finding.ToString());
+                yield return (header.Line, finding.ToString());
             }
         }
 
         string? MeantBy(int column) => header.Misspelled(column) ?? header.Qualified(column);
     }
 
-    private static ColumnChoice[] UsesOf(string role, string heading)
-    {
-        if (role != "balance")
-        {
-            return [ColumnChoice.Use("to use it", role, heading)];
-        }
-
-        ColumnChoice debt = ColumnChoice.Use("if it is what members owe", ListLayout.Debt, heading);
-        return ColumnWords.OfHeading(heading).HasFlag(Sense.Debt)
-            ? [debt]
-            : [ColumnChoice.Use("if it is what members have", role, heading), debt];
-    }
+    // Even "owed" does not say who owes whom.
+    private static ColumnChoice[] UsesOf(string role, string column) => role == "balance"
+        ? [
+            ColumnChoice.Use("if it is what members have", role, column),
+            ColumnChoice.Use("if it is what members owe", ListLayout.Debt, column),
+        ]
+        : [ColumnChoice.Use("to use it", role, column)];
 
     private static ColumnFinding Rivalry(ListColumn column, string role)
     {
@@ -73,10 +67,10 @@ internal sealed class UnusedColumns
         int holder = header.At(role);
         string text = $"the columns {header.Quoted(holder)} and {header.Quoted(column.Index)} could both be the {role}";
         return header.IsChosen(holder)
-            ? new(text, [ColumnChoice.Ignore("to use the first", column.Heading)])
+            ? new(text, [ColumnChoice.Ignore("to use the first", column.Reference)])
             : new(text, [
-                ColumnChoice.Use("to use the first", role, header.HeadingOf(holder)),
-                .. UsesOf(role, column.Heading).Take(1).Select(use => use with { Purpose = "to use the second" })]);
+                ColumnChoice.Use("to use the first", role, header.ReferenceTo(holder)),
+                ColumnChoice.Use("to use the second", role, column.Reference)]);
     }
 
     private static ColumnChoice[] ChoicesOf(ListColumn column, bool isConflict)
@@ -84,14 +78,13 @@ internal sealed class UnusedColumns
         ListHeader header = column.Header;
         string[] values = [.. column.Values.Take(2 * MaxGroups)];
         List<ColumnChoice> choices = [];
-        foreach (string value in values.Where(value => value.Length <= MaxValueLength && !ScaleWords.IsUnit(value))
-            .OrderBy(value => (ColumnWords.Of(value) & Unwanted) != 0))
+        foreach (string value in values.Where(value => value.Length <= MaxValueLength && !ScaleWords.IsUnit(value)))
         {
-            ListOption where = new(ListSyntax.Where, $"{column.Heading}={value}");
+            ListOption where = new(ListSyntax.Where, $"{column.Reference}={value}");
             if (isConflict && header.Layout == ListLayout.Members && !header.IsChosen(header.Amount)
                 && ColumnWords.Of(value).HasFlag(Sense.Outgoing))
             {
-                ListOption debt = new(ListSyntax.Column, $"{ListLayout.Debt}={header.HeadingOf(header.Amount)}");
+                ListOption debt = new(ListSyntax.Column, $"{ListLayout.Debt}={header.ReferenceTo(header.Amount)}");
                 choices.Add(new("to import debts as negative balances", where, debt));
             }
             else if (values.Length > 1)
@@ -100,7 +93,8 @@ internal sealed class UnusedColumns
             }
         }
 
-        return [.. choices, ColumnChoice.Ignore(isConflict ? "to use all as they are" : "to use all", column.Heading)];
+        string all = isConflict ? "to use all as they are" : "to use all";
+        return [.. choices, ColumnChoice.Ignore(all, column.Reference)];
     }
 
     private void Add(ListColumn column)
@@ -119,9 +113,9 @@ internal sealed class UnusedColumns
         {
             Conflicts.Add(new(
                 $"{subject} is not used, which {ListSyntax.StrictColumns} does not accept",
-                [ColumnChoice.Ignore("if it does not matter", column.Heading)]));
+                [ColumnChoice.Ignore("if it does not matter", column.Reference)]));
         }
-        else if (column.Values.Take(MaxGroups + 1).Count() is > 1 and <= MaxGroups)
+        else if (column.Values.Take(MaxGroups + 1).Count() is > 1 and <= MaxGroups || evidence.IsDoubtful)
         {
             Remarks.Add(new($"{subject} is not used:  {column.Describe()}", ChoicesOf(column, isConflict: false)));
         }

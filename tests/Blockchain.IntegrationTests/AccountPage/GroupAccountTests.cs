@@ -108,7 +108,25 @@ public sealed class GroupAccountTests(Chromium browser)
         await CheckListAsync(page, "from,amount,key\nmaria,1,a\n");
         await page.SeeAsync("1 row: 1 ready.");
 
-        (await club.MemosOfAsync("club")).Should().Equal("Apples", "Plums");
+        await CheckListAsync(page, "from,amount,amount,key\nmaria,1,2,a\n");
+        await ChooseAsync("Column 3 (amount)", "Amount");
+        await page.PressAsync("Check the list");
+        await page.SeeAsync("Collect 2.00");
+
+        await page.Page.GetByLabel("The file has no heading row").CheckAsync();
+        await CheckListAsync(page, "maria;-1,50;Figs\nbob;3,00;Refund\n");
+        await ChooseAsync("Column 1 (maria)", "Who pays");
+        await ChooseAsync("Column 2 (-1,50)", "Amount");
+        await ChooseAsync("Column 3 (Figs)", "Memo");
+        await ChooseAsync("Rows to use", "Only negative amounts, without their sign");
+        await page.TypeAsync("Name of this list", "week-2");
+        await page.PressAsync("Check the list");
+        await page.SeeAsync("1 row: 1 ready.");
+        await page.CheckAsync("list-positions");
+        await page.PressAsync("Collect 1.50");
+        await page.SeeAsync("1 row: 1 paid.");
+
+        (await club.MemosOfAsync("club")).Should().Equal("Apples", "Plums", "Figs");
         page.ExpectNoErrors();
 
         Task ChooseAsync(string heading, string label) => page.Page.GetByLabel(heading, new() { Exact = true })

@@ -31,7 +31,7 @@ public sealed class OwedPageTests(Chromium browser)
         await club.RunAsync("admin", "deposit", "cy", "100");
         await club.ActAsAsync("cy", "t club 7 cash; allow club 50");
         await page.PressAsync("Unpaid collections");
-        await page.SeeAsync("Held: a later payment may cover it.");
+        await page.SeeAsync("7.00 was sent since, up to this payment, so it is held.");
         await page.Page.GetByText("Decide").Last.ClickAsync();
         await page.CheckAsync("owed");
         await page.PressAsync("Collect up to 25.00");

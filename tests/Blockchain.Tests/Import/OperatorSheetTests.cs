@@ -20,7 +20,7 @@ public sealed class OperatorSheetTests
         await using Site site = await Site.StartAsync(options => options.Tls = false);
 
         (await RefusalAsync(site, "import-opening-and-closing", "--yes")).Should().Contain("'balance=closing balance'");
-        (await RefusalAsync(site, "import-owes")).Should().Contain("--column debt=owes").And.NotContain("balance");
+        (await RefusalAsync(site, "import-owes")).Should().ContainAll("balance=owes", "debt=owes");
         (await RefusalAsync(site, "import-id-column")).Should().Contain("balance=Account balance").And.NotContain("Id");
         (await RefusalAsync(site, "import-all-debit", "--yes")).Should().Match("*owed*50.00*--column debt=balance*");
         (await RefusalAsync(site, "import-comma-into-limit")).Should().Match("*--yes*single amount 1,200.00*");

@@ -68,6 +68,36 @@ public sealed class OrdinarySheetTests : IDisposable
         _alice.Recorded.Should().Equal("2|2.00|may:bob:2|");
     }
 
+    [Theory]
+    [InlineData("--where week=10 --strict", 1, "*booking of 1970-01-01 (veg:bob:1) may be this row or line 2*", 1)]
+    [InlineData("--where week=10 --allow-similar", 0, "*warning: line 3*HELD (this or an equal row was booked*", 1)]
+    [InlineData("", 0, "*each other's status*2, 3*SUCCESS*PAID_BEFORE (1970-01-01)*", 2)]
+    public async Task A_row_that_may_have_taken_the_key_of_an_equal_one_is_not_simply_called_paid(
+        string options, int exit, string message, int paid)
+    {
+        await _alice.PayAsync("to,amount,week\nbob,1,9\n", "--key veg --where week=9");
+
+        (int Exit, string Output) run =
+            await _alice.PayAsync("to,amount,week\nbob,1,9\nbob,1,10\n", $"--key veg {options}");
+
+        run.Output.Should().Match(message);
+        (run.Exit, _alice.Recorded.Length).Should().Be((exit, paid));
+    }
+
+    [Theory]
+    [InlineData("Household,Member", "2,carol", "account 2 is bob, but the row names carol. If the numbers*")]
+    [InlineData("Household,Member", "2,Lee", "account 2 is bob. If the numbers under 'Household'*")]
+    [InlineData("Household,Member", "2,BOB", null)]
+    [InlineData("Household,Member", "bob,carol", null)]
+    public async Task A_chosen_column_of_numbers_shows_whose_accounts_they_are(string head, string row, string? warning)
+    {
+        (int exit, string output) =
+            await _alice.PayAsync($"{head},amount\n{row},1\n", "--column to=Household --key k --strict");
+
+        (exit, _alice.Recorded.Length).Should().Be(warning is null ? (0, 1) : (1, 0), output);
+        output.Should().Match($"*{warning}*");
+    }
+
     [Fact]
     public async Task A_row_is_not_paid_again_when_its_display_name_moves_to_another_account()
     {

@@ -45,7 +45,26 @@ public sealed class UnusedColumnTests
     [InlineData("type", "A|C|D", "RRR")]
     [InlineData("title", "Dr|Dr", "---")]
     [InlineData("Dr/Cr", "Dr|Dr", "-CC")]
-    [InlineData("x", "Debit|Debit", "-CC")]
+    [InlineData("type", "Debit|Debit", "-CC")]
+    [InlineData("card type", "debit|debit", "-RR")]
+    [InlineData("type", "Cash|Debit", "RRR")]
+    [InlineData("type", "Transfer|Withdrawal", "RCC")]
+    [InlineData("Cash or Check", "Cash|Check", "RRR")]
+    [InlineData("Receipt Y/N", "Y|N", "RRR")]
+    [InlineData("Junior/Senior", "Junior|Senior", "RRR")]
+    [InlineData("sign-up form", "sent|sent", "---")]
+    [InlineData("Member's credit", "sent|sent", "---")]
+    [InlineData("direction", "N|S", "RRR")]
+    [InlineData("direction", "out|out", "-CC")]
+    [InlineData("D/K", "D|K", "RCC")]
+    [InlineData("Af Bij", "Af|Af", "-RR")]
+    [InlineData("Debet of kredit", "Debet|Kredit", "RCR")]
+    [InlineData("member status", "new|returned", "RRR")]
+    [InlineData("member status", "active|canceled", "RRR")]
+    [InlineData("member status", "p|q|r|t|void", "RR-")]
+    [InlineData("status", "active|pending", "RRR")]
+    [InlineData("Payment_Status", "Completed|Denied", "CCR")]
+    [InlineData("pack unit", "box|each|hundred", "RRR")]
     [InlineData("x", "Credit|Credit", "---")]
     [InlineData("Payment type", "Cash|Debit", "RRR")]
     [InlineData("Af Bij", "Af|Bij", "RCR")]
@@ -108,14 +127,15 @@ public sealed class UnusedColumnTests
 
         (await alice.PayAsync(Teams, options)).Output.Should().Contain(
             "column 'Af Bij' is not used:  Bij  2 rows  4.00;  Af  1 row  2.00\n"
-                + "to keep only some rows: --where 'Af Bij=Bij'; to use all: --ignore 'Af Bij'\n");
+                + "to keep only some rows: --where 'Af Bij=Bij' or --where 'Af Bij=Af'; "
+                + "to use all: --ignore 'Af Bij'\n");
         alice.Recorded.Should().HaveCount(paid);
     }
 
     [Theory]
     [InlineData(null, "--yes", "")]
     [InlineData("y", "", "")]
-    [InlineData("1", "", "3|2.00|b|")]
+    [InlineData("2", "", "3|2.00|b|")]
     [InlineData(null, "--where STATUS=completed", "3|2.00|b|")]
     [InlineData(null, "--where status=Denied --where=status=Completed --where to=bob", "2|1.00|a|")]
     [InlineData(null, "--ignore status", "2|1.00|a| 3|2.00|b|")]
@@ -134,7 +154,7 @@ public sealed class UnusedColumnTests
         using InMemoryPayer alice = new() { Answer = "" };
 
         (await alice.PayAsync(Statuses)).Output.Should().Match(
-            "column 'status'*\n1) *--where status=Completed\n2) *Denied\n3) *--ignore status\ntype a number*");
+            "column 'status'*\n1) *--where status=Denied\n2) *Completed\n3) *--ignore status\ntype a number*");
     }
 
     [Theory]
@@ -148,7 +168,7 @@ public sealed class UnusedColumnTests
         string csv = $"to,amount,key,\"{heading}\"\nbob,1,a,{value}\ncarol,2,b,other\n";
         string output = (await alice.PayAsync(csv, "--dry-run")).Output;
 
-        await alice.PayAsync(csv, output.Split("only some rows: ")[1].Split("; to use all")[0]);
+        await alice.PayAsync(csv, output.Split("only some rows: ")[1].Split(" or --where")[0]);
 
         alice.Recorded.Should().Equal("2|1.00|a|");
     }

@@ -31,12 +31,16 @@ internal sealed class Club(Site site) : IAsyncDisposable
         PaymentApi.ConnectMandates(this[name].Address.ToString(), site.PathOf($"clients/{name}"));
 
     /// <summary>Runs commands, expects an exit code, and returns all output.</summary>
-    public async Task<string> RunAsync(string name, string commands, int exit = 0, bool json = false)
+    public async Task<string> RunAsync(
+        string name, string commands, int exit = 0, bool json = false, string? answer = null)
     {
         await this[name].Session.SyncAsync();
         using StringReader input = new(commands);
         using StringWriter output = new();
-        Script script = new(input, output, output, new ScriptOptions(json, KeepGoing: false));
+        Script script = new(input, output, output, new ScriptOptions(json, KeepGoing: false))
+        {
+            ReadAnswer = answer is null ? null : _ => Task.FromResult<string?>(answer),
+        };
         (await new LocalTarget(this[name].Session, script, TimeProvider.System).RunScriptAsync(default))
             .Should().Be(exit, output.ToString());
         return output.ToString();

@@ -45,7 +45,9 @@ public sealed class OwedTests
         await club.RunAsync("club", list, exit: 1);
         await club.RunAsync("ann", "t club 4; allow club 50");
 
-        foreach (string retry in new[] { list, "collect --owed", "collect ann 4 March --key a1" })
+        (await club.RunAsync("club", "collect ann 4 March --key a1", exit: 1, json: true))
+            .Should().Contain("collection-held");
+        foreach (string retry in new[] { list, "collect --owed" })
         {
             (await club.RunAsync("club", retry, exit: 1)).Should().Contain("may have been paid by the transfer");
         }
@@ -108,6 +110,57 @@ public sealed class OwedTests
         (await OwedAsync(club)).Should().Be("jan 4.00 held, feb 5.00");
         await club.RunAsync("ann", "t club 0.30; t club 2.50");
         (await club.RunAsync("club", "collect --owed", exit: 1)).Should().Contain("2 HELD");
+    }
+
+    [Theory]
+    [InlineData("t club 5", "collect ann 3 --key a", 0)]
+    [InlineData("t club 1", "collect ann 3 --key a", 0)]
+    [InlineData("t club 2; t club 3", "collect ann 3 --key a", 1)]
+    [InlineData("t club 1; t club 2; t club 1", "collect ann 3 --key a", 1)]
+    [InlineData("t club 3", "collect ann 2 --key a", 1)]
+    [InlineData("t club 2", "collect ann 2 --key a", 1)]
+    public async Task A_single_retry_is_held_only_by_exactly_its_amount(string sent, string retry, int exit)
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", "collect ann 3 --key a", exit: 1);
+        await club.RunAsync("ann", $"{sent}; allow club 50");
+
+        (await club.RunAsync("club", retry, exit)).Should().Contain(exit == 0 ? "ann has sent you" : "a is held");
+        (await OwedAsync(club)).StartsWith("a 3.00", StringComparison.Ordinal).Should().Be(exit != 0);
+    }
+
+    [Fact]
+    public async Task A_partly_paid_row_is_a_warning_that_strict_turns_into_a_hold()
+    {
+        await using Club club = await StartAsync();
+        string list = List(club, "ann,3,a,\nben,4,b,");
+        await club.RunAsync("club", list, exit: 1);
+        await club.RunAsync("ann", "t club 2; allow club 50");
+        await club.RunAsync("ben", "allow club 50");
+
+        (await club.RunAsync("club", "collect --owed --dry-run")).Should().Match("warning: *partly paid*2.00*");
+        (await club.RunAsync("club", "collect --owed", exit: 1, answer: "n")).Should().Contain("not confirmed");
+        (await club.RunAsync("club", $"{list} --strict", exit: 1)).Should().ContainAll("1 HELD", "1 SUCCESS");
+        (await club.RunAsync("club", "collect --owed --strict", exit: 1)).Should().Match("*HELD*2.00 in all*");
+        (await club.Site.BalancesAsync()).Should().Be("club 16.00, ann 8.00, ben 6.00");
+        await club.RunAsync("club", "collect --owed", answer: "y");
+        (await club.Site.BalancesAsync()).Should().Be("club 19.00, ann 5.00, ben 6.00");
+    }
+
+    [Fact]
+    public async Task Both_sides_see_a_held_row_with_the_sum_that_was_sent()
+    {
+        await using Club club = await StartAsync();
+        await club.RunAsync("club", List(club, "ann,3,a,March"), exit: 1);
+        await club.RunAsync("ann", "t club 3.50 shirt");
+        using FakeTerminal terminal = new(columns: 200);
+        using PromptSession session = new(club["ann"].Session, terminal, null, TimeProvider.System);
+        Task<int> prompt = Task.Run(() => session.RunAsync(default));
+
+        await terminal.Screen.UntilRowAsync("you have sent 3.50 since, so it is held for club to decide");
+        (await club.RunAsync("club", "owed")).Should().Match("*HELD, see block *; 3.50 sent since*");
+        terminal.Type("q\r");
+        await prompt;
     }
 
     [Fact]
@@ -229,6 +282,7 @@ public sealed class OwedTests
         (await http.PostAsJsonAsync("/owed/collect", new { key = "a1" }))
             .StatusCode.Should().Be(HttpStatusCode.BadRequest);
         (await http.PostAsJsonAsync("/owed/forgive", new { row = "a3" })).EnsureSuccessStatusCode();
+        (await CollectAsync(new { strict = true, dryRun = true })).Should().Equal("HELD", "HELD", "HELD");
         (await CollectAsync(new { })).Should().Equal("HELD", "SUCCESS", "HELD");
         (await CollectAsync(new { row = "a1", dryRun = true })).Should().Equal("READY");
         (await http.GetStringAsync("/owed")).Should().Contain("a1").And.NotContainAny("a2", "a3");

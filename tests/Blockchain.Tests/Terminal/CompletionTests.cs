@@ -13,7 +13,7 @@ public sealed class CompletionTests
     [InlineData("pay a.csv --yes --w", "--where")]
     [InlineData("pay a.csv --a", "--allow-similar --atomic")]
     [InlineData("collect a.csv --a", "--allow-similar")]
-    [InlineData("collect a.csv --s", "--strict --strict-columns")]
+    [InlineData("collect a.csv --s", "--sign --strict --strict-columns")]
     [InlineData("b; balance --", "--at --tz")]
     [InlineData("nothing --", "")]
     public void Tab_offers_what_the_command_accepts(string typed, string offered) =>

@@ -32,7 +32,7 @@ internal static class OwedHandlers
 
     public static async Task<ApiResponse> CollectAsync(ApiRequest request, ClientApplication app)
     {
-        RequestFields fields = await RequestFields.ReadAsync(request, ["row"]);
+        RequestFields fields = await RequestFields.ReadAsync(request, ["row", "strict"]);
         if (FindError(fields) is { } error)
         {
             return ApiResponse.BadRequest(error);
@@ -43,7 +43,7 @@ internal static class OwedHandlers
             return notReady;
         }
 
-        return await app.Owed.PlanRetryAsync(fields["row"], fields.DryRun) is { } order
+        return await app.Owed.PlanRetryAsync(fields["row"], fields.DryRun, fields.IsStrict) is { } order
             ? await BatchEndpoint.SubmitAsync(order, request, app, holdsRefused: true)
             : OwedOperations.NotOwed(fields["row"]!).ToProblem();
     }

@@ -36,6 +36,8 @@ internal sealed partial class RequestFields
 
     public bool DryRun => this["dryrun"] == bool.TrueString;
 
+    public bool IsStrict => this["strict"] == bool.TrueString;
+
     /// <summary>A field by its lower-case name; null if it is absent or null.</summary>
     public string? this[string name] => _values.GetValueOrDefault(name).Value;
 
@@ -124,7 +126,7 @@ internal sealed partial class RequestFields
             Guardians = isValid ? [.. value.EnumerateArray().Select(each => each.ToString())] : null;
         }
         else if (!_names.Contains(name) || value.ValueKind == JsonValueKind.String
-            || (name, value.ValueKind) is ("dryrun", not JsonValueKind.Null)
+            || (name, value.ValueKind) is ("dryrun" or "strict", not JsonValueKind.Null)
                 or ("to" or "from" or "original" or "payer" or "collector" or "account" or "threshold",
                     JsonValueKind.Number))
         {
@@ -157,11 +159,11 @@ internal sealed partial class RequestFields
             return;
         }
 
-        if (name == "dryrun")
+        if (name is "dryrun" or "strict")
         {
-            bool isValid = bool.TryParse(value, out bool dryRun);
+            bool isValid = bool.TryParse(value, out bool isSet);
             Error ??= isValid ? null : $"{source} must be true or false.";
-            value = dryRun.ToString();
+            value = isSet.ToString();
         }
 
         if (!_values.TryAdd(name, (value, source)) && _values[name] is var first && first.Value != value)

@@ -11,7 +11,14 @@ namespace Blockchain.Client.Application;
 /// <param name="Warning">Why it might not mean what it says.</param>
 /// <param name="From">The client's own account, if the row names one.</param>
 internal sealed record BatchRow(
-    int Line, TransferOrder? Order, string? Error = null, string? Warning = null, string? From = null);
+    int Line, TransferOrder? Order, string? Error = null, string? Warning = null, string? From = null)
+{
+    /// <inheritdoc cref="ListRow.KeyUsedOn"/>
+    public string? KeyUsedOn { get; init; }
+
+    /// <inheritdoc cref="ListRow.IsUncertain"/>
+    public bool IsUncertain { get; init; }
+}
 
 /// <summary>A list to pay.</summary>
 internal sealed record BatchOrder(IReadOnlyList<BatchRow> Rows)
@@ -24,6 +31,9 @@ internal sealed record BatchOrder(IReadOnlyList<BatchRow> Rows)
 
     /// <summary>Whether to collect rows that are held or forgiven.</summary>
     public bool OverridesHolds { get; init; }
+
+    /// <summary>Whether any transfer since a collection failed holds it, however small.</summary>
+    public bool IsStrict { get; init; }
 
     public bool DryRun { get; init; }
 
@@ -53,7 +63,8 @@ internal enum BatchStatus
     Cancelled,
     Refused,
 
-    /// <summary>A failed collection that its payer may have paid by hand since.</summary>
+    /// <summary>A failed collection that its payer may have paid by hand since, or a row whose key may be that of
+    /// another.</summary>
     Held,
     Forgiven,
 }

@@ -45,7 +45,9 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
         {
             if (checker.Errors.Count == 0)
             {
-                new CollectionCheck(process, session.Owed, keys).Mark(planner._items, order);
+                CollectionCheck collections = new(process, session.Owed, keys);
+                collections.Mark(planner._items, order);
+                checker.Warnings.AddRange(collections.Warnings);
             }
 
             return planner.Available(process.Ledger, process.Id);
@@ -81,6 +83,20 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
             : $"'from' is {FieldText.Excerpt(own)}, but a client pays only from its own account.";
     }
 
+    private static BatchItem Repeat(BatchRow row, KeyUse use)
+    {
+        BatchItem item = new(row.Line, row.Order!, use.First!, BatchStatus.Pending, null) { IsReplay = true };
+        if (row.IsUncertain)
+        {
+            string note = $"this or an equal row was booked on {row.KeyUsedOn}";
+            return item with { Status = BatchStatus.Held, Note = note };
+        }
+
+        return use.Block is null
+            ? item
+            : item with { Status = BatchStatus.PaidBefore, Index = use.Block, Note = row.KeyUsedOn };
+    }
+
     // A row that has settled since it was checked is already deducted.
     private Money Available(LedgerState ledger, int account) => new(_items
         .Where(item => item.Status == BatchStatus.Pending && !ledger.TryFind(item.Transfer.Id, out _, out _))
@@ -108,9 +124,8 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
             KeyWarning = check.Warning,
             AccountWarning = check.PayeeWarning,
         });
-        BatchStatus status = check.Key.Block is null ? BatchStatus.Pending : BatchStatus.PaidBefore;
         _items.Add(check.Key.IsRetry
-            ? new BatchItem(row.Line, order, check.Key.First!, status, check.Key.Block) { IsReplay = true }
+            ? Repeat(row, check.Key)
             : new BatchItem(row.Line, order, check.Transfer, BatchStatus.Ready, null));
     }
 }

@@ -14,17 +14,31 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
 
     private LedgerState Ledger => process.Ledger;
 
-    public static string DescribeHold(long block) => $"it may have been paid by the transfers up to block {block}";
+    /// <summary>About rows that <see cref="Mark"/> has left ready.</summary>
+    public List<(int Line, string Text)> Warnings { get; } = [];
 
-    /// <summary>Why a collection with an unpaid key needs the owner's explicit order; null if it does not.</summary>
+    /// <summary>Why a single collection with an unpaid key needs the owner's explicit order; null if it does not.
+    /// Programs retry these, so only a payment of exactly its amount holds one.</summary>
     public Rejection? FindObjection(Transfer collection)
     {
-        string? cause = FindManualPayment(collection) is { } block ? $"is held: {DescribeHold(block)}" : null;
-        cause = IsForgiven(collection) ? "was forgiven" : cause;
-        return cause is null
-            ? null
-            : Rejection.Refused($"{collection.PaymentKey} {cause}. 'collect --owed KEY' collects it anyway.");
+        string key = collection.PaymentKey;
+        if (IsForgiven(collection))
+        {
+            return Rejection.Refused($"{key} was forgiven. 'collect --owed KEY' collects it anyway.");
+        }
+
+        return FindExactPayment(collection) is { } block
+            ? new(
+                RejectionCode.CollectionHeld,
+                $"{key} is held: its amount was sent by hand, up to block {block}. If that paid it, run 'owed forgive "
+                    + "KEY'. If not, run 'collect --owed KEY'.")
+            : null;
     }
+
+    /// <summary>What the payer has sent since a collection failed; null for nothing.</summary>
+    public string? DescribeSent(Transfer collection) => SentSinceFailure(collection) is { Total: > 0 } sent
+        ? $"{Ledger.Find(collection.From)!.Name} has sent you {sent.Sum} since it failed"
+        : null;
 
     /// <summary>Names the other unpaid collection that has a transfer's key; null if there is none.</summary>
     public string? DescribeReplaced(Transfer transfer) =>
@@ -59,6 +73,10 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
         foreach ((int i, Outcome outcome) in unpaid.Zip(Ledger.Preview([.. unpaid.Select(i => items[i].Transfer)])))
         {
             items[i] = outcome == Outcome.Success ? items[i] : Abort(items[i], outcome);
+            if (outcome == Outcome.Success && !order.OverridesHolds && DescribeSent(items[i].Transfer) is { } sent)
+            {
+                Warnings.Add((items[i].Line, $"this row may be partly paid: {sent}. --strict holds such rows."));
+            }
         }
     }
 
@@ -69,9 +87,14 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
             return item with { Status = BatchStatus.Forgiven };
         }
 
-        if (!order.OverridesHolds && FindManualPayment(item.Transfer) is { } block)
+        if (SentSinceFailure(item.Transfer) is { Total: > 0 } sent
+            && (order.IsStrict || (!order.OverridesHolds && MayBePaid(item.Transfer, sent))))
         {
-            return item with { Status = BatchStatus.Held, Refusal = DescribeHold(block) };
+            return item with
+            {
+                Status = BatchStatus.Held,
+                Refusal = $"it may have been paid by the transfers up to block {sent.Latest}, {sent.Sum} in all",
+            };
         }
 
         if (FindLookalike(item.Transfer, order.Lookalikes) is { } key)
@@ -103,18 +126,12 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
     private BatchItem NoteReplaced(BatchItem item) =>
         DescribeReplaced(item.Transfer) is { } note ? item with { Note = note } : item;
 
-    private BatchItem NoteSent(BatchItem item)
-    {
-        decimal sent = SentSinceFailure(item.Transfer).Total;
-        string payer = Ledger.Find(item.Transfer.From)!.Name;
-        return sent == 0
-            ? item
-            : item with { Note = FormattableString.Invariant($"{payer} has sent you {sent:0.00} since it failed") };
-    }
+    private BatchItem NoteSent(BatchItem item) =>
+        DescribeSent(item.Transfer) is { } note ? item with { Note = note } : item;
 
     private BatchItem NoteRefund(BatchItem item) =>
         item.Transfer.Amount.Minor - Ledger.FindRefundable(item.Transfer.Id)?.Remaining.Minor is > 0 and long refunded
-            ? item with { Note = $"{new Money(refunded)} refunded" }
+            ? item with { Note = $"{new Money(refunded)} refunded{item.Note?.Insert(0, "; ")}" }
             : item;
 
     private FailedCollection? FailureOf(Transfer row) => Ledger.Collections.FindFailure(process.Id, row.PaymentKey);
@@ -147,9 +164,14 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
     }
 
     // A list may have changed the row's amount since it failed.
-    private long? FindManualPayment(Transfer row) => FailureOf(row) is { } failure
-        ? SentSinceFailure(row).Covering(new Money(Math.Min(row.Amount.Minor, failure.Transfer.Amount.Minor)))
-        : null;
+    private bool MayBePaid(Transfer row, SentSince sent) =>
+        sent.Covering(new Money(Math.Min(row.Amount.Minor, FailureOf(row)!.Transfer.Amount.Minor))) is not null;
+
+    private long? FindExactPayment(Transfer row) => FailureOf(row) is { } failure && failure.Transfer.From == row.From
+        && Ledger.Collections.FindHistory(row.From, row.To) is { } history
+            ? history.FindExactPayment(failure, row.Amount, Ledger)
+                ?? history.FindExactPayment(failure, failure.Transfer.Amount, Ledger)
+            : null;
 
     private SentSince SentSinceFailure(Transfer row)
     {

@@ -101,6 +101,7 @@ internal sealed record OrderCheck(Transfer Transfer)
             KeyUse.Of(order with { Memo = first.Memo }, ledger, first).IsRetry
                 ? $"{key} is already {(use.Block is null ? "pending" : "paid")} ({described}); only the memo differs: "
                     + $"\"{first.Memo}\" was recorded. Use that memo, or a new key to pay again."
-                : $"the idempotency key {key} belongs to another transfer ({described}). Choose another key.");
+                : $"the idempotency key {key} belongs to another transfer ({described}). Another key would pay "
+                    + "this one as well.");
     }
 }

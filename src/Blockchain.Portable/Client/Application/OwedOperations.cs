@@ -55,7 +55,7 @@ internal sealed class OwedOperations(IClientSession session)
     /// <summary>The list that retries what is owed.</summary>
     /// <param name="key">One collection, which is made even if it is held or forgiven; null for all.</param>
     /// <returns>Null if no collection has that key.</returns>
-    public async Task<BatchOrder?> PlanRetryAsync(string? key, bool dryRun)
+    public async Task<BatchOrder?> PlanRetryAsync(string? key, bool dryRun, bool isStrict)
     {
         await session.SyncAsync();
         Transfer[] rows = await session.ReadAsync(process => FindRows(process, key));
@@ -70,6 +70,7 @@ internal sealed class OwedOperations(IClientSession session)
             IsCollection = true,
             DryRun = dryRun,
             OverridesHolds = key is not null,
+            IsStrict = isStrict,
 
             // A spreadsheet may have reformatted the key before a later run collected the row.
             Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: key is not null),
@@ -106,7 +107,7 @@ internal sealed class OwedOperations(IClientSession session)
         OwedAnswer all = Describe(process);
         return all with
         {
-            Claims = Array.FindAll(all.Claims, each => each.SentIn is null && each.Block >= first),
+            Claims = Array.FindAll(all.Claims, each => each.Block >= first),
             LowAllowances = Array.FindAll(all.LowAllowances, each => each.Block >= first),
         };
     }

@@ -37,6 +37,9 @@ internal enum RejectionCode
     /// <summary>The idempotency key belongs to a held transfer.</summary>
     Held,
 
+    /// <summary>The payer may have paid the failed collection by hand.</summary>
+    CollectionHeld,
+
     /// <summary>The client is stopping. Nothing was stored, so a retry is safe.</summary>
     Stopping,
 }
@@ -60,6 +63,7 @@ internal sealed record Rejection(RejectionCode Code, string Summary, Advice? Adv
         RejectionCode.Unreachable => "unreachable",
         RejectionCode.UpgradeRequired => "upgrade-required",
         RejectionCode.Held => "held",
+        RejectionCode.CollectionHeld => "collection-held",
         _ => "refused",
     };
 

@@ -193,10 +193,12 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         return await session.ReadAsync(process =>
         {
             CollectionCheck collections = new(process, session.Owed, keys);
+            string? sent = collections.DescribeSent(check.Transfer)?.Insert(0, "may have been paid by hand: ");
+            string[] doubts = [.. new[] { collections.DescribeReplaced(check.Transfer), sent }.OfType<string>()];
             return check with
             {
                 Rejection = collections.FindObjection(check.Transfer),
-                Warning = collections.DescribeReplaced(check.Transfer) is { } text ? $"this {text}." : check.Warning,
+                Warning = doubts is [] ? check.Warning : $"this {string.Join(", and ", doubts)}.",
             };
         });
     }

@@ -42,5 +42,9 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
 
     private static BatchRow ToBatchRow(ListRow row) => new(
         row.Line, row.Entry is { } entry ? new TransferOrder(entry.Party, entry.Amount, entry.Memo, entry.Key) : null,
-        row.Error, row.Warning, row.Entry?.Own);
+        row.Error, row.Warning, row.Entry?.Own)
+    {
+        KeyUsedOn = row.KeyUsedOn,
+        IsUncertain = row.IsUncertain,
+    };
 }

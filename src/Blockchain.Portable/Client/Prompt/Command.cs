@@ -102,7 +102,7 @@ public abstract record Command
     internal sealed record Owed(string? Forgive = null, bool Dismiss = false) : Command;
 
     /// <summary>Retry the unpaid collection with a key, or with null all of them.</summary>
-    internal sealed record CollectOwed(string? Key, bool DryRun) : Command;
+    internal sealed record CollectOwed(string? Key, bool DryRun, bool Strict = false) : Command;
 
     /// <summary>Turn the trace on or off; null only shows the setting.</summary>
     internal sealed record Trace(bool? On) : Command;

@@ -14,7 +14,6 @@ namespace Blockchain.Client.Prompt;
 /// <param name="listed">Told the payment keys before they are paid under; null for nobody.</param>
 internal sealed class ListCommand(ClientApplication app, Action<string>? notice, Action<HashSet<string>>? listed)
 {
-    private const string Question = "pay anyway? [y/N] ";
     private const string Unconfirmed = "unconfirmed";
     private const int LongList = 1_000;
 
@@ -25,14 +24,16 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
             + "--strict refuses a doubtful list, and --yes accepts it. --allow-similar pays rows whose keys resemble "
             + "earlier ones (17 and 0017, INV-1 and inv-1) without a warning. For a sheet with other headings, "
             + "--column ROLE=HEADING chooses a column, --where HEADING=VALUE keeps only some rows, --ignore HEADING "
-            + "says that a column does not matter, and --key PREFIX derives the keys. --strict-columns refuses any "
-            + "other unused column.") with
+            + "says that a column does not matter, and --key PREFIX derives the keys. A position such as #3 can "
+            + "replace a heading. --sign positive or --sign negative keeps only such amounts, without their sign. "
+            + "--strict-columns refuses any other unused column.") with
     {
         FileOptions = OptionsOf(isCollection: false),
     };
 
     public static OptionSet OptionsOf(bool isCollection) =>
-        new([ListSyntax.Key, .. ListSyntax.Repeatable], [.. FlagsOf(isCollection), ListSyntax.StrictColumns]);
+        new([ListSyntax.Key, ListSyntax.Sign, .. ListSyntax.Repeatable],
+            [.. FlagsOf(isCollection), ListSyntax.StrictColumns]);
 
     /// <summary>The part that runs where the user is: reads the file once, and asks about any warnings.</summary>
     /// <param name="run">Runs the command, in this process or in a running client.</param>
@@ -60,7 +61,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         pay = pay with { Options = options, Answers = answers };
         Reply reply = await run(pay with { Warnings = OnWarning.Stop });
         return reply.Json is ProblemDto { Type: ProblemTypes.Prefix + Unconfirmed }
-            && (await dialog.Ask(Question))?.Trim().ToLowerInvariant() is "y" or "yes"
+            && await dialog.ConfirmAsync("pay anyway?")
                 ? await run(pay with { Warnings = OnWarning.Confirmed })
                 : reply;
     }
@@ -119,6 +120,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
     {
         IsAtomic = pay.Atomic,
         IsCollection = pay.IsCollection,
+        IsStrict = pay.Strict,
         DryRun = pay.DryRun,
         Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: pay.AllowSimilar),
         Warnings = list.Warnings,

@@ -39,7 +39,8 @@ internal static class ListReport
         IEnumerable<string> owing = plan.Owing
             .Select(owed => $"{wording.Account(owed.Key)} still owes {BatchPlan.Total(owed)}: "
                 + string.Join("; ", owed.Select(item => OwedText.Explain(item.Reason!)).Distinct()));
-        owing = items.Any(item => item.Status == BatchStatus.Held) ? owing.Append(OwedText.HoldAdvice) : owing;
+        bool hasHolds = items.Any(item => item is { Status: BatchStatus.Held, IsReplay: false });
+        owing = hasHolds ? owing.Append(OwedText.HoldAdvice) : owing;
         return new Reply(
             failed ? ExitCode.Failed : ExitCode.Done,
             rows.Length == 0 ? ["no payments"] : [.. table.Lines(), $"{total} in all: {counts}", .. owing],

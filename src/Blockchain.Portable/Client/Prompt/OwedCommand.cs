@@ -1,5 +1,7 @@
+using System.Text.Json.Nodes;
 using Blockchain.Client.Application;
 using Blockchain.Host;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
@@ -12,9 +14,10 @@ internal sealed class OwedCommand(ClientApplication app, Action<string>? notice,
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "owed", [], "[forgive KEY|dismiss]", "show what could not be collected", new OptionSet([]), Read,
-        "'collect --owed' retries your failed collections, except those that the payer may have paid by hand. "
-            + "'collect --owed KEY' collects one anyway, and 'owed forgive KEY' drops it. 'owed dismiss' ends the "
-            + "current notices about collections from your own account.");
+        "'collect --owed' retries your failed collections, but holds those that the payer's later transfers cover. "
+            + "With --strict, any later transfer holds them. 'collect --owed KEY' collects one anyway, and 'owed "
+            + "forgive KEY' drops it. 'owed dismiss' ends the current notices about collections from your own "
+            + "account.");
 
     public static bool IsRetry(CommandWords words) =>
         words.Words.TakeWhile(word => word.StartsWith("--", StringComparison.Ordinal))
@@ -22,14 +25,38 @@ internal sealed class OwedCommand(ClientApplication app, Action<string>? notice,
 
     public static ReadResult ReadRetry(CommandWords words)
     {
-        Arguments given = new($"collect {Option}", words, [], [Option, "--dry-run"]);
+        Arguments given = new($"collect {Option}", words, [], [Option, "--dry-run", "--strict"]);
         return (given.Fault, given.Values) switch
         {
             ({ } fault, _) => fault,
-            (_, []) => new Command.CollectOwed(null, given.Has("--dry-run")),
-            (_, [var key]) => new Command.CollectOwed(key.Text, given.Has("--dry-run")),
-            _ => new ParseFault("collect: name one key, or none for all. Usage: collect --owed [KEY] [--dry-run]"),
+            (_, [] or [_]) => new Command.CollectOwed(
+                given.Values.ElementAtOrDefault(0).Text, given.Has("--dry-run"), given.Has("--strict")),
+            _ => new ParseFault(
+                "collect: name one key, or none for all. Usage: collect --owed [KEY] [--dry-run] [--strict]"),
         };
+    }
+
+    /// <summary>The part of a retry that runs where the user is: asks about any warnings first.</summary>
+    /// <param name="run">Runs a command, given the text to append to what was typed.</param>
+    /// <param name="dialog">Null if nobody is there to ask.</param>
+    public static async Task<Reply> ConfirmAndRunAsync(
+        Command.CollectOwed retry, Func<Command.CollectOwed, string, Task<Reply>> run, ListDialog? dialog)
+    {
+        if (dialog is null || retry is not { Key: null, DryRun: false, Strict: false })
+        {
+            return await run(retry, string.Empty);
+        }
+
+        Reply plan = await run(retry with { DryRun = true }, " --dry-run");
+        if (plan.IsError)
+        {
+            return plan;
+        }
+
+        return JsonNode.Parse(plan.JsonText)?["warnings"] is JsonArray { Count: > 0 }
+            && !await dialog.ConfirmAsync("collect anyway?")
+                ? Reply.Error(ExitCode.Failed, "unconfirmed", "the retry was not confirmed; nothing was collected.")
+                : await run(retry, string.Empty);
     }
 
     public async Task<Reply> RunAsync(Command.Owed command)
@@ -52,7 +79,7 @@ internal sealed class OwedCommand(ClientApplication app, Action<string>? notice,
 
     public async Task<Reply> RunAsync(Command.CollectOwed command, CancellationToken cancellation)
     {
-        if (await app.Owed.PlanRetryAsync(command.Key, command.DryRun) is not { } order)
+        if (await app.Owed.PlanRetryAsync(command.Key, command.DryRun, command.Strict) is not { } order)
         {
             return Replies.Of(OwedOperations.NotOwed(command.Key!));
         }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Blockchain.Client.Application;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
@@ -13,7 +12,8 @@ internal static class OwedText
     public const string Nothing = "nothing is owed to this account";
 
     public const string HoldAdvice =
-        "If a held row was paid by hand, run 'owed forgive KEY'. If not, run 'collect --owed KEY'.";
+        "If a held row was paid by hand, run 'owed forgive KEY', and collect any rest under a new key. If none of it "
+            + "was, run 'collect --owed KEY'.";
 
     private const int MaxNotices = 3;
 
@@ -46,13 +46,14 @@ internal static class OwedText
         foreach (OwedRow row in rows)
         {
             string why = row.SentIn is { } block ? $"HELD, see block {block}" : row.Reason;
+            why += row.Sent is null ? null : $"; {row.Sent} sent since";
             table.Add($"{row.Block}", row.Payer, row.Amount, Wording.Plain(row.Key), why, Wording.Plain(row.Memo));
         }
 
         decimal total = rows.Sum(row => decimal.Parse(row.Amount, CultureInfo.InvariantCulture));
-        IEnumerable<string> lines = table.Lines()
-            .Append(FormattableString.Invariant($"{total:0.00} was not collected. 'collect --owed' tries again."));
-        return rows.Any(row => row.SentIn is not null) ? lines.Append(HoldAdvice) : lines;
+        IEnumerable<string> lines = table.Lines().Append(
+            FormattableString.Invariant($"{total:0.00} was not collected. 'collect --owed --strict' tries again."));
+        return rows.Any(row => row.Sent is not null) ? lines.Append(HoldAdvice) : lines;
     }
 
     private static IEnumerable<string> ForPayer(OwedAnswer answer, int limit)
@@ -62,7 +63,8 @@ internal static class OwedText
             string memo = claim.Memo.Length == 0 ? string.Empty : $" for \"{Wording.Plain(claim.Memo)}\"";
             yield return $"{claim.Collector} could not collect {claim.Amount}{memo}: {Explain(claim.Reason)}"
                 + $" (block {claim.Block})"
-                + (claim.SentIn is { } block ? $"; {CollectionCheck.DescribeHold(block)}" : string.Empty);
+                + (claim.Sent is null ? null : $"; you have sent {claim.Sent} since")
+                + (claim.SentIn is null ? null : $", so it is held for {claim.Collector} to decide");
         }
 
         if (answer.Claims.Length > limit)

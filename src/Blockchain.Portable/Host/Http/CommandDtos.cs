@@ -64,7 +64,8 @@ public sealed record PaymentsAnswer(string Command, bool DryRun, PaymentLine[] P
 /// <param name="To">The account paid.</param>
 /// <param name="Amount">Two decimals.</param>
 /// <param name="Key">The payment key.</param>
-/// <param name="Status">SUCCESS, ABORT, PAID_BEFORE, REFUSED, or in a dry run READY or PENDING.</param>
+/// <param name="Status">SUCCESS, ABORT, PAID_BEFORE, REFUSED, HELD, FORGIVEN, or in a dry run READY or PENDING.
+/// </param>
 /// <param name="Reason">Why it was aborted or refused, else null.</param>
 /// <param name="Index">Index of the block; null for none.</param>
 public sealed record PaymentLine(
@@ -74,7 +75,7 @@ public sealed record PaymentLine(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? From { get; init; }
 
-    /// <summary>More about a collection, such as that it was refunded; otherwise omitted.</summary>
+    /// <summary>More about the row, such as a refund or the day of an earlier booking; otherwise omitted.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Note { get; init; }
 

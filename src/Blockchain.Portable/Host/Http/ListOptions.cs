@@ -2,7 +2,8 @@ using System.Text.Json.Serialization;
 
 namespace Blockchain.Host.Http;
 
-/// <summary>What the user says a list means. Headings and values are compared without regard to case.</summary>
+/// <summary>What the user says a list means. Headings and values are compared without regard to case. A
+/// position such as <c>#3</c> can replace a heading.</summary>
 /// <param name="Columns">Each is <c>ROLE=HEADING</c>: the column to use for a role.</param>
 /// <param name="Where">Each is <c>HEADING=VALUE</c>. A row is kept if it has one of the values of every heading.
 /// </param>
@@ -14,5 +15,10 @@ public sealed record ListOptions(
     string[]? Columns = null, string[]? Where = null, string[]? Ignore = null, string? KeyPrefix = null,
     bool StrictColumns = false)
 {
+    /// <summary>"positive" or "negative" keeps only such amounts, and negative transfers lose their sign. A bank before
+    /// 0.7.0 refuses it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Sign { get; init; }
+
     internal static ListOptions None { get; } = new();
 }

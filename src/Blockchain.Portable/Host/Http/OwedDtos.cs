@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Blockchain.Core.Ledger;
 
 namespace Blockchain.Host.Http;
@@ -17,17 +18,24 @@ public sealed record OwedAnswer(string Command, OwedRow[] Owed, OwedRow[] Claims
 public sealed record OwedRow(
     string Payer, string Collector, string Amount, string Key, string Memo, string Reason, long Block, long? SentIn)
 {
+    /// <summary>The total of the payer's transfers to the collector since then, less refunds; null for none.</summary>
+    public string? Sent { get; init; }
+
     internal static OwedRow[] All(LedgerState ledger, Func<CollectionHistory, bool> isWanted) =>
     [
         .. from history in ledger.Collections.Histories.Where(isWanted)
            let sent = history.SumTransfers(ledger)
            from failure in history.Failures
            let transfer = failure.Transfer
+           let since = sent[transfer.PaymentKey]
            orderby failure.Index
            select new OwedRow(
                ledger.Find(transfer.From)!.Name, ledger.Find(transfer.To)!.Name, $"{transfer.Amount}",
                transfer.PaymentKey, transfer.Memo, failure.Outcome.Reason()!, failure.Index,
-               sent[transfer.PaymentKey].Covering(transfer.Amount)),
+               since.Covering(transfer.Amount))
+           {
+               Sent = since.Total > 0 ? since.Sum : null,
+           },
     ];
 
     /// <summary>A sentence to append if the row is held; otherwise null.</summary>
@@ -37,7 +45,13 @@ public sealed record OwedRow(
 
 /// <summary>Selects an unpaid collection.</summary>
 /// <param name="Row">Its idempotency key.</param>
-public sealed record OwedRequest(string? Row = null, bool DryRun = false);
+public sealed record OwedRequest(string? Row = null, bool DryRun = false)
+{
+    /// <summary>Whether a retry holds every row whose payer has sent anything since it failed. It is omitted when
+    /// false, because a client before 0.7.0 refuses it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Strict { get; init; }
+}
 
 /// <summary>An allowance that is running low.</summary>
 /// <param name="Last">The amount of the last collection.</param>

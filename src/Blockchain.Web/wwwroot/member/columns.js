@@ -3,7 +3,7 @@ import { h } from "../dom.js";
 import { field, input } from "./parts.js";
 
 /**
- * @typedef {{ heading: string, role: string | null, values: string[] }} Column
+ * @typedef {{ heading: string, label: string, role: string | null, values: string[] }} Column
  * @typedef {{ columns: Column[], missing: string[], conflicts: string[], remarks: string[] }} Sheet
  */
 
@@ -38,14 +38,18 @@ export const questionsOf = sheet => [
 /** @param {Column[]} columns @param {boolean} collect */
 export function columnMenus(columns, collect) {
     const menus = columns.map(column => menu(column, [collect ? "from" : "to", "amount", "key", "memo"]));
+    const sign = h("select", {}, h("option", { value: "" }, "All"),
+        option("Only positive amounts", { sign: "positive" }),
+        option("Only negative amounts, without their sign", { sign: "negative" }));
     const prefix = input();
     return {
         /** @type {HTMLDetailsElement} */
         element: h("details", {}, h("summary", {}, "Columns"), h("div", { class: "stack" },
-            h("div", { class: "figures" }, columns.map((column, at) => field(column.heading, menus[at]))),
+            h("div", { class: "figures" }, columns.map((column, at) => field(column.label, menus[at]))),
+            field("Rows to use", sign),
             field("Name of this list", prefix, "Only for a list without keys, such as dues-2027-01. Under the same "
                 + "name, no row is paid twice. Under a new name, every row is paid again."))),
         key: () => prefix.value.trim(),
-        parameters: () => menus.map(each => each.value).filter(Boolean),
+        parameters: () => [...menus, sign].map(each => each.value).filter(Boolean),
     };
 }

@@ -14,7 +14,9 @@ const RECORDING = "Each row is tried once, so one that can be paid by now is col
 const REPEAT = "Check the same file again to see where it stands. No row is ever paid twice.";
 
 /** @type {Record<string, string>} */
-const STATUSES = { Ready: "Ready", Pending: "Waiting", Success: "Paid", PaidBefore: "Paid earlier", Forgiven: "Forgiven" };
+const STATUSES = {
+    Ready: "Ready", Pending: "Waiting", Success: "Paid", PaidBefore: "Paid earlier", Forgiven: "Forgiven", Held: "Held",
+};
 
 /** @param {import("./types.js").Row[]} rows */
 function table(rows) {
@@ -54,6 +56,7 @@ export function listsScreen() {
         h("option", { value: "collect" }, "Collect from members"), h("option", { value: "pay" }, "Pay members"));
     const file = input({ type: "file", required: true, accept: ".csv,.tsv,.txt" });
     const similar = input({ type: "checkbox" });
+    const byPosition = input({ type: "checkbox" });
     const result = h("div", { class: "stack" });
     const columns = h("div", { class: "stack" });
     /** @type {ReturnType<typeof columnMenus> | undefined} */
@@ -81,7 +84,7 @@ export function listsScreen() {
         const content = new Blob([await chosen.arrayBuffer().catch(() => {
             throw new Error("the file has changed or moved. Choose it again.");
         })]);
-        const query = { collect, allowSimilar: similar.checked, key: menus?.key() };
+        const query = { collect, allowSimilar: similar.checked, byPosition: byPosition.checked, key: menus?.key() };
         const choices = menus?.parameters() ?? [];
         /** @type {(reviewed?: string) => Promise<List>} */
         const run = reviewed => upload([address("/page/lists", { ...query, reviewed }), ...choices].join("&"), content);
@@ -114,13 +117,14 @@ export function listsScreen() {
         field("What do you want to do?", mode),
         field("CSV file", file, "Its columns are from (to collect) or to (to pay), amount, key and, optionally, memo. "
             + "A key, such as ann-2027-01, is paid only once. If your sheet has other columns, you are asked."),
+        h("label", { class: "check" }, byPosition, "The file has no heading row"),
         columns,
         h("label", { class: "check" }, similar, "Allow keys that resemble earlier ones"),
     ], "Check the list", check);
     chooser.addEventListener("input", event => {
         version++;
         show(result);
-        if (event.target === file || event.target === mode) {
+        if ([file, mode, byPosition].includes(event.target)) {
             menus = undefined;
             columns.replaceChildren();
         }

@@ -20,7 +20,9 @@ export const owedNotices = owed => owed && [
         h("a", { href: "#/owed" }, "See who owes")),
     owed.claimCount + owed.lowAllowances.length > 0 && note("plain", h("div", { class: "stack" },
         owed.claims.map(claim => h("p", {}, `${claim.collector} could not collect ${amount(claim.amount)}`,
-            claim.memo && [" (", quoted(claim.memo), ")"], `: ${reason(claim.reason)}.`)),
+            claim.memo && [" (", quoted(claim.memo), ")"], `: ${reason(claim.reason)}.`,
+            claim.sent && ` You have sent ${amount(claim.sent)} since.`,
+            claim.sentIn !== null && ` It is held for ${claim.collector} to decide.`)),
         owed.claimCount > owed.claims.length && h("a", { href: "#/owed" }, `See all ${owed.claimCount}`),
         owed.claimCount > 0 && hint(CLAIM),
         owed.lowAllowances.map(low => h("p", {}, `Your allowance for ${low.collector} is running low: `
@@ -33,8 +35,9 @@ export const owedNotices = owed => owed && [
 const rowList = (rows, side, controls) => [
     h("ol", { class: "items" }, rows.slice(0, MAX_ROWS_SHOWN).map(row => h("li", {}, h("div", {},
         h("div", { class: "what" }, h("b", {}, row[side]), quoted(row.memo || row.key),
-            row.sentIn === null ? h("span", { class: "soft" }, sentence(reason(row.reason)))
-            : h("span", {}, "Held: ", h("a", { href: `#/entry/${row.sentIn}` }, "a later payment"), " may cover it."),
+            h("span", { class: "soft" }, sentence(reason(row.reason))),
+            row.sent && h("span", {}, `${amount(row.sent)} was sent since`, row.sentIn === null ? "."
+                : [", up to ", h("a", { href: `#/entry/${row.sentIn}` }, "this payment"), ", so it is held."]),
             controls?.(row)),
         h("b", { class: "sum" }, amount(row.amount)))))),
     rows.length > MAX_ROWS_SHOWN && hint(`And ${rows.length - MAX_ROWS_SHOWN} more.`),
@@ -47,7 +50,7 @@ export async function owedScreen() {
     /** @param {string} [row] */
     async function collect(row) {
         /** @type {{ status: string, transfers: import("./types.js").Payment[] }} */
-        const { status, transfers } = await post("/owed/collect", { row });
+        const { status, transfers } = await post("/owed/collect", { row, strict: !row });
         const paid = transfers.filter(each => each.status === "SUCCESS");
         const result = paid.length > 0 ? `Collected ${total(paid)}.` : "Nothing could be collected.";
         await load(status === "PENDING" ? "Waiting for the bank. See Pending on the overview." : result);
@@ -61,18 +64,20 @@ export async function owedScreen() {
 
     /** @param {OwedRow} row */
     const controls = row => h("details", {}, h("summary", {}, "Decide"), actions(
-        action(row.sentIn === null ? "Forgive it" : "It was paid", () => forgive(row)),
-        row.sentIn !== null && action("Collect it anyway", () => collect(row.key))));
+        action(row.sent ? "It was paid" : "Forgive it", () => forgive(row)),
+        row.sent && action("Collect it anyway", () => collect(row.key))),
+    row.sent && hint("If a part was paid, choose \"It was paid\", and collect the rest in a list."));
 
     /** @param {string} [result] */
     async function load(result) {
         /** @type {{ owed: OwedRow[], claims: OwedRow[] }} */
         const { owed, claims } = await get("/owed");
-        const due = owed.filter(row => row.sentIn === null);
+        const due = owed.filter(row => !row.sent);
         show(outcome, result && note("plain", result));
         content.replaceChildren(h("div", { class: "stack" },
             section("Owed to you", owed.length === 0 ? hint("Nothing.") : rowList(owed, "payer", controls)),
-            due.length > 0 && form([hint("Held rows are left out.")], `Collect up to ${total(due)}`, () => collect()),
+            due.length > 0 && form([hint("A row is left out if its payer has sent you money since.")],
+                `Collect up to ${total(due)}`, () => collect()),
             claims.length > 0 && section("Not collected from you", rowList(claims, "collector"), hint(CLAIM))));
     }
 

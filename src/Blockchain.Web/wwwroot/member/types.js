@@ -16,7 +16,7 @@
  *     isBankAlarmed: boolean, hasBankOtherLedger: boolean, owed: OwedNotices | null, total?: number | null,
  *     downloadFault: string | null, hasInvalidBlocks: boolean }} Running
  * @typedef {{ payer: string, collector: string, amount: string, key: string, memo: string, reason: string,
- *     sentIn: number | null }} OwedRow
+ *     sentIn: number | null, sent: string | null }} OwedRow
  * @typedef {{ owedCount: number, claimCount: number, claims: OwedRow[],
  *     lowAllowances: { collector: string, remaining: string, last: string }[] }} OwedNotices
  * @typedef {{ unixMs: number, text: string, memo: string }} RejoinEntry

@@ -1,0 +1,140 @@
+using System.Text.RegularExpressions;
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
+using Blockchain.Tests.Operations;
+
+namespace Blockchain.Tests.Import;
+
+/// <summary>Follows every remedy that a list's message prints, each on a bank of its own, and checks the balances.
+/// </summary>
+public sealed partial class ListAdviceTests
+{
+    private const string November = "name,amount,date\nann,25,2025-11-03\nbo,40,2025-11-28\n";
+
+    [Theory]
+    [InlineData(
+        "name,amount,Af Bij\nann,40,Af\nbo,25,Bij",
+        "--where 'Af Bij=Af': 40 0", "--where 'Af Bij=Bij': 0 25", "--ignore 'Af Bij': 40 25")]
+    [InlineData(
+        "name,amount,status\nann,4,Denied\nbo,2,Completed",
+        "--where status=Denied: 4 0", "--where status=Completed: 0 2", "--ignore status: 4 2")]
+    [InlineData("name,amount\nann,-4\nbo,2", "--sign positive: 0 2", "--sign negative: 4 0")]
+    [InlineData(
+        "name,amount,Booking date\nann,4,2025-01-02",
+        "--yes: 4 0", "--column 'date=Booking date': 4 0", "--ignore 'Booking date': 4 0")]
+    public Task A_deposit_list_offers_every_reading(string csv, params string[] outcomes) =>
+        FollowAsync(site => site.ImportAsync("name\nann\nbo\n"), "deposit", csv, ["--key", "k"], outcomes);
+
+    [Theory]
+    [InlineData("name,owed\nann,4\nbo,2",
+        "--yes: 0 0", "--column balance=owed: 4 2", "--column debt=owed: -4 -2", "--ignore owed: 0 0")]
+    [InlineData("name,opening balance,closing balance\nann,4,1\nbo,2,3",
+        "--column 'balance=opening balance': 4 2", "--column 'balance=closing balance': 1 3")]
+    [InlineData("name,balance,Dr/Cr\nann,4,Dr\nbo,2,Cr",
+        "--where 'Dr/Cr=Dr' --column debt=balance: -4", "--where 'Dr/Cr=Cr': 2", "--ignore 'Dr/Cr': 4 2")]
+    public Task An_import_offers_every_reading(string csv, params string[] outcomes) =>
+        FollowAsync(_ => Task.CompletedTask, "import", csv, [], outcomes);
+
+    [Theory]
+    [InlineData("bo,40,2025-11-28\nann,25,2025-12-03", "--yes: 50 80", "--strict: 50 40", "--allow-similar: 50 80")]
+    [InlineData("bo,40,2025-11-28\nbo,40,2025-11-28", "--yes: 25 120", "--strict: 25 80", "--allow-similar: 25 120")]
+    public Task A_row_of_two_downloads_is_credited_again_only_by_choice(string rows, params string[] outcomes) =>
+        FollowAsync(DepositNovemberAsync, "deposit", $"name,amount,date\n{rows}", ["--key", "dec"], outcomes);
+
+    [Fact]
+    public async Task Only_the_same_account_amount_and_value_date_are_an_overlap()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        await DepositNovemberAsync(site);
+        const string Next = "name,amount,date\nann,40,2025-11-28\nbo,41,2025-11-28\nbo,40,2025-11-29\nbo,40,\n";
+
+        await site.RunListAsync<DepositListDto>("deposit", Next, "--key", "dec");
+        DepositListDto again = await site.RunListAsync<DepositListDto>("deposit", November, "--key", "nov");
+        DepositListDto held =
+            await site.RunListAsync<DepositListDto>("deposit", November, "--key", "x", "--strict", "--yes");
+
+        again.Rows.Should().OnlyContain(row => row.Status == RowStates.DepositedBefore);
+        held.Rows.Should().OnlyContain(row => row.Status == RowStates.Held);
+        (await site.BalancesAsync()).Should().Be("ann 65.00, bo 161.00");
+    }
+
+    [Fact]
+    public async Task The_printed_correction_of_an_opening_balance_is_booked_once()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        await site.ImportAsync("name,balance\nann,100\n");
+        string message = (await site.Awaiting(s => s.ImportAsync("name,balance\nann,110\n"))
+            .Should().ThrowAsync<ApiException>()).And.Message;
+        string[] words = Words(message.Split("and this row is right, run: blockchain admin ")[1]);
+
+        await site.AdminAsync(words);
+        await site.AdminAsync(words);
+
+        (await site.BalancesAsync()).Should().Be("ann 110.00");
+    }
+
+    // Ann owes 3, and has sent 2.
+    [Theory]
+    [InlineData("collect --owed --strict", 1, "8.00")]
+    [InlineData("owed forgive KEY", 0, "8.00")]
+    [InlineData("collect --owed KEY", 0, "5.00")]
+    public async Task An_unpaid_row_is_collected_after_a_part_payment_only_by_its_key(
+        string command, int exit, string balance)
+    {
+        await using Mandates.Club club = await Mandates.Club.StartAsync("club", "ann");
+        await club.RunAsync("ann", "allow club 1");
+        await club.RunAsync("club", "collect ann 3 --key dues", exit: 1);
+        await club.RunAsync("ann", "t club 2; allow club 50");
+
+        QuotedCommand().Matches(await club.RunAsync("club", "owed")).Select(match => match.Value)
+            .Should().HaveCount(3).And.Contain(command);
+        await club.RunAsync("club", command.Replace("KEY", "dues"), exit);
+
+        (await club.Site.BalancesAsync()).Should().EndWith($"ann {balance}");
+    }
+
+    private static async Task DepositNovemberAsync(Site site)
+    {
+        await site.ImportAsync("name\nann\nbo\n");
+        await site.RunListAsync<DepositListDto>("deposit", November, "--key", "nov");
+    }
+
+    private static async Task FollowAsync(
+        Func<Site, Task> prepare, string command, string csv, string[] options, string[] outcomes)
+    {
+        await using Site first = await StartAsync();
+        string message = (await first.Awaiting(site => site.RunListAsync<object>(command, $"{csv}\n", options))
+            .Should().ThrowAsync<ApiException>()).And.Message;
+        List<string> followed = [];
+        foreach (string remedy in Remedy().Matches(message).Select(match => match.Value))
+        {
+            await using Site site = await StartAsync();
+
+            // Running it twice must change nothing.
+            await site.RunListAsync<object>(command, $"{csv}\n", [.. options, .. Words(remedy)]);
+            await site.RunListAsync<object>(command, $"{csv}\n", [.. options, .. Words(remedy)]);
+            string balances = await site.BalancesAsync();
+            followed.Add($"{remedy}: {string.Join(' ', Balance().Matches(balances).Select(match => match.Value))}");
+        }
+
+        followed.Should().Equal(outcomes, message);
+
+        async Task<Site> StartAsync()
+        {
+            Site site = await Site.StartAsync(bank => bank.Tls = false);
+            await prepare(site);
+            return site;
+        }
+    }
+
+    private static string[] Words(string line) => [.. CommandTokenizer.Split(line)[0].Words];
+
+    [GeneratedRegex(@"--(yes|strict|allow-similar|[a-z]+ ('[^']*'|[\w=]+))( --column [\w=]+)?")]
+    private static partial Regex Remedy();
+
+    [GeneratedRegex(@"-?[0-9]+(?=\.00)")]
+    private static partial Regex Balance();
+
+    [GeneratedRegex("(?<=')(collect|owed) [^']*")]
+    private static partial Regex QuotedCommand();
+}
