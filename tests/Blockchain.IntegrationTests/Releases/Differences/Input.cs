@@ -28,11 +28,25 @@ internal sealed record Input(string Id, InputKind Kind, string[] Words, Booking[
     /// <summary>The text of the file that the last word names; null for a typed command.</summary>
     public string? Csv { get; init; }
 
-    /// <summary>Whether another author could mean something else by the same text. A release booked one reading,
-    /// and this version must book neither.</summary>
-    public bool IsAmbiguous { get; init; }
+    /// <summary>Why this version may stop it although a release booked it; null if it must not.</summary>
+    public Stop? Stop { get; init; }
+
+    /// <summary>Whether it fails at first, and is repeated after <see cref="TrialBank.Debtor"/> has sent money.
+    /// </summary>
+    public bool IsRetried { get; init; }
+
+    /// <summary>Whether an operator's list goes to the bank's routes, which saves a process.</summary>
+    public bool UsesHttp { get; init; }
 
     public bool IsForAdmin => Kind is InputKind.Deposit or InputKind.DepositList or InputKind.Import;
+
+    public static string CommandOf(InputKind list) => list switch
+    {
+        InputKind.PayList => "pay",
+        InputKind.CollectList => "collect",
+        InputKind.DepositList => "deposit",
+        _ => "import",
+    };
 
     /// <summary>What a command of some kind books for a member.</summary>
     public static Booking Book(InputKind kind, string key, string member, decimal amount) => kind switch

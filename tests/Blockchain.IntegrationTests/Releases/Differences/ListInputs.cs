@@ -20,21 +20,33 @@ internal sealed class ListInputs(Random random)
         ["amount last year", "10.00", "12.00"], ["name", "Ann Lee", "Bo Marsh"], ["credit", "3", "4"],
     ];
 
+    private static readonly string[] Reported =
+    [
+        "Cash or Check|Cash|Check", "Receipt Y/N|Y|N", "Junior/Senior|Junior|Senior", "sign-up form|sent",
+        "member status|new|returned", "card type|debit", "type|Cash|Debit", "direction|N|S", "status|active|pending",
+    ];
+
     private int _count;
 
     public IEnumerable<Input> All() =>
     [
         .. ForClient(InputKind.PayList), .. ForClient(InputKind.CollectList),
         .. Deposits().Concat(Imports()).Select(sheet => sheet.Save()),
-        .. Ambiguous().Select(sheet => sheet.Save() with { IsAmbiguous = true }),
+        .. Ambiguous().Select(sheet => sheet.Save()), .. Ordinary(),
     ];
 
     // A canceled membership reads like a canceled order, and two namesakes like one person listed twice.
     private Sheet[] Ambiguous() =>
     [
-        New(InputKind.PayList).With("status", "active", "canceled"),
-        New(InputKind.Import).With("display name", "Ann Lee"),
+        New(InputKind.PayList).With("status", "active", "canceled").StoppedAs(Stop.Failures),
+        New(InputKind.Import).With("display name", "Ann Lee").StoppedAs(Stop.Namesakes),
     ];
+
+    private IEnumerable<Input> Ordinary() =>
+        from line in OrdinaryText.Columns.Concat(Reported)
+        let column = line.Split('|')
+        from kind in (InputKind[])[InputKind.PayList, InputKind.DepositList, InputKind.Import]
+        select New(kind, column).Save() with { UsesHttp = true };
 
     private IEnumerable<Input> ForClient(InputKind kind)
     {
@@ -59,11 +71,11 @@ internal sealed class ListInputs(Random random)
 
     private Sheet[] Misleading(InputKind kind) =>
     [
-        New(kind).With("booking", "Credit", "Debit").Times(1, 0),
-        New(kind).With("direction", "in", "out").Times(1, 0),
-        New(kind).With("status", "Completed", "Denied").Times(1, 0),
-        New(kind).With("currency", "EUR", "USD").Times(0),
-        New(kind).With("unit", "cents").Times(0.01m),
+        New(kind).With("booking", "Credit", "Debit").Times(1, 0).StoppedAs(Stop.Directions),
+        New(kind).With("direction", "in", "out").Times(1, 0).StoppedAs(Stop.Directions),
+        New(kind).With("status", "Completed", "Denied").Times(1, 0).StoppedAs(Stop.Failures),
+        New(kind).With("currency", "EUR", "USD").Times(0).StoppedAs(Stop.Scale),
+        New(kind).With("unit", "cents").Times(0.01m).StoppedAs(Stop.Scale),
         New(kind).Times(1, -1).Written(new Notation("0.00")),
     ];
 
@@ -79,8 +91,8 @@ internal sealed class ListInputs(Random random)
             New(Kind).With("date", "2026-04-03", "19.4.2026").Dated("2026-04-03", "2026-04-19"),
             New(Kind).With("date", "03/04/2026", "19/04/2026").Dated("2026-04-03", "2026-04-19"),
             New(Kind).With("date", "04/20/2026", "19/04/2026").Dated("2026-04-20", "2026-04-19"),
-            New(Kind).With("date", "0026-06-26").Dated("2026-06-26"),
-            New(Kind).With("Af Bij", "Bij", "Af").Times(1, 0),
+            New(Kind).With("date", "0026-06-26").Dated("2026-06-26").StoppedAs(Stop.OldDate),
+            New(Kind).With("Af Bij", "Bij", "Af").Times(1, 0).StoppedAs(Stop.Directions),
             .. Misleading(Kind),
         ];
     }
@@ -96,10 +108,11 @@ internal sealed class ListInputs(Random random)
             New(Kind).With("Dr/Cr", "Cr"),
             New(Kind).Times(1, -1).Written(new Notation("0.00;(0.00)")).With("limit", "200.00"),
             New(Kind).WithAmountsUnder("opening balance"),
-            New(Kind).WithAmountsUnder("closing balance").With("opening balance", "100.00"),
+            New(Kind).WithAmountsUnder("closing balance").With("opening balance", "100.00")
+                .StoppedAs(Stop.TwoBalances),
             New(Kind).WithAmountsUnder("owes").Times(-1),
-            New(Kind).With("Dr/Cr", "Dr").Times(-1),
-            New(Kind).With("Dr/Cr", "Cr", "Dr").Times(1, -1),
+            New(Kind).With("Dr/Cr", "Dr").Times(-1).StoppedAs(Stop.Debits),
+            New(Kind).With("Dr/Cr", "Cr", "Dr").Times(1, -1).StoppedAs(Stop.Directions),
         ];
     }
 

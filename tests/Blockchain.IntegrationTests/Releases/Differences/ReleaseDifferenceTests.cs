@@ -1,10 +1,12 @@
 using Blockchain.IntegrationTests.Faults;
 using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
 using Xunit.Abstractions;
 
 namespace Blockchain.IntegrationTests.Releases.Differences;
 
-/// <summary>Gives the same generated lists and commands to releases 0.4.0 and 0.5.0 and to this version.</summary>
+/// <summary>Gives the same generated lists and commands to releases 0.4.0 to 0.6.0 and to this version. Its output
+/// lists every input that a release booked and this version stops.</summary>
 [Collection(ProcessFaults.Name)]
 public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
 {
@@ -22,28 +24,55 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
     public async Task Each_difference_is_a_payment_that_was_wrong_or_input_that_is_newly_accepted()
     {
         Random random = new(ProcessFaults.Seed);
-        Input[] all = [.. new TypedInputs(random).All(), .. new ListInputs(random).All()];
-        Input[] older = [.. all.Where(input => KindsOf040.Contains(input.Kind))];
+        Input[] of050 =
+            [.. new TypedInputs(random).All(), .. new ListInputs(random).All(), .. RepeatedInputs.Retries()];
+        Input[] all = [.. of050, .. RepeatedInputs.WithDerivedKeys(), .. RepeatedInputs.Misread()];
+        Input[] of040 = [.. of050.Where(input => KindsOf040.Contains(input.Kind))];
         string program040 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit040);
         string program050 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit050);
+        string program060 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit060);
 
         ILookup<string, Booking>[] ledgers = await Task.WhenAll(
-            TrialBank.BookAsync(["dotnet", program040], older),
-            TrialBank.BookAsync(["dotnet", program050], all),
+            TrialBank.BookAsync(["dotnet", program040], of040),
+            TrialBank.BookAsync(["dotnet", program050], of050),
+            TrialBank.BookAsync(["dotnet", program060], all),
             TrialBank.BookAsync(TestedProgram.Command, all));
 
-        ILookup<string, Booking> now = ledgers[2];
+        ILookup<string, Booking> now = ledgers[3];
+        Input[] stopped =
+        [
+            .. Stopped("0.4.0", of040, ledgers[0], now), .. Stopped("0.5.0", of050, ledgers[1], now),
+            .. Stopped("0.6.0", all, ledgers[2], now),
+        ];
         string[] faults =
         [
-            .. Regressions("0.4.0", older, ledgers[0], now),
-            .. Regressions("0.5.0", all, ledgers[1], now),
+            .. stopped.Where(input => input.Stop is null).Distinct().Select(input => $"Stopped without cause: {input}"),
             .. all.Where(input => ResultOf(input, now) == Result.Wrong).Select(input =>
                 $"Wrongly booked: {input}\nmeant:  {string.Join("; ", input.Meant.AsEnumerable())}\n"
                     + $"booked: {string.Join("; ", now[input.Id])}"),
+            .. all.Where(input => input.Stop is not null && now.Contains(input.Id))
+                .Select(input => $"Booked, but it has two readings: {input}"),
         ];
         Assert.True(faults.Length == 0, $"Seed {ProcessFaults.Seed}:\n{string.Join("\n\n", faults)}");
-        all.Where(input => input.IsAmbiguous).Should().OnlyContain(input => !now.Contains(input.Id));
         now.Select(booked => booked.Key).Should().BeSubsetOf(all.Select(input => input.Id), "no key may be lost");
+        (await File.ReadAllTextAsync(Repository.PathOf("docs", "upgrading.md")))
+            .Should().ContainAll(stopped.Select(input => $"| {input.Stop!.Kind} |").Distinct());
+    }
+
+    [CommitFact(ReleasedProgram.Commit060)]
+    public async Task A_list_that_0_6_0_booked_with_derived_keys_is_not_booked_again()
+    {
+        Input[] lists = RepeatedInputs.WithDerivedKeys();
+        string[] release = ["dotnet", await ReleasedProgram.BuildAsync(ReleasedProgram.Commit060)];
+        using TempFolder data = new();
+        await new TrialBank(release, data).BookAsync(lists);
+        TrialBank upgraded = new(TestedProgram.Command, data);
+
+        ILookup<string, Booking> ledger = await upgraded.BookAsync(lists);
+
+        lists.Should().OnlyContain(list => ResultOf(list, ledger) == Result.Right);
+        upgraded.Replies.Should().HaveCount(lists.Length)
+            .And.OnlyContain(reply => reply.Contains("_BEFORE") && !reply.Contains("SUCCESS"));
     }
 
     private static Result ResultOf(Input input, ILookup<string, Booking> ledger)
@@ -56,7 +85,7 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
         return ledger[input.Id].SequenceEqual(input.Meant) ? Result.Right : Result.Wrong;
     }
 
-    private IEnumerable<string> Regressions(
+    private Input[] Stopped(
         string release, Input[] inputs, ILookup<string, Booking> then, ILookup<string, Booking> now)
     {
         var changes = inputs.ToLookup(input => (Then: ResultOf(input, then), Now: ResultOf(input, now)));
@@ -67,7 +96,13 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
 
         changes[(Result.Right, Result.Right)].Select(input => input.Kind).Distinct().Should().BeEquivalentTo(
             inputs.Select(input => input.Kind).Distinct(), $"each kind of input must work in {release} and now");
-        return changes[(Result.Right, Result.Refused)].Where(input => !input.IsAmbiguous)
-            .Select(input => $"Refused, but right in {release}: {input}");
+        Input[] stopped = [.. changes[(Result.Wrong, Result.Refused)], .. changes[(Result.Right, Result.Refused)]];
+        foreach (Input input in stopped)
+        {
+            output.WriteLine($"\n{input}\n{release} booked: {string.Join("; ", then[input.Id])}");
+            output.WriteLine($"{input.Stop?.Kind}: {release} {input.Stop?.WrongResult}");
+        }
+
+        return stopped;
     }
 }

@@ -10,6 +10,7 @@ internal sealed class Sheet
     private readonly Random _random;
     private readonly Booking[] _rows;
     private readonly OrderedDictionary<string, string[]> _columns = [];
+    private Stop? _stop;
 
     public Sheet(string id, InputKind kind, Random random)
     {
@@ -66,6 +67,12 @@ internal sealed class Sheet
     public Sheet Times(params decimal[] factors) =>
         Meaning(factors, (row, factor) => row with { Amount = row.Amount * factor });
 
+    public Sheet StoppedAs(Stop? stop)
+    {
+        _stop = stop;
+        return this;
+    }
+
     /// <summary>Sets the value dates that the rows mean.</summary>
     public Sheet Dated(params string[] dates) => Meaning(dates, (row, date) => row with { Date = date });
 
@@ -79,14 +86,12 @@ internal sealed class Sheet
         string csv = _random.Pick(["", "", "\ufeff", $"sep={delimiter}{end}", $"Garden club{end}{end}"])
             + Line(_random.Next(3) == 0 ? headings.Select(heading => heading.ToUpperInvariant()) : headings)
             + string.Concat(_rows.Select((_, row) => Line(headings.Select(heading => _columns[heading][row]))));
-        string command = _kind switch
+        string command = Input.CommandOf(_kind);
+        return new Input(_id, _kind, [command, $"{_id}.csv"], [.. _rows.Where(row => row.Amount != 0)])
         {
-            InputKind.PayList => "pay",
-            InputKind.CollectList => "collect",
-            InputKind.DepositList => "deposit",
-            _ => "import",
+            Csv = csv,
+            Stop = _stop,
         };
-        return new Input(_id, _kind, [command, $"{_id}.csv"], [.. _rows.Where(row => row.Amount != 0)]) { Csv = csv };
 
         string Line(IEnumerable<string> cells) => string.Join(delimiter, cells.Select(Quote)) + end;
 

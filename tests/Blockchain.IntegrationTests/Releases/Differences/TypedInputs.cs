@@ -14,19 +14,24 @@ internal sealed class TypedInputs(Random random)
     private static readonly string[] MemosAfterCents = ["dozen eggs", "grand piano", "penny sweets", "m of rope"];
 
     private static readonly (string Word, decimal Factor)[] Units =
-        [("cents", 0.01m), ("pence", 0.01m), ("k", 1_000), ("K", 1_000), ("hundred", 100), ("thousand", 1_000)];
+    [
+        ("cents", 0.01m), ("Cents", 0.01m), ("CENTS", 0.01m), ("pence", 0.01m), ("k", 1_000), ("K", 1_000),
+        ("hundred", 100), ("thousand", 1_000), ("Thousand", 1_000), ("Grand", 1_000),
+    ];
 
     private int _count;
 
     public IEnumerable<Input> All() =>
     [
         .. Of(InputKind.Transfer), .. Of(InputKind.Withdrawal), .. Of(InputKind.Collection),
+        .. OrdinaryText.Memos.Select(memo => Create(InputKind.Transfer, $"15 {memo}", 15, memo)),
+        .. OrdinaryText.Memos.Select(memo => Create(InputKind.Transfer, $"7.50 {memo}", 7.5m, memo)),
 
         // Each of these takes a process.
         Create(InputKind.Deposit, "5 Grand Hotel", 5, "Grand Hotel"),
         Create(InputKind.Deposit, "5.00 dozen eggs", 5, "dozen eggs"),
         Create(InputKind.Deposit, "7.50 rent", 7.5m, "rent"),
-        Create(InputKind.Deposit, "50 cents", 0.5m),
+        Create(InputKind.Deposit, "50 cents", 0.5m) with { Stop = Stop.Unit },
     ];
 
     private IEnumerable<Input> Of(InputKind kind)
@@ -34,7 +39,8 @@ internal sealed class TypedInputs(Random random)
         foreach (string memo in Memos.Concat(MemosAfterCents))
         {
             int whole = random.Next(4, 99);
-            yield return Create(kind, $"{whole} {memo}", whole, memo) with { IsAmbiguous = !Memos.Contains(memo) };
+            Stop? stop = Memos.Contains(memo) ? null : Stop.Unit;
+            yield return Create(kind, $"{whole} {memo}", whole, memo) with { Stop = stop };
             decimal amount = random.Next(1, 300_000) / 100m;
             yield return Create(kind, $"{random.Pick(Notation.All).Write(amount)} {memo}", amount, memo);
         }
@@ -42,16 +48,16 @@ internal sealed class TypedInputs(Random random)
         foreach ((string word, decimal factor) in Units)
         {
             int whole = random.Next(4, 99);
-            yield return Create(kind, $"{whole} {word}", whole * factor);
+            yield return Create(kind, $"{whole} {word}", whole * factor) with { Stop = Stop.Unit };
             yield return Create(kind, $"{whole} \"{word}\"", whole, word);
         }
 
         yield return Create(kind, "5 rent # May", 5, "rent");
         yield return Create(kind, "5 \"--memo x; y\"", 5, "--memo x; y");
-        yield return Create(kind, "1 000", 1_000);
+        yield return Create(kind, "1 000", 1_000) with { Stop = Stop.Number };
         foreach (string unclear in (string[])["10 %", "1,200", "-5", "5.001"])
         {
-            yield return Create(kind, unclear, 0) with { Meant = [] };
+            yield return Create(kind, unclear, 0) with { Meant = [], Stop = Stop.Unit };
         }
     }
 
