@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Blockchain.Core.Bytes;
@@ -44,6 +45,12 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
         catch (HttpRequestException fault) when (Explain(fault) is { } message)
         {
             throw new HttpRequestException(fault.HttpRequestError, message, fault);
+        }
+        catch (SocketException fault)
+        {
+            // .NET does not wrap this one if the connection is reset just as it opens.
+            throw new HttpRequestException(
+                HttpRequestError.ConnectionError, $"{address.Authority} reset the connection", fault);
         }
     }
 
