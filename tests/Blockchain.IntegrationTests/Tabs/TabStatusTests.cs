@@ -83,6 +83,22 @@ public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    public async Task A_review_with_old_records_warns_of_a_possible_repeat_unless_it_knows_of_one()
+    {
+        await _bob.PayAliceAsync("first");
+        _bank.Network.Refuse(true);
+        _bank.Network.Cut();
+        await _bob.SeeAsync("Offline.");
+
+        await _bob.ReviewPaymentAsync("alice", "2", "another amount");
+        await _bob.SeeAsync("cannot tell whether you have already paid this");
+
+        await _bob.ReviewPaymentAsync("alice", "1", "the same amount");
+        await _bob.SeeAsync("You already sent this amount");
+        (await _bob.Page.InnerTextAsync("main")).Should().NotContain("cannot tell");
+    }
+
+    [TabFact]
     public async Task The_error_of_an_outage_goes_away_with_it()
     {
         await _bob.GoAsync("Pay", "Pay");

@@ -63,11 +63,11 @@ function finished(draft, payment, isEarlier) {
         actions(isPayment(draft) && link(`#/entry/${payment.block}`, "Details and receipt"), home()));
 }
 
-/** @param {Draft} draft @param {boolean} isUnsure */
-function doubt(draft, isUnsure) {
+/** @param {Draft} draft @param {boolean} isUnsure @param {boolean} hasTwin */
+function doubt(draft, isUnsure, hasTwin) {
     if (draft.sentMs === undefined) {
-        return isUnsure && draft.payee && "Your records may be out of date, so this page cannot tell whether you have "
-            + "already paid this.";
+        return isUnsure && !hasTwin && draft.payee && "Your records may be out of date, so this page cannot tell "
+            + "whether you have already paid this.";
     }
     return isUnsure ? "Your earlier confirmation is not in your records, which may be out of date. Confirming again "
         + "cannot carry it out twice." : "Your earlier confirmation did not go through.";
@@ -77,7 +77,7 @@ function doubt(draft, isUnsure) {
 function reviewNotice(draft, { payment, twin, cause, isUnsure }) {
     const isReady = payment.status === "READY";
     const problems = [
-        doubt(draft, isUnsure),
+        doubt(draft, isUnsure, Boolean(twin)),
         isReady ? cause && sentence(cause.message) : sentence(reason(payment.reason)),
         twin && `You already sent this amount to this account on ${when(twin.unixMs)}.`,
         twin && isReady && "Confirm only if you want to pay again.",
