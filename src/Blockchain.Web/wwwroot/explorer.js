@@ -33,7 +33,9 @@ function kindOf(text) {
 export function find() {
     const look = event => {
         event.preventDefault();
-        const text = new FormData(event.target).get("what").trim();
+
+        // These pages show a short ID with an ellipsis.
+        const text = new FormData(event.target).get("what").trim().replace(/^([0-9a-f]{8,})…$/i, "$1");
         location.assign(`work?${kindOf(text)}=${encodeURIComponent(text)}`);
     };
     return h("form", { class: "find", onsubmit: look },

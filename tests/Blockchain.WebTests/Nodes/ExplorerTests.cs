@@ -23,6 +23,7 @@ public sealed class ExplorerTests(Chromium browser)
         await tab.Page.GetByText("46.99 (change)").WaitForAsync();
         await FindAsync(tab, "12345678ffffffff", "Payment of 49.99");
         await FindAsync(tab, "..abcdef00000000", "Block 0");
+        await FindAsync(tab, "1234567890123456…", "Payment of 3.00");
         await FindAsync(tab, "12345678", "More than one ID");
         await FindAsync(tab, "fedcba9876543210", "No ID in the latest");
 
