@@ -52,6 +52,12 @@ public static class CommandLine
                     return ExitCode.Done;
                 }
 
+                if (AdminVerb.HelpOf(parsed.CommandResult.Command, root) is { } page)
+                {
+                    Console.Out.WriteLine(page);
+                    return ExitCode.Done;
+                }
+
                 HelpPages.ShortenSubcommands(parsed.CommandResult.Command);
             }
 

@@ -16,26 +16,33 @@ internal sealed record AdminReply(object Json, params string[] Lines)
 /// <summary>An admin command whose arguments have been parsed.</summary>
 internal delegate Task<AdminReply> AdminAction(IBankControl bank, CancellationToken cancel);
 
-/// <summary>One command of <c>blockchain admin</c> and of the bank's prompt.</summary>
-/// <param name="Arguments">Its arguments as help shows them.</param>
+/// <summary>One command of <c>blockchain admin</c> and of the bank's prompt. Its parser, help, completion and reference
+/// all take the arguments and options from here.</summary>
+/// <param name="Form">Its arguments and options.</param>
 /// <param name="Example">Valid arguments, for help.</param>
 /// <param name="TryParse">Parses the words after the name; null if they do not match.</param>
 internal sealed record AdminCommand(
-    string Name, string Arguments, string Example, string Summary,
-    Func<CommandWords, AdminConsole, AdminAction?> TryParse)
+    string Name, AdminParameter[] Form, string Example, string Summary, Func<AdminLine, AdminAction?> TryParse)
 {
-    /// <summary>A command that asks the operator nothing.</summary>
-    public AdminCommand(
-        string name, string arguments, string example, string summary, Func<CommandWords, AdminAction?> tryParse)
-        : this(name, arguments, example, summary, (words, _) => tryParse(words))
-    {
-    }
+    /// <summary>The arguments and options of a second way to call it; null if there is only one.</summary>
+    public AdminParameter[]? OtherForm { get; init; }
 
-    /// <summary>The name and the arguments.</summary>
-    public string Usage => $"{Name} {Arguments}".TrimEnd();
+    /// <summary>The arguments of all forms, then their options; those with one name are adjacent.</summary>
+    public IEnumerable<AdminParameter> Parameters => Forms.SelectMany(form => form).Distinct()
+        .OrderBy(each => each.IsOption).GroupBy(each => each.Name).SelectMany(group => group);
+
+    /// <summary>One line for each form, starting with the name.</summary>
+    public IEnumerable<string> Usages =>
+        Forms.Select(form => string.Join(' ', form.Select(each => each.Usage).Prepend(Name)));
 
     /// <summary>How long to wait for the bank, if its work grows with the input; otherwise null.</summary>
     public TimeSpan? Timeout { get; init; }
+
+    private AdminParameter[][] Forms => OtherForm is null ? [Form] : [Form, OtherForm];
+
+    /// <summary>The options and choices that begin with a word.</summary>
+    public IEnumerable<string> Complete(string word) => Parameters.SelectMany(each => each.Keywords).Distinct()
+        .Where(keyword => keyword.StartsWith(word, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Parses arguments from a shell. It has removed their quotes, but one with a space had them.</summary>
     public AdminAction Parse(string[] words, AdminConsole? console = null) => Parse(
@@ -45,6 +52,6 @@ internal sealed record AdminCommand(
     /// <summary>Parses the words after the name.</summary>
     /// <exception cref="CliException">They do not match.</exception>
     public AdminAction Parse(CommandWords words, AdminConsole? console = null) =>
-        TryParse(words, console ?? AdminConsole.None)
-            ?? throw new CliException(ExitCode.Usage, $"wrong arguments. Usage: {Usage}");
+        TryParse(new AdminLine(this, words, console ?? AdminConsole.None))
+            ?? throw new CliException(ExitCode.Usage, $"wrong arguments. Usage: {string.Join(" | ", Usages)}");
 }

@@ -1,5 +1,6 @@
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
+using static Blockchain.Bank.Admin.AdminParameter;
 
 namespace Blockchain.Bank.Admin;
 
@@ -10,24 +11,29 @@ internal static class AdminCommands
     /// <summary>The commands, in the order in which help lists them.</summary>
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
-        new("status", "", "--json", "Shows the members, their versions, who holds the lock and who is awaited.",
+        new("status", [], "--json", "Shows the members, their versions, who holds the lock and who is awaited.",
             static line => line.Words is [] ? StatusAsync : null),
-        new("evict", "NAME", "bob", "Removes a member from the view; it may rejoin at once.",
+        new("evict", [Account], "bob", "Removes a member from the view; it may rejoin at once.",
             static line => line.Words is [var name] ? Evict(name) : null),
-        new("suspend", "NAME", "bob", "Keeps a member out, and stops collections from it, until 'resume'.",
+        new("suspend", [Account], "bob", "Keeps a member out, and stops collections from it, until 'resume'.",
             static line => line.Words is [var name] ? Suspend(name, suspended: true) : null),
-        new("resume", "NAME", "bob", "Lets a suspended account join again.",
+        new("resume", [Account], "bob", "Lets a suspended account join again.",
             static line => line.Words is [var name] ? Suspend(name, suspended: false) : null),
-        new("revoke", "NAME", "bob", "Ends a closed account's access, and replaces the general invitation.",
+        new("revoke", [Account], "bob", "Ends a closed account's access, and replaces the general invitation.",
             static line => line.Words is [var name] ? Revoke(name) : null),
-        new("reinvite", "NAME", "bob", "Voids an unclaimed account's personal invitation, and writes a new one.",
+        new("reinvite", [Account], "bob", "Voids an unclaimed account's personal invitation, and writes a new one.",
             static line => line.Words is [var name] ? Reinvite(name) : null),
-        new("admission", "open|closed", "closed", "Allows or refuses new accounts.",
+        new("admission", [new("open|closed", "Whether new accounts can be opened.")], "closed",
+            "Allows or refuses new accounts.",
             static line => line.Words is [var word] ? Admission(word.ToLowerInvariant()) : null),
         .. RestoreCommands.All,
         .. BookingCommands.All,
         .. ClockCommands.All,
     ];
+
+    /// <summary>The command with a name, in any case; null if there is none.</summary>
+    public static AdminCommand? Find(string name) =>
+        All.FirstOrDefault(command => command.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
     private static AdminAction Evict(string name) => async (bank, cancel) =>
     {

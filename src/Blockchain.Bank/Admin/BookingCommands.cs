@@ -13,20 +13,66 @@ internal static class BookingCommands
     private const string DryRun = "--dry-run";
     private const string AllowSimilar = "--allow-similar";
 
+    private static readonly AdminParameter LockOut =
+        new(Yes, "Accept locking out old clients if the ledger moves to a newer format.");
+
+    private static readonly AdminParameter[] AnyBooking =
+    [
+        new(DryRun, "Show what would be booked, and change nothing."),
+        new(Yes, "Accept warnings, including locking out old clients, and ask no questions."),
+    ];
+
+    private static readonly AdminParameter[] AnyList =
+    [
+        new("--column ROLE=HEADING", "Use this column of the file for a role; repeatable."),
+        new("--where HEADING=VALUE", "Keep only the file's rows that have this value; repeatable."),
+        new("--ignore HEADING", "Disregard this column of the file; repeatable."),
+        new("--strict-columns", "Refuse a file with an unused column that --ignore does not name."),
+    ];
+
+    private static readonly AdminParameter[] AnyDeposit =
+    [
+        new("--date DATE", "Value date of the deposit, or of the file's rows that have none."),
+        new(AllowSimilar, "Accept a deposit that seems to repeat an earlier one under another key."),
+        .. AnyBooking,
+    ];
+
+    private static readonly AdminParameter[] SingleDeposit =
+    [
+        AdminParameter.Account,
+        new("AMOUNT", "The amount to credit, such as 12.50."),
+        new("[MEMO]", "Text to record with the deposit."),
+        new("--memo TEXT", "Memo of a single deposit, in place of MEMO."),
+        new("--key KEY", "Idempotency key of a single deposit, which makes it safe to repeat."),
+        .. AnyDeposit,
+    ];
+
+    private static readonly AdminParameter[] DepositList =
+    [
+        new("FILE.csv", $"A list of deposits. {ListLayout.Deposits.Rule}"),
+        new("--key PREFIX", "Derive idempotency keys from this prefix, for a file that has none."),
+        .. AnyDeposit,
+        .. AnyList,
+    ];
+
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
-        new("import", $"FILE.csv [--dry-run] [--yes] {ListSyntax.Usage}", "members.csv --dry-run",
-            "Opens an account for each member in a list, and writes their invitations.", Import)
+        new("import", [new("FILE.csv", $"A list of members. {ListLayout.Members.Rule}"), .. AnyBooking, .. AnyList],
+            "members.csv --dry-run", "Opens an account for each member in a list, and writes their invitations.",
+            Import)
         {
             Timeout = TimeSpan.FromMinutes(5),
         },
-        new("deposit",
-            "NAME AMOUNT [MEMO] [--memo TEXT] [--key KEY] | FILE.csv [--date DATE] [--dry-run] [--yes] "
-                + $"[--allow-similar] [--key PREFIX] {ListSyntax.Usage}",
-            "bob 50 dues --key slip-17", "Credits an account, or those in a list, at most once per KEY.", Deposit),
-        new("limit", "NAME AMOUNT [--yes]", "bob 100", "Lets a balance fall to minus AMOUNT.", Limit),
-        new("close", "NAME [--yes]", "bob", "Permanently closes an account whose balance is zero.", Close),
-        new("upgrade", "[--format 3|4] [--yes]", "",
+        new("deposit", SingleDeposit, "bob 50 dues --key slip-17",
+            "Credits an account, or those in a list, at most once per KEY.", Deposit)
+        {
+            OtherForm = DepositList,
+        },
+        new("limit", [AdminParameter.Account, new("AMOUNT", "The credit limit; 0 for none."), LockOut], "bob 100",
+            "Lets a balance fall to minus AMOUNT.", Limit),
+        new("close", [AdminParameter.Account, LockOut], "bob", "Permanently closes an account whose balance is zero.",
+            Close),
+        new("upgrade", [new("--format 3|4", "The ledger format to move to; 3 if omitted."), LockOut], "",
             "Moves the ledger to format 3 or 4; --yes accepts locking out old clients.", Upgrade),
     ];
 
@@ -34,24 +80,21 @@ internal static class BookingCommands
     public static bool IsUnanswered(Exception error) => error is ApiException { Status: >= 500 }
         or (not WrongKeyException and HttpRequestException { HttpRequestError: not HttpRequestError.ConnectionError });
 
-    private static AdminAction? Import(CommandWords words, AdminConsole console)
+    private static AdminAction? Import(AdminLine line)
     {
-        (Arguments arguments, ListOptions options) = ListSyntax.Read("import", words, [], [Yes, DryRun]);
+        (Arguments arguments, ListOptions options) = line.ReadList();
         ThrowIfInvalid(arguments.Fault?.Message ?? ListSyntax.Check(options, ListLayout.Members));
         return arguments.Values is [{ Text: { Length: > 0 } file }]
-            ? ListCommands.Import(new ListRequest(file, options, arguments.Has(DryRun), arguments.Has(Yes), console))
+            ? ListCommands.Import(new(file, options, arguments.Has(DryRun), arguments.Has(Yes), line.Console))
             : null;
     }
 
-    private static AdminAction? Deposit(CommandWords words, AdminConsole console)
+    private static AdminAction? Deposit(AdminLine line)
     {
-        string[] valued = ["--key", "--date"];
-        (Arguments arguments, ListOptions options) =
-            ListSyntax.Read("deposit", words, valued, [Yes, AllowSimilar, DryRun]);
-        string[] single = [.. valued, "--memo"];
-        if (ListSyntax.Read("deposit", words, single, [Yes, AllowSimilar, DryRun]).Arguments.Values.Count > 1)
+        (Arguments arguments, ListOptions options) = line.ReadList(DepositList);
+        if (line.ReadList().Arguments.Values.Count > 1)
         {
-            arguments = Read("deposit", words, single, AllowSimilar, DryRun);
+            arguments = line.Read(SingleDeposit);
         }
 
         ThrowIfInvalid(arguments.Fault?.Message);
@@ -70,7 +113,7 @@ internal static class BookingCommands
         }
 
         ThrowIfInvalid(ListSyntax.Check(options, ListLayout.Deposits));
-        ListRequest request = new(file, options, arguments.Has(DryRun), arguments.Has(Yes), console);
+        ListRequest request = new(file, options, arguments.Has(DryRun), arguments.Has(Yes), line.Console);
         return ListCommands.Deposit(request, date, arguments.Has(AllowSimilar));
     }
 
@@ -126,9 +169,9 @@ internal static class BookingCommands
         }
     }
 
-    private static AdminAction? Limit(CommandWords words)
+    private static AdminAction? Limit(AdminLine line)
     {
-        Arguments arguments = Read("limit", words);
+        Arguments arguments = line.Read();
         if (arguments.Values is not [var name, var amount])
         {
             return null;
@@ -144,9 +187,9 @@ internal static class BookingCommands
         };
     }
 
-    private static AdminAction? Close(CommandWords words)
+    private static AdminAction? Close(AdminLine line)
     {
-        Arguments arguments = Read("close", words);
+        Arguments arguments = line.Read();
         return arguments.Values is not [var name] ? null : async (bank, cancel) =>
         {
             BookingDto result = await bank.CloseAsync(new(name.Text, arguments.Has(Yes)), cancel);
@@ -162,9 +205,9 @@ internal static class BookingCommands
         };
     }
 
-    private static AdminAction? Upgrade(CommandWords words)
+    private static AdminAction? Upgrade(AdminLine line)
     {
-        Arguments arguments = Read("upgrade", words, ["--format"]);
+        Arguments arguments = line.Read();
         int format = arguments["--format"] switch { null or "3" => 3, "4" => 4, _ => 0 };
         return arguments.Values is not [] || format == 0 ? null : async (bank, cancel) =>
         {
@@ -177,13 +220,6 @@ internal static class BookingCommands
     }
 
     private static string Place(BookingDto result) => result.Block is { } index ? $"block {index}" : "unchanged";
-
-    private static Arguments Read(string command, CommandWords words, string[]? valued = null, params string[] flags)
-    {
-        Arguments arguments = new(command, words, valued ?? [], [Yes, .. flags]);
-        ThrowIfInvalid(arguments.Fault?.Message);
-        return arguments;
-    }
 
     private static void ThrowIfInvalid(string? error)
     {

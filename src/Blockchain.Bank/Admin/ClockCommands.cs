@@ -8,17 +8,20 @@ namespace Blockchain.Bank.Admin;
 /// <summary>The grammar and output of the admin commands about the bank's time.</summary>
 internal static class ClockCommands
 {
+    private static readonly AdminParameter Zone =
+        new("--tz ZONE", "IANA time zone of DATE, such as Europe/Madrid; UTC if omitted.");
+
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
-        new("finalize", "DATE [--tz ZONE]", "2026-05", "Makes statements final up to a past day, month or year.",
-            Finalize),
-        new("confirm-date", "DATE [--tz ZONE]", "2026-05-17", "Confirms a clock that the bank doubts. DATE is today.",
-            Confirm),
+        new("finalize", [new("DATE", "A past day, month or year: 2026-05-17, 2026-05 or 2026."), Zone], "2026-05",
+            "Makes statements final up to a past day, month or year.", Finalize),
+        new("confirm-date", [new("DATE", "Today's date, such as 2026-05-17."), Zone], "2026-05-17",
+            "Confirms a clock that the bank doubts. DATE is today.", Confirm),
     ];
 
-    private static AdminAction? Finalize(CommandWords line)
+    private static AdminAction? Finalize(AdminLine line)
     {
-        if (Parse("finalize", line) is not var (period, zone))
+        if (Parse(line) is not var (period, zone))
         {
             return null;
         }
@@ -31,9 +34,9 @@ internal static class ClockCommands
         };
     }
 
-    private static AdminAction? Confirm(CommandWords line)
+    private static AdminAction? Confirm(AdminLine line)
     {
-        if (Parse("confirm-date", line) is not var (day, zone) || day.From != day.To)
+        if (Parse(line) is not var (day, zone) || day.From != day.To)
         {
             return null;
         }
@@ -45,17 +48,12 @@ internal static class ClockCommands
         };
     }
 
-    private static (Period Period, string? Zone)? Parse(string command, CommandWords line)
+    private static (Period Period, string? Zone)? Parse(AdminLine line)
     {
-        Arguments arguments = new(command, line, ["--tz"], []);
-        if (arguments.Fault is { } fault)
-        {
-            throw new CliException(ExitCode.Usage, fault.Message);
-        }
-
+        Arguments arguments = line.Read();
         try
         {
-            string? zone = arguments["--tz"];
+            string? zone = arguments[Zone.Name];
             return arguments.Values is [var date] ? (Period.Parse(date.Text, date.Text, zone), zone) : null;
         }
         catch (FormatException error)

@@ -1,6 +1,5 @@
 using Blockchain.Host;
 using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
 
 namespace Blockchain.Bank.Admin;
 
@@ -8,20 +7,32 @@ namespace Blockchain.Bank.Admin;
 /// </summary>
 internal static class RestoreCommands
 {
+    private const string Yes = "--yes";
+
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
-        new("release", "[NAME] [--yes]", "bob", "Stops waiting for one client's blocks, or for all. Can cause a fork.",
-            static (line, console) => Parse(line) is var (name, yes) ? Release(name, yes, console) : null),
-        new("resolve", "[FORK] [--yes]", "", "Shows both sides of a fork, and ends the ALARM by keeping the bank's.",
-            static (line, console) => Parse(line) is var (id, yes) ? Resolve(id, yes, console) : null)
+        new("release",
+            [
+                new("[NAME]", "The account's name or number; all awaited clients if omitted."),
+                new(Yes, "Do not ask for confirmation."),
+            ],
+            "bob", "Stops waiting for one client's blocks, or for all. Can cause a fork.",
+            static line => Parse(line) is var (name, yes) ? Release(name, yes, line.Console) : null),
+        new("resolve",
+            [
+                new("[FORK]", "The ID of the fork that you reviewed; any other fork is left unresolved."),
+                new(Yes, "Keep the bank's history without asking."),
+            ],
+            "", "Shows both sides of a fork, and ends the ALARM by keeping the bank's.",
+            static line => Parse(line) is var (id, yes) ? Resolve(id, yes, line.Console) : null)
         {
             Timeout = TimeSpan.FromMinutes(5),
         },
     ];
 
-    private static (string? Subject, bool Yes)? Parse(CommandWords line)
+    private static (string? Subject, bool Yes)? Parse(AdminLine line)
     {
-        string[] rest = [.. line.Words.Where(word => !word.Equals("--yes", StringComparison.OrdinalIgnoreCase))];
+        string[] rest = [.. line.Words.Where(word => !word.Equals(Yes, StringComparison.OrdinalIgnoreCase))];
         return rest is [] or [not ['-', ..]] ? (rest.SingleOrDefault(), rest.Length < line.Words.Count) : null;
     }
 

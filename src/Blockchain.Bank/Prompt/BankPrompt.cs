@@ -15,13 +15,12 @@ namespace Blockchain.Bank.Prompt;
 /// <summary>What an operator can ask at the bank's terminal.</summary>
 public sealed class BankPrompt(BankService service, ILedgerStore store, TextWriter output)
 {
-    private const int HelpColumns = 80;
-    private const int SummaryColumn = 26;
     private const string Help = """
         Ledger
           balance [CLIENT|all]    Shows balances. Also: b, p, print, print_table.
           clients                 Lists the accounts, members and connections.
           verify                  Audits the stored ledger.
+          help [COMMAND]          Lists the commands, or explains one of those below.
           exit, quit, q           Stops the bank. Its clients wait until it is back.
         Administration
         """;
@@ -44,14 +43,24 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
     /// <summary>Shows a question and reads the answer; null without a terminal.</summary>
     internal Func<string, Task<string?>>? Ask { get; set; }
 
-    /// <summary>The commands that begin with the last word of what was typed.</summary>
+    /// <summary>The commands, or the options of a command, that begin with the last word of what was typed.</summary>
     public static IReadOnlyList<string> Complete(string before)
     {
         string last = before[(before.LastIndexOfAny([' ', ';']) + 1)..];
-        bool isCommand = before[..^last.Length].TrimEnd() is "" or [.., ';'];
-        return isCommand
-            ? [.. Words.Where(word => word.Length > 1 && word.StartsWith(last, StringComparison.OrdinalIgnoreCase))]
-            : [];
+        string[] earlier = before[..^last.Length].Split(';')[^1].Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        IEnumerable<string> words = earlier switch
+        {
+            [] => Words.Where(word => word.Length > 1),
+            [var first] when IsHelp(first) => AdminCommands.All.Select(command => command.Name),
+            [var first, ..] => AdminCommands.Find(first)?.Complete(last) ?? [],
+        };
+
+        // Where a name or an amount may be due, an option is offered only after its first dash.
+        return
+        [
+            .. words.Where(word =>
+                word.StartsWith(last, StringComparison.OrdinalIgnoreCase) && (last.Length > 0 || word[0] != '-')),
+        ];
     }
 
     /// <summary>Whether an operator should see it as it happens; most happens all the time.</summary>
@@ -113,8 +122,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
     {
         string[] words = [.. written.Words];
         string command = string.Join(' ', words);
-        AdminCommand? admin =
-            AdminCommands.All.FirstOrDefault(known => known.Name.Equals(words[0], StringComparison.OrdinalIgnoreCase));
+        AdminCommand? admin = AdminCommands.Find(words[0]);
         try
         {
             switch (command.ToLowerInvariant())
@@ -142,9 +150,8 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
                     AdminReply reply = await admin.Parse(rest, new AdminConsole(output, Ask))(Admin, cancel);
                     await output.WriteLineAsync(string.Join(output.NewLine, reply.Lines));
                     break;
-                case var _ when words[0].ToLowerInvariant() is "help" or "?":
-                    await output.WriteLineAsync(string.Join(
-                        output.NewLine, [Help, .. AdminCommands.All.SelectMany(HelpOf)]));
+                case var _ when IsHelp(words[0]):
+                    await output.WriteLineAsync(string.Join(output.NewLine, HelpOn(words.ElementAtOrDefault(1))));
                     break;
                 case "exit" or "quit" or "q":
                     return false;
@@ -164,8 +171,11 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
         return true;
     }
 
-    private static IEnumerable<string> HelpOf(AdminCommand command) =>
-        TextWrap.Definition($"  {command.Usage}", command.Summary, SummaryColumn, HelpColumns);
+    private static bool IsHelp(string word) => word.ToLowerInvariant() is "help" or "?";
+
+    private static IEnumerable<string> HelpOn(string? name) => name is not null && AdminCommands.Find(name) is { } one
+        ? AdminHelp.Page(one, prefix: string.Empty, common: [])
+        : [Help, .. AdminCommands.All.SelectMany(AdminHelp.Entry)];
 
     private async Task PrintTableAsync(string account, CancellationToken cancel)
     {

@@ -29,16 +29,40 @@ internal static class AdminVerb
         return admin;
     }
 
+    /// <summary>The arguments and options that a subcommand declares beyond those that the parser knows.</summary>
+    public static IEnumerable<(string Term, string Description)> ParametersOf(Command subcommand) =>
+        Find(subcommand)?.Parameters.Select(each => (each.Term, each.Description)) ?? [];
+
+    /// <summary>The help of an admin command; null for any other subcommand.</summary>
+    public static string? HelpOf(Command subcommand, Command root)
+    {
+        if (Find(subcommand) is not { } command)
+        {
+            return null;
+        }
+
+        IEnumerable<AdminParameter> common = subcommand.Options.Concat(root.Options).Select(option =>
+            new AdminParameter($"{option.Name} {option.HelpName}".TrimEnd(), option.Description!));
+        return string.Join(Environment.NewLine, AdminHelp.Page(command, "blockchain admin ", common));
+    }
+
+    private static AdminCommand? Find(Command subcommand) =>
+        subcommand.Parents.Any(parent => parent.Name == "admin") ? AdminCommands.Find(subcommand.Name) : null;
+
     private static Command Create(AdminCommand command)
     {
         Setting<string> data = CommonSettings.Data();
         Option<bool> json = CommonSettings.Json();
-        Argument<string[]> words = new("ARGUMENTS") { Description = command.Arguments };
+
+        // The command reads its own words, as at the bank's prompt. As options of the parser, they would be
+        // case-sensitive and lose their order.
+        Argument<string[]> words = new("ARGUMENTS") { Hidden = true };
+        words.CompletionSources.Add(context => command.Complete(context.WordToComplete));
         return Verb.Create(
             $"admin {command.Name}",
             command.Summary,
             $"blockchain admin {command.Name} {command.Example}",
-            command.Arguments.Length == 0 ? [data.Option, json] : [words, data.Option, json],
+            command.Parameters.Any() ? [words, data.Option, json] : [data.Option, json],
             async context =>
             {
                 LedgerFolder folder = new(DataFolders.Find(context.Settings.Read(data)).Bank);

@@ -68,7 +68,9 @@ public sealed class CommandReferenceTests
     {
         string[][] rows =
         [
-            .. command.Arguments.Select(argument => new[] { $"`{argument.Name}`", "", $"{argument.Description}" }),
+            .. command.Arguments.Where(argument => !argument.Hidden)
+                .Select(argument => new[] { $"`{argument.Name}`", "", $"{argument.Description}" }),
+            .. AdminVerb.ParametersOf(command).Select(each => new[] { $"`{each.Term}`", "", Mark(each.Description) }),
             .. command.Options.Where(option => !option.Hidden && option.Name != "--log-level").Select(Describe),
         ];
         string table = rows is [] ? "" : "\n" + Table(["Argument or option", "Default", "Meaning"], rows);
@@ -83,7 +85,9 @@ public sealed class CommandReferenceTests
         [
             Code(option.Aliases.Prepend(option.Name).Select(name => $"{name} {option.HelpName}".Trim())),
             Code(parts.Skip(1).Select(value => value[..^1])),
-            Regex.Replace(parts[0], @"--[a-z][a-z-]*", "`$0`"),
+            Mark(parts[0]),
         ];
     }
+
+    private static string Mark(string description) => Regex.Replace(description, @"--[a-z][a-z-]*", "`$0`");
 }

@@ -50,7 +50,7 @@ public sealed partial class Arguments
             ?? FindOption(string.Join(' ', _values.Where(word => !word.IsQuoted).Select(word => word.Raw)));
         if (unknown is not null)
         {
-            string known = string.Join(", ", [.. valued, .. flags]);
+            string known = string.Join(", ", valued.Union(flags));
             Fault ??= new ParseFault(
                 $"{command} has no option {FieldText.Excerpt(unknown)}; it has {known}. "
                     + "If it is text, put the whole text in quotes.");

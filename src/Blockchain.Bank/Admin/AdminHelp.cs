@@ -1,0 +1,53 @@
+using Blockchain.Host;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>Lays out the help of the admin commands, for a shell and for the bank's prompt.</summary>
+internal static class AdminHelp
+{
+    private const int Columns = 80;
+    private const int DescriptionColumn = 26;
+    private const int ContinuationColumn = 6;
+    private const char NoBreakSpace = '\u00a0';
+
+    /// <summary>A command's entry in the list of all commands.</summary>
+    public static IEnumerable<string> Entry(AdminCommand command) => command.Usages.ToArray() switch
+    {
+        [{ Length: < Columns - 2 } only] => Define(only, command.Summary),
+        var usages => [.. usages.SelectMany(Wrap), .. Define(string.Empty, command.Summary)],
+    };
+
+    /// <summary>A command's own page.</summary>
+    /// <param name="prefix">What is typed before its name.</param>
+    /// <param name="common">Options that every command takes there.</param>
+    public static IEnumerable<string> Page(AdminCommand command, string prefix, IEnumerable<AdminParameter> common)
+    {
+        AdminParameter[] all = [.. command.Parameters, .. common];
+
+        // The example of a command without parameters can only show a common option.
+        string example = all is [] ? string.Empty : command.Example;
+        return
+        [
+            .. TextWrap.Lines(command.Summary, Columns),
+            .. Section("Usage:", command.Usages.SelectMany(usage => Wrap(prefix + usage))),
+            .. Section("Arguments:", all.Where(each => !each.IsOption).SelectMany(Define)),
+            .. Section("Options:", all.Where(each => each.IsOption).SelectMany(Define)),
+            .. Section("Example:", ["  " + Invocation.Here($"{prefix}{command.Name} {example}".TrimEnd())]),
+        ];
+    }
+
+    private static string[] Section(string title, IEnumerable<string> lines) =>
+        lines.ToArray() is [_, ..] some ? [string.Empty, title, .. some] : [];
+
+    private static IEnumerable<string> Define(AdminParameter parameter) =>
+        Define(parameter.Term, parameter.Description);
+
+    private static IEnumerable<string> Define(string term, string description) =>
+        TextWrap.Definition($"  {term}", description, DescriptionColumn, Columns);
+
+    // An option stays on one line with its value.
+    private static IEnumerable<string> Wrap(string usage) => TextWrap
+        .Lines($"  {usage.Replace(' ', NoBreakSpace).Replace($"{NoBreakSpace}[", " [")}", Columns, ContinuationColumn)
+        .Select(line => line.Replace(NoBreakSpace, ' '));
+}
