@@ -112,8 +112,9 @@ internal static class BenchCommand
         Texts.Number(1, 10_000));
 
     private static readonly Setting<int> List = new(
-        "--list", "With --against: compare how long 'pay --dry-run' takes for this many rows.", "N", null,
-        Texts.Number(1, 100_000));
+        "--list", "Compare how long pay, collect and 'admin deposit' take to check this many rows, with release 0.6.0 "
+            + "or --against.",
+        "N", null, Texts.Number(1, 100_000));
 
     private static readonly Setting<int> Phones = new(
         "--downloads", "Measure this many simulated browsers that download the client over one 100 Mbit/s link.", "N",
@@ -201,7 +202,7 @@ internal static class BenchCommand
             scripts/bench --backup 1000000
             scripts/bench --import 250
             scripts/bench --deposits 1500
-            scripts/bench --list 100000 --against ../older
+            scripts/bench --list 100000
             scripts/bench --downloads 300
             scripts/bench --page 100000
             scripts/bench --tabs 20
@@ -286,7 +287,7 @@ internal static class BenchCommand
                 : backup > 0 ? await BackUpAsync(options, backup, asJson, context.Stopping)
                 : imported > 0 ? await ImportRun.RunAsync(options, imported, asJson, context.Stopping)
                 : deposits > 0 ? await DepositRun.RunAsync(options, deposits, asJson, context.Stopping)
-                : rows > 0 ? await ListRun.RunAsync(options, rows, other!, asJson, context.Stopping)
+                : rows > 0 ? await ListRun.RunAsync(options, rows, other, asJson, context.Stopping)
                 : downloads > 0 ? await DownloadRun.RunAsync(options, downloads, asJson, context.Stopping)
                 : entries > 0 ? await PageRun.RunAsync(options, entries, asJson, context.Stopping)
                 : isRecovery ? await RecoverAsync(options, asJson, context.Stopping)
@@ -435,7 +436,7 @@ internal static class BenchCommand
         }
 
         bool needsRelease = !settings.IsGiven(Against) && !settings.IsGiven(Peers);
-        string? release = needsRelease ? Environment.GetEnvironmentVariable("BLOCKCHAIN_RELEASE") : null;
+        Checkout? release = needsRelease ? Checkout.Release : null;
         if (settings.IsGiven(Clients) || settings.IsGiven(Seconds) || settings.IsGiven(Rounds) || settings.Read(Follow)
             || context.IsLogLevelGiven)
         {
@@ -448,7 +449,7 @@ internal static class BenchCommand
 
         return new DistanceOptions(
             settings.Read(RoundTrip), members > 0 ? members : DistanceResult.DefaultFollowers,
-            settings.Read(Peers) != "none", release is null ? null : Checkout.OfProgram(release));
+            settings.Read(Peers) != "none", release);
     }
 
     private static BenchOptions ReadOptions(VerbContext context, bool hasCallers)
@@ -497,9 +498,9 @@ internal static class BenchCommand
 
     private static int ReadList(SettingsReader settings)
     {
-        if (settings.IsGiven(List) && !settings.IsGiven(Against))
+        if (settings.IsGiven(List) && !settings.IsGiven(Against) && Checkout.Release is null)
         {
-            settings.Fault("--list: needs --against");
+            settings.Fault("--list: needs --against, or scripts/bench, which builds release 0.6.0");
         }
 
         return settings.Read(List);

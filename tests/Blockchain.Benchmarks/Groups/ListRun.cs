@@ -7,76 +7,130 @@ using Blockchain.Host;
 
 namespace Blockchain.Benchmarks.Groups;
 
-/// <summary><c>scripts/bench --list</c>: checks one payment list with two checkouts in turn.</summary>
+/// <summary><c>scripts/bench --list</c>: checks the same lists with two programs in turn.</summary>
 internal static class ListRun
 {
     private const double MaxRatio = 1.2;
+    private const int Members = 200;
+    private const string Deposit = "admin deposit";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
-    private static readonly string[] Payees = ["ann", "bob"];
     private static readonly string[] Teams = ["red", "green", "blue"];
 
-    /// <returns>Failed if this checkout takes more than <see cref="MaxRatio"/> times as long.</returns>
-    public static async Task<int> RunAsync(
-        BenchOptions options, int rows, Checkout other, bool asJson, CancellationToken cancel)
-    {
-        // The unused columns have one value, a few values, and a value for each row.
-        string list = Path.Combine(options.Data, "list.csv");
-        await File.WriteAllLinesAsync(
-            list,
-            Enumerable.Range(0, rows)
-                .Select(i => $"{Payees[i % 2]},{1 + (i % 97)}.50,pay-{i},order {i},EUR,{Teams[i % 3]},m{i}@example.org")
-                .Prepend("to,amount,key,memo,currency,team,email"),
-            cancel);
-        List<(double, double)> rounds = [];
-        for (int round = 0; round < options.Rounds; round++)
+    private static readonly ListCase[] Cases =
+    [
+        new("pay", [], "to,amount,key,memo", i => $"pay-{i},order {i}"),
+        new("collect",
+            [
+                "--key", "week-12", "--column", "from=household", "--column", "amount=price",
+                "--where", "status=delivered",
+            ],
+            "household,price,status,memo", i => $"{(i % 10 == 9 ? "returned" : "delivered")},order {i}")
         {
-            bool isOwnFirst = round % 2 == 0;
-            double first = await MeasureAsync(isOwnFirst ? Checkout.Own : other, list, rows, cancel);
-            double second = await MeasureAsync(isOwnFirst ? other : Checkout.Own, list, rows, cancel);
-            rounds.Add(isOwnFirst ? (first, second) : (second, first));
+            Kept = rows => rows - (rows / 10),
+        },
+        new(Deposit, ["--key", "statement"], "to,amount,date,memo",
+            i => $"{new DateOnly(2024, 1, 1).AddDays(i % 365):O},slip {i}"),
+    ];
+
+    /// <param name="other">Null for release 0.6.0.</param>
+    /// <returns>Failed if this checkout takes more than <see cref="MaxRatio"/> times as long for any list.</returns>
+    public static async Task<int> RunAsync(
+        BenchOptions options, int rows, Checkout? other, bool asJson, CancellationToken cancel)
+    {
+        (string where, Checkout baseline) = other is null ? ("in 0.6.0", Checkout.Release!) : ("there", other);
+        bool isWithinTarget = true;
+        foreach (ListCase list in Cases)
+        {
+            string file = Path.Combine(options.Data, "list.csv");
+            await File.WriteAllLinesAsync(file, list.Lines(rows), cancel);
+            List<(double, double)> rounds = [];
+            for (int round = 0; round < options.Rounds; round++)
+            {
+                bool isOwnFirst = round % 2 == 0;
+                double first = await MeasureAsync(isOwnFirst ? Checkout.Own : baseline, list, file, rows, cancel);
+                double second = await MeasureAsync(isOwnFirst ? baseline : Checkout.Own, list, file, rows, cancel);
+                rounds.Add(isOwnFirst ? (first, second) : (second, first));
+            }
+
+            (double here, double there, double ratio) = Compared.Of(rounds);
+            isWithinTarget &= ratio <= MaxRatio;
+            JsonObject json = new()
+            {
+                ["command"] = list.Command, ["rows"] = rows, ["here_s"] = here, ["there_s"] = there, ["ratio"] = ratio,
+            };
+            Console.Out.WriteLine(asJson ? json.ToJsonString() : string.Create(
+                CultureInfo.InvariantCulture,
+                $"{list.Command}, {rows} rows: {here:0.00} s here, {there:0.00} s {where}, ratio {ratio:0.00} "
+                    + $"(at most {MaxRatio})"));
         }
 
-        (double here, double there, double ratio) = Compared.Of(rounds);
-        Console.Out.WriteLine(asJson
-            ? new JsonObject { ["rows"] = rows, ["here_s"] = here, ["there_s"] = there, ["ratio"] = ratio }
-                .ToJsonString()
-            : string.Create(
-                CultureInfo.InvariantCulture,
-                $"{rows} rows: {here:0.00} s here, {there:0.00} s there, ratio {ratio:0.00} (at most {MaxRatio})"));
-        return ratio <= MaxRatio ? ExitCode.Done : ExitCode.Failed;
+        return isWithinTarget ? ExitCode.Done : ExitCode.Failed;
     }
 
-    /// <summary>The seconds from the command to the end of its table, in a client that has just started.</summary>
-    private static async Task<double> MeasureAsync(Checkout checkout, string list, int rows, CancellationToken cancel)
+    /// <summary>The seconds from the command to the end of its table, with a bank and a client that have just started.
+    /// A deposit includes the start of its own process.</summary>
+    private static async Task<double> MeasureAsync(
+        Checkout checkout, ListCase list, string file, int rows, CancellationToken cancel)
     {
-        string data = Path.Combine(Path.GetDirectoryName(list)!, Path.GetRandomFileName());
+        string data = Path.Combine(Path.GetDirectoryName(file)!, Path.GetRandomFileName());
         await using ChildProcess bank = checkout.Start(
             "a bank", "bank", "--with-parent", "--json", "--listen", "127.0.0.1:0", "--deposit", "100000000",
             "--data", data);
         string address = (string)JsonNode.Parse(await bank.ReadAsync(Timeout, cancel))!["address"]!;
-        foreach (string name in Payees)
-        {
-            await using ChildProcess payee = Start(name);
-            await AskAsync(payee, "balance", ".00");
-        }
+        await using ChildProcess club =
+            checkout.Start("a client", "client", "--name", "club", "--bank", address, "--data", data);
+        await AskAsync("balance", ".00");
 
-        await using ChildProcess payer = Start("club");
-        await AskAsync(payer, "balance", ".00");
+        string members = Path.Combine(data, "members.csv");
+        await File.WriteAllLinesAsync(
+            members,
+            ["name,balance,allowance", .. Enumerable.Range(0, Members).Select(i => $"member{i},100000,club 100000")],
+            cancel);
+        await AdminAsync(["import", members, "--yes"], $"in all: {Members} ");
+        await AskAsync($"balance member{Members - 1}", "100000.00");
+
+        string ready = $"in all: {list.Kept(rows)} READY";
         long start = Stopwatch.GetTimestamp();
-        await AskAsync(payer, $"pay \"{list}\" --dry-run", $"in all: {rows} READY");
-        return Stopwatch.GetElapsedTime(start).TotalSeconds;
+        return list.Command == Deposit
+            ? Seconds(await AdminAsync(["deposit", file, "--dry-run", .. list.Options], ready))
+            : Seconds(await AskAsync($"{list.Command} \"{file}\" --dry-run {string.Join(' ', list.Options)}", ready));
 
-        ChildProcess Start(string name) =>
-            checkout.Start(name, "client", "--name", name, "--bank", address, "--data", data);
+        double Seconds(long end) => Stopwatch.GetElapsedTime(start, end).TotalSeconds;
 
-        async Task AskAsync(ChildProcess client, string command, string last)
+        async Task<long> AskAsync(string command, string last)
         {
-            await client.SendAsync(command);
-            while (!(await client.ReadAsync(Timeout, cancel)).Contains(last, StringComparison.Ordinal))
-            {
-                // A refused command ends the client, which fails the run.
-            }
+            await club.SendAsync(command);
+            return await ReadUntilAsync(club, last, cancel);
         }
+
+        async Task<long> AdminAsync(string[] words, string last)
+        {
+            await using ChildProcess admin = checkout.Start($"admin {words[0]}", ["admin", .. words, "--data", data]);
+            return await ReadUntilAsync(admin, last, cancel);
+        }
+    }
+
+    /// <returns>The timestamp at which a line contained the text.</returns>
+    private static async Task<long> ReadUntilAsync(ChildProcess process, string text, CancellationToken cancel)
+    {
+        while (!(await process.ReadAsync(Timeout, cancel)).Contains(text, StringComparison.Ordinal))
+        {
+            // A refused command ends the process, which fails the run.
+        }
+
+        return Stopwatch.GetTimestamp();
+    }
+
+    /// <param name="Headings">Those of the account, the amount and the <paramref name="Cells"/> of a row.</param>
+    private sealed record ListCase(string Command, string[] Options, string Headings, Func<int, string> Cells)
+    {
+        /// <summary>How many of so many rows its filter keeps.</summary>
+        public Func<int, int> Kept { get; init; } = rows => rows;
+
+        // The unused columns have one value, a few values, and a value for each row.
+        public IEnumerable<string> Lines(int rows) => Enumerable.Range(0, rows)
+            .Select(i => $"member{i % Members},{1 + (i % 97)}.50,{Cells(i)},EUR,{Teams[i % 3]},m{i}@example.org")
+            .Prepend($"{Headings},currency,team,email");
     }
 }

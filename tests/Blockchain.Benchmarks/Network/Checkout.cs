@@ -26,6 +26,10 @@ internal sealed class Checkout
         ? Beside(typeof(Checkout).Assembly.Location)
         : OfProgram(Native);
 
+    /// <summary>Release 0.6.0, if <c>scripts/bench</c> has built it as a baseline.</summary>
+    public static Checkout? Release =>
+        Environment.GetEnvironmentVariable("BLOCKCHAIN_RELEASE") is { } file ? OfProgram(file) : null;
+
     /// <summary>Whether it runs without the .NET runtime.</summary>
     public bool IsNative => _program[0] != Runtime;
 

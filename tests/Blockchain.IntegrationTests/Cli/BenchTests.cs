@@ -173,6 +173,16 @@ public sealed class BenchTests : IDisposable
         document.RootElement.GetProperty("verified").GetBoolean().Should().BeTrue();
     }
 
+    [LongFact]
+    public async Task Each_kind_of_list_is_compared()
+    {
+        RunResult result = await RunAsync(
+            "--list", "25", "--rounds", "1", "--json", "--data", _data.Path, "--against", Checkout);
+
+        result.Lines.Select(line => JsonDocument.Parse(line).RootElement.GetProperty("command").GetString())
+            .Should().Equal(["pay", "collect", "admin deposit"], result.ToString());
+    }
+
     [Theory]
     [InlineData("--clients", "1", "--clients '1': it is one or more numbers from 2 to 100, separated by commas")]
     [InlineData("--seconds", "0", "--seconds '0': the duration must be above 0")]
