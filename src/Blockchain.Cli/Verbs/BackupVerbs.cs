@@ -18,9 +18,13 @@ internal static class BackupVerbs
     public static Command Backup() => Create(
         "backup",
         "Takes a verified backup of a running or stopped bank, or of a client's key and identity.",
-        static (job, cancel) => job.Client is { } name
-            ? ClientBackup.CreateAsync(job.Data.Root, name, job.Path)
-            : BankBackup.CreateAsync(new LedgerFolder(job.Data.Bank), job.Store, job.Path, cancel),
+        static (job, cancel) =>
+        {
+            NameNotice.WarnIfMistyped(job.Data.Root, job.Client);
+            return job.Client is { } name
+                ? ClientBackup.CreateAsync(job.Data.Root, name, job.Path)
+                : BankBackup.CreateAsync(new LedgerFolder(job.Data.Bank), job.Store, job.Path, cancel);
+        },
         static result => $"backed up and verified {Contents(result)} in {result.Path}");
 
     /// <summary>Creates <c>restore</c>.</summary>

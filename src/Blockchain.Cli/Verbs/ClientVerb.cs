@@ -58,6 +58,11 @@ public static class ClientVerb
         {
             (options, manner) = await ClaimOptions.RunAsync(request, options, manner, context.Stopping);
         }
+        else if (options.Name is not null && !manner.WithParent)
+        {
+            NameNotice.WarnIfMistyped(options.DataDirectory, options.Name);
+            manner = manner with { AnnouncesAccount = true };
+        }
 
         if (page is not null)
         {
@@ -126,6 +131,10 @@ public static class ClientVerb
         if (options.Name is null && !Console.IsErrorRedirected)
         {
             Console.Error.WriteLine($"This is a new account. To use it again, add --name {host.Name}");
+        }
+        else if (manner.AnnouncesAccount && host.Running.IsNew)
+        {
+            Console.Error.WriteLine($"Asking the bank for a new account named {host.Name}.");
         }
 
         Task tracing = manner.IsInteractive
@@ -228,7 +237,7 @@ public static class ClientVerb
     /// <summary>A service has nobody who could do something about these; whoever starts it shall see its end.</summary>
     private static async Task JudgeAsync(ClientEvent happened, IClientSession session, bool asJson)
     {
-        if (StopReason.Of(happened) is { } stopped)
+        if ((asJson ? StopReason.Of(happened) : StopReason.Of(happened, session)) is { } stopped)
         {
             throw new CliException(stopped.Exit, stopped.Lines[0]);
         }

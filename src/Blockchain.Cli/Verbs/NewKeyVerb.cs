@@ -31,6 +31,7 @@ public static class NewKeyVerb
                 }
 
                 context.Settings.ThrowIfFaulty();
+                NameNotice.WarnIfMistyped(root, client);
                 await KeyReplacement.RunAsync(root, client!, address, context.Stopping);
                 Console.Out.WriteLine($"{client} has a new key. The old key is no longer valid.");
                 return ExitCode.Done;

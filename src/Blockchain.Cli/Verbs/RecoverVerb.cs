@@ -1,5 +1,6 @@
 using Blockchain.Cli.Demo;
 using Blockchain.Client;
+using Blockchain.Client.Files;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
@@ -31,7 +32,10 @@ internal static class RecoverVerb
                 }
 
                 context.Settings.ThrowIfFaulty();
-                Print(await KeyRecovery.StartAsync(root, client!, address, context.Stopping), client!);
+                NameNotice.WarnIfMistyped(root, client);
+                RecoveryStatus status = await KeyRecovery.StartAsync(root, client!, address, context.Stopping);
+                Namesake? other = Namesake.Of(ClientFolder.PathOf(root, client!));
+                Print(status, other?.PublicKey == status.PublicKey ? other.Name : client!);
                 return ExitCode.Done;
             });
     }

@@ -34,6 +34,7 @@ internal static class RejoinVerb
                 }
 
                 context.Settings.ThrowIfFaulty();
+                NameNotice.WarnIfMistyped(root, client);
                 using Rejoin rejoin = await Rejoin.InspectAsync(root, client!, address, context.Stopping);
                 Show(rejoin.Plan);
                 await (isConfirmed ? Task.CompletedTask : RequireConsentAsync(context.Stopping));

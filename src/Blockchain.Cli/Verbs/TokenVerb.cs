@@ -30,6 +30,7 @@ internal static class TokenVerb
                 DataFolders folders = DataFolders.Find(settings.Read(data));
                 var choice = (settings.Read(invitation), settings.Read(name), settings.Read(admin));
                 settings.ThrowIfFaulty();
+                NameNotice.WarnIfMistyped(folders.Root, settings.Read(name));
                 LedgerFolder bank = new(folders.Bank);
                 Console.Out.WriteLine(choice switch
                 {

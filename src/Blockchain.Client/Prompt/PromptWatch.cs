@@ -189,6 +189,8 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 return affected.Index < _seenBlocks ? null : Notices.Affected(affected, Wording);
             case ClientEvent.Evicted evicted:
                 return $"the bank removed this client from view {evicted.Epoch}; rejoining";
+            case ClientEvent.JoinRefused:
+                return StopReason.Of(happened, session)!.Lines[0];
             case ClientEvent.Reordered late:
                 return Notices.Resorted(late, Wording);
             case ClientEvent.Rejected { Reason: SubmitFault.DuplicateId, Id: var id } when _accepted.Remove(id):

@@ -48,6 +48,11 @@ internal static class KeyRecovery
                     + "replace the key, not even the bank.");
         }
 
+        if (own is null && Namesake.Of(path)?.PublicKey == account.PublicKey)
+        {
+            return Describe(account, accounts, account.PublicKey);
+        }
+
         if (known is { Id: > 0 })
         {
             (setAside ?? throw Refuse(

@@ -50,6 +50,9 @@ internal sealed class RunningClient : IAsyncDisposable
 
     public PublicKey PublicKey => _folder.Keys.PublicKey;
 
+    /// <summary>Whether this run has made its key.</summary>
+    public bool IsNew => _folder.IsNew;
+
     /// <summary>Whether it runs with a new key that the bank has not accepted yet.</summary>
     public bool IsKeyUnconfirmed => _folder.HasNextKeys;
 
@@ -116,8 +119,11 @@ internal sealed class RunningClient : IAsyncDisposable
 
         // A late listener first gets the event that stopped the client.
         using Broadcast<ClientEvent>.Listener told = Session.Events.Follow();
-        if (_folder.IsNew && told.Reader.TryRead(out ClientEvent? first)
-            && first is ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken })
+        bool isTaken = told.Reader.TryRead(out ClientEvent? first)
+            && first is ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken };
+
+        // No bank can have opened an account for a key that was never sent.
+        if (_folder.IsNew && (isTaken || Session is { HasSentJoin: false, Namesake: not null }))
         {
             _folder.Discard();
         }

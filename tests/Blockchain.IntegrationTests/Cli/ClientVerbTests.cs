@@ -100,7 +100,7 @@ public sealed class ClientVerbTests : IAsyncLifetime
         RunResult result = await client.WaitForExitAsync();
 
         result.ExitCode.Should().Be(2, result.ToString());
-        result.Errors.Should().StartWith("blockchain: standard input: line 1 is longer than");
+        result.Errors.Split('\n')[^1].Should().StartWith("blockchain: standard input: line 1 is longer than");
     }
 
     [Fact]

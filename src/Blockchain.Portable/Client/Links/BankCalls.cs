@@ -34,6 +34,9 @@ internal sealed class BankCalls : IDisposable
     /// <summary>What the bank serves.</summary>
     public IBankApi Bank => _bank;
 
+    /// <summary>Whether a request to join was sent, with or without an answer.</summary>
+    internal bool HasSentJoin { get; private set; }
+
     /// <summary>The bank was silent: no call waits for it any longer, and none is made on a connection from
     /// before.</summary>
     public void Renew() => Interlocked.Exchange(ref _bank, Rest.Bank(_banks.Current, _keys)).Dispose();
@@ -137,6 +140,7 @@ internal sealed class BankCalls : IDisposable
         try
         {
             Hash ledger = known ?? await AskLedgerAsync(cancellationToken).ConfigureAwait(false);
+            HasSentJoin = true;
             JoinAnswerDto answer = await _bank
                 .JoinAsync(JoinBody.Signed(ledger, request, _keys.Sign), cancellationToken).ConfigureAwait(false);
             return new ClientInput.Joined(answer.ToAccepted());

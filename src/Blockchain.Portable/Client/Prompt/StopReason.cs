@@ -25,6 +25,19 @@ public static class StopReason
     {
         // Who listens late is told first what stopped the client.
         using Broadcast<ClientEvent>.Listener told = session.Events.Follow();
-        return told.Reader.TryRead(out ClientEvent? first) ? Of(first) : null;
+        return told.Reader.TryRead(out ClientEvent? first) ? Of(first, session) : null;
     }
+
+    /// <summary>The reply for an event, whose text suggests a namesake where it would advise a recovery.</summary>
+    internal static Reply? Of(ClientEvent happened, IClientSession session) =>
+        happened is ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken } && session.Namesake is { } meant
+            ? Of(happened)! with
+            {
+                Lines =
+                [
+                    "the bank refused the join: this name is taken, and names ignore case. "
+                        + $"The key of {meant.Name} is on this machine; to use it, give --name {meant.Name}.",
+                ],
+            }
+            : Of(happened);
 }

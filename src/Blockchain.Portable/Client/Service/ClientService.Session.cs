@@ -17,6 +17,11 @@ internal sealed partial class ClientService
     /// <inheritdoc/>
     public string Name => folder.Identity.Name;
 
+    public Files.Namesake? Namesake => Files.Namesake.Of(folder.Path);
+
+    /// <summary>Whether a bank may have received a request to join from this run.</summary>
+    public bool HasSentJoin => calls.HasSentJoin;
+
     /// <inheritdoc/>
     public string BankAddress => calls.Address.Authority;
 

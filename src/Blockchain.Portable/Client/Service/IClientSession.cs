@@ -50,6 +50,9 @@ public interface IClientSession
     /// <see cref="ClientEvent.JoinRefused"/> or <see cref="ClientEvent.Alarm"/>.</summary>
     Broadcast<ClientEvent> Events { get; }
 
+    /// <summary>The client that was probably meant, if this one has no account.</summary>
+    internal Namesake? Namesake => null;
+
     /// <summary>The protocol trace; null if this session has none.</summary>
     internal ProtocolTrace? Trace => null;
 
