@@ -41,6 +41,9 @@ internal sealed record RunningState(
     /// <summary>Whether the bank's address serves another ledger, such as a successor.</summary>
     public bool HasBankOtherLedger { get; init; }
 
+    /// <summary>How many blocks it has fetched. It verifies a long ledger only when it has all of them.</summary>
+    public long Downloaded { get; init; }
+
     /// <inheritdoc cref="FreshnessReport.DownloadFault"/>
     public string? DownloadFault { get; init; }
 

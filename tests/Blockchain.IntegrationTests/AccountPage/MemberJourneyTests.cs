@@ -124,6 +124,8 @@ public sealed class MemberJourneyTests(Chromium browser)
         await maria.OnAsync("Opening your account");
         await maria.SeeAsync("4,096 of 10,000");
         await maria.CheckAsync("opening");
+        starting = starting.Replace("\"verified\"", "\"verified\": 0, \"downloaded\"");
+        await maria.SeeAsync("Records downloaded: 4,096 of 10,000");
 
         (await club.MemosOfAsync("maria")).Should().BeEmpty();
         maria.ExpectNoErrors();

@@ -40,6 +40,7 @@ function backupChoices(source, ...more) {
         const texts = (await (await read(source, "text")).text()).split("\n");
         result.replaceChildren(h("div", { class: "stack" }, explainTexts(texts),
             actions(confirm(), h("button", { type: "button", onclick: () => result.replaceChildren() }, "Hide it"))));
+        result.querySelector("textarea")?.scrollIntoView({ block: "center" });
     }
 
     async function saveFile() {

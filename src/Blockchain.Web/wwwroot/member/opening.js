@@ -13,7 +13,7 @@ export const openingScreen = name => page("Opening your account…",
     hint(`The first time, ${here()} downloads and checks the whole ledger.`), progress,
     action("Start over", () => post("/page/close")), !host.isClass && backupIfStuck(name));
 
-/** @typedef {{ verified: number, total?: number | null }} Progress */
+/** @typedef {{ verified: number, total?: number | null, downloaded?: number }} Progress */
 
 /** @type {Progress} */
 let last = { verified: 0 };
@@ -29,10 +29,12 @@ export function withProgress(place, request) {
 
 /** @param {Progress} now */
 export function tellProgress(now) {
-    const { verified, total } = last = now;
-    const max = total ? Math.max(total, verified) : null;
-    show(progress, h("progress", { "aria-label": "Records checked", max, value: max && verified }),
-        h("p", {}, `Records checked: ${verified.toLocaleString()}`, max && ` of ${max.toLocaleString()}`));
+    const { verified, total, downloaded = 0 } = last = now;
+    const [label, done] = verified === 0 && downloaded > 0 ? ["Records downloaded", downloaded]
+        : ["Records checked", verified];
+    const max = total ? Math.max(total, done) : null;
+    show(progress, h("progress", { "aria-label": label, max, value: max && done }),
+        h("p", {}, `${label}: ${done.toLocaleString()}`, max && ` of ${max.toLocaleString()}`));
 }
 
 /** Progress within one long step. A signature covers at least one record. @param {number} added */
