@@ -173,6 +173,7 @@ internal sealed class LocalNode : IAsyncDisposable
     {
         if (others is not null && others.Parameters != _options.Parameters && _reported.Add(others.Parameters))
         {
+            Host.Service.HasMismatch |= !others.HasOnlyGuessed;
             string address = Host.ReachedAt() is { Length: > 0 } known ? known : $"http://HOST:{Host.Address.Port}";
             _tell(NetworkNumbers.DescribeMismatch(others, _options, address));
         }

@@ -70,7 +70,8 @@ internal sealed class NodeSettings
             + "if needed.", "ADDRESS", null, ParseAddress);
 
     private readonly Setting<TimeSpan> _slow = new(
-        "--slow", "Delay before announcing each mined block, to demonstrate forks.", "DURATION", "0s", Texts.Duration);
+        "--slow", "Delay before announcing each mined block, plus up to 25% at random, to demonstrate forks.",
+        "DURATION", "0s", Texts.Duration);
 
     private readonly Setting<int?> _spacing = Number(
         "--spacing",

@@ -60,7 +60,10 @@ internal sealed class VoteSession(
             name ??= $"this machine saw '{options.Election}' opened, but network '{pin.First!.Name}' does not have it";
         }
 
-        return [.. LookAlikes.OfBallot(election, voter, choice).Prepend(name).OfType<string>()];
+        string? alone = (await node.GetStatusAsync(cancellation)).Mismatched
+            ? "the node could not join the others, so only its own chain will count this ballot. Its console says why"
+            : null;
+        return [.. LookAlikes.OfBallot(election, voter, choice).Prepend(name).Prepend(alone).OfType<string>()];
     }
 
     /// <summary>Casts a vote and waits until it counts.</summary>

@@ -46,6 +46,10 @@ public sealed record NodeInfoDto(
     /// <summary>A random ID for this run of the node, the same under all its addresses.</summary>
     public string? NodeId { get; init; }
 
+    /// <summary>Whether it has no peers, and has found a node with another network or other consensus parameters.
+    /// </summary>
+    public bool Mismatched { get; init; }
+
     /// <summary>Names of up to 100 elections on the best chain.</summary>
     public string[]? Elections { get; init; }
 }

@@ -15,6 +15,7 @@ internal sealed class MinerThreads(
     int threads, TimeSpan slow, Action<BlockTemplate, Block> found, NodeCounters counters, TimeProvider time)
     : IDisposable
 {
+    private const double MaxJitter = 0.25;
     private const uint Range = 1 << 18;
     private const uint FirstRange = 1 << 10;
     // A monitor and no Lock: threads wait on it.
@@ -165,7 +166,9 @@ internal sealed class MinerThreads(
 
     private async Task HoldBackAsync(BlockTemplate template, Block block)
     {
-        await Task.Delay(slow, time, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        // With easy blocks and equal delays, rival miners would otherwise stay tied forever.
+        TimeSpan delay = slow * (1 + (Random.Shared.NextDouble() * MaxJitter));
+        await Task.Delay(delay, time, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!_stop.IsCancellationRequested)
         {
             found(template, block);

@@ -135,6 +135,9 @@ public sealed partial class NodeService
     /// <summary>Port for signed messages over TCP; null when there is none.</summary>
     internal int? TcpPort { get; set; }
 
+    /// <summary>Whether a peer or tracker has led to a node that this one cannot join.</summary>
+    internal bool HasMismatch { get; set; }
+
     /// <summary>Reads the node's state on the loop.</summary>
     /// <param name="read">Takes a snapshot; must not keep what it was given.</param>
     /// <exception cref="NodeBusyException">The node stops or is overloaded.</exception>

@@ -63,6 +63,7 @@ internal sealed class LedgerEndpoints(NodeService service)
             {
                 Tcp = service.TcpPort,
                 NodeId = _nodeId,
+                Mismatched = service.HasMismatch && node.Peers.Count == 0,
                 Elections = [.. node.Chain.Elections.Keys.TakeLast(ListedElections)],
             },
             cancel));

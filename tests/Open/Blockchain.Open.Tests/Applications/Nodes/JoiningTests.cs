@@ -1,11 +1,13 @@
 using System.Collections.Concurrent;
 using Blockchain.Host;
 using Blockchain.Open.Applications.Nodes;
+using Blockchain.Open.Applications.Voting;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node;
+using Blockchain.Open.Node.Http;
 using Blockchain.Open.Node.Keys;
 using Blockchain.Open.Node.Store;
 using Blockchain.Open.Node.Web;
@@ -158,6 +160,26 @@ public sealed class JoiningTests : IAsyncLifetime
         });
 
         advice.Should().EndWith($"--mine --name miner --network class --peer http://{teacher.Host.Address.Authority}'");
+    }
+
+    [Fact]
+    public async Task A_voter_is_warned_while_the_node_is_alone_on_another_network()
+    {
+        await using LocalNode teacher = await StartAsync("teacher", Chosen);
+        await using LocalNode student = await StartAsync("student", NetworkParameters.Open("local"), teacher);
+
+        (await DoubtsAsync(student)).Should().ContainSingle().Which.Should().Contain("only its own chain");
+        (await DoubtsAsync(teacher)).Should().BeEmpty();
+
+        async Task<string[]> DoubtsAsync(LocalNode node)
+        {
+            using INodeApi api = NodeRest.Connect(node.Host.Address);
+            VoteSession session = new(
+                api, new NetworkPin(), new VoterKeys(new KeyFolder(_data.File("voters"), "voter's key"), null),
+                new VoteOptions("board", 1, TimeSpan.FromSeconds(30), _data.Path, null),
+                new ConfirmedLog(_data.Path, _told.Enqueue), TimeProvider.System);
+            return await session.FindDoubtsAsync("17", "red", default);
+        }
     }
 
     [Fact]
