@@ -12,6 +12,7 @@ internal static class BookingCommands
     private const string Yes = "--yes";
     private const string DryRun = "--dry-run";
     private const string AllowSimilar = "--allow-similar";
+    private const string Strict = "--strict";
 
     private static readonly AdminParameter LockOut =
         new(Yes, "Accept locking out old clients if the ledger moves to a newer format.");
@@ -24,8 +25,9 @@ internal static class BookingCommands
 
     private static readonly AdminParameter[] AnyList =
     [
-        new("--column ROLE=HEADING", "Use this column of the file for a role; repeatable."),
+        new("--column ROLE=HEADING", "Use this column for a role; repeatable. A position such as #3 can be a HEADING."),
         new("--where HEADING=VALUE", "Keep only the file's rows that have this value; repeatable."),
+        new("--sign positive|negative", "Keep only the file's rows with such amounts. Deposits lose their minus sign."),
         new("--ignore HEADING", "Disregard this column of the file; repeatable."),
         new("--strict-columns", "Refuse a file with an unused column that --ignore does not name."),
     ];
@@ -51,6 +53,7 @@ internal static class BookingCommands
     [
         new("FILE.csv", $"A list of deposits. {ListLayout.Deposits.Rule}"),
         new("--key PREFIX", "Derive idempotency keys from this prefix, for a file that has none."),
+        new(Strict, "With a prefix, leave out rows whose account, amount and date are deposited already."),
         .. AnyDeposit,
         .. AnyList,
     ];
@@ -114,7 +117,7 @@ internal static class BookingCommands
 
         ThrowIfInvalid(ListSyntax.Check(options, ListLayout.Deposits));
         ListRequest request = new(file, options, arguments.Has(DryRun), arguments.Has(Yes), line.Console);
-        return ListCommands.Deposit(request, date, arguments.Has(AllowSimilar));
+        return ListCommands.Deposit(request, date, arguments.Has(AllowSimilar), arguments.Has(Strict));
     }
 
     private static AdminAction Deposit(Arguments arguments, CommandWord name, CommandWord text, string? date)

@@ -41,11 +41,12 @@ internal sealed class DepositPlanner
         BankService service, DepositListBody body, CancellationToken cancel)
     {
         DateOnly? date = Bookkeeper.ReadDate(body.Date);
+        string? prefix = body.Options?.KeyPrefix;
         OrderRunner orders = new(service);
         (ListLedger ledger, DepositOverlap overlap) = await orders.RunAsync(
             bank => Tuple.Create(
                 new ListLedger(bank.Ledger.Accounts, bank.Ledger.KeyedDeposits),
-                new DepositOverlap(bank.Ledger, body.AllowSimilar ? null : body.Options?.KeyPrefix)),
+                new DepositOverlap(bank.Ledger, body is { AllowSimilar: true, Strict: false } ? null : prefix)),
             cancel);
         AmountList list = Errors.Parse(() => AmountList.Parse(
             body.File, ListLayout.Deposits, body.Options ?? ListOptions.None, ledger, body.AllowSimilar));
@@ -55,8 +56,15 @@ internal sealed class DepositPlanner
             await orders.RunAsync(bank => planner.Add(bank, chunk), cancel);
         }
 
+        if (body.Strict && prefix is not null && planner._rows.Find(row => row.Date is null) is { } undated)
+        {
+            planner._checker.Errors.Add((
+                undated.Line, "--strict compares value dates, but this row has none. Add --column date=HEADING."));
+        }
+
         Errors.ThrowIfAny(planner._checker.Errors);
-        string[] notes = [.. list.Notes, .. planner.Screen(overlap.Find(planner._rows), body.Strict)];
+        string[] notes =
+            [.. list.Notes, .. DescribeRepeats(list), .. planner.Screen(overlap.Find(planner._rows), body.Strict)];
         string? objection = await service.ReadAsync(bank => FormatGuard.FindObjection(bank, planner._format), cancel);
         string[] warnings = ListErrors.Lines(planner._checker.Warnings.Concat(list.Warnings));
         return new DepositListDto(
@@ -66,6 +74,11 @@ internal sealed class DepositPlanner
             Remarks = list.Columns.RemarkLines,
         };
     }
+
+    private static string[] DescribeRepeats(AmountList list) =>
+        list.Rows.Select(row => row.KeyUsedOn).OfType<string>().Distinct().Order().ToArray() is [_, ..] days
+            ? [$"the earlier deposits with these keys were booked on {string.Join(", ", days)}."]
+            : [];
 
     /// <returns>The notes about the rows that are held.</returns>
     private string[] Screen(List<(DepositRowDto Row, Transfer Earlier)> shared, bool isStrict)

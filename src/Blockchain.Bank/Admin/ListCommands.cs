@@ -48,7 +48,7 @@ internal static class ListCommands
     /// <summary>Has the bank check the whole list, then deposits its rows in batches.</summary>
     /// <param name="date">The value date of rows that have none.</param>
     public static AdminAction Deposit(
-        ListRequest request, string? date, bool allowSimilar, bool isStrict = false) => async (bank, cancel) =>
+        ListRequest request, string? date, bool allowSimilar, bool isStrict) => async (bank, cancel) =>
     {
         (byte[] file, ListOptions? options) = await request.LoadAsync(
             (content, chosen) => AmountList.Parse(content, ListLayout.Deposits, chosen, ListLedger.Empty).Columns,

@@ -39,13 +39,14 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         }
 
         Command.Pay? pay = command as Command.Pay;
+        bool asJson = json || command is Command.CollectOwed { IsProbe: true };
 
         // With a new connection for each command, a failure to connect proves that nothing was sent.
         using ICommandApi api = Connect(Find() ?? throw new ClientGoneException());
         try
         {
             using HttpResponseMessage response = await AwaitResponseAsync(
-                api.RunAsync(new CommandRequest(source, json, pay?.Content, pay?.Warnings ?? default), cancellation));
+                api.RunAsync(new(source, asJson, pay?.Content, pay?.Warnings ?? default), cancellation));
             return response.StatusCode switch
             {
                 HttpStatusCode.OK =>

@@ -37,15 +37,21 @@ internal static class ListEndpoint
             Sign = request.Parameter("sign"),
         };
         (string text, ListLayout layout) = (ListText.Decode(content).Text, TransferList.LayoutOf(collect));
-        ListHeader header = request.Parameter<bool>("byPosition") == true
-            ? HeaderSearch.WithoutHeadings(text, layout, options)
-            : HeaderSearch.FindLikeliest(text, layout, options);
+        ListHeader found = HeaderSearch.FindLikeliest(text, layout, options);
+        ListHeader header =
+            request.Parameter<bool>("byPosition") == true ? HeaderSearch.WithoutHeadings(text, layout, options) : found;
         ListAnswer unread = new([], [], [], "0.00", []) { Columns = dryRun ? DescribeColumns(text, header) : [] };
         string[] missing =
             [.. header.Missing, .. header.Named.Where(header.IsAmbiguous).Select(header.RoleOf).OfType<string>()];
         if (missing.Length > 0)
         {
             return ApiResponse.Ok(unread with { Missing = missing });
+        }
+
+        if (found.IsInFile && !header.IsInFile)
+        {
+            throw new InvalidDataException(
+                $"the amount on line {found.Line} is not a number. Correct it, or say that there are headings.");
         }
 
         TransferList list = await TransferList.ReadAsync(app, content, collect, options, allowSimilar);

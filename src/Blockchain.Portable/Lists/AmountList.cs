@@ -37,7 +37,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         ILookup<bool, CsvRecord> byIsMisplaced = titles.ToLookup(title => reader.CountTransferLines(title) > 0);
         List<CsvRecord> transfers = [.. byIsSkipped[false]];
         UnusedColumns columns = UnusedColumns.Of(header, transfers);
-        EqualRows equal = new(header, reader.Keys, all, kept, ledger);
+        EqualRows equal = new(header, reader, all, kept, ledger);
         List<ListRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(row => equal.Mark(reader.Review(row)));
         ListRow[] damagedTotals = [.. CheckTotalsAreIntact(header, reader, ledger, totals)];
         ListRow[] results =

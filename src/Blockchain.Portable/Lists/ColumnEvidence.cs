@@ -23,7 +23,10 @@ internal sealed class ColumnEvidence
 
     /// <summary>Whether a value would be evidence under another heading.</summary>
     public bool IsDoubtful => (IsDeposit || IsImport || _values.Length > 1)
-        && (Any(Debit) || Any(Sense.Doubtful) || (!IsImport && (Any(Sense.Failed) || Any(Sense.Unsettled))));
+        && (Any(Debit) || Any(Sense.Doubtful) || (Any(Sense.Outgoing) && NamesPair)
+            || (!IsImport && (Any(Sense.Failed) || Any(Sense.Unsettled))));
+
+    private bool NamesPair => ColumnWords.HasPair(ColumnWords.Split(_column.Heading));
 
     private bool IsDeposit => _header.Layout == ListLayout.Deposits;
 
@@ -102,7 +105,9 @@ internal sealed class ColumnEvidence
         ? Any(Sense.Unmistakable) || !_values.Any(value => value is [var only] && char.IsLetter(only))
         : Any(Debit));
 
-    private bool HasKnownPair() => IsDeposit && ColumnWords.IsPair(_column.Heading, _values);
+    // Earlier releases stopped pairs such as Af/Bij only in deposits.
+    private bool HasKnownPair() =>
+        _values.Length == 2 && NamesPair && ColumnWords.HasPair(_values) && (IsDeposit || All(Sides));
 
     // Among other kinds of payment, "debit" may be a card.
     private bool HoldsDirections() => _topic switch

@@ -48,7 +48,7 @@ internal static partial class ColumnWords
     [
         (Topic.Side, "dc,drcr,crdr,cdtdbtind,credit debit indicator,debit credit indicator"),
         (Topic.Direction, "direction,sign,flow"),
-        (Topic.Kind, "type,side,indicator,transaction,transaction type"),
+        (Topic.Kind, "type,side,indicator,transaction,transaction type,balance type"),
         (Topic.Status, "status,state,transaction status,transfer status,payment status,order status"),
         (Topic.Unit, "unit,units,scale,denomination"),
         (Topic.Currency, "currency,ccy,currency code"),
@@ -93,15 +93,14 @@ internal static partial class ColumnWords
     /// <summary>Disregards case and punctuation.</summary>
     public static Topic TopicOf(string heading) => Topics.GetValueOrDefault(string.Join(' ', Split(heading)));
 
-    /// <summary>Whether a column has both values of a known pair, no others, and names them in its heading.</summary>
-    public static bool IsPair(string heading, string[] values) => values.Length == 2 && Array.Exists(
-        Pairs, pair => pair.Intersect(values, StringComparer.OrdinalIgnoreCase)
-            .Intersect(Split(heading), StringComparer.OrdinalIgnoreCase).Count() == 2);
+    /// <summary>Whether some words include both sides of a known pair.</summary>
+    public static bool HasPair(IEnumerable<string> words) =>
+        Array.Exists(Pairs, pair => !pair.Except(words, StringComparer.OrdinalIgnoreCase).Any());
+
+    public static string[] Split(string heading) => [.. Word().Matches(heading).Select(word => word.Value)];
 
     private static string[] HeadingsOf(string[] pair) =>
         [$"{pair[0]} {pair[1]}", $"{pair[1]} {pair[0]}", $"{pair[0]} or {pair[1]}", $"{pair[1]} or {pair[0]}"];
-
-    private static IEnumerable<string> Split(string heading) => Word().Matches(heading).Select(word => word.Value);
 
     [GeneratedRegex(@"[\p{L}\p{M}\p{N}]+|(?<=^|/)[+-](?=/|\z)")]
     private static partial Regex Word();

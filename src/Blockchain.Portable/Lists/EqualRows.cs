@@ -9,11 +9,10 @@ internal sealed class EqualRows
     private readonly SortedDictionary<int, (int Other, Transfer Booked)> _uncertain = [];
     private readonly SortedSet<int> _interchangeable = [];
 
-    /// <param name="keys">The derived key of each line.</param>
     /// <param name="kept">Those of <paramref name="all"/> that the filter keeps.</param>
-    public EqualRows(
-        ListHeader header, Dictionary<int, string> keys, List<CsvRecord> all, List<CsvRecord> kept, ListLedger ledger)
+    public EqualRows(ListHeader header, RowReader reader, List<CsvRecord> all, List<CsvRecord> kept, ListLedger ledger)
     {
+        Dictionary<int, string> keys = reader.Keys;
         if (keys.Count == 0 || ledger.Keyed.Length == 0)
         {
             return;
@@ -24,7 +23,7 @@ internal sealed class EqualRows
         foreach (IEnumerable<CsvRecord> equal in all.Where(record => keys.ContainsKey(record.Line))
             .GroupBy(record => (
                 keys[record.Line][..keys[record.Line].LastIndexOf(':')], header.AmountOf(record).Value,
-                record[header.Memo], record[header.Date])))
+                record[header.Memo], reader.DateOf(record))))
         {
             if (equal.FirstOrDefault(record => BookingOf(record) is null) is not { } open)
             {
@@ -57,7 +56,7 @@ internal sealed class EqualRows
         first.Key,
         $"the booking of {DerivedKeys.DayOf(first.Value.Booked)} ({first.Value.Booked.PaymentKey}) may be this row or "
             + $"line {first.Value.Other}, which is left out and has the same account, amount and memo. If this row is "
-            + "new, book it in a list of its own, with another prefix."
+            + "new, book it from a file of its own, with another prefix."
             + RowFilter.Note(" The same applies to lines", _uncertain.Keys.Skip(1))));
 
     public ListRow Mark(ListRow row) => _uncertain.ContainsKey(row.Line) ? row with { IsUncertain = true } : row;

@@ -37,6 +37,13 @@ internal static class HeaderSearch
             return likeliest;
         }
 
+        // An import can name its members by position, and still have a heading for their balances.
+        if (numbered.Amount < 0 && table.Records.Select(record => new ListHeader(record, table, layout, options))
+            .FirstOrDefault(row => row.Amount >= 0) is { } headed)
+        {
+            return headed;
+        }
+
         // No heading is needed, so only a word in place of the first amount shows that there is a heading row.
         CsvRecord? above = table.Records.TakeWhile(record => !IsAmount(record[numbered.Amount]))
             .LastOrDefault(record => record[numbered.Amount].Any(char.IsLetter));

@@ -33,7 +33,6 @@ internal static class ListSyntax
     public const string Sign = "--sign";
     public const string Positive = "positive";
     public const string Negative = "negative";
-    public const string Usage = "[--column ROLE=HEADING] [--where HEADING=VALUE] [--ignore HEADING] [--strict-columns]";
 
     public static readonly string[] Repeatable = [Column, Where, Ignore];
 

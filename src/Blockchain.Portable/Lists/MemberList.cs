@@ -77,14 +77,12 @@ public sealed class MemberList
     /// <summary>Whether a row has this name, even one with an error.</summary>
     public bool Contains(string name) => _names.Contains(name);
 
-    // Any word can be the name of a new member, so only a balance shows that the first row is one.
+    // Any word can be the name of a new member, and a heading such as 2025 can be a balance.
     private static string? CheckInferred(ListHeader header) => header switch
     {
-        { IsInferred: true, IsInFile: true } =>
-            "this row is read as the headings. If it is a member, write its balance.",
-        { IsInferred: true, Amount: < 0 } =>
-            "this row is read as a member. If it holds the headings, choose a column by its heading.",
-        _ => null,
+        { IsInferred: false } => null,
+        { IsInFile: true } => "this row is read as the headings. If it is a member, write its balance as a number.",
+        _ => "the file is read as having no heading row. If it has one, choose a column by its heading.",
     };
 
     private void ReadTitles(MemberReader reader, List<CsvRecord> titles)

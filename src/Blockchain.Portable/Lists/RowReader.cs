@@ -70,6 +70,9 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
         return new ListRow(record.Line, entry, splitError ?? keyError, warning);
     }
 
+    public DateOnly? DateOf(CsvRecord record) =>
+        CellDate.Parse(record[header.Date], _isDayFirst, out DateOnly? date) is null ? date : null;
+
     /// <summary>The amount that each derived key stands for.</summary>
     public Dictionary<string, decimal?> AmountsByKey() => records.Where(record => _keys.ContainsKey(record.Line))
         .ToDictionary(record => _keys[record.Line], record => header.AmountOf(record).Value);

@@ -93,7 +93,7 @@ internal sealed class UnusedColumns
             }
         }
 
-        string all = isConflict ? "to use all as they are" : "to use all";
+        string all = isConflict ? "only if every row is to be booked as written" : "to use all";
         return [.. choices, ColumnChoice.Ignore(all, column.Reference)];
     }
 

@@ -50,12 +50,30 @@ public sealed partial class ListAdviceTests
 
         await site.RunListAsync<DepositListDto>("deposit", Next, "--key", "dec");
         DepositListDto again = await site.RunListAsync<DepositListDto>("deposit", November, "--key", "nov");
-        DepositListDto held =
-            await site.RunListAsync<DepositListDto>("deposit", November, "--key", "x", "--strict", "--yes");
+        DepositListDto held = await site.RunListAsync<DepositListDto>(
+            "deposit", November, "--key", "x", "--strict", "--yes", "--allow-similar");
+        await site.Awaiting(s => s.RunListAsync<object>("deposit", Next, "--key", "y", "--strict", "--yes"))
+            .Should().ThrowAsync<ApiException>().WithMessage("*line 5: --strict compares value dates*");
 
         again.Rows.Should().OnlyContain(row => row.Status == RowStates.DepositedBefore);
+        again.Notes.Should().ContainMatch("the earlier deposits * were booked on 2*");
         held.Rows.Should().OnlyContain(row => row.Status == RowStates.Held);
         (await site.BalancesAsync()).Should().Be("ann 65.00, bo 161.00");
+    }
+
+    [Fact]
+    public async Task A_new_row_with_the_day_and_amount_of_a_deposited_one_is_not_called_deposited()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        await site.ImportAsync("name\nbo\n");
+        const string First = "name,amount,date,x\nbo,40,2025-11-28 15:00,b\n";
+        await site.RunListAsync<DepositListDto>("deposit", First, "--key", "k", "--where", "x=b");
+
+        DepositListDto second = await site.RunListAsync<DepositListDto>(
+            "deposit", $"{First}bo,40,2025-11-28 10:00,a\n", "--key", "k", "--where", "x=a");
+
+        second.Rows.Single().Status.Should().Be(RowStates.Held);
+        second.Warnings.Should().ContainMatch("*may be this row or line 2*");
     }
 
     [Fact]

@@ -13,6 +13,7 @@ public sealed class AmountUnitTests : IDisposable
     [InlineData("t bob 5 CENTS FOR GUM")]
     [InlineData("t bob 5 Cent für Kaugummi")]
     [InlineData("t bob 5 Pence --key k")]
+    [InlineData("t bob 5 PENCE FOR GUM")]
     [InlineData("t bob 2 Grand")]
     [InlineData("refund 7 10 Percent")]
     [InlineData("t bob 2 k")]

@@ -85,12 +85,13 @@ public sealed class RowChoiceTests : IDisposable
     }
 
     [Theory]
-    [InlineData("ann,5\nbo,-2\n", "name=#1 balance=#2", null, "ann 5.00, bo -2.00", false)]
-    [InlineData("ann,5\nbo,-2\n", "name=#1 balance=#2", "negative", "bo -2.00", false)]
+    [InlineData("ann,5\nbo,-2\n", "name=#1 balance=#2", null, "ann 5.00, bo -2.00", true)]
+    [InlineData("ann,5\nbo,-2\n", "name=#1 balance=#2", "negative", "bo -2.00", true)]
     [InlineData("name,Saldo\nann,5\n", "balance=#2", null, "ann 5.00", false)]
+    [InlineData(",balance\nann,5\n", "name=#1", null, "ann 5.00", false)]
     [InlineData("ann,five\nbo,-2\n", "name=#1 balance=#2", null, "bo -2.00", true)]
     [InlineData("Who\nann\n", "name=#1", null, "Who 0.00, ann 0.00", true)]
-    public void An_import_by_position_warns_if_its_first_row_is_in_doubt(
+    public void An_import_by_position_warns_unless_a_heading_shows_where_the_rows_begin(
         string csv, string columns, string? sign, string members, bool warns)
     {
         ListOptions options = new(columns.Split(' ')) { Sign = sign };

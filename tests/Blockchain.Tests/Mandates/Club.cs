@@ -1,5 +1,6 @@
 using Blockchain.Client;
 using Blockchain.Client.Prompt;
+using Blockchain.Client.Remote;
 using Blockchain.Payments;
 using Blockchain.Tests.Operations;
 
@@ -31,6 +32,7 @@ internal sealed class Club(Site site) : IAsyncDisposable
         PaymentApi.ConnectMandates(this[name].Address.ToString(), site.PathOf($"clients/{name}"));
 
     /// <summary>Runs commands, expects an exit code, and returns all output.</summary>
+    /// <param name="answer">What a person types, at a second process that sends the commands to the client.</param>
     public async Task<string> RunAsync(
         string name, string commands, int exit = 0, bool json = false, string? answer = null)
     {
@@ -41,8 +43,10 @@ internal sealed class Club(Site site) : IAsyncDisposable
         {
             ReadAnswer = answer is null ? null : _ => Task.FromResult<string?>(answer),
         };
-        (await new LocalTarget(this[name].Session, script, TimeProvider.System).RunScriptAsync(default))
-            .Should().Be(exit, output.ToString());
+        Task<int> running = answer is null
+            ? new LocalTarget(this[name].Session, script, TimeProvider.System).RunScriptAsync(default)
+            : script.RunAsync(new RemoteTarget(site.PathOf($"clients/{name}"), script, json, null), default);
+        (await running).Should().Be(exit, output.ToString());
         return output.ToString();
     }
 

@@ -102,7 +102,11 @@ public abstract record Command
     internal sealed record Owed(string? Forgive = null, bool Dismiss = false) : Command;
 
     /// <summary>Retry the unpaid collection with a key, or with null all of them.</summary>
-    internal sealed record CollectOwed(string? Key, bool DryRun, bool Strict = false) : Command;
+    internal sealed record CollectOwed(string? Key, bool DryRun, bool Strict = false) : Command
+    {
+        /// <summary>Whether it is a dry run whose answer the caller reads as JSON, and does not show.</summary>
+        public bool IsProbe { get; init; }
+    }
 
     /// <summary>Turn the trace on or off; null only shows the setting.</summary>
     internal sealed record Trace(bool? On) : Command;

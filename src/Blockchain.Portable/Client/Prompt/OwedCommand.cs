@@ -47,10 +47,11 @@ internal sealed class OwedCommand(ClientApplication app, Action<string>? notice,
             return await run(retry, string.Empty);
         }
 
-        Reply plan = await run(retry with { DryRun = true }, " --dry-run");
+        Reply plan = await run(retry with { DryRun = true, IsProbe = true }, " --dry-run");
         if (plan.IsError)
         {
-            return plan;
+            // This reports the error, and is safe if the error has passed.
+            return await run(retry with { Strict = true }, " --strict");
         }
 
         return JsonNode.Parse(plan.JsonText)?["warnings"] is JsonArray { Count: > 0 }

@@ -24,7 +24,7 @@ public static partial class ScaleWords
     [GeneratedRegex(
         $@"^(?!K \p{{Lu}}\p{{Ll}})(({Units}|{Suffixes}|(?i:cents|centimes|centavos|pennies))(?=[.,:!)]*(\s|\z))"
             + $@"|(?!Pence )(?i:{Units})(?=[.,:!)]*\s\p{{Ll}})|(?!Penny)(?i:{Units}|{Suffixes})(?=[.,:!)]*\z)"
-            + @"|[ckKmp](?=[,:!)]*\s|[.,:!)]*\z))",
+            + $@"|(?i:({Units})(?= for\z))|[ckKmp](?=[,:!)]*\s|[.,:!)]*\z))",
         RegexOptions.CultureInvariant)]
     private static partial Regex Leading();
 }
