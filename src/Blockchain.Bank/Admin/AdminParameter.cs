@@ -9,7 +9,7 @@ internal sealed record AdminParameter(string Term, string Description)
 
     public string Name => Term.Split(' ')[0];
 
-    public bool IsOption => Term.StartsWith("--", StringComparison.Ordinal);
+    public bool IsOption => Term.StartsWith('-');
 
     public bool TakesValue => Term.Contains(' ');
 

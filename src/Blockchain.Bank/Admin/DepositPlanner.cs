@@ -56,7 +56,8 @@ internal sealed class DepositPlanner
             await orders.RunAsync(bank => planner.Add(bank, chunk), cancel);
         }
 
-        if (body.Strict && prefix is not null && planner._rows.Find(row => row.Date is null) is { } undated)
+        if (body.Strict && prefix is not null
+            && list.Rows.FirstOrDefault(row => row.Entry is { Date: null }) is { } undated)
         {
             planner._checker.Errors.Add((
                 undated.Line, "--strict compares value dates, but this row has none. Add --column date=HEADING."));

@@ -132,9 +132,12 @@ public static class ClientVerb
         {
             Console.Error.WriteLine($"This is a new account. To use it again, add --name {host.Name}");
         }
-        else if (manner.AnnouncesAccount && host.Running.IsNew)
+        else if (manner.AnnouncesAccount && !host.Running.HadAccount)
         {
-            Console.Error.WriteLine($"Asking the bank for a new account named {host.Name}.");
+            // An older key is that of a failed first attempt, or of a recovery.
+            Console.Error.WriteLine(host.Running.IsNew
+                ? $"Asking the bank for a new account named {host.Name}."
+                : $"This key has not joined yet. If the name is free, it gets a new account named {host.Name}.");
         }
 
         Task tracing = manner.IsInteractive

@@ -29,12 +29,15 @@ internal static class NameNotice
         try
         {
             // Numbered names, such as student1 and student2, are meant to be similar.
-            return Directory.Exists(folder) ? null : Suggestion.Nearest(
-                name, LocalAccounts.In(data).Where(each => each.TrimEnd(Digits) != name.TrimEnd(Digits)));
+            return HasAccount(name) ? null : Suggestion.Nearest(
+                name,
+                LocalAccounts.In(data).Where(each => each.TrimEnd(Digits) != name.TrimEnd(Digits)).Where(HasAccount));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             return null;
         }
+
+        bool HasAccount(string client) => LocalAccounts.Read(ClientFolder.PathOf(data, client)) is { Id: > 0 };
     }
 }

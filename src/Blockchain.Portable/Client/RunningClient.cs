@@ -21,7 +21,7 @@ internal sealed class RunningClient : IAsyncDisposable
 
     private RunningClient(IHost host, ClientFolder folder)
     {
-        (_host, _folder) = (host, folder);
+        (_host, _folder, HadAccount) = (host, folder, folder.Identity.Id > 0);
         _lifetime = Services.GetRequiredService<IHostApplicationLifetime>();
         Session = Services.GetRequiredService<ClientService>();
         Application = Services.GetRequiredService<ClientApplication>();
@@ -52,6 +52,9 @@ internal sealed class RunningClient : IAsyncDisposable
 
     /// <summary>Whether this run has made its key.</summary>
     public bool IsNew => _folder.IsNew;
+
+    /// <summary>Whether it had joined its bank before this run.</summary>
+    public bool HadAccount { get; }
 
     /// <summary>Whether it runs with a new key that the bank has not accepted yet.</summary>
     public bool IsKeyUnconfirmed => _folder.HasNextKeys;

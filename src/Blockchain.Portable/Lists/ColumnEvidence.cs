@@ -114,6 +114,7 @@ internal sealed class ColumnEvidence
     {
         Topic.Side => true,
         Topic.Direction => All(Sides) || Any(Debit),
+        Topic.BalanceKind => All(Sides) && Any(Debit),
         Topic.Kind => _values.Any(value => ColumnWords.Of(value).HasFlag(Debit)
             && (All(Sides) || !value.Equals("debit", StringComparison.OrdinalIgnoreCase))),
         _ => false,

@@ -13,6 +13,7 @@ internal enum Topic
     /// <summary>A direction, of money or of something else.</summary>
     Direction,
     Kind,
+    BalanceKind,
     Status,
     Unit,
     Currency,
@@ -48,7 +49,8 @@ internal static partial class ColumnWords
     [
         (Topic.Side, "dc,drcr,crdr,cdtdbtind,credit debit indicator,debit credit indicator"),
         (Topic.Direction, "direction,sign,flow"),
-        (Topic.Kind, "type,side,indicator,transaction,transaction type,balance type"),
+        (Topic.Kind, "type,side,indicator,transaction,transaction type"),
+        (Topic.BalanceKind, "balance type"),
         (Topic.Status, "status,state,transaction status,transfer status,payment status,order status"),
         (Topic.Unit, "unit,units,scale,denomination"),
         (Topic.Currency, "currency,ccy,currency code"),

@@ -13,7 +13,8 @@ namespace Blockchain.Benchmarks.Micro;
 /// <summary>A node on a short branch of high difficulty adopts a peer's long branch with slightly more work. Both
 /// nodes are real, with SQLite and a loopback connection. The time runs from connection to reorganization.</summary>
 [WarmupCount(1)]
-[IterationCount(7)]
+[IterationCount(15)]
+[GcForce(false)]
 public class ReorganizationBenchmarks
 {
     private static readonly NetworkParameters Network =
@@ -52,6 +53,8 @@ public class ReorganizationBenchmarks
     [IterationSetup]
     public void Connect()
     {
+        // Not between setup and measurement, where the download would get a head start.
+        GC.Collect();
         _node = Start(_heavy, [_peer.Address]);
         WaitUntil(node => node.Peers.Count > 0);
     }

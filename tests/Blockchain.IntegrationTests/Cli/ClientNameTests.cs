@@ -44,6 +44,17 @@ public sealed class ClientNameTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_new_account_is_still_announced_after_an_attempt_that_reached_no_bank()
+    {
+        await _bank.StopAsync();
+        await RunAsync("alcie", "help");
+        await _bank.DisposeAsync();
+        _bank = await StartBankAsync(_data);
+
+        (await RunAsync("alcie")).Errors.Should().ContainAll("a new account named alcie.", Hint);
+    }
+
+    [Fact]
     public async Task Another_case_suggests_the_local_account_instead_of_a_recovery()
     {
         RunResult result = await RunAsync("Alice");

@@ -48,10 +48,9 @@ internal sealed class OwedCommand(ClientApplication app, Action<string>? notice,
         }
 
         Reply plan = await run(retry with { DryRun = true, IsProbe = true }, " --dry-run");
-        if (plan.IsError)
+        if (plan.Json is Host.Http.ProblemDto problem)
         {
-            // This reports the error, and is safe if the error has passed.
-            return await run(retry with { Strict = true }, " --strict");
+            return plan with { Lines = $"{problem.Detail}".Split('\n') };
         }
 
         return JsonNode.Parse(plan.JsonText)?["warnings"] is JsonArray { Count: > 0 }

@@ -171,9 +171,9 @@ internal sealed class LocalNode : IAsyncDisposable
 
     private void ReportMismatch(SurveyedNode? others)
     {
+        Host.Service.HasMismatch |= others is { HasOnlyGuessed: false } && others.Parameters != _options.Parameters;
         if (others is not null && others.Parameters != _options.Parameters && _reported.Add(others.Parameters))
         {
-            Host.Service.HasMismatch |= !others.HasOnlyGuessed;
             string address = Host.ReachedAt() is { Length: > 0 } known ? known : $"http://HOST:{Host.Address.Port}";
             _tell(NetworkNumbers.DescribeMismatch(others, _options, address));
         }
