@@ -35,8 +35,8 @@ internal sealed record DepositCheck
         DateOnly? date = ledger.FindValueDate(first.Id);
         string conflict = use.IsRetry
             ? $"{order.Key} is already deposited in block {index}; only the date differs: "
-                + $"{(date is null ? "none" : $"{date:O}")} was recorded. Do not deposit it again. "
-                + "A different deposit needs a new key. A new prefix treats every row as new."
+                + $"{(date is null ? "none" : $"{date:O}")} was recorded. Do not repeat the same deposit. "
+                + "A different one needs a new key, and another download from the bank a new prefix with --strict."
             : KeyUse.Of(transfer with { Memo = first.Memo }, ledger).IsRetry
                 ? $"{order.Key} is already deposited in block {index}, with the memo \"{first.Memo}\". Use a new key "
                     + "only for a second deposit."

@@ -60,12 +60,13 @@ internal sealed class DepositPlanner
             && list.Rows.FirstOrDefault(row => row.Entry is { Date: null }) is { } undated)
         {
             planner._checker.Errors.Add((
-                undated.Line, "--strict compares value dates, but this row has none. Add --column date=HEADING."));
+                undated.Line,
+                "--strict compares value dates, and needs one in each row, even with --date. If the file has them, "
+                    + "add --column date=HEADING."));
         }
 
         Errors.ThrowIfAny(planner._checker.Errors);
-        string[] notes =
-            [.. list.Notes, .. DescribeRepeats(list), .. planner.Screen(overlap.Find(planner._rows), body.Strict)];
+        string[] notes = [.. list.Notes, .. DescribeRepeats(list), .. planner.Screen(overlap, body.Strict)];
         string? objection = await service.ReadAsync(bank => FormatGuard.FindObjection(bank, planner._format), cancel);
         string[] warnings = ListErrors.Lines(planner._checker.Warnings.Concat(list.Warnings));
         return new DepositListDto(
@@ -82,8 +83,9 @@ internal sealed class DepositPlanner
             : [];
 
     /// <returns>The notes about the rows that are held.</returns>
-    private string[] Screen(List<(DepositRowDto Row, Transfer Earlier)> shared, bool isStrict)
+    private string[] Screen(DepositOverlap overlap, bool isStrict)
     {
+        List<SharedRow> shared = overlap.Find(_rows, withUndated: isStrict);
         if (shared.Count == 0)
         {
             return [];

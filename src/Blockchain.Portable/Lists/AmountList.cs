@@ -44,6 +44,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         [
             .. byIsMisplaced[true].Select(title =>
                 new ListRow(title.Line, null, "this looks like a transfer, but it is above the headings.")),
+            .. FindMissedHeadings(header, transfers),
             .. columns.Conflicts.Select(conflict => new ListRow(header.Line, null, conflict.ToString())),
             .. header.Key < 0 ? DerivedKeys.Check(rows, reader.AmountsByKey(), ledger, allowSimilar) : rows,
             .. damagedTotals is [] && kept.Count == all.Count ? TotalRows.Check(header, totals, rows) : damagedTotals,
@@ -87,12 +88,21 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         if (MemberCells.ValueOf(header.Record[header.Amount]) is not null && NamesAccount(header.Record))
         {
             throw new InvalidDataException(
-                $"line {header.Line} is a transfer. Add a heading row above it, or choose the columns by position.");
+                $"line {header.Line} is a transfer. Add a heading row above it, or choose the columns by position. "
+                    + "On the page, check \"The file has no heading row\".");
         }
 
         bool NamesAccount(CsvRecord record) =>
             record.Raw.Length > 0 && ledger.NameOf(ListHeader.OneLine(record[header.Party])) is not null;
     }
+
+    // A title such as "Balance;100.00" looks like the first row.
+    private static IEnumerable<ListRow> FindMissedHeadings(ListHeader header, List<CsvRecord> transfers) => transfers
+        .Where(record => header.IsInferred && record[header.Amount].Any(char.IsLetter)
+            && MemberCells.ValueOf(record[header.Amount]) is null).Take(1)
+        .Select(record => new ListRow(
+            header.Line, null,
+            $"line {record.Line} has no amount. If it holds the headings, choose one column by its heading."));
 
     private static (List<CsvRecord> Titles, List<CsvRecord> Transfers, List<CsvRecord> Totals) Split(
         string text, ListHeader header)

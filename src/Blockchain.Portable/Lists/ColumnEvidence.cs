@@ -23,10 +23,12 @@ internal sealed class ColumnEvidence
 
     /// <summary>Whether a value would be evidence under another heading.</summary>
     public bool IsDoubtful => (IsDeposit || IsImport || _values.Length > 1)
-        && (Any(Debit) || Any(Sense.Doubtful) || (Any(Sense.Outgoing) && NamesPair)
+        && (Any(Debit) || Any(Sense.Doubtful) || (Any(Sense.Outgoing) && MayBePair)
             || (!IsImport && (Any(Sense.Failed) || Any(Sense.Unsettled))));
 
-    private bool NamesPair => ColumnWords.HasPair(ColumnWords.Split(_column.Heading));
+    // Without a heading, the values are all the evidence that there is.
+    private bool MayBePair =>
+        !_header.IsInFile || _column.Heading.Length == 0 || ColumnWords.HasPair(ColumnWords.Split(_column.Heading));
 
     private bool IsDeposit => _header.Layout == ListLayout.Deposits;
 
@@ -107,7 +109,7 @@ internal sealed class ColumnEvidence
 
     // Earlier releases stopped pairs such as Af/Bij only in deposits.
     private bool HasKnownPair() =>
-        _values.Length == 2 && NamesPair && ColumnWords.HasPair(_values) && (IsDeposit || All(Sides));
+        _values.Length == 2 && MayBePair && ColumnWords.HasPair(_values) && (IsDeposit || All(Sides));
 
     // Among other kinds of payment, "debit" may be a card.
     private bool HoldsDirections() => _topic switch

@@ -122,7 +122,7 @@ internal sealed class ListHeader
             {
                 return $"the row has more cells than headings: '{FieldText.Excerpt(record[column])}' in column "
                     + $"{column + 1} has no heading. Quote cells that contain the delimiter. If it is a column of its "
-                    + $"own, give it a heading, or refer to it as '{PositionOf(column)}'.";
+                    + $"own, give it a heading, or add {ListSyntax.Ignore} '{PositionOf(column)}'.";
             }
         }
 

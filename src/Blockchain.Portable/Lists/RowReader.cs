@@ -211,8 +211,8 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
         if (amount.Value is null && MemberCells.ValueOf(record[header.Amount]) < 0)
         {
             return $"{FieldText.Excerpt(record[header.Amount])} is refused: the amount is negative. Remove the row, "
-                + "or subtract it from another row of that account. To book only the positive amounts, add --sign "
-                + "positive; to book only the negative ones, without their sign, add --sign negative.";
+                + "subtract it from another row of that account, or use only the positive amounts (--sign positive) "
+                + "or only the negative ones, without their sign (--sign negative).";
         }
 
         if (amount.Value == 0 && CheckSplitAmount(record) is var (likely, maybe) && (likely ?? maybe) is { } split)

@@ -57,7 +57,11 @@ internal static class ListRun
             isWithinTarget &= ratio <= MaxRatio;
             JsonObject json = new()
             {
-                ["command"] = list.Command, ["rows"] = rows, ["here_s"] = here, ["there_s"] = there, ["ratio"] = ratio,
+                ["command"] = list.Command,
+                ["rows"] = rows,
+                ["here_s"] = here,
+                ["there_s"] = there,
+                ["ratio"] = ratio,
             };
             Console.Out.WriteLine(asJson ? json.ToJsonString() : string.Create(
                 CultureInfo.InvariantCulture,

@@ -62,6 +62,31 @@ public sealed partial class ListAdviceTests
     }
 
     [Fact]
+    public async Task A_strict_list_holds_what_an_earlier_list_booked_without_dates()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        await site.ImportAsync("name\nann\nbo\n");
+        await site.RunListAsync<DepositListDto>("deposit", "name,amount\nbo,40\nann,25\n", "--key", "a");
+        string rows = $"bo,40,2025-11-28\nbo,40,2025-11-29\nann,25,{DateTime.UtcNow.AddDays(1):yyyy-MM-dd}\n";
+
+        DepositListDto second =
+            await site.RunListAsync<DepositListDto>("deposit", $"name,amount,date\n{rows}", "--key", "b", "--strict");
+
+        second.Rows.Select(row => row.Status).Should().Equal(RowStates.Held, RowStates.Success, RowStates.Success);
+    }
+
+    [Fact]
+    public async Task A_pair_of_directions_needs_no_heading_in_a_file_without_any()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        await site.ImportAsync("name\nann\nbo\n");
+
+        await site.Awaiting(s => s.RunListAsync<object>(
+                "deposit", "ann,Af,40\nbo,Bij,25\n", "--column", "to=#1", "--column", "amount=#3", "--key", "k"))
+            .Should().ThrowAsync<ApiException>().WithMessage("*opposite directions*--where '#2=Bij'*");
+    }
+
+    [Fact]
     public async Task A_new_row_with_the_day_and_amount_of_a_deposited_one_is_not_called_deposited()
     {
         await using Site site = await Site.StartAsync(options => options.Tls = false);

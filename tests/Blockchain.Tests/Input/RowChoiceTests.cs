@@ -42,6 +42,7 @@ public sealed class RowChoiceTests : IDisposable
     [Theory]
     [InlineData("bob,1.5x\ncarol,2", ByPosition, "*line 1 names an account, but '1.5x' is not an amount*")]
     [InlineData("bob,1,50\ncarol,2\nbob,3", ByPosition, "*line 1*more cells*")]
+    [InlineData("Balance,9.00\nWho,Sum\nbob,1", ByPosition, "*line 2 has no amount. If it holds the headings*")]
     [InlineData("to,amount\nbob,1,50", "--ignore '#3'", "*single amount 1,50*")]
     [InlineData("bob,1", $"{ByPosition} --column memo=#3", "*no column '#3'*")]
     [InlineData("bob,1", "--column to=#0 --column amount=#2", "*no column '#0'*")]

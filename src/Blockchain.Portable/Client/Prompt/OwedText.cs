@@ -74,8 +74,8 @@ internal static class OwedText
 
         if (answer.Claims.Length > 0)
         {
-            yield return "That is the collector's claim, not a debt in the ledger. It may be collected later, so "
-                + "if you pay it yourself, your transfers must add up to the full amount.";
+            yield return "That is the collector's claim, not a debt in the ledger. It may be collected later, or "
+                + "be settled already, so ask the collector before you pay it yourself.";
         }
 
         foreach (LowAllowance low in answer.LowAllowances)

@@ -8,8 +8,8 @@ import { amount, quoted, reason, sentence } from "./words.js";
 /** @typedef {import("./types.js").OwedRow} OwedRow */
 
 const MAX_ROWS_SHOWN = 500;
-const CLAIM = "That is the collector's claim, not a debt in the ledger. It may be collected later, so if you pay it "
-    + "yourself, your payments must add up to the full amount.";
+const CLAIM = "That is the collector's claim, not a debt in the ledger. It may be collected later, or be settled "
+    + "already, so ask the collector before you pay it yourself.";
 
 /** @param {{ amount: string }[]} rows */
 const total = rows => amount(money(sum(rows.map(row => cents(row.amount)))));
@@ -63,10 +63,10 @@ export async function owedScreen() {
     }
 
     /** @param {OwedRow} row */
-    const controls = row => h("details", {}, h("summary", {}, "Decide"), actions(
-        action(row.sent ? "It was paid" : "Forgive it", () => forgive(row)),
-        row.sent && action("Collect it anyway", () => collect(row.key))),
-    row.sent && hint("If a part was paid, choose \"It was paid\", and collect the rest in a list."));
+    const controls = row => h("details", {}, h("summary", {}, "Decide"),
+        row.sent && hint("If a part was paid, choose \"It was paid\", and collect the rest in a list."),
+        actions(action(row.sent ? "It was paid" : "Forgive it", () => forgive(row)),
+            row.sent && action("Collect it anyway", () => collect(row.key))));
 
     /** @param {string} [result] */
     async function load(result) {

@@ -37,7 +37,10 @@ internal static class RepeatedInputs
 
     private static Input Single(string id, decimal amount) => new(
         id, InputKind.Collection, ["collect", TrialBank.Debtor, $"{amount}", "--key", id],
-        [Input.Book(InputKind.Collection, id, TrialBank.Debtor, amount)]) { IsRetried = true };
+        [Input.Book(InputKind.Collection, id, TrialBank.Debtor, amount)])
+    {
+        IsRetried = true,
+    };
 
     private static Input List(string id, decimal amount, params string[] options) => Single(id, amount) with
     {
