@@ -32,10 +32,7 @@ internal static class ListEndpoint
             return down.ToProblem();
         }
 
-        ListOptions options = new(Chosen("column"), Chosen("where"), Chosen("ignore"), request.Parameter("key"))
-        {
-            Sign = request.Parameter("sign"),
-        };
+        ListOptions options = OptionsOf(request);
         (string text, ListLayout layout) = (ListText.Decode(content).Text, TransferList.LayoutOf(collect));
         ListHeader found = HeaderSearch.FindLikeliest(text, layout, options);
         ListHeader header =
@@ -83,6 +80,14 @@ internal static class ListEndpoint
             Remarks = list.Columns.Remarks.ConvertAll(remark => remark.Text),
         };
         return result.Rejection?.ToProblem() ?? ApiResponse.Ok(answer);
+    }
+
+    private static ListOptions OptionsOf(ApiRequest request)
+    {
+        return new(Chosen("column"), Chosen("where"), Chosen("ignore"), request.Parameter("key"))
+        {
+            Sign = request.Parameter("sign"),
+        };
 
         string[] Chosen(string option) => [.. request.Parameter(option).OfType<string>()];
     }

@@ -40,7 +40,7 @@ internal static class RunningStates
             isWaiting ? await app.Queries.WaitingForAsync() : null, session.LacksBackup)
         {
             Total = await app.Accounts.BlocksToOpenAsync(),
-            Downloaded = await session.ReadAsync(static process => process.Chain.ContiguousCount),
+            Downloaded = await app.Accounts.DownloadedAsync(),
             DownloadFault = freshness.DownloadFault,
             HasInvalidBlocks = freshness.HasInvalidBlocks,
             Copy = await CopyStatus.ReadAsync(session),

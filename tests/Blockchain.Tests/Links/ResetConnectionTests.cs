@@ -28,6 +28,6 @@ public sealed class ResetConnectionTests
             return stream;
         };
 
-        await Assert.ThrowsAsync<HttpRequestException>(() => http.GetAsync(address));
+        await http.Awaiting(client => client.GetAsync(address)).Should().ThrowAsync<HttpRequestException>();
     }
 }

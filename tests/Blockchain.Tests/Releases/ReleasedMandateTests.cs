@@ -128,6 +128,12 @@ public abstract class ReleasedMandateTests(string version) : IAsyncLifetime
                 ClientHost client = await _network.MemberAsync(name);
                 (client.Session.Owed!.DismissedBefore > 0).Should().Be(name == "carol");
                 JsonNode found = await RunAsync(client, "owed");
+                foreach (JsonNode? row in found["owed"]!.AsArray().Concat(found["claims"]!.AsArray()))
+                {
+                    // 0.6.0 lacked this field.
+                    row!.AsObject().Remove("sent").Should().BeTrue();
+                }
+
                 expected!.AsObject().Should().OnlyContain(field => JsonNode.DeepEquals(field.Value, found[field.Key]));
             }
         }

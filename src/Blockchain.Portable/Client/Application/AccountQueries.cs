@@ -44,6 +44,9 @@ internal sealed class AccountQueries(IClientSession session)
     public Task<long?> BlocksToOpenAsync() => session.ReadAsync<long?>(
         process => process.View is { } view && view.Index >= process.Ledger.Count ? view.Index + 1 : null);
 
+    /// <summary>How many blocks the client has without a gap, verified or not.</summary>
+    public Task<long> DownloadedAsync() => session.ReadAsync(static process => process.Chain.ContiguousCount);
+
     /// <returns>Null until the chain has the account.</returns>
     public Task<AccountOverview?> OverviewAsync() => session.ReadAsync(process =>
         process.Ledger is var ledger && ledger.Find(process.Id) is { } own
