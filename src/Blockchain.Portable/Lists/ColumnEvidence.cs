@@ -73,7 +73,7 @@ internal sealed class ColumnEvidence
             return "balance";
         }
 
-        // 'name' stands in for 'to' only where there is no such _column.
+        // 'name' stands in for 'to' only where there is no such column.
         string role = _header.Layout.Canonical([ListHeader.Fold(_column.Heading), _header.Layout.Required[0]])[0];
         int holder = _header.At(role);
         return holder >= 0 && (!_header.IsChosen(holder) || (_header.IsDebt && holder == _header.Amount)) ? role : null;
