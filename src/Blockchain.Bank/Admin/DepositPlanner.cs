@@ -56,8 +56,13 @@ internal sealed class DepositPlanner
             await orders.RunAsync(bank => planner.Add(bank, chunk), cancel);
         }
 
-        if (body.Strict && prefix is not null
-            && list.Rows.FirstOrDefault(row => row.Entry is { Date: null }) is { } undated)
+        if (body.Strict && prefix is null && list.Rows is [var first, ..])
+        {
+            planner._checker.Errors.Add((
+                first.Line,
+                "--strict needs --key PREFIX. If the file has its own key column, omit --strict."));
+        }
+        else if (body.Strict && list.Rows.FirstOrDefault(row => row.Entry is { Date: null }) is { } undated)
         {
             planner._checker.Errors.Add((
                 undated.Line,

@@ -76,6 +76,19 @@ public sealed partial class ListAdviceTests
     }
 
     [Fact]
+    public async Task A_strict_list_without_a_prefix_is_refused()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        await DepositNovemberAsync(site);
+        const string Keyed = "name,amount,date,key\nbo,40,2025-11-28,a\n";
+
+        await site.Awaiting(s => s.RunListAsync<object>("deposit", Keyed, "--strict", "--yes"))
+            .Should().ThrowAsync<ApiException>().WithMessage("*--strict needs --key PREFIX*");
+
+        (await site.BalancesAsync()).Should().Be("ann 25.00, bo 40.00");
+    }
+
+    [Fact]
     public async Task A_pair_of_directions_needs_no_heading_in_a_file_without_any()
     {
         await using Site site = await Site.StartAsync(options => options.Tls = false);
