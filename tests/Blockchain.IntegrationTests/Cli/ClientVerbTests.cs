@@ -100,7 +100,8 @@ public sealed class ClientVerbTests : IAsyncLifetime
         RunResult result = await client.WaitForExitAsync();
 
         result.ExitCode.Should().Be(2, result.ToString());
-        result.Errors.Split('\n')[^1].Should().StartWith("blockchain: standard input: line 1 is longer than");
+        result.Errors.ReplaceLineEndings("\n").Should().StartWith(
+            "Asking the bank for a new account named a.\nblockchain: standard input: line 1 is longer than");
     }
 
     [Fact]
