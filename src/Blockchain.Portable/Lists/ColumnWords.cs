@@ -58,7 +58,6 @@ internal static partial class ColumnWords
         (Topic.LaterBalance, "current balance,new balance,final balance"),
     ];
 
-    // Each has the outgoing side first.
     private static readonly string[][] Pairs =
     [
         .. ("debit credit,débit crédit,debet credit,debet kredit,debito credito,débito crédito,dr cr,db cr,d c,d k,"
