@@ -24,6 +24,7 @@ internal sealed class MinerThreads(
     private readonly List<Thread> _threads = [];
     private Job? _job;
     private BlockTemplate? _last;
+    private Task _held = Task.CompletedTask;
 
     /// <summary>Mines on this instead of what was mined before.</summary>
     public void Mine(BlockTemplate template)
@@ -160,15 +161,21 @@ internal sealed class MinerThreads(
         }
         else
         {
-            _ = HoldBackAsync(job.Template, block);
+            lock (_gate)
+            {
+                _held = HoldBackAsync(job.Template, block, _held);
+            }
         }
     }
 
-    private async Task HoldBackAsync(BlockTemplate template, Block block)
+    private async Task HoldBackAsync(BlockTemplate template, Block block, Task previous)
     {
         // With easy blocks and equal delays, rival miners would otherwise stay tied forever.
         TimeSpan delay = slow * (1 + (Random.Shared.NextDouble() * MaxJitter));
-        await Task.Delay(delay, time, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        // Blocks are announced in the order in which they were mined, and never under the caller's lock.
+        await Task.WhenAll(Task.Delay(delay, time, _stop.Token), previous)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
         if (!_stop.IsCancellationRequested)
         {
             found(template, block);
