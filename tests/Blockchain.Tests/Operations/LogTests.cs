@@ -18,7 +18,7 @@ public sealed class LogTests
     {
         JsonNode[] events = [.. Write(asJson: true).Select(line => JsonNode.Parse(line)!)];
 
-        IEnumerable<string> documented = File.ReadLines(Repository.PathOf("docs", "operations.md"))
+        IEnumerable<string> documented = File.ReadLines(Repository.PathOf("docs", "reference", "admin.md"))
             .Select(line => line.Split('|', StringSplitOptions.TrimEntries))
             .Where(cells => cells.Length == 6 && int.TryParse(cells[1], out _))
             .Select(cells => string.Join(' ', cells[1..4]));
