@@ -2,14 +2,16 @@ using System.Text.RegularExpressions;
 
 namespace Blockchain.Tests.Tidy;
 
-/// <summary>Each "Cannot" in security.md links to a test's file, with the test's name as the text.</summary>
+/// <summary>
+/// THREAT-MODEL.md repeats each "Cannot" of security.md, and links to a test's file with the test's name as the text.
+/// </summary>
 public sealed partial class ThreatModelTests
 {
-    private static readonly string[] Claims =
-    [
-        .. Table().Matches(File.ReadAllText(Repository.PathOf("docs", "security.md")).ReplaceLineEndings("\n"))
-            .SelectMany(table => table.Groups["row"].Captures).Select(row => row.Value),
-    ];
+    private static readonly string[] Claims = RowsOf("tests", "THREAT-MODEL.md");
+
+    [Fact]
+    public void The_manual_makes_exactly_the_claims_that_are_tested() =>
+        RowsOf("docs", "security.md").Select(ActorAndClaim).Should().Equal(Claims.Select(ActorAndClaim));
 
     [Fact]
     public void Every_claim_names_a_test() =>
@@ -18,8 +20,18 @@ public sealed partial class ThreatModelTests
     [Fact]
     public void Every_named_test_exists() =>
         Claims.SelectMany(claim => TestLink().Matches(claim))
-            .Where(link => !TestsIn(link.Groups["path"].Value).Contains(link.Groups["name"].Value))
+            .Where(link => !TestsIn("tests/" + link.Groups["path"].Value).Contains(link.Groups["name"].Value))
             .Select(link => link.Value).Should().BeEmpty();
+
+    private static string[] RowsOf(string folder, string page) =>
+    [
+        .. Table().Matches(File.ReadAllText(Repository.PathOf(folder, page)).ReplaceLineEndings("\n"))
+            .SelectMany(table => table.Groups["row"].Captures).Select(row => row.Value),
+    ];
+
+    // The pages are in different folders, so the targets of their links differ.
+    private static string ActorAndClaim(string row) =>
+        string.Join('|', LinkTarget().Replace(row, "]").Split('|', StringSplitOptions.TrimEntries), 1, 2);
 
     // "the_bank_s_key" reads as "the bank's key".
     private static IEnumerable<string> TestsIn(string path) => File.Exists(Repository.PathOf(path))
@@ -30,8 +42,11 @@ public sealed partial class ThreatModelTests
     [GeneratedRegex(@"^\|.*\| Cannot \|.*\n\|[-|]+\n(?:(?<row>\|.*)\n)+", RegexOptions.Multiline)]
     private static partial Regex Table();
 
-    [GeneratedRegex(@"\[(?<name>[^\]]+)\]\(\.\./(?<path>tests/[^)]+\.cs)\)")]
+    [GeneratedRegex(@"\[(?<name>[^\]]+)\]\((?<path>[^)]+\.cs)\)")]
     private static partial Regex TestLink();
+
+    [GeneratedRegex(@"\]\([^)]*\)")]
+    private static partial Regex LinkTarget();
 
     [GeneratedRegex(@"public (?:async )?(?:Task|void) (\w+)\(")]
     private static partial Regex Test();
