@@ -47,7 +47,8 @@ internal sealed class EarlierPayments(IClientSession session)
 
         ForeignTransfer[] held =
             Array.FindAll(await _queries.ForeignAsync(), each => each.IsHeld && TryTell(each.Transfer.Id));
-        List<Transfer> copied = [.. session.Unfinished.Where(each => session.IsCopied(each.Id) && TryTell(each.Id))];
+        List<Transfer> copied =
+            [.. session.Unfinished.Where(each => session.Internals.IsCopied(each.Id) && TryTell(each.Id))];
         copied.ForEach(each => session.Told(each.Id));
         return
         [

@@ -46,7 +46,11 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
         // Held transfers were reported at the start.
         ForeignTransfer[] foreign = await _queries.ForeignAsync();
         HeldText.Lines(Array.FindAll(foreign, each => !each.IsHeld)).ToList().ForEach(tell);
-        untold = [.. untold.Except(foreign.Select(each => each.Transfer)).Where(each => !session.IsCopied(each.Id))];
+        untold =
+        [
+            .. untold.Except(foreign.Select(each => each.Transfer))
+                .Where(each => !session.Internals.IsCopied(each.Id)),
+        ];
         Wording wording = await session.NamesAsync();
         Dictionary<TransferId, long> settled = await _queries.BlocksOfAsync(untold);
         List<Transfer> kept = [];

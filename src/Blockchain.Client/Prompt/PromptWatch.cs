@@ -64,7 +64,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     /// and where it is; not for a bank that is not there.</summary>
     public async Task<string> BannerAsync(CancellationToken cancellationToken)
     {
-        session.Trace?.Interleave();
+        session.Internals.Trace?.Interleave();
         long since = time.GetTimestamp();
         while (time.GetElapsedTime(since) < Patience && session.BankTrouble is null && !await IsSettledInAsync())
         {
@@ -90,12 +90,12 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         {
             Looking = Task.WhenAll(
                 LookNowAndThenAsync(cancellationToken),
-                session.Trace?.PrintAsync(editor.Notice, cancellationToken) ?? Task.CompletedTask);
+                session.Internals.Trace?.PrintAsync(editor.Notice, cancellationToken) ?? Task.CompletedTask);
             await foreach (ClientEvent happened in _events.Reader.ReadAllAsync(cancellationToken))
             {
-                session.Trace?.Flush(editor.Notice);
+                session.Internals.Trace?.Flush(editor.Notice);
                 await TellAsync(happened);
-                session.Trace?.Flush(editor.Notice, happened);
+                session.Internals.Trace?.Flush(editor.Notice, happened);
                 if (happened is ClientEvent.JoinRefused { Reason: JoinRefusal.NameTaken })
                 {
                     // There is nothing that its user could do under this name.
@@ -167,7 +167,9 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         {
             case ClientEvent.Requested requested:
                 return Wording.Of(happened) + DescribeAgain(requested)
-                    + (session.Trace is { IsOn: true } ? string.Empty : await DescribePlaceAsync(requested.Token));
+                    + (session.Internals.Trace is { IsOn: true }
+                        ? string.Empty
+                        : await DescribePlaceAsync(requested.Token));
             case ClientEvent.Accepted { Transfer.PaymentKey: var key } when Listed.Contains(key):
                 return null;
             case ClientEvent.Settled { Block.Transfer: var transfer } when Listed.Contains(transfer.PaymentKey):
@@ -196,7 +198,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
             case ClientEvent.Rejected { Reason: SubmitFault.DuplicateId, Id: var id } when _accepted.Remove(id):
                 return Wording.Of(happened);
             case ClientEvent.Held or ClientEvent.SentAhead or ClientEvent.Released:
-            case ClientEvent.ReplyHeard { Word: "REPLY" } when session.Trace is { IsOn: true }:
+            case ClientEvent.ReplyHeard { Word: "REPLY" } when session.Internals.Trace is { IsOn: true }:
 
             // The command itself says why it is refused, and the link to the bank is looked at now and then.
             case ClientEvent.Rejected or ClientEvent.BankUnreachable or ClientEvent.Entered or ClientEvent.Left:
@@ -319,7 +321,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
 
     private void LookAtWitnesses()
     {
-        Witnessed? dispute = session.Witnesses?.Disputed;
+        Witnessed? dispute = session.Internals.Witnesses?.Disputed;
         if (dispute is not null && dispute.By != _disputedBy)
         {
             Notice(CopyText.Disputed(dispute));

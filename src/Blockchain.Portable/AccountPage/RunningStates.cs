@@ -21,7 +21,7 @@ internal static class RunningStates
         ClientApplication app = host.Application;
         (IClientSession session, ClientStatus status) = (app.Session, await app.Queries.StatusAsync());
         TimeSpan idleAge = isWatched ? AlarmCheckInterval : TimeSpan.MaxValue;
-        BankRefusal? refusal = await session.ProbeBankAsync(
+        BankRefusal? refusal = await session.Internals.ProbeBankAsync(
             status is { Phase: ClientPhase.Following, IsReady: true } ? idleAge : BankProbe.Fresh);
 
         // The evidence comes first, so the balance is at least as new as it says.
@@ -47,7 +47,7 @@ internal static class RunningStates
             Owed = new(owed.Owed.Length, owed.Claims.Length, [.. owed.Claims.TakeLast(MaxClaims)], owed.LowAllowances),
             IsBankRestoring = refusal is { IsRestoring: true },
             IsBankAlarmed = refusal is { IsAlarm: true },
-            HasBankOtherLedger = session.HasBankOtherLedger,
+            HasBankOtherLedger = session.Internals.HasBankOtherLedger,
         };
     }
 }

@@ -201,7 +201,7 @@ public sealed class DistrustTests
         (await CopyStatus.ReadAsync(bob.Session)).Code.Should().Be(copy.Code);
         await bob.DisposeAsync();
         await alice.DisposeAsync();
-        (await network.ClientAsync(options)).Session.Witnesses!.Confirmed.Should().Be(copy.Confirmed);
+        (await network.ClientAsync(options)).Session.Internals.Witnesses!.Confirmed.Should().Be(copy.Confirmed);
     }
 
     private static async Task<string> VerdictOfAsync(ClientHost client)

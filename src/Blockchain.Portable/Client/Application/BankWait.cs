@@ -194,8 +194,8 @@ internal sealed class BankWait(
     /// </returns>
     private async Task<ClientStatus?> UnreadyStatusAsync(Needs needs, CancellationToken cancellation)
     {
-        await (needs == Needs.Membership ? session.EnrollAsync(cancellation) : ValueTask.CompletedTask);
-        if (session.IsKnownMember)
+        await (needs == Needs.Membership ? session.Internals.EnrollAsync(cancellation) : ValueTask.CompletedTask);
+        if (session.Internals.IsKnownMember)
         {
             return null;
         }

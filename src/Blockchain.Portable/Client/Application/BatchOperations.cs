@@ -153,7 +153,8 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
 
         return item.Status switch
         {
-            BatchStatus.Pending when session.IsCopied(item.Transfer.Id) => Dropped(item, SubmitFault.DuplicateId),
+            BatchStatus.Pending when session.Internals.IsCopied(item.Transfer.Id) =>
+                Dropped(item, SubmitFault.DuplicateId),
             BatchStatus.Pending when ledger.TryFind(item.Transfer.Id, out long index, out Outcome outcome) =>
                 Recorded(item, index, outcome),
             BatchStatus.Pending when !keys.Matching(item.Order.Key).Contains(item.Transfer) =>

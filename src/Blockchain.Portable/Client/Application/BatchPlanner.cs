@@ -45,7 +45,7 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
         {
             if (checker.Errors.Count == 0)
             {
-                CollectionCheck collections = new(process, session.Owed, keys);
+                CollectionCheck collections = new(process, session.Internals.Owed, keys);
                 collections.Mark(planner._items, order);
                 checker.Warnings.AddRange(collections.Warnings);
             }

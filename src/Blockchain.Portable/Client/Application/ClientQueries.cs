@@ -92,7 +92,7 @@ internal sealed class ClientQueries(IClientSession session)
     /// <summary>The other followers that are outside the view. Only the bank knows them.</summary>
     public async Task<PeerLine[]> FollowersAsync(CancellationToken cancellation)
     {
-        MemberDto[] followers = await session.FollowersAsync(cancellation);
+        MemberDto[] followers = await session.Internals.FollowersAsync(cancellation);
         return await session.ReadAsync(process => followers.Where(each => each.Id != process.Id)
             .Select(each => new PeerLine(each.Id, process.Ledger.Find(each.Id)?.Name ?? "", each.Endpoint, false))
             .ToArray());
@@ -106,7 +106,7 @@ internal sealed class ClientQueries(IClientSession session)
     public Task<Dictionary<TransferId, long>> BlocksOfAsync(IReadOnlyList<Transfer> transfers) =>
         session.ReadAsync(process => transfers
             .Select(each => (each.Id, Index: process.Ledger.TryFind(each.Id, out long at, out _) ? at : -1))
-            .Where(each => each.Index >= 0 && !session.IsCopied(each.Id)).ToDictionary());
+            .Where(each => each.Index >= 0 && !session.Internals.IsCopied(each.Id)).ToDictionary());
 
     /// <summary>The transfer in a block that is known to hold one.</summary>
     public async Task<TransferResult.Recorded> RecordedAsync(long index)

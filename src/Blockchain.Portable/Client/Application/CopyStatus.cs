@@ -11,7 +11,8 @@ internal sealed record CopyStatus(string Code, Witnessed? Confirmed, Witnessed? 
     private const int CodeDigits = 24;
 
     public static Task<CopyStatus> ReadAsync(IClientSession session) => session.ReadAsync(
-        process => new CopyStatus(CodeOf(process.Ledger), session.Witnesses?.Confirmed, session.Witnesses?.Disputed));
+        process => new CopyStatus(
+            CodeOf(process.Ledger), session.Internals.Witnesses?.Confirmed, session.Internals.Witnesses?.Disputed));
 
     private static string CodeOf(LedgerState ledger) => ledger.Count == 0
         ? string.Empty

@@ -33,14 +33,15 @@ internal sealed record ForeignTransfer(Transfer Transfer, IntentOrigin Origin, s
 
         return
         [
-            .. process.Held.Select(each => new ForeignTransfer(each, session.OriginOf(each.Id)!, session.Name, true)),
+            .. process.Held.Select(
+                each => new ForeignTransfer(each, session.Internals.OriginOf(each.Id)!, session.Name, true)),
             .. process.Pending.Select(each => OfPending(each, process, session)).OfType<ForeignTransfer>(),
         ];
     }
 
     /// <returns>Null if the transfer belongs to the chain.</returns>
     public static ForeignTransfer? OfPending(Transfer pending, ClientProcess process, IClientSession session) =>
-        session.OriginOf(pending.Id) is { } origin && !process.Ledger.Holds(origin.Anchor)
+        session.Internals.OriginOf(pending.Id) is { } origin && !process.Ledger.Holds(origin.Anchor)
             ? new ForeignTransfer(pending, origin, session.Name, IsHeld: false)
             : null;
 

@@ -11,7 +11,7 @@ internal sealed class OwedOperations(IClientSession session)
 {
     private long _seen;
 
-    private OwedFile Decisions => session.Owed ?? throw new NotSupportedException();
+    private OwedFile Decisions => session.Internals.Owed ?? throw new NotSupportedException();
 
     public async Task<OwedAnswer> ReadAsync()
     {
@@ -103,7 +103,7 @@ internal sealed class OwedOperations(IClientSession session)
 
     private OwedAnswer Notices(ClientProcess process, long from)
     {
-        long first = Math.Max(from, session.Owed?.DismissedBefore ?? 0);
+        long first = Math.Max(from, session.Internals.Owed?.DismissedBefore ?? 0);
         OwedAnswer all = Describe(process);
         return all with
         {
@@ -119,7 +119,7 @@ internal sealed class OwedOperations(IClientSession session)
             "owed",
             Array.FindAll(
                 OwedRow.All(ledger, each => each.Collector == own),
-                row => session.Owed?.IsForgiven(row.Payer, row.Key) != true),
+                row => session.Internals.Owed?.IsForgiven(row.Payer, row.Key) != true),
             OwedRow.All(ledger, each => each.Payer == own),
             [
                 .. ledger.Collections.Histories.Where(each => each.Payer == own)

@@ -59,7 +59,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
     public async Task<TransferResult?> FindAsync(TransferId id)
     {
         (long? index, TransferResult? found) = await session.ReadAsync<(long?, TransferResult?)>(process =>
-            process.Ledger.TryFind(id, out long at, out _) && !session.IsCopied(id)
+            process.Ledger.TryFind(id, out long at, out _) && !session.Internals.IsCopied(id)
                 ? (at, null)
                 : (null, FindUnrecorded(id, process)));
         if (found is TransferResult.Pending pending)
@@ -116,7 +116,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
 
     private TransferResult? FindUnrecorded(TransferId id, ClientProcess process)
     {
-        if (session.IsCopied(id))
+        if (session.Internals.IsCopied(id))
         {
             return new TransferResult.Rejected(Rejection.Of(SubmitFault.DuplicateId));
         }
@@ -141,7 +141,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         TransferOrder order, CancellationToken cancellation)
     {
         (OrderCheck check, bool hasFailed) = (null!, false);
-        SubmitResult? submitted = await session.TrySubmitAsync(process =>
+        SubmitResult? submitted = await session.Internals.TrySubmitAsync(process =>
         {
             (check, hasFailed) = Check(order, process);
 
@@ -174,7 +174,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         OrderCheck check = OrderCheck.Of(order, process, keys, KeyLookalikes.Typed);
         if (check is { Transfer.Terms: TransferTerms.Collection, Key.State: KeyState.New, Warning: null })
         {
-            CollectionCheck collections = new(process, session.Owed, keys);
+            CollectionCheck collections = new(process, session.Internals.Owed, keys);
             check = check with { Warning = collections.DescribeLookalike(check.Transfer) };
         }
 
@@ -192,7 +192,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         await session.SyncAsync();
         return await session.ReadAsync(process =>
         {
-            CollectionCheck collections = new(process, session.Owed, keys);
+            CollectionCheck collections = new(process, session.Internals.Owed, keys);
             string? sent = collections.DescribeSent(check.Transfer)?.Insert(0, "may have been paid by hand: ");
             string[] doubts = [.. new[] { collections.DescribeReplaced(check.Transfer), sent }.OfType<string>()];
             return check with

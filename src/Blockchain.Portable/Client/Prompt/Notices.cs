@@ -20,8 +20,10 @@ internal static class Notices
         string others = status.Phase == ClientPhase.Following ? "following"
             : peers.Length == 0 ? "no peers yet"
             : $"peers {names.List(peers)}";
-        string trace = session.Trace is { IsOn: true } ? "'trace off' hides" : "'trace on' shows";
-        string copy = status.HasFollowed ? $"\n{CopyText.Confirmed(session.Witnesses?.Confirmed)}" : string.Empty;
+        string trace = session.Internals.Trace is { IsOn: true } ? "'trace off' hides" : "'trace on' shows";
+        string copy = status.HasFollowed
+            ? $"\n{CopyText.Confirmed(session.Internals.Witnesses?.Confirmed)}"
+            : string.Empty;
         return $"{session.Name}{account} {dot} bank {bank} {dot} {others}\n"
             + $"'help' lists the commands; {trace} each REQUEST, REPLY and RELEASE.{await DelaysAsync(session)}"
             + copy + await SafetyAsync(session);
@@ -29,7 +31,9 @@ internal static class Notices
 
     /// <summary>An extra line that reminds the user of this client's delays; empty if there are none.</summary>
     public static async Task<string> DelaysAsync(IClientSession session) =>
-        session.Delays is { } line && await line.DescribeAsync() is (true, var text) ? $"\n{text}" : string.Empty;
+        session.Internals.Delays is { } line && await line.DescribeAsync() is (true, var text)
+            ? $"\n{text}"
+            : string.Empty;
 
     /// <summary>Extra lines for an owner who could lose the account, by losing the key or to a recovery.</summary>
     private static async Task<string> SafetyAsync(IClientSession session) =>

@@ -53,7 +53,8 @@ internal sealed partial class ClientService
     /// <inheritdoc/>
     public bool IsAnswered => _bankTrouble is null ? bank.Trouble is not null : _isAnswered;
 
-    bool IClientSession.HasBankOtherLedger => _bankTrouble is null && bank.HasOtherLedger;
+    /// <inheritdoc/>
+    public bool HasBankOtherLedger => _bankTrouble is null && bank.HasOtherLedger;
 
     /// <inheritdoc/>
     public IReadOnlyList<Transfer> Unfinished => folder.OpenIntents;

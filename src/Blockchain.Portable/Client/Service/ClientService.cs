@@ -22,7 +22,7 @@ internal sealed partial class ClientService(
     IOptions<ClientOptions> options, ClientFolder folder, Inbox inbox, BankLink bank, PeerLinks peers, BankCalls calls,
     ChainWriter chain, IntentWriter intents, ClientMetrics metrics, TimeProvider time, ILogger<ClientService> logger,
     DelayLine delays, HistoryWriter? history = null, Host.IBufferedLog? log = null, IStepObserver? steps = null)
-    : BackgroundService, IClientSession
+    : BackgroundService, IClientSession, IClientInternals
 {
     private const int MostBeforeFlush = 64;
 

@@ -1,5 +1,3 @@
-using Blockchain.Client.Files;
-using Blockchain.Client.Links;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -35,9 +33,6 @@ public interface IClientSession
     /// be started.</summary>
     bool IsAnswered { get; }
 
-    /// <summary>Whether the bank's address serves another ledger.</summary>
-    internal bool HasBankOtherLedger => false;
-
     /// <summary>The transfers that an earlier run had accepted, and of which its user may not have heard what came of
     /// them.</summary>
     IReadOnlyList<Transfer> Unfinished { get; }
@@ -49,41 +44,6 @@ public interface IClientSession
     /// <summary>What happens. Who listens late is told first what stopped the client for good, if anything has:
     /// <see cref="ClientEvent.JoinRefused"/> or <see cref="ClientEvent.Alarm"/>.</summary>
     Broadcast<ClientEvent> Events { get; }
-
-    /// <summary>The client that was probably meant, if this one has no account.</summary>
-    internal Namesake? Namesake => null;
-
-    /// <summary>The protocol trace; null if this session has none.</summary>
-    internal ProtocolTrace? Trace => null;
-
-    /// <summary>The artificial delays; null if this session has none.</summary>
-    internal DelayLine? Delays => null;
-
-    /// <summary>What other clients have said about this one's chain; null if this session has none.</summary>
-    internal WitnessLog? Witnesses => null;
-
-    /// <summary>The owner's decisions about unpaid collections; null if this session stores none.</summary>
-    internal OwedFile? Owed => null;
-
-    /// <summary>The history on which one of <see cref="Unfinished"/> was entered; null for any other.</summary>
-    internal IntentOrigin? OriginOf(TransferId id) => null;
-
-    /// <summary>Whether an accepted transfer is one of the <see cref="CopiedIds"/>.</summary>
-    internal bool IsCopied(TransferId id) => false;
-
-    /// <summary>True if the event loop's last step left the client in the lock group.</summary>
-    internal bool IsKnownMember => false;
-
-    /// <summary>Decides on an order and submits it, in one visit to the event loop where possible.</summary>
-    /// <returns>Null if <paramref name="decide"/> returns no order.</returns>
-    internal async Task<SubmitResult?> TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide) =>
-        await ReadAsync(decide) is { } order ? await SubmitAsync(order) : null;
-
-    /// <summary>Why the bank accepts no transfers, from the <see cref="BankProbe"/>.</summary>
-    internal Task<BankRefusal?> ProbeBankAsync(TimeSpan maxAge) => Task.FromResult<BankRefusal?>(null);
-
-    /// <summary>Whether the bank says that it is being restored.</summary>
-    internal async Task<bool> IsBankRestoringAsync() => await ProbeBankAsync(BankProbe.Fresh) is { IsRestoring: true };
 
     /// <summary>There is a user: each transfer that is accepted from now on is kept until <see cref="Told"/>, also over
     /// a crash.</summary>
@@ -136,12 +96,6 @@ public interface IClientSession
     void Join()
     {
     }
-
-    /// <summary>Makes a follower join the lock group, or stay in it, because it is about to pay.</summary>
-    internal ValueTask EnrollAsync(CancellationToken cancellationToken) => ValueTask.CompletedTask;
-
-    /// <summary>The bank's followers outside the view; none if it cannot be asked.</summary>
-    internal Task<MemberDto[]> FollowersAsync(CancellationToken cancellationToken) => Task.FromResult<MemberDto[]>([]);
 
     /// <summary>Brings the chain of a client that has not joined up to date, without adding a block.</summary>
     /// <returns>False if the client has to join instead, or is already doing so.</returns>

@@ -1,0 +1,67 @@
+using Blockchain.Client.Files;
+using Blockchain.Client.Links;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Client.Service;
+
+/// <summary>
+/// The operations of a session that are not public API. New ones go here, without a default: other programs implement
+/// <see cref="IClientSession"/>, so a member there would need a default that can hide a missing implementation.
+/// </summary>
+internal interface IClientInternals
+{
+    /// <summary>Whether the bank's address serves another ledger.</summary>
+    bool HasBankOtherLedger { get; }
+
+    /// <summary>True if the event loop's last step left the client in the lock group.</summary>
+    bool IsKnownMember { get; }
+
+    /// <summary>The client that was probably meant, if this one has no account.</summary>
+    Namesake? Namesake { get; }
+
+    /// <summary>The protocol trace; null for an <see cref="ExternalSession"/>.</summary>
+    ProtocolTrace? Trace { get; }
+
+    /// <summary>The artificial delays; null for an <see cref="ExternalSession"/>.</summary>
+    DelayLine? Delays { get; }
+
+    /// <summary>What other clients have said about this chain; null for an <see cref="ExternalSession"/>.</summary>
+    WitnessLog? Witnesses { get; }
+
+    /// <summary>The owner's decisions about unpaid collections; null for an <see cref="ExternalSession"/>.</summary>
+    OwedFile? Owed { get; }
+
+    /// <summary>The history on which one of <see cref="IClientSession.Unfinished"/> was entered; null for any other
+    /// transfer.</summary>
+    IntentOrigin? OriginOf(TransferId id);
+
+    /// <summary>Whether an accepted transfer is one of the <see cref="CopiedIds"/>.</summary>
+    bool IsCopied(TransferId id);
+
+    /// <summary>Decides on an order and submits it, in one visit to the event loop where possible.</summary>
+    /// <returns>Null if <paramref name="decide"/> returns no order.</returns>
+    Task<SubmitResult?> TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide);
+
+    /// <summary>Why the bank accepts no transfers, from the <see cref="BankProbe"/>.</summary>
+    Task<BankRefusal?> ProbeBankAsync(TimeSpan maxAge);
+
+    /// <summary>Makes a follower join the lock group, or stay in it, because it is about to pay.</summary>
+    ValueTask EnrollAsync(CancellationToken cancellationToken);
+
+    /// <summary>The bank's followers outside the view; none if it cannot be asked.</summary>
+    Task<MemberDto[]> FollowersAsync(CancellationToken cancellationToken);
+}
+
+internal static class ClientSessionExtensions
+{
+    extension(IClientSession session)
+    {
+        public IClientInternals Internals => session as IClientInternals ?? new ExternalSession(session);
+
+        /// <summary>Whether the bank says that it is being restored.</summary>
+        public async Task<bool> IsBankRestoringAsync() =>
+            await session.Internals.ProbeBankAsync(BankProbe.Fresh) is { IsRestoring: true };
+    }
+}
