@@ -13,25 +13,22 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Blockchain.Client.Web;
 
-/// <summary>The balance and the history of the client's account, for the owner's programs.</summary>
+/// <summary>The balance and the history of the client's account, for the owner's programs. The account page
+/// does not use these routes, so they are not among the <see cref="OwnerRoutes"/>.</summary>
 internal static class AccountEndpoints
 {
     private const int DefaultLimit = 100;
     private const int MaxLimit = 500;
 
-    public static void MapAccount(this IEndpointRouteBuilder routes)
+    public static void MapAccount(this RouteGroupBuilder group)
     {
-        RouteGroupBuilder group = routes.MapGroup(string.Empty).RequireOwner();
         group.MapGet("/balance", BalanceAsync).WithName("getBalance")
-            .WithSummary("The account's balance, from the bank.").Produces<AccountBalance>().ProducesProblem(503);
+            .WithSummary("The account's balance, from the verified chain.")
+            .Produces<AccountBalance>().ProducesProblem(503);
         group.MapGet("/history", HistoryAsync).WithName("getHistory")
             .WithSummary("A page of the account's settled transfers, oldest first, starting at block 'from'.")
             .Produces<PaymentPage>().ProducesProblem(400);
-        group.MapGet("/statement", StatementAsync).WithName("getStatement")
-            .WithSummary("An account's statement for a period, as json, text, csv or hledger.")
-            .Produces<Statement>().AlsoProduces("text/plain").AlsoProduces("text/csv")
-            .ProducesProblem(400).ProducesProblem(404);
-        group.MapGet($"{ClientRoutes.Transfers}/stream", Stream).WithName("streamTransfers")
+        group.MapGet(OwnerRoutes.TransferStream, Stream).WithName("streamTransfers")
             .WithSummary("The account's settled transfers as server-sent events. The event id is the block index.")
             .Produces<Payment>(200, "text/event-stream").ProducesProblem(400);
     }
@@ -80,12 +77,6 @@ internal static class AccountEndpoints
         return TypedResults.Ok(new PaymentPage(
             [.. found.Take(limit).Select(each => each.ToPayment())], found.ElementAtOrDefault(limit)?.Index));
     }
-
-    // The parameters are declared for the OpenAPI document.
-    private static Task<IResult> StatementAsync(
-        string? account, string? from, string? to, string? format, string? tz, HttpContext http,
-        ClientApplication app) =>
-        AccountHandlers.StatementAsync(http.Request.ToApi(), app).ToResultAsync();
 
     // Last-Event-ID wins over 'from', because an SSE library that reconnects repeats its original URL.
     private static IResult Stream(

@@ -17,7 +17,6 @@ internal static class ClientOpenApi
 
     // Code generators name classes after tags, and releases tagged these operations differently. They keep both tags.
     public static readonly string[] StateTags = ["ClientEndpoints", "blockchain"];
-    public static readonly string[] CreateTransferTags = ["blockchain", "TransferEndpoints"];
 
     public static void Describe(OpenApiOptions options) =>
         options.AddOperationTransformer(DescribeOperation).AddSchemaTransformer(DescribeEnums);
@@ -33,6 +32,16 @@ internal static class ClientOpenApi
         }
 
         operation.Security = [BearerSchemes.Require(context, Scheme, "The output of 'blockchain token --name NAME'.")];
+        if (context.Description.ActionDescriptor.EndpointMetadata.OfType<OwnerRoute>().SingleOrDefault() is { } route)
+        {
+            List<IOpenApiParameter> parameters =
+            [
+                .. route.HasId ? [Parameter(OwnerRoute.Id, ParameterLocation.Path)] : (OpenApiParameter[])[],
+                .. route.Query.Select(name => Parameter(name, ParameterLocation.Query)),
+            ];
+            operation.Parameters = parameters.Count > 0 ? parameters : null;
+        }
+
         if (context.Description.HttpMethod == "POST")
         {
             bool isKeyless = operation.OperationId is "createBatch" or "collectList" or "collectOwed" or "forgiveOwed";
@@ -69,10 +78,14 @@ internal static class ClientOpenApi
         return Task.CompletedTask;
     }
 
-    private static OpenApiParameter Header(string name, string description) => new()
+    private static OpenApiParameter Header(string name, string description) =>
+        Parameter(name, ParameterLocation.Header, description);
+
+    private static OpenApiParameter Parameter(string name, ParameterLocation place, string? description = null) => new()
     {
         Name = name,
-        In = ParameterLocation.Header,
+        In = place,
+        Required = place == ParameterLocation.Path,
         Description = description,
         Schema = new OpenApiSchema { Type = JsonSchemaType.String },
     };
