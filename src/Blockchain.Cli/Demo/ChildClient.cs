@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Blockchain.Commands.Processes;
 
 namespace Blockchain.Cli.Demo;
@@ -14,6 +15,14 @@ internal sealed class ChildClient(ChildProcess process, string name, TimeSpan ti
     protected override Task<string[]> RunAsync(string[] commands, CancellationToken cancellation) =>
         ExchangeAsync(commands).WaitAsync(cancellation);
 
+    // A restarted client also reports the transfers that were pending when it stopped.
+    internal static bool IsEarlierTransfer(string line)
+    {
+        using JsonDocument response = JsonDocument.Parse(line);
+        return response.RootElement.TryGetProperty("earlier", out JsonElement earlier)
+            && earlier.ValueKind == JsonValueKind.True;
+    }
+
     // Responses are matched by order, so exchanges run one at a time and finish even if the caller has gone.
     private async Task<string[]> ExchangeAsync(string[] commands)
     {
@@ -24,9 +33,8 @@ internal sealed class ChildClient(ChildProcess process, string name, TimeSpan ti
             List<string> responses = [];
             while (responses.Count < commands.Length)
             {
-                // A restarted client also reports the transfers that were pending when it stopped.
                 string line = await process.ReadAsync(timeout, CancellationToken.None);
-                if (!line.EndsWith("\"earlier\":true}", StringComparison.Ordinal))
+                if (!IsEarlierTransfer(line))
                 {
                     responses.Add(line);
                 }

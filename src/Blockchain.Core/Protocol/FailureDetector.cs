@@ -108,10 +108,10 @@ internal sealed class FailureDetector(int leaseMs)
     {
         if (!contact.IsConnected && _nowMs - contact.LostMs >= ReconnectMs + graceMs)
         {
-            return "has no link";
+            return ViewCauses.Disconnected;
         }
 
-        return _nowMs - contact.HeardMs > leaseMs + graceMs ? "silent for a lease" : null;
+        return _nowMs - contact.HeardMs > leaseMs + graceMs ? ViewCauses.TimedOut : null;
     }
 
     // Earlier delays excuse a member's silence only if the overload has gone on during that silence.

@@ -154,7 +154,7 @@ internal sealed class Membership(
 
         Account? account = Ledger.FindOwner(join.Request.PublicKey);
         bool isMember = account is not null && Ledger.IsMember(account.Id);
-        string what = account is null ? "opened an account" : isMember ? "started again" : "joined";
+        string what = account is null ? ViewCauses.OpenedAccount : isMember ? ViewCauses.Restarted : "joined";
         WantView(
             $"{join.Request.Name} {what}",
             isMember ? Urgency.Immediate : join.Request.Follows ? Urgency.NewFollower : Urgency.Join);
@@ -338,7 +338,7 @@ internal sealed class Membership(
     private void WantView(string cause, Urgency urgency = Urgency.Immediate)
     {
         _urgency = urgency > _urgency ? urgency : _urgency;
-        string causes = _cause is null ? cause : $"{_cause}; {cause}";
+        string causes = _cause is null ? cause : _cause + ViewCauses.Separator + cause;
         _cause = causes.Length <= Limits.CauseCharacters ? causes : _cause ?? string.Empty;
     }
 
