@@ -1,3 +1,5 @@
+using Blockchain.Host.Terminal;
+
 namespace Blockchain.Bank.Admin;
 
 /// <summary>How an admin command talks to the operator before it acts.</summary>
@@ -9,6 +11,5 @@ internal sealed record AdminConsole(TextWriter Notices, Func<string, Task<string
 
     public bool CanAsk => Ask is not null;
 
-    public async Task<bool> ConfirmAsync(string question) =>
-        Ask is not null && (await Ask($"{question} [y/N] "))?.Trim().ToLowerInvariant() is "y" or "yes";
+    public async Task<bool> ConfirmAsync(string question) => Ask is not null && await YesNo.AskAsync(question, Ask);
 }

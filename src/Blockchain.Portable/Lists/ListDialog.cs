@@ -1,4 +1,5 @@
 using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Host.Csv;
 
@@ -36,8 +37,7 @@ internal sealed record ListDialog(Action<string> Say, Func<string, Task<string?>
         }
     }
 
-    public async Task<bool> ConfirmAsync(string question) =>
-        (await Ask($"{question} [y/N] "))?.Trim().ToLowerInvariant() is "y" or "yes";
+    public Task<bool> ConfirmAsync(string question) => YesNo.AskAsync(question, Ask);
 
     private async Task<ColumnChoice?> ChooseAsync(ColumnFinding conflict)
     {
