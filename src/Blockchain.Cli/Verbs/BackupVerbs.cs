@@ -11,13 +11,14 @@ using Blockchain.Host;
 
 namespace Blockchain.Cli.Verbs;
 
-/// <summary><c>blockchain backup DEST</c> and <c>blockchain restore DEST</c>.</summary>
+/// <summary><c>blockchain backup DEST</c> and <c>blockchain restore SOURCE</c>.</summary>
 internal static class BackupVerbs
 {
     /// <summary>Creates <c>backup</c>.</summary>
     public static Command Backup() => Create(
         "backup",
         "Takes a verified backup of a running or stopped bank, or of a client's key and identity.",
+        new Argument<string>("DEST") { Description = "A new folder for the backup." },
         static (job, cancel) =>
         {
             NameNotice.WarnIfMistyped(job.Data.Root, job.Client);
@@ -31,6 +32,7 @@ internal static class BackupVerbs
     public static Command Restore() => Create(
         "restore",
         "Restores a backup of a bank or a client. It never overwrites data.",
+        new Argument<string>("SOURCE") { Description = "The folder of the backup." },
         static (job, cancel) => job.Client is { } name
             ? Task.FromResult(ClientBackup.Restore(job.Path, job.Data.Root, name))
             : BankBackup.RestoreAsync(
@@ -70,10 +72,10 @@ internal static class BackupVerbs
         result.Client is { } name ? $"the key and identity of {name}" : $"the bank's key and {result.Blocks} blocks";
 
     private static Command Create(
-        string verb, string description, Func<Job, CancellationToken, Task<BackupResult>> run,
-        Func<BackupResult, string> describe, Setting<string[]>? suspend = null, Option<bool>? close = null)
+        string verb, string description, Argument<string> path,
+        Func<Job, CancellationToken, Task<BackupResult>> run, Func<BackupResult, string> describe,
+        Setting<string[]>? suspend = null, Option<bool>? close = null)
     {
-        Argument<string> path = new("DEST") { Description = "The folder of the backup." };
         Setting<string> data = CommonSettings.Data();
         Setting<string> name = new("--name", "A client, instead of the bank.", "NAME", null, Texts.Name);
         Setting<string> store = new(
@@ -91,7 +93,7 @@ internal static class BackupVerbs
                 string folder = context.Parsed.GetRequiredValue(path);
                 if (string.IsNullOrWhiteSpace(folder) || folder.StartsWith('-'))
                 {
-                    throw new CliException(ExitCode.Usage, $"'{folder}' is not a valid DEST. Name a folder.");
+                    throw new CliException(ExitCode.Usage, $"'{folder}' is not a valid {path.Name}. Name a folder.");
                 }
 
                 Job job = new(
