@@ -44,10 +44,10 @@ internal sealed partial class PeerNetwork(
                     _dials.Add(DialAsync(address, stop));
                 }
 
-                if (time.GetElapsedTime(savedAt) >= SavePeriod && book.TakeChanges() is { } changed)
+                if (time.GetElapsedTime(savedAt) >= SavePeriod)
                 {
                     savedAt = time.GetTimestamp();
-                    service.SavePeers(changed);
+                    service.SavePeers();
                 }
             }
         }

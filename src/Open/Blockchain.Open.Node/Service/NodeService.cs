@@ -102,7 +102,11 @@ public sealed partial class NodeService
         Task writing = _writer.RunAsync();
         Task looping = LoopAsync();
         Task ticking = TickAsync(_ended.Token);
-        await using CancellationTokenRegistration registration = stop.Register(() => Post(() => _stopping = true));
+        await using CancellationTokenRegistration registration = stop.Register(() =>
+        {
+            SavePeers();
+            Post(() => _stopping = true);
+        });
         try
         {
             await await Task.WhenAny(writing, looping);
@@ -275,8 +279,13 @@ public sealed partial class NodeService
     });
 
     /// <summary>Remembers addresses of nodes across restarts.</summary>
-    internal void SavePeers(IReadOnlyList<string> addresses) =>
-        Post(() => _writer.Add(++_step, [new StoreChange.PutPeers(addresses)]));
+    internal void SavePeers() => Post(() =>
+    {
+        if (Book.TakeChanges() is { } addresses)
+        {
+            _writer.Add(++_step, [new StoreChange.PutPeers(addresses)]);
+        }
+    });
 
     private BlockRefusal? Accept(Block block)
     {

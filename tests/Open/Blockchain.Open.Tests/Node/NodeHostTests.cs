@@ -353,7 +353,6 @@ public sealed class NodeHostTests : IDisposable
             async () => (await node.Api.GetNodesAsync(default)).Nodes.Contains(other.Url), "the other is known");
         int height = await node.HeightAsync();
         await node.Host.Service.SubmitAsync(Sample.Message(), default);
-        await Task.Delay(TimeSpan.FromSeconds(1.5));
 
         node = await node.RestartAsync();
         await using HostedNode again = node;
