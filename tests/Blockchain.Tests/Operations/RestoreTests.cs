@@ -66,16 +66,18 @@ public sealed class RestoreTests
     }
 
     [Theory]
-    [InlineData("deposit nobody 5")]
-    [InlineData("close bob")]
-    public async Task A_refused_order_does_not_fork_a_copy(string command)
+    [InlineData("deposit nobody 5", 404, "there is no client nobody*")]
+    [InlineData("close bob", 409, "*bob has 10.00.")]
+    public async Task A_refused_order_does_not_fork_a_copy(string command, int status, string reason)
     {
         await using Site site = await LoseATransferAsync();
         site.RestoreByCopying();
         await site.StartBankAsync();
         long blocks = (await site.StatusAsync()).Blocks;
 
-        await Assert.ThrowsAnyAsync<Exception>(() => site.AdminAsync(command.Split()));
+        ApiException refusal = await Assert.ThrowsAsync<ApiException>(() => site.AdminAsync(command.Split()));
+        refusal.Status.Should().Be(status);
+        refusal.Message.Should().Match(reason);
 
         (await site.Bank.Service.ReadAsync(bank => (bank.Gate, bank.Ledger.Count), default))
             .Should().Be((GateState.Idle, blocks));
