@@ -43,7 +43,7 @@ export async function guardiansScreen(open) {
             hint("Guardians can give an account a new key if its owner loses theirs, and correct a wrong deposit."),
             own.map(approval => note("bad", `For your account: ${describeApproval(approval)} If you did not expect `
                 + "this, talk to them at once. Changing your guardians cancels it.")),
-            mandate.warnings.map(warning => note("plain", `Warning: ${warning}`)),
+            (mandate.warnings ?? []).map(warning => note("plain", `Warning: ${warning}`)),
             await openApprovals(open, mandate.approvals, wards),
             section("Your guardians", mandate.threshold === 0 ? hint("You have none.")
                 : [h("p", {}, `Any ${mandate.threshold} of these must agree:`), namedList(among(mandate.guardians))],

@@ -38,7 +38,8 @@
  *     replayed?: boolean, warnings?: string[], note?: string }} Payment
  * @typedef {{ account: string, approvers: string[], threshold: number, publicKey: string | null,
  *     deposit: number | null, remaining: string | null }} Approval
- * @typedef {{ threshold: number, guardians: string[], guardianOf: string[], approvals: Approval[], warnings: string[],
+ * @typedef {{ threshold: number, guardians: string[], guardianOf: string[], approvals: Approval[],
+ *     warnings: string[] | null,
  *     allowances: { payer: string, collector: string, remaining: string, collected: string }[] }} Mandate
  * @typedef {{ line: number, party: Party, amount: string, memo: string, status: string, reason: string | null,
  *     note: string | null, isSubmitted: boolean }} Row
