@@ -19,7 +19,9 @@ internal sealed record SharingRetry(OSPlatform Platform, TimeSpan Timeout)
     /// <summary>Runs the operation. After the timeout, it throws what the last attempt threw.</summary>
     public void Run(Action operation)
     {
+#pragma warning disable RS0030 // Only Windows has conflicts, so a tab never gets past the first attempt.
         if (!SpinWait.SpinUntil(Attempt, Timeout))
+#pragma warning restore RS0030
         {
             operation();
         }

@@ -14,7 +14,7 @@ internal sealed class RetryHandler : DelegatingHandler
         Task<HttpResponseMessage> first = base.SendAsync(request, cancellationToken);
         await ((Task)first).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         bool isFinal = request.Method.Method is not ("GET" or "HEAD" or "OPTIONS" or "TRACE")
-            || first is { IsCompletedSuccessfully: true, Result.IsSuccessStatusCode: true };
+            || (first.IsCompletedSuccessfully && (await first.ConfigureAwait(false)).IsSuccessStatusCode);
         return await (isFinal ? first : RetryAsync(first, request, cancellationToken)).ConfigureAwait(false);
     }
 

@@ -50,7 +50,7 @@ public static class FirstAnswer
         foreach (Task<TLink> one in late)
         {
             _ = one.ContinueWith(
-                static dial => dial.Result.Dispose(), CancellationToken.None,
+                static async dial => (await dial).Dispose(), CancellationToken.None,
                 TaskContinuationOptions.OnlyOnRanToCompletion, TaskScheduler.Default);
         }
     }
