@@ -10,6 +10,7 @@ using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.Host.Links;
 using Blockchain.Tests.Client;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Blockchain.Tests.Listener;
 
@@ -50,7 +51,7 @@ public sealed class WebGuardTests : IAsyncLifetime
     [Fact]
     public async Task A_proof_needs_the_account_s_key_this_bank_and_a_recent_challenge()
     {
-        Clock clock = new();
+        FakeTimeProvider clock = new(DateTimeOffset.UtcNow);
         _bank.Site.BankClock = clock;
         await _bank.StartAsync();
         await _bank.JoinAsync();
@@ -71,13 +72,13 @@ public sealed class WebGuardTests : IAsyncLifetime
         (await ReadAsync($"{KeyProof.Sign(Hash.Empty, challenge, _bank.Keys)}")).Should().Be(403);
         (await ReadAsync($"{KeyProof.Sign(_bank.BankPin, Hash.Empty, _bank.Keys)}")).Should().Be(401);
         (await ReadAsync($"{challenge}.{_bank.Keys.PublicKey}")).Should().Be(400);
-        clock.Now += ProofGuard.Period;
+        clock.Advance(ProofGuard.Period);
         (await ReadAsync(valid)).Should().Be(200);
         (await ReadAsync(valid)).Should().Be(200, "the bank remembers it");
         string forged = $"{challenge}.{_bank.Keys.PublicKey}.{other.Sign(digest)}";
         (await ReadAsync(forged)).Should().Be(403, "it remembers the proof, not the key");
         (await ReadAsync(forged)).Should().Be(403, "it remembers only valid proofs");
-        clock.Now += ProofGuard.Period;
+        clock.Advance(ProofGuard.Period);
         (await ReadAsync(valid)).Should().Be(401);
         (await _bank.ReadAsync(_bank.Uninvited, _bank.Keys)).Should().ContainSingle("the transport signs again");
 
@@ -229,12 +230,5 @@ public sealed class WebGuardTests : IAsyncLifetime
         }));
 
         (await WebBank.RefusalOfAsync(joins)).Should().Be("too-many-accounts");
-    }
-
-    private sealed class Clock : TimeProvider
-    {
-        public DateTimeOffset Now { get; set; } = DateTimeOffset.UtcNow;
-
-        public override DateTimeOffset GetUtcNow() => Now;
     }
 }

@@ -4,12 +4,13 @@ using Blockchain.Web;
 using Blockchain.Web.Feed;
 using Blockchain.Web.Lectures;
 using Blockchain.WebTests.Support;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Blockchain.WebTests.Lectures;
 
 public sealed class LectureTests
 {
-    private readonly Clock _clock = new();
+    private readonly FakeTimeProvider _clock = new();
     private readonly Lecture _lecture;
 
     public LectureTests()
@@ -52,7 +53,7 @@ public sealed class LectureTests
         _lecture.Update(Roster(blocks: 10, asleep: 1));
         _lecture.Plan().Stage.Should().Equal(1);
 
-        _clock.Now += TimeSpan.FromMilliseconds(Lecture.ReconnectMs);
+        _clock.Advance(TimeSpan.FromMilliseconds(Lecture.ReconnectMs));
         _lecture.Update(Roster(blocks: 10, asleep: 1));
         _lecture.Plan().Stage.Should().BeEmpty();
     }
@@ -119,7 +120,7 @@ public sealed class LectureTests
         Read([.. Enumerable.Range(1, 5).Select(id => Entry(9 + id, 7 - id, key))]);
         _lecture.Record(new StepLine("step", "a release", 0, 0));
 
-        _clock.Now += TimeSpan.FromSeconds(1);
+        _clock.Advance(TimeSpan.FromSeconds(1));
         _lecture.Record(new StepLine("step", "the next round", 0, 0));
         Read(Entry(15, 1, key));
 
@@ -193,12 +194,5 @@ public sealed class LectureTests
 
         public Task<string> StartOverAsync(Action stopped, CancellationToken cancel) =>
             throw new NotSupportedException();
-    }
-
-    private sealed class Clock : TimeProvider
-    {
-        public DateTimeOffset Now { get; set; } = DateTimeOffset.UnixEpoch.AddYears(50);
-
-        public override DateTimeOffset GetUtcNow() => Now;
     }
 }

@@ -1,4 +1,5 @@
 using Blockchain.Open.Node.Addresses;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Blockchain.Open.Tests.Node.Addresses;
 
@@ -8,14 +9,14 @@ public sealed class AddressBookTests
     private const int Limit = 64;
     private const string Friend = "http://10.0.0.1:8100";
     private static readonly TimeSpan LongerThanAnyPause = TimeSpan.FromMinutes(2);
-    private readonly HandClock _clock = new();
+    private readonly FakeTimeProvider _clock = new();
 
     [Fact]
     public void A_node_that_was_reached_is_dialled_again_before_thousands_that_were_only_heard_of()
     {
         AddressBook book = WithFriendReached();
         book.Add(Invented(5_000));
-        _clock.Pass(LongerThanAnyPause);
+        _clock.Advance(LongerThanAnyPause);
 
         book.TakeNext().Should().Be(Friend);
         book.TakeNext().Should().StartWith("http://192.", "the others follow");
@@ -28,9 +29,9 @@ public sealed class AddressBookTests
         book.Ban(Friend, LongerThanAnyPause * 1.5);
         book.Ended(Friend, wasGood: true, wasDialled: true);
 
-        _clock.Pass(LongerThanAnyPause);
+        _clock.Advance(LongerThanAnyPause);
         book.TakeNext().Should().BeNull();
-        _clock.Pass(LongerThanAnyPause);
+        _clock.Advance(LongerThanAnyPause);
         book.TakeNext().Should().Be(Friend);
     }
 
@@ -41,7 +42,7 @@ public sealed class AddressBookTests
         book.Add(Invented(5_000));
         for (int i = 0; i < 20 * Limit; i++)
         {
-            _clock.Pass(LongerThanAnyPause);
+            _clock.Advance(LongerThanAnyPause);
             book.Ended(book.TakeNext()!, wasGood: false, wasDialled: true);
             book.Add(Invented(Limit, i + 1));
         }
@@ -57,7 +58,7 @@ public sealed class AddressBookTests
         HashSet<string> dialled = [];
         for (int i = 0; i < 20; i++)
         {
-            _clock.Pass(LongerThanAnyPause);
+            _clock.Advance(LongerThanAnyPause);
             string address = book.TakeNext()!;
             dialled.Add(address);
             book.Ended(address, wasGood: false, wasDialled: true);
@@ -73,7 +74,7 @@ public sealed class AddressBookTests
         book.Add(["http://192.0.2.1:1"]);
         book.Connected("http://192.0.2.1:1");
         book.Ended("http://192.0.2.1:1", wasGood: true, wasDialled: false);
-        _clock.Pass(LongerThanAnyPause);
+        _clock.Advance(LongerThanAnyPause);
 
         book.TakeNext().Should().Be(Friend);
     }

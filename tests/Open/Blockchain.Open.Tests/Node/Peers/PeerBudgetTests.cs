@@ -1,5 +1,6 @@
 using Blockchain.Open.Node;
 using Blockchain.Open.Node.Peers;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Blockchain.Open.Tests.Node.Peers;
 
@@ -7,7 +8,7 @@ namespace Blockchain.Open.Tests.Node.Peers;
 public sealed class PeerBudgetTests
 {
     private static readonly TimeSpan Much = TimeSpan.FromMilliseconds(100);
-    private readonly HandClock _clock = new();
+    private readonly FakeTimeProvider _clock = new();
 
     [Fact]
     public void A_peer_that_uses_less_than_its_share_never_waits()
@@ -16,7 +17,7 @@ public sealed class PeerBudgetTests
         for (int i = 0; i < 1_000; i++)
         {
             budget.Charge(Much, 0).Should().Be(TimeSpan.Zero);
-            _clock.Pass(NodeLimits.PeerShare * (Much + NodeLimits.PeerMessageCost));
+            _clock.Advance(NodeLimits.PeerShare * (Much + NodeLimits.PeerMessageCost));
         }
     }
 
@@ -31,7 +32,7 @@ public sealed class PeerBudgetTests
             TimeSpan pause = budget.Charge(Much, 0);
             worked += Much;
             waited += Much + pause;
-            _clock.Pass(Much + pause);
+            _clock.Advance(Much + pause);
         }
 
         TimeSpan allowed = NodeLimits.PeerBurst + (waited / NodeLimits.PeerShare);
@@ -65,7 +66,7 @@ public sealed class PeerBudgetTests
     public void Idle_time_does_not_pile_up()
     {
         PeerBudget budget = new(_clock);
-        _clock.Pass(TimeSpan.FromDays(100));
+        _clock.Advance(TimeSpan.FromDays(100));
 
         budget.Charge(NodeLimits.PeerBurst, 0).Should().BePositive();
     }

@@ -95,8 +95,7 @@ public sealed class Tab : IAsyncDisposable
 }
 
 /// <summary>All tests with a browser share one, and run one after the other.</summary>
-[CollectionDefinition(Name)]
-public sealed class BrowserTests : ICollectionFixture<Chromium>
+public static class BrowserTests
 {
     public const string Name = "browser";
 }

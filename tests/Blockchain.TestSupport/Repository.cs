@@ -7,8 +7,9 @@ internal static class Repository
     public static string Root { get; } = Find();
 
     /// <summary>The folder of the project that these tests belong to, relative to the root.</summary>
-    public static string TestProject { get; } =
-        Path.GetDirectoryName(Files("tests", $"{typeof(Repository).Assembly.GetName().Name}.csproj").Single())!;
+    public static string TestProject { get; } = Path.GetDirectoryName(Files("tests", "*Tests.csproj").Single(
+        project => File.Exists(
+            Path.Combine(AppContext.BaseDirectory, $"{Path.GetFileNameWithoutExtension(project)}.dll"))))!;
 
     public static string PathOf(params string[] parts) => Path.Combine([Root, .. parts]);
 

@@ -10,7 +10,9 @@ public static class Ports
     // Below the range from which systems take ports for outgoing connections, so that no client of another test
     // gets the port between the look and the use.
     // The two test projects can run side by side, so each gets its own range.
-    private static readonly int First = typeof(Ports).Assembly.GetName().Name == "Blockchain.Tests" ? 21_000 : 26_000;
+    private static readonly int First =
+        File.Exists(Path.Combine(AppContext.BaseDirectory, "Blockchain.Tests.dll")) ? 21_000 : 26_000;
+
     private static readonly int Last = First + 5_000;
     private static int _next = First + (Environment.ProcessId * 37 % (Last - First));
 

@@ -1,0 +1,5 @@
+namespace Blockchain.WebTests.Support;
+
+/// <summary>xunit finds the definition of a collection only in the assembly of its tests.</summary>
+[CollectionDefinition(BrowserTests.Name)]
+public sealed class BrowserCollection : ICollectionFixture<Chromium>;
