@@ -9,7 +9,8 @@ using Blockchain.Host.Keys;
 
 namespace Blockchain.Cli.Operations;
 
-/// <summary>A key backup that is short enough for a password manager. docs/browser.md describes its format.</summary>
+/// <summary>A key backup that is short enough for a password manager. docs/reference/browser.md describes its
+/// format.</summary>
 internal sealed class RecoveryText
 {
     private const string Prefix = "BANKKEY";
