@@ -3,7 +3,6 @@ using System.Net.Http.Headers;
 using System.Text.Json;
 using Blockchain.Client.Prompt;
 using Blockchain.Host;
-using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 using Refit;
 
@@ -41,8 +40,9 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         Command.Pay? pay = command as Command.Pay;
         bool asJson = json || command is Command.CollectOwed { IsProbe: true };
 
-        // With a new connection for each command, a failure to connect proves that nothing was sent.
-        using ICommandApi api = Connect(Find() ?? throw new ClientGoneException());
+        Uri address = Find() ?? throw new ClientGoneException();
+        using DeferredBodyHandler handler = new(address);
+        using ICommandApi api = Connect(address, handler);
         try
         {
             using HttpResponseMessage response = await AwaitResponseAsync(
@@ -56,14 +56,10 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
                     ExitCode.Failed, "refused", $"the running client answered HTTP {(int)status}. See its log."),
             };
         }
-        catch (HttpRequestException error) when (error.HttpRequestError == HttpRequestError.ConnectionError)
-        {
-            throw new ClientGoneException();
-        }
         catch (Exception error) when (error is HttpRequestException or IOException or JsonException
             || (error is OperationCanceledException && !cancellation.IsCancellationRequested))
         {
-            return Interrupted;
+            return handler.HasSentBody ? Interrupted : throw new ClientGoneException();
         }
         catch (OperationCanceledException) when (command.Needs == Application.Needs.Membership)
         {
@@ -78,13 +74,13 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
 
     public Task FinishAsync(CancellationToken cancellation) => Task.CompletedTask;
 
-    private ICommandApi Connect(Uri address)
+    private ICommandApi Connect(Uri address, HttpMessageHandler handler)
     {
         string token = File.ReadAllText(Path.Combine(folder, "token")).Trim();
         RefitSettings settings = RefitSettings.ForJsonContext(CommandJson.Default);
         settings.TransportExceptionFactory = static (_, error, _) => error;
         return RestService.ForGenerated<ICommandApi>(
-            new HttpClient(new DirectHandler(address))
+            new HttpClient(handler)
             {
                 BaseAddress = new Uri(address.GetLeftPart(UriPartial.Authority)),
                 Timeout = Timeout.InfiniteTimeSpan,

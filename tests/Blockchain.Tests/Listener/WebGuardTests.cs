@@ -10,7 +10,6 @@ using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.Host.Links;
 using Blockchain.Tests.Client;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Blockchain.Tests.Listener;
 
@@ -51,7 +50,7 @@ public sealed class WebGuardTests : IAsyncLifetime
     [Fact]
     public async Task A_proof_needs_the_account_s_key_this_bank_and_a_recent_challenge()
     {
-        FakeTimeProvider clock = new(DateTimeOffset.UtcNow);
+        Clock clock = new();
         _bank.Site.BankClock = clock;
         await _bank.StartAsync();
         await _bank.JoinAsync();
@@ -72,13 +71,13 @@ public sealed class WebGuardTests : IAsyncLifetime
         (await ReadAsync($"{KeyProof.Sign(Hash.Empty, challenge, _bank.Keys)}")).Should().Be(403);
         (await ReadAsync($"{KeyProof.Sign(_bank.BankPin, Hash.Empty, _bank.Keys)}")).Should().Be(401);
         (await ReadAsync($"{challenge}.{_bank.Keys.PublicKey}")).Should().Be(400);
-        clock.Advance(ProofGuard.Period);
+        clock.Now += ProofGuard.Period;
         (await ReadAsync(valid)).Should().Be(200);
         (await ReadAsync(valid)).Should().Be(200, "the bank remembers it");
         string forged = $"{challenge}.{_bank.Keys.PublicKey}.{other.Sign(digest)}";
         (await ReadAsync(forged)).Should().Be(403, "it remembers the proof, not the key");
         (await ReadAsync(forged)).Should().Be(403, "it remembers only valid proofs");
-        clock.Advance(ProofGuard.Period);
+        clock.Now += ProofGuard.Period;
         (await ReadAsync(valid)).Should().Be(401);
         (await _bank.ReadAsync(_bank.Uninvited, _bank.Keys)).Should().ContainSingle("the transport signs again");
 
@@ -230,5 +229,12 @@ public sealed class WebGuardTests : IAsyncLifetime
         }));
 
         (await WebBank.RefusalOfAsync(joins)).Should().Be("too-many-accounts");
+    }
+
+    private sealed class Clock : TimeProvider
+    {
+        public DateTimeOffset Now { get; set; } = DateTimeOffset.UtcNow;
+
+        public override DateTimeOffset GetUtcNow() => Now;
     }
 }

@@ -1,0 +1,50 @@
+using System.Net;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Client.Remote;
+
+/// <summary>
+/// Sends a request's body only when the server asks for it (<c>Expect: 100-continue</c>). A server that is stopping can
+/// accept a connection and close it unread, and the caller can then tell that the request had no effect.
+/// </summary>
+internal sealed class DeferredBodyHandler : DelegatingHandler
+{
+    private volatile bool _hasSentBody;
+
+    public DeferredBodyHandler(Uri address)
+    {
+        DirectHandler direct = new(address);
+        ((SocketsHttpHandler)direct.InnerHandler!).Expect100ContinueTimeout = Timeout.InfiniteTimeSpan;
+        InnerHandler = direct;
+    }
+
+    /// <summary>Whether any part of a body may have left this process.</summary>
+    public bool HasSentBody => _hasSentBody;
+
+    protected override Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        request.Headers.ExpectContinue = true;
+        request.Content = new Body(request.Content!, this) { Headers = { ContentType = new("application/json") } };
+        return base.SendAsync(request, cancellationToken);
+    }
+
+    private sealed class Body(HttpContent content, DeferredBodyHandler owner) : HttpContent
+    {
+        protected override Task SerializeToStreamAsync(Stream stream, TransportContext? context) =>
+            SerializeToStreamAsync(stream, context, CancellationToken.None);
+
+        protected override Task SerializeToStreamAsync(
+            Stream stream, TransportContext? context, CancellationToken cancellationToken)
+        {
+            owner._hasSentBody = true;
+            return content.CopyToAsync(stream, context, cancellationToken);
+        }
+
+        protected override bool TryComputeLength(out long length)
+        {
+            length = content.Headers.ContentLength ?? 0;
+            return content.Headers.ContentLength.HasValue;
+        }
+    }
+}
