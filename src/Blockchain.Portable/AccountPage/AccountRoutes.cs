@@ -34,7 +34,8 @@ internal sealed class AccountRoutes(MemberClient client)
         ("GET", ["page", "class"]) => async (request, host) =>
             ApiResponse.Ok(await ClassView.Of(host).ReadAsync(request.Aborted)),
         ("POST", ["page", "class"]) => TapAsync,
-        _ when OwnerRoutes.Find(method, path) is { } owner => (request, host) => owner(request, host.Application),
+        _ when OwnerRoutes.Find(method, path) is var (route, id) =>
+            (request, host) => route.Handle(request, host.Application, id),
         _ => null,
     };
 

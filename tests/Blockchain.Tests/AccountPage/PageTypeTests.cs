@@ -69,7 +69,12 @@ public sealed partial class PageTypeTests
         }
 
         bool allowsNull = declared.EndsWith(" | null", StringComparison.Ordinal);
-        return sent.IsGetNullable && !allowsNull && !field.Groups["optional"].Success
+        if (sent.ShouldSerialize is not null && !field.Groups["optional"].Success)
+        {
+            return [$"{path}.{name} can be absent"];
+        }
+
+        return sent is { IsGetNullable: true, ShouldSerialize: null } && !allowsNull
             ? [$"{path}.{name} can be null"]
             : Mismatches(allowsNull ? declared[..^" | null".Length] : declared, sent.PropertyType, $"{path}.{name}");
     }

@@ -6,8 +6,9 @@ namespace Blockchain.Tests.Client;
 public sealed class OwnerRouteTests
 {
     [Fact]
-    public void Every_declared_route_is_found() => OwnerRoutes.All.Should().NotBeEmpty().And.OnlyContain(
-        route => OwnerRoutes.Find(route.Method, route.Path.Replace(OwnerRoute.IdSegment, "17")) != null);
+    public void Every_declared_route_is_found_with_its_id() => OwnerRoutes.All.Should().NotBeEmpty().And.AllSatisfy(
+        route => OwnerRoutes.Find(route.Method, route.Path.Replace(OwnerRoute.IdSegment, "17"))
+            .Should().Be((route, route.HasId ? "17" : "")));
 
     [Theory]
     [InlineData("GET", "/transfers/stream")]

@@ -22,16 +22,16 @@ internal static class OwnerRoutes
 
     /// <summary>Routes a request without a web server. As there, a literal segment wins over an ID.</summary>
     /// <returns>Null if there is no such route.</returns>
-    public static OwnerHandler? Find(string method, string path)
+    public static (OwnerRoute Route, string Id)? Find(string method, string path)
     {
-        if (Declared(method, path) is { } literal)
+        string id = path[(path.LastIndexOf('/') + 1)..];
+        if (Declared(method, path) is { HasId: false } literal)
         {
-            return (request, app) => literal.Handle(request, app, string.Empty);
+            return (literal, string.Empty);
         }
 
-        string id = path[(path.LastIndexOf('/') + 1)..];
         return id.Length > 0 && path != TransferStream && Declared(method, path[..^id.Length] + IdSegment) is { } route
-            ? (request, app) => route.Handle(request, app, id)
+            ? (route, id)
             : null;
     }
 
