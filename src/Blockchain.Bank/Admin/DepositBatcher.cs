@@ -7,7 +7,8 @@ namespace Blockchain.Bank.Admin;
 /// <summary>Chooses the deposits that share a view change. Use it only on the bank's loop.</summary>
 internal sealed class DepositBatcher
 {
-    /// <summary>A payer waits while the bank signs a batch and the members verify it (docs/speed.md).</summary>
+    /// <summary>A payer waits while the bank signs a batch and the members verify it. docs/reference/benchmarks.md
+    /// has the measurements.</summary>
     public const int Size = 8;
 
     // The ledger's keyed deposits by their retyped key, so that a batch does not scan all of them.
