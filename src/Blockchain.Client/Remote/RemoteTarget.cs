@@ -3,6 +3,7 @@ using System.Net.Http.Headers;
 using System.Text.Json;
 using Blockchain.Client.Prompt;
 using Blockchain.Host;
+using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 using Refit;
 
@@ -55,6 +56,14 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
                 var status => Reply.Error(
                     ExitCode.Failed, "refused", $"the running client answered HTTP {(int)status}. See its log."),
             };
+        }
+        catch (Exception error) when (error is WrongKeyException or OperationCanceledException
+            && !handler.HasSentBody && !cancellation.IsCancellationRequested)
+        {
+            // The client hangs, or another process has its address. Trying again would not help.
+            return Reply.Error(
+                ExitCode.Unreachable, "unreachable",
+                $"the running client does not answer at {address.Authority}, so the command was not run.");
         }
         catch (Exception error) when (error is HttpRequestException or IOException or JsonException
             || (error is OperationCanceledException && !cancellation.IsCancellationRequested))

@@ -58,6 +58,16 @@ public sealed class StoppingClientTests : IDisposable
         _client.Pending().Should().BeFalse();
     }
 
+    [Fact]
+    public async Task A_client_that_hangs_in_the_TLS_handshake_is_reported_and_not_waited_for()
+    {
+        RunningAddress.Write(_folder.Path, new Uri($"https://{_client.LocalEndpoint}"), null);
+
+        (await PayAsync().WaitAsync(SmallNetwork.Patience)).Should().Be(ExitCode.Unreachable);
+
+        _output.ToString().Should().Contain("the command was not run");
+    }
+
     public void Dispose()
     {
         _client.Dispose();
