@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Blockchain.Client.Files;
 using Blockchain.Client.Links;
+using Blockchain.Client.Remote;
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -16,6 +17,8 @@ public sealed class ClientFolderSource(string title, string folder) : LedgerSour
 {
     /// <inheritdoc/>
     public override string Kind => "client";
+
+    internal bool IsRunning => RunningAddress.Find(folder) is not null;
 
     /// <inheritdoc/>
     public override async IAsyncEnumerable<RawBlock> ReadAsync(

@@ -63,6 +63,13 @@ public static class ExportVerb
             await Console.Error.WriteLineAsync(line);
         }
 
+        if (source is ClientFolderSource { IsRunning: false })
+        {
+            await Console.Error.WriteLineAsync(
+                "note: this client is stopped, so the export lacks everything since its last run. For current books, "
+                    + "export from the bank, or first run 'verify' in the client.");
+        }
+
         if (source.ExportCaveat is { } caveat)
         {
             await Console.Error.WriteLineAsync(

@@ -46,11 +46,12 @@ public sealed class VerifyTests(LedgerFixture fixture) : IClassFixture<LedgerFix
 
         bank.ExitCode.Should().Be(0, bank.ToString());
         bank.Lines.Length.Should().BeGreaterThanOrEqualTo(LedgerFixture.LeastBlocks);
-        bank.Errors.Should().Match("last block dated 20??-??-?? ??:?? UTC*");
+        bank.Errors.Should().Match("last block dated 20??-??-?? ??:?? UTC*").And.NotContain("is stopped");
         for (int i = 1; i <= 3; i++)
         {
             RunResult client = await ProcessRunner.RunAsync(_data, "export", $"client-{i}");
             client.Lines[..^1].Should().Equal(bank.Lines[..^1]);
+            client.Errors.Should().Contain("this client is stopped");
         }
     }
 
