@@ -77,13 +77,13 @@ internal sealed class ImportPlan
             : null;
     }
 
-    private static string? AdviseCorrection(KnownAccount account, long change)
+    private static string AdviseCorrection(KnownAccount account, long change)
     {
         string rest = $"{new Money(Math.Abs(change))} 'opening balance corrected' --key opening-{account.Name}";
         const string Condition = " If the imported balance was wrong, and this row is right,";
         return change switch
         {
-            0 => null,
+            0 => " To change its terms, run 'admin limit', or 'allow', 'guardians' or 'display-name' as that account.",
             > 0 => $"{Condition} run: blockchain admin deposit {account.Name} {rest}",
             _ when account.IsManaged =>
                 $"{Condition} run: blockchain client --manage INVITATION -c \"withdraw {rest}\"",

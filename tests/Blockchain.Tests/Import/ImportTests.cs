@@ -53,7 +53,7 @@ public sealed class ImportTests
         {
             ("ALICE,,,,,", "alice already has an account"), ("bob,,21,,club,", "with the balance 20.00"),
             ("bob,,20,1,club,", "with the limit 0.00"), ("bob,Bob,20,,club,", "with the display name"),
-            ("bob,,20,,alice,", "other guardians"), ("bob,,20,,club,club 1", "another allowance"),
+            ("bob,,20,,alice,", "other guardians"), ("bob,,20,,club,club 1", "another allowance*'allow'"),
             ("eve,,,,nobody,", "the guardian nobody has no account"), ("eve,,,,,Eve 5", "its own collector"),
             ("eve,,,,gone,", "gone is closed"), ("eve,,x,,,", "not an amount"),
         })
