@@ -96,7 +96,11 @@ export class RaceView {
         const nameOf = (/** @type {number} */ id) => names.get(id) ?? `client ${id}`;
         const [head, rest] = caption(lecture, race, nameOf);
         show(this.#story, h("h1", {}, head), h("p", {}, rest));
-        show(this.#order, race.finishers.length > 0 && table(race, nameOf));
+        show(this.#order, race.finishers.length > 0 && [
+            table(race, nameOf),
+            race.entrants && h("p", { class: "soft" },
+                "Arrows show when the bank passed a message on. A phone with a delay receives it later."),
+        ]);
         show(this.#countdown, lecture.nowMs < race.startMs && Math.ceil((race.startMs - lecture.nowMs) / 1000));
 
         // The whole room's leaders are known only at the end.

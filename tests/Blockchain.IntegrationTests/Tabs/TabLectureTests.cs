@@ -152,6 +152,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         (await Screen.Locator(".race .message.reply").CountAsync()).Should().Be(6, "each entry takes 3(N-1) messages");
         (await Screen.Locator(".order .token").AllInnerTextsAsync()).Select(text => text.Split(',').Select(int.Parse))
             .Select(token => (token.First(), token.Last())).Should().HaveCount(3).And.BeInAscendingOrder();
+        await _projector.SeeAsync("A phone with a delay receives it later.");
         await ExpectNoScrollingAsync(Screen, 1280, 720);
         await PressAsync("Dismiss");
         await ControlAsync("Clear delays");
