@@ -39,8 +39,9 @@ internal sealed class Classroom(BankService service, TimeProvider time)
                 bank.Ledger.Accounts.Where(each => !each.IsClosed).ToDictionary(each => each.PublicKey, Describe),
                 bank.DurableCount),
             cancel);
+        bool isFirst = Current is null;
         _latest = new Renewal(time.GetTimestamp(), plan, students, Removal.In(students.Values));
-        return new ClassRoster(service.Policy.IsAdmissionOpen, blocks, [.. students.Values]);
+        return new ClassRoster(service.Policy.IsAdmissionOpen, blocks, [.. students.Values], isFirst);
     }
 
     /// <param name="key">The account key that the caller has proved; null for none.</param>

@@ -53,6 +53,9 @@ internal sealed class Lecture(int size, TimeProvider time)
     public (Race Race, long From)? Update(ClassRoster roster) => Locked<(Race, long)?>(() =>
     {
         (_roster, _isBankAway) = (roster, false);
+
+        // A bank can restart between two updates, without ever being found unreachable.
+        _keepStageUntilMs = roster.IsFirst && _stage.Length > 0 ? NowMs + ReconnectMs : _keepStageUntilMs;
         _stage = NowMs < _keepStageUntilMs ? _stage : [.. _stage.Intersect(Awake)];
         return _race?.NextBlock < roster.Blocks ? (_race, _race.NextBlock) : null;
     });

@@ -43,7 +43,8 @@ public sealed class ClassroomTests : IAsyncLifetime
         (await IsClassAsync()).Should().BeFalse();
         (await RedeemAsync(Plan.Code)).StatusCode.Should().Be(HttpStatusCode.NotFound);
 
-        await RenewAsync(Plan);
+        (await RenewAsync(Plan)).IsFirst.Should().BeTrue();
+        (await RenewAsync(Plan)).IsFirst.Should().BeFalse();
         (await PollAsync(null)).Should().NotBeNull();
         (await IsClassAsync()).Should().BeTrue();
         (await _bank.StatusAsync($"GET {ClassRoutes.Board}")).Should().Be(400, "it needs a key or the invitation");

@@ -59,6 +59,20 @@ public sealed class LectureTests
     }
 
     [Fact]
+    public void The_stage_also_waits_if_the_bank_restarted_between_two_updates()
+    {
+        _lecture.SetOnStage(1, isOnStage: true);
+
+        _lecture.Update(Roster(blocks: 10, asleep: 1) with { IsFirst = true });
+        _lecture.Update(Roster(blocks: 10, asleep: 1));
+        _lecture.Plan().Stage.Should().Equal(1);
+
+        _clock.Advance(TimeSpan.FromMilliseconds(Lecture.ReconnectMs));
+        _lecture.Update(Roster(blocks: 10, asleep: 1));
+        _lecture.Plan().Stage.Should().BeEmpty();
+    }
+
+    [Fact]
     public async Task A_web_UI_that_cannot_listen_leaves_no_lecture_running()
     {
         await using Site other = await Site.StartAsync(new UiOptions());

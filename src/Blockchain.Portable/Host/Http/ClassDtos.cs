@@ -33,7 +33,9 @@ internal sealed record ClassPlan(string Code, int Size, int[] Stage, int DelayRe
 internal sealed record RacePlan(long StartMs, int[]? Entrants, bool IsRunning, int[] Finishers);
 
 /// <param name="Blocks">How many are durable.</param>
-internal sealed record ClassRoster(bool IsOpen, long Blocks, Student[] Students);
+/// <param name="IsFirst">The bank had no plan until now, as after a restart, so no phone could tell it that it is
+/// awake.</param>
+internal sealed record ClassRoster(bool IsOpen, long Blocks, Student[] Students, bool IsFirst = false);
 
 /// <param name="DelayMs">Its longest artificial delay, as its phone reports it.</param>
 internal sealed record Student(int Id, string Name, bool IsAwake, bool IsRemoved, int DelayMs);
