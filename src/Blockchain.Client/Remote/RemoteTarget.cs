@@ -60,7 +60,7 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         catch (Exception error) when (error is WrongKeyException or OperationCanceledException
             && !handler.HasSentBody && !cancellation.IsCancellationRequested)
         {
-            // The client hangs, or another process has its address. Trying again would not help.
+            // The TLS handshake timed out, or another process has the address. Trying again would not help.
             return Reply.Error(
                 ExitCode.Unreachable, "unreachable",
                 $"the running client does not answer at {address.Authority}, so the command was not run.");
