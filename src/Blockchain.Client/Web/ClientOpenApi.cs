@@ -34,33 +34,37 @@ internal static class ClientOpenApi
         operation.Security = [BearerSchemes.Require(context, Scheme, "The output of 'blockchain token --name NAME'.")];
         if (context.Description.ActionDescriptor.EndpointMetadata.OfType<OwnerRoute>().SingleOrDefault() is { } route)
         {
-            List<IOpenApiParameter> parameters =
-            [
-                .. route.HasId ? [Parameter(OwnerRoute.Id, ParameterLocation.Path)] : (OpenApiParameter[])[],
-                .. route.Query.Select(name => Parameter(name, ParameterLocation.Query)),
-            ];
+            List<IOpenApiParameter> parameters = [.. ParametersOf(route)];
             operation.Parameters = parameters.Count > 0 ? parameters : null;
         }
 
-        if (context.Description.HttpMethod == "POST")
+        return Task.CompletedTask;
+    }
+
+    private static IEnumerable<OpenApiParameter> ParametersOf(OwnerRoute route)
+    {
+        if (route.HasId)
         {
-            bool isKeyless = operation.OperationId is "createBatch" or "collectList" or "collectOwed" or "forgiveOwed";
-            OpenApiParameter[] keys =
-            [
-                Header("Idempotency-Key", "Makes the request safe to retry. 1 to 64 characters. Unlike in the IETF "
-                    + "draft, 409 means cancelled and not in progress, and repeating an ABORT may pay."),
-                Header("X-Idempotency-Key", "The same as Idempotency-Key."),
-            ];
-            operation.Parameters =
-            [
-                .. operation.Parameters ?? [],
-                .. isKeyless ? [] : keys,
-                Header("Prefer", "wait=SECONDS: how long to wait for the outcome before answering 202. Default 30. "
-                    + "cancelled=200: answer a cancellation with 200 and the status CANCELLED instead of 409."),
-            ];
+            yield return Parameter(OwnerRoute.Id, ParameterLocation.Path);
         }
 
-        return Task.CompletedTask;
+        foreach (string name in route.Query)
+        {
+            yield return Parameter(name, ParameterLocation.Query);
+        }
+
+        if (route.TakesKey)
+        {
+            yield return Header("Idempotency-Key", "Makes the request safe to retry. 1 to 64 characters. Unlike in the "
+                + "IETF draft, 409 means cancelled and not in progress, and repeating an ABORT may pay.");
+            yield return Header("X-Idempotency-Key", "The same as Idempotency-Key.");
+        }
+
+        if (route.Request is not null)
+        {
+            yield return Header("Prefer", "wait=SECONDS: how long to wait for the outcome before answering 202. "
+                + "Default 30. cancelled=200: answer a cancellation with 200 and the status CANCELLED instead of 409.");
+        }
     }
 
     private static Task DescribeEnums(

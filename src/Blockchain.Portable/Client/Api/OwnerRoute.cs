@@ -25,6 +25,9 @@ internal sealed record OwnerRoute(
     /// <summary>The JSON body of an order, which is answered with 202 while it is pending.</summary>
     public Type? Request { get; init; }
 
+    /// <summary>Whether it accepts an idempotency key in a header. A list has a key for each row instead.</summary>
+    public bool TakesKey { get; init; }
+
     /// <summary>Null if success is answered with 204.</summary>
     public Type? Response { get; init; }
 
@@ -37,12 +40,13 @@ internal sealed record OwnerRoute(
     public bool HasId => Path.EndsWith(IdSegment, StringComparison.Ordinal);
 
     public static OwnerRoute Order<TRequest, TResponse>(
-        string path, string name, string summary, OwnerHandler handle) => new(
+        string path, string name, string summary, OwnerHandler handle, bool takesKey = true) => new(
         "POST", path, name, summary,
         (request, app, _) => request.IsJson ? handle(request, app) : Task.FromResult(ApiResponse.NotJson()))
         {
             Request = typeof(TRequest),
             Response = typeof(TResponse),
+            TakesKey = takesKey,
             Problems = [400, 409, 422, 503],
         };
 }

@@ -60,7 +60,8 @@ internal static class OwnerRoutes
                 ["original", "amount", "memo", "from"], "'original' is required: a block index or a transfer id.",
                 static fields => fields["original"] is { } id ? new RefundOrder(id, fields["amount"]) : null)),
         Order<BatchRequest, PaymentBatch>(
-            "/batches", "createBatch", "Pays up to 1,000 transfers atomically: all or none.", BatchEndpoint.PayAsync),
+            "/batches", "createBatch", "Pays up to 1,000 transfers atomically: all or none.", BatchEndpoint.PayAsync,
+            takesKey: false),
     ];
 
     private static OwnerRoute[] Lookups() =>
@@ -144,7 +145,7 @@ internal static class OwnerRoutes
                     : null)),
         Order<CollectionListRequest, PaymentBatch>(
             "/collections/list", "collectList", "Collects what it can of up to 1,000 rows.",
-            BatchEndpoint.CollectAsync),
+            BatchEndpoint.CollectAsync, takesKey: false),
     ];
 
     private static OwnerRoute[] Owed() =>
@@ -161,9 +162,9 @@ internal static class OwnerRoutes
             Tags = [OwedTag],
         },
         Order<OwedRequest, OwedAnswer>(
-            "/owed/forgive", "forgiveOwed", "Drops an unpaid collection.", OwedHandlers.ForgiveAsync),
+            "/owed/forgive", "forgiveOwed", "Drops an unpaid collection.", OwedHandlers.ForgiveAsync, takesKey: false),
         Order<OwedRequest, PaymentBatch>(
             "/owed/collect", "collectOwed", "Retries the unpaid collections, or one even if it is held.",
-            OwedHandlers.CollectAsync),
+            OwedHandlers.CollectAsync, takesKey: false),
     ];
 }
