@@ -6,6 +6,7 @@ using Blockchain.Client.Service;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
 using Blockchain.Host.Keys;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Cli.Verbs;
 
@@ -192,9 +193,7 @@ internal sealed class ClaimOptions
             throw new CliException(ExitCode.Failed, "nothing was claimed. To accept these terms, add --yes.");
         }
 
-        output.Write($"{question} [y/N] ");
-        string? answer = await Task.Run(Console.ReadLine).WaitAsync(cancel);
-        if (answer?.Trim().ToLowerInvariant() is not ("y" or "yes"))
+        if (!await YesNo.AskAsync(question, output, cancel))
         {
             throw new CliException(ExitCode.Failed, "nothing was claimed. The invitation stays valid.");
         }

@@ -5,6 +5,7 @@ using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Cli.Verbs;
 
@@ -81,9 +82,7 @@ internal static class RejoinVerb
             throw new CliException(ExitCode.Failed, "nothing was changed. To take the bank's history, add --yes.");
         }
 
-        Console.Out.Write("Take the bank's history? [y/N] ");
-        string? answer = await Task.Run(Console.ReadLine).WaitAsync(cancel);
-        if (answer?.Trim().ToLowerInvariant() is not ("y" or "yes"))
+        if (!await YesNo.AskAsync("Take the bank's history?", Console.Out, cancel))
         {
             throw new CliException(ExitCode.Failed, "nothing was changed.");
         }
