@@ -66,8 +66,8 @@ public static class ExportVerb
         if (source is ClientFolderSource { IsRunning: false })
         {
             await Console.Error.WriteLineAsync(
-                "note: this client is stopped, so the export lacks everything since its last run. For current books, "
-                    + "export from the bank, or first run 'verify' in the client.");
+                "note: this client is stopped, so its copy ends where it last ran. To include any later blocks, "
+                    + "export from the bank.");
         }
 
         if (source.ExportCaveat is { } caveat)
