@@ -19,6 +19,7 @@ public sealed class CatchUp(int patienceMs)
     private long _notBeforeMs;
     private int _turn;
     private bool _urgent;
+    private bool _isSuspended;
     private long _bankIndex = -1;
 
     /// <summary>The highest block that is known to be on the bank's disk; index -1 for none.</summary>
@@ -34,6 +35,11 @@ public sealed class CatchUp(int patienceMs)
     /// <summary>The bank's disk holds this block.</summary>
     public void Learn(long index, Hash hash)
     {
+        if (_isSuspended)
+        {
+            Forget();
+        }
+
         if (index > _bankIndex)
         {
             // A peer's checkpoint may be from another history, and must not hide the bank's progress on this one.
@@ -67,7 +73,12 @@ public sealed class CatchUp(int patienceMs)
     {
         _marks.Clear();
         _bankIndex = -1;
+        _isSuspended = false;
     }
+
+    /// <summary>Stops fetching until the bank next reports a durable block, which then replaces the known ones.
+    /// </summary>
+    internal void Suspend() => _isSuspended = true;
 
     /// <summary>The highest durable block among the first <paramref name="count"/> of the ledger; index -1 for
     /// none.</summary>
@@ -95,7 +106,7 @@ public sealed class CatchUp(int patienceMs)
             _waitingSinceMs = nowMs;
         }
 
-        return !InFlight && nowMs >= _notBeforeMs
+        return !InFlight && !_isSuspended && nowMs >= _notBeforeMs
             && (_urgent || nowMs - _waitingSinceMs >= PatienceMs + (2L * DelayMs));
     }
 
@@ -103,6 +114,7 @@ public sealed class CatchUp(int patienceMs)
     public void Progressed(long settled)
     {
         _waitingSinceMs = -1;
+        _isSuspended = false;
         int passed = _marks.FindIndex(mark => mark.Index >= settled);
         _marks.RemoveRange(0, passed < 0 ? _marks.Count - 1 : passed);
     }

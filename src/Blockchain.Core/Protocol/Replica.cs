@@ -23,6 +23,7 @@ internal sealed class Replica(
     private BlockRef? _coveringHead;
     private int _links;
     private long _peerFetches;
+    private bool _hasAskedBank;
 
     public LedgerChain Chain { get; } = new(context.Ledger, signatures);
 
@@ -45,6 +46,8 @@ internal sealed class Replica(
     public bool IsConfirmedByBank => _links <= 1 || (_coveringHead is { } head && Ledger.Holds(head));
 
     private LedgerState Ledger => context.Ledger;
+
+    private StalledDownload Stall => field ??= new(Ledger, CatchUp);
 
     /// <summary>Whether the block that records a view is settled.</summary>
     public bool Holds(ViewInfo view) => Chain.SettledCount > view.Index;
@@ -204,6 +207,7 @@ internal sealed class Replica(
                 break;
             case SettleResult.Settled:
                 CatchUp.Progressed(Chain.SettledCount);
+                Stall.OnSettled();
                 AdoptCheckpoint();
                 if (_checkpointEarly is { } early)
                 {
@@ -227,6 +231,13 @@ internal sealed class Replica(
 
     public void OnFetched(ClientInput.Fetched fetched)
     {
+        bool isFromBank = CatchUp.InFlight && _hasAskedBank;
+        if (isFromBank && fetched.From == Stall.CompareFrom)
+        {
+            CompareSettled(fetched);
+            return;
+        }
+
         // A long ledger comes in pages. One that ends before the last durable block settles nothing yet.
         bool helped = Chain.Replace(fetched.From, fetched.Blocks);
         if (!helped && fetched.Blocks.Count > 0 && fetched.From > Chain.SettledCount)
@@ -243,6 +254,11 @@ internal sealed class Replica(
         if (helped)
         {
             CatchUp.Hurry();
+        }
+
+        if (isFromBank && !hasProgressed)
+        {
+            Stall.OnMiss(fetched, Checkpoint);
         }
     }
 
@@ -288,7 +304,19 @@ internal sealed class Replica(
         int source = CatchUp.Start([.. others.Select(member => member.Id)]);
         _peerFetches += source == Limits.Bank ? 0 : 1;
         string endpoint = Array.Find(others, member => member.Id == source)?.Endpoint ?? string.Empty;
-        context.Emit(new ClientOutput.Fetch(source, endpoint, Chain.ContiguousCount));
+        _hasAskedBank = source == Limits.Bank;
+        long from = _hasAskedBank && Stall.CompareFrom is { } settled ? settled : Chain.ContiguousCount;
+        context.Emit(new ClientOutput.Fetch(source, endpoint, from));
+    }
+
+    private void CompareSettled(ClientInput.Fetched fetched)
+    {
+        if (Stall.Compare(fetched) is { } other)
+        {
+            Verify(other.Index, other.Hash, Checkpoint, "the bank's ledger differs from what it had on disk before");
+        }
+
+        CatchUp.Finished(helped: true, context.NowMs);
     }
 
     private SettleResult Settle(long index, Hash hash)
