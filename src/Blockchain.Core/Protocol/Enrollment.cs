@@ -233,6 +233,9 @@ internal sealed class Enrollment(
     /// <summary>Rule 14: a bank that has lost this account asks those who join for its missing blocks.</summary>
     public void OnForgotten()
     {
+        // It has lost the views since then too, and no link will come up to show that.
+        _viewBeforeLink = Latest;
+        ForgetLostView(durableIndex: -1);
         if (Phase is ClientPhase.Member or ClientPhase.Installing or ClientPhase.Following)
         {
             JoinAgain();
