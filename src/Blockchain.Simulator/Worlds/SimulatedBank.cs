@@ -233,7 +233,8 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         }
         else
         {
-            bool holds = message is ToBank.Apply apply && SignatureHolds(client, apply.Request);
+            bool holds = message is ToBank.Apply apply
+                && SimulatedSignatures.IsSignedBy(client, apply.Request, Process.Ledger);
             Hear(client, new BankInput.Received(client, message, holds), HostOf(connection).Key);
         }
     }
@@ -280,13 +281,6 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     public void RecordTime() => Step(new BankInput.RecordTime());
 
     private SimulatedClient HostOf(Connection connection) => world.Client(connection.Other(0));
-
-    private bool SignatureHolds(int client, SignedRequest request)
-    {
-        Account? account = Process!.Ledger.Find(client);
-        return account is not null && request.Transfers.Count > 0 && SimulatedSignatures.Instance.Verify(
-            account.PublicKey, request.Digest(Process.Ledger.LedgerId), request.Signature);
-    }
 
     private void Lose(int client, Connection connection)
     {
@@ -389,8 +383,16 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
             throw new ViolationException("bank stops", $"{fault.GetType().Name}: {fault.Message}", fault);
         }
 
+        // As in the real host, the policy is stored before any output, and the database fences that write too.
+        bool hasNewPolicy = !ReferenceEquals(before, Process.Policy);
+        if (hasNewPolicy && IsShutOut)
+        {
+            Kill("another bank has the ledger");
+            return;
+        }
+
         Disk.MayBeBackup &= IsReplaced || !Process.IsComplete;
-        if (!IsReplaced && !ReferenceEquals(before, Process.Policy))
+        if (!IsReplaced && hasNewPolicy)
         {
             Disk.Store(Process.Policy);
         }

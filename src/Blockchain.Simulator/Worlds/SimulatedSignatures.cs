@@ -36,6 +36,11 @@ internal sealed class SimulatedSignatures : ISignatureScheme
     public static Checkpoint Sign(PublicKey key, LedgerState ledger, long index) =>
         new(index, ledger.HashAt(index), Sign(key, Checkpoint.Digest(ledger.LedgerId, index, ledger.HashAt(index))));
 
+    /// <summary>The check that the bank's host makes before it passes a request on.</summary>
+    public static bool IsSignedBy(int client, SignedRequest request, LedgerState ledger) =>
+        ledger.Find(client) is { } account && request.Transfers.Count > 0
+        && Instance.Verify(account.PublicKey, request.Digest(ledger.LedgerId), request.Signature);
+
     /// <inheritdoc/>
     public bool Verify(PublicKey key, Hash digest, Signature signature) => Sign(key, digest) == signature;
 }

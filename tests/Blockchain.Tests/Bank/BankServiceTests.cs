@@ -1,3 +1,4 @@
+using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -83,6 +84,21 @@ public sealed class BankServiceTests
 
         await Assert.ThrowsAnyAsync<Exception>(() => world.Service.ChangeAsync(
             bank => (new BankInput.SetPolicy(bank.Policy with { IsAdmissionOpen = false }), true), default));
+
+        await Assert.ThrowsAsync<StoreFaultException>(() => world.Running.WaitAsync(BankWorld.Patience));
+    }
+
+    [Fact]
+    public async Task A_bank_that_cannot_store_an_alarm_refuses_nobody_as_forked()
+    {
+        using SlowStore store = new(new MemoryLedgerStore());
+        await using BankWorld world = new(store);
+        BankClient[] clients = await world.JoinAsync("alice");
+        store.WritingPolicy = () => throw new StoreFaultException("another bank has taken the ledger over");
+        JoinRequest join = clients[0].Request(2) with { Checkpoint = world.Service.Sign(99, Hash.Empty) };
+
+        await Assert.ThrowsAsync<BankBusyException>(
+            () => world.Service.JoinAsync(join, default).WaitAsync(BankWorld.Patience));
 
         await Assert.ThrowsAsync<StoreFaultException>(() => world.Running.WaitAsync(BankWorld.Patience));
     }
