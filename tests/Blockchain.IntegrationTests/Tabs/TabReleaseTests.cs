@@ -11,12 +11,13 @@ public sealed class TabReleaseTests(Chromium browser)
         async text => {
             const result = request => new Promise(done => request.onsuccess = () => done(request.result));
             const dump = JSON.parse(text);
-            for (const { name, version, stores } of dump.databases) {
+            for (const { name, version, stores, keyPaths } of dump.databases) {
                 const request = indexedDB.open(name, version);
                 request.onupgradeneeded = () => Object.entries(stores).forEach(([title, entries]) => {
-                    const store = request.result.createObjectStore(title);
-                    entries.forEach(({ key, value, base64 }) =>
-                        store.put(value ?? Uint8Array.from(atob(base64), each => each.charCodeAt(0)), key));
+                    const store = request.result.createObjectStore(title, { keyPath: keyPaths?.[title] });
+                    entries.forEach(({ key, value, base64 }) => store.put(
+                        value ?? Uint8Array.from(atob(base64), each => each.charCodeAt(0)),
+                        store.keyPath ? undefined : key));
                 });
                 (await result(request)).close();
             }
@@ -52,5 +53,34 @@ public sealed class TabReleaseTests(Chromium browser)
         (await bank.MemosAsync()).Should().EndWith(["pending-tara", "afterward"])
             .And.ContainSingle(memo => memo == "pending-tara");
         tara.ExpectNoErrors();
+    }
+
+    [TabFact]
+    public async Task The_storage_of_0_7_0_asks_about_its_unanswered_payment_even_without_local_storage()
+    {
+        Release release = new("0.7.0");
+        await using WebBank bank = new([]);
+        release.Unpack("class.tar.gz", bank.Office.Path);
+        Directory.Move(bank.Office.Sub("ui", "bank"), bank.Office.Sub("bank"));
+        await bank.StartAsync();
+        string site = (await bank.RunAsync("invite", "--web")).Split('#')[0];
+        JsonNode storage = JsonNode.Parse(await File.ReadAllTextAsync(release.PathOf("tab-indexeddb.json")))!;
+        JsonNode unanswered = release.Expected("tab-indexeddb.json")["unanswered"]![0]!;
+
+        foreach (JsonNode local in (JsonNode[])[storage["localStorage"]!.DeepClone(), new JsonObject()])
+        {
+            storage["localStorage"] = local;
+            await using Phone tara = new(browser);
+            await tara.OpenAsync($"{site}client.json");
+            await tara.Page.EvaluateAsync(Load, storage.ToJsonString());
+
+            await tara.Page.GotoAsync(site);
+
+            await tara.SeeAsync("8.75");
+            await tara.Page.Locator($"a[href$='{unanswered["paymentKey"]}']").ClickAsync();
+            await tara.SeeAsync("Your earlier confirmation did not go through.");
+            await tara.SeeAsync("2.22");
+            (await bank.RunAsync("statement", "tara", bank.Address)).Should().Contain("8.75").And.NotContain("2.22");
+        }
     }
 }

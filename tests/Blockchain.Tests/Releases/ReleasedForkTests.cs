@@ -51,7 +51,7 @@ public sealed class ReleasedForkTests
         return site;
     }
 
-    private static async Task<ClientHost> RejoinAsync(Site site, string name)
+    internal static async Task<ClientHost> RejoinAsync(Site site, string name)
     {
         using (Rejoin rejoin = await Rejoin.InspectAsync(site.Data, name, site.Invitation, default))
         {
