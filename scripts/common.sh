@@ -44,6 +44,11 @@ unlock_build() {
     trap - EXIT INT TERM
 }
 
+# show_advisories LOG: repeats NuGet's warnings about vulnerable packages, which a quiet build would hide.
+show_advisories() {
+    sed -n "s/.*warning \(NU190[1-4]: [^[]*\).*/${0##*/}: warning \1/p" "$1" | sed 's/ *$//' | sort -u >&2
+}
+
 # build PROJECT [OPTION...]
 # Builds quietly; shows what the compiler said only when it failed. A compiler that runs once does not get back what the
 # runtime spends on a profile of it: without one a build takes half the time. It makes much that lives briefly, too, so
@@ -55,6 +60,7 @@ build() {
         cat "$log" >&2
         fail "the build failed; what the compiler said stands above."
     fi
+    show_advisories "$log"
 }
 
 # publish PROJECT FOLDER [OPTION...]: publishes quietly, and prints the compiler's output only if it fails.
@@ -66,6 +72,7 @@ publish() {
         cat "$log" >&2
         fail "publishing ${project##*/} failed. See the output above."
     fi
+    show_advisories "$log"
 }
 
 # Publishes the program to $precompiled, with native code for a fast start. Where the ReadyToRun compiler cannot be
@@ -81,6 +88,8 @@ precompile() {
         echo "${0##*/}: precompilation failed, so commands start more slowly. See artifacts/precompile.log." >&2
         rm -rf "$next"
         cp -R "$root/src/Blockchain.Cli/bin/Release/net10.0" "$next"
+    else
+        show_advisories "$root/artifacts/precompile.log"
     fi
     # Running processes have the old files mapped, so those must be replaced rather than overwritten.
     rm -rf "$precompiled"

@@ -28,3 +28,4 @@ jobs:
         env:
           # With CI=true, an unexpected skip fails the run. Windows and macOS skip the tests that need Linux.
           CI: ${{ runner.os == 'Linux' }}
+          BLOCKCHAIN_STRICT_AUDIT: 1
