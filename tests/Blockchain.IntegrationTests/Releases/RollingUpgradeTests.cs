@@ -22,37 +22,14 @@ public sealed class RollingUpgradeTests
     [CommitFact(Commit060)]
     public Task A_rolling_upgrade_from_0_6_0_loses_nothing() => UpgradeUnderLoadAsync(Commit060);
 
+    [CommitFact(Commit070)]
+    public Task A_rolling_upgrade_from_0_7_0_loses_nothing() => UpgradeUnderLoadAsync(Commit070);
+
     [CommitFact(Commit060)]
-    public async Task Followers_of_0_6_0_and_of_this_version_pay_together_at_either_bank()
-    {
-        string[][] programs = [["dotnet", await BuildAsync(Commit060)], TestedProgram.Command];
-        await using FaultNetwork network = new(ProcessFaults.Seed, TimeSpan.FromSeconds(3));
-        await network.StartBankAsync();
-        foreach ((int program, bool follows) in new[] { (0, false), (0, true), (1, true), (1, true), (1, true) })
-        {
-            network.Command = programs[program];
-            Member client = network.Add();
-            client.Follows = follows;
-            client.Start();
-        }
+    public Task Followers_of_0_6_0_and_of_this_version_pay_together_at_either_bank() => PayTogetherAsync(Commit060);
 
-        await network.WaitForMembershipAsync();
-        using CancellationTokenSource enough = new();
-        Task[] loads = [.. network.Members.Select(member => member.LoadAsync(2, enough.Token))];
-        await AllProgressAsync(network);
-        foreach (string[] bank in programs)
-        {
-            await network.KillBankAsync();
-            network.Command = bank;
-            await network.StartBankAsync();
-            await AllProgressAsync(network);
-        }
-
-        await enough.CancelAsync();
-        await Task.WhenAll(loads);
-        await network.LeaveAndCheckAsync(await network.CheckAsync());
-        network.Members.SelectMany(member => member.Problems).Should().BeEmpty();
-    }
+    [CommitFact(Commit070)]
+    public Task Followers_of_0_7_0_and_of_this_version_pay_together_at_either_bank() => PayTogetherAsync(Commit070);
 
     [CommitFact(Commit050)]
     public async Task Release_0_5_0_refuses_a_ledger_or_backup_with_a_revocation_or_an_alarm()
@@ -175,6 +152,37 @@ public sealed class RollingUpgradeTests
                 "client", "--follow", "--name", "dave", "--bank", network.BankText, "-c", "peers; transfer 1 1");
             result.ExitCode.Should().Be(0, result.ToString());
         }
+    }
+
+    private static async Task PayTogetherAsync(string commit)
+    {
+        string[][] programs = [["dotnet", await BuildAsync(commit)], TestedProgram.Command];
+        await using FaultNetwork network = new(ProcessFaults.Seed, TimeSpan.FromSeconds(3));
+        await network.StartBankAsync();
+        foreach ((int program, bool follows) in new[] { (0, false), (0, true), (1, true), (1, true), (1, true) })
+        {
+            network.Command = programs[program];
+            Member client = network.Add();
+            client.Follows = follows;
+            client.Start();
+        }
+
+        await network.WaitForMembershipAsync();
+        using CancellationTokenSource enough = new();
+        Task[] loads = [.. network.Members.Select(member => member.LoadAsync(2, enough.Token))];
+        await AllProgressAsync(network);
+        foreach (string[] bank in programs)
+        {
+            await network.KillBankAsync();
+            network.Command = bank;
+            await network.StartBankAsync();
+            await AllProgressAsync(network);
+        }
+
+        await enough.CancelAsync();
+        await Task.WhenAll(loads);
+        await network.LeaveAndCheckAsync(await network.CheckAsync());
+        network.Members.SelectMany(member => member.Problems).Should().BeEmpty();
     }
 
     private static async Task UpgradeUnderLoadAsync(string commit)

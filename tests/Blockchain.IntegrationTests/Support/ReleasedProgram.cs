@@ -10,6 +10,7 @@ internal static class ReleasedProgram
     public const string Commit040 = "3bb1815";
     public const string Commit050 = "fda2af58";
     public const string Commit060 = "f287f4e1";
+    public const string Commit070 = "d3414b5d";
 
     private static string Cache => Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } chosen
         ? chosen

@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 
 namespace Blockchain.IntegrationTests.Releases.Differences;
 
-/// <summary>Gives the same generated lists and commands to releases 0.4.0 to 0.6.0 and to this version. Its output
+/// <summary>Gives the same generated lists and commands to releases 0.4.0 to 0.7.0 and to this version. Its output
 /// lists every input that a release booked and this version stops.</summary>
 [Collection(ProcessFaults.Name)]
 public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
@@ -31,18 +31,20 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
         string program040 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit040);
         string program050 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit050);
         string program060 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit060);
+        string program070 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit070);
 
         ILookup<string, Booking>[] ledgers = await Task.WhenAll(
             TrialBank.BookAsync(["dotnet", program040], of040),
             TrialBank.BookAsync(["dotnet", program050], of050),
             TrialBank.BookAsync(["dotnet", program060], all),
+            TrialBank.BookAsync(["dotnet", program070], all),
             TrialBank.BookAsync(TestedProgram.Command, all));
 
-        ILookup<string, Booking> now = ledgers[3];
+        ILookup<string, Booking> now = ledgers[4];
         Input[] stopped =
         [
             .. Stopped("0.4.0", of040, ledgers[0], now), .. Stopped("0.5.0", of050, ledgers[1], now),
-            .. Stopped("0.6.0", all, ledgers[2], now),
+            .. Stopped("0.6.0", all, ledgers[2], now), .. Stopped("0.7.0", all, ledgers[3], now),
         ];
         string[] faults =
         [
@@ -60,10 +62,17 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
     }
 
     [CommitFact(ReleasedProgram.Commit060)]
-    public async Task A_list_that_0_6_0_booked_with_derived_keys_is_not_booked_again()
+    public Task A_list_that_0_6_0_booked_with_derived_keys_is_not_booked_again() =>
+        ShouldNotBookAgainAsync(ReleasedProgram.Commit060);
+
+    [CommitFact(ReleasedProgram.Commit070)]
+    public Task A_list_that_0_7_0_booked_with_derived_keys_is_not_booked_again() =>
+        ShouldNotBookAgainAsync(ReleasedProgram.Commit070);
+
+    private static async Task ShouldNotBookAgainAsync(string commit)
     {
         Input[] lists = RepeatedInputs.WithDerivedKeys();
-        string[] release = ["dotnet", await ReleasedProgram.BuildAsync(ReleasedProgram.Commit060)];
+        string[] release = ["dotnet", await ReleasedProgram.BuildAsync(commit)];
         using TempFolder data = new();
         await new TrialBank(release, data).BookAsync(lists);
         TrialBank upgraded = new(TestedProgram.Command, data);
