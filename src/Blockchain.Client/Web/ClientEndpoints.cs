@@ -117,7 +117,10 @@ internal static class ClientEndpoints
             await foreach (ClientEvent happened in listener.Reader.ReadAllAsync(cancellationToken)
                 .ConfigureAwait(false))
             {
-                yield return ClientEventJson.Of(happened);
+                foreach (SseItem<string> item in ClientEventJson.ItemsOf(happened))
+                {
+                    yield return item;
+                }
             }
         }
     }

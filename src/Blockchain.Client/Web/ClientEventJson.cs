@@ -13,8 +13,20 @@ internal static class ClientEventJson
     public static SseItem<string> Listening(long index, long clock) =>
         Item("listening", ("index", index), ("clock", clock));
 
-    /// <summary>One event.</summary>
-    public static SseItem<string> Of(ClientEvent happened) => happened switch
+    /// <summary>The items for one event. A request that was sent ahead never holds the lock, but programs wait for
+    /// <c>entered</c> and <c>left</c>, so it gets a marked pair.</summary>
+    public static SseItem<string>[] ItemsOf(ClientEvent happened) =>
+        happened is ClientEvent.Released { Token: var token }
+            ? [Entered(token, sentAhead: true), Left(token, sentAhead: true), Of(happened)]
+            : [Of(happened)];
+
+    private static SseItem<string> Entered(Token token, bool? sentAhead = null) =>
+        OfToken("entered", token, ("sentAhead", sentAhead));
+
+    private static SseItem<string> Left(Token token, bool? sentAhead = null) =>
+        OfToken("left", token, ("sentAhead", sentAhead));
+
+    private static SseItem<string> Of(ClientEvent happened) => happened switch
     {
         ClientEvent.Accepted { Transfer: var transfer } => Item(
             "accepted",
@@ -35,10 +47,10 @@ internal static class ClientEventJson
             ("word", heard.Word),
             ("heard", heard.Heard),
             ("needed", heard.Needed)),
-        ClientEvent.Entered entered => OfToken("entered", entered.Token),
+        ClientEvent.Entered entered => Entered(entered.Token),
         ClientEvent.SentAhead sent => OfToken("sent-ahead", sent.Token),
         ClientEvent.Released released => OfToken("released", released.Token),
-        ClientEvent.Left left => OfToken("left", left.Token),
+        ClientEvent.Left left => Left(left.Token),
         ClientEvent.Reordered late => OfToken(
             "reordered", late.Token, ("index", late.Index), ("rehashed", late.Rehashed.Count)),
         ClientEvent.Settled settled => Of(settled),

@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace Blockchain.Host.Http;
 
-/// <summary>What an event of a stream says, as a JSON object of texts, whole numbers and lists of either.</summary>
+/// <summary>What an event of a stream says, as a JSON object of texts, whole numbers, Booleans and lists.</summary>
 public static class EventJson
 {
     /// <summary>The object; a field without a value is left out.</summary>
@@ -36,6 +36,9 @@ public static class EventJson
         {
             case string text:
                 writer.WriteStringValue(text);
+                break;
+            case bool flag:
+                writer.WriteBooleanValue(flag);
                 break;
             case System.Collections.IEnumerable list:
                 writer.WriteStartArray();
