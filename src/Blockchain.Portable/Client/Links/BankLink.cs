@@ -137,7 +137,7 @@ internal sealed partial class BankLink(
             Trouble = _isUp ? null : fault switch
             {
                 LinkFaultException { IsOtherLedger: true } => BankCalls.OtherLedger(banks.Current),
-                LinkFaultException => fault.Message.TrimEnd('.'),
+                LinkFaultException { IsLost: false } => fault.Message.TrimEnd('.'),
                 _ => null,
             };
             if (fault is LinkFaultException { IsUnknown: true })

@@ -148,6 +148,10 @@ internal sealed partial class PeerLinks
         {
             // The client stops, or the other side has gone.
         }
+        catch (LinkFaultException fault) when (fault.IsLost)
+        {
+            // A new view ends the dials of the old one, wherever they are.
+        }
         catch (Exception fault) when (Dialing.IsExpected(fault))
         {
             LogRefused(fault.Message);
@@ -207,7 +211,7 @@ internal sealed partial class PeerLinks
             backoff.Reset();
             await RunAsync(peer, socket, cancellationToken).ConfigureAwait(false);
         }
-        catch (LinkFaultException fault)
+        catch (LinkFaultException fault) when (!fault.IsLost)
         {
             return fault.Message;
         }

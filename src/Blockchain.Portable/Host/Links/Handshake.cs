@@ -157,7 +157,10 @@ public static class Handshake
         catch (WebSocketException lost)
         {
             throw new LinkFaultException(
-                LinkFaultException.Explain(lost, "the connection was lost during the handshake"), lost);
+                LinkFaultException.Explain(lost, "the connection was lost during the handshake"), lost)
+            {
+                IsLost = !LinkFaultException.IsBreach(lost),
+            };
         }
         catch (OperationCanceledException late) when (!cancellationToken.IsCancellationRequested)
         {

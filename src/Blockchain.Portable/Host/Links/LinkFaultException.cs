@@ -11,9 +11,14 @@ public sealed class LinkFaultException(string message, Exception? inner = null) 
     /// <summary>Whether the other side does not know the number or the key of the caller.</summary>
     public bool IsUnknown { get; init; }
 
+    /// <summary>Whether the connection merely ended, as when the other side stops or no longer wants the link.
+    /// </summary>
+    internal bool IsLost { get; init; }
+
     /// <summary>Why a connection ended: a breach of RFC 6455 is named, everything else is a loss.</summary>
     internal static string Explain(Exception end, string lost) =>
-        end is WebSocketException { WebSocketErrorCode: WebSocketError.Faulted }
-            ? "the other side violated the WebSocket protocol: " + end.Message
-            : lost;
+        IsBreach(end) ? "the other side violated the WebSocket protocol: " + end.Message : lost;
+
+    internal static bool IsBreach(Exception end) =>
+        end is WebSocketException { WebSocketErrorCode: WebSocketError.Faulted };
 }

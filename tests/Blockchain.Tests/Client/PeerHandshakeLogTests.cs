@@ -1,0 +1,51 @@
+using System.Collections.Concurrent;
+using System.Net.WebSockets;
+using Blockchain.Client;
+using Blockchain.Client.Links;
+using Blockchain.Core.Protocol;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Blockchain.Tests.Client;
+
+public sealed class PeerHandshakeLogTests
+{
+    // The second is a masked binary frame whose one byte is an unknown version of the handshake.
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("82810000000063", true)]
+    public async Task A_peer_that_hangs_up_is_no_warning_but_a_wrong_handshake_is(string sent, bool isWarning)
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        using Warnings warnings = new();
+        await using ClientHost alice = await ClientHost.StartAsync(
+            network.Options("alice"), (logging, _) => logging.AddProvider(warnings), default);
+        await SmallNetwork.UntilAsync(alice, process => process.Phase == ClientPhase.Member);
+        using MemoryStream wire = new();
+        wire.Write(Convert.FromHexString(sent));
+        wire.Position = 0;
+        using WebSocket socket = WebSocket.CreateFromStream(wire, new WebSocketCreationOptions { IsServer = true });
+
+        await alice.Running.Services.GetRequiredService<PeerLinks>().AcceptAsync(socket, false, () => { }, default);
+
+        warnings.Names.Contains("PeerRefused").Should().Be(isWarning);
+    }
+
+    private sealed class Warnings : ILoggerProvider, ILogger
+    {
+        public ConcurrentQueue<string?> Names { get; } = [];
+
+        public ILogger CreateLogger(string categoryName) => this;
+
+        public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning;
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception,
+            Func<TState, Exception?, string> formatter) => Names.Enqueue(IsEnabled(logLevel) ? eventId.Name : null);
+
+        public void Dispose() => Names.Clear();
+    }
+}
