@@ -13,7 +13,7 @@ internal sealed class DeferredBodyHandler : DelegatingHandler
 
     public DeferredBodyHandler(Uri address)
     {
-        DirectHandler direct = new(address);
+        DirectHandler direct = new(address) { IsSchemeKnown = true };
         ((SocketsHttpHandler)direct.InnerHandler!).Expect100ContinueTimeout = Timeout.InfiniteTimeSpan;
         InnerHandler = direct;
     }

@@ -128,7 +128,7 @@ internal sealed partial class ClientService
             LogUnanswered(fault.Message);
             _isAnswered = fault is ApiException { Status: < 500 } or HttpRequestException
             {
-                HttpRequestError: HttpRequestError.SecureConnectionError or HttpRequestError.ResponseEnded,
+                HttpRequestError: HttpRequestError.SecureConnectionError,
             };
             _bankTrouble = fault is OperationCanceledException or ObjectDisposedException
                 ? "it does not answer"

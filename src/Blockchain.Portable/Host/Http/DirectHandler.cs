@@ -20,6 +20,9 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
 
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(3);
 
+    /// <summary>Whether the server itself has published the address, which then cannot be http by mistake.</summary>
+    internal bool IsSchemeKnown { get; init; }
+
     /// <inheritdoc/>
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken)
@@ -42,9 +45,13 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
                         + "or ask the bank's operator for a new invitation. A link for browsers does not work here.",
                 fault);
         }
-        catch (HttpRequestException fault) when (Explain(fault) is { } message)
+        catch (HttpRequestException fault) when (IsDropped(fault))
         {
-            throw new HttpRequestException(fault.HttpRequestError, message, fault);
+            throw await ExplainDropAsync(fault, cancellationToken).ConfigureAwait(false);
+        }
+        catch (HttpRequestException fault) when (fault.HttpRequestError == HttpRequestError.SecureConnectionError)
+        {
+            throw new HttpRequestException(fault.HttpRequestError, ExplainHandshake(fault), fault);
         }
         catch (SocketException fault)
         {
@@ -91,15 +98,44 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
         }
     }
 
-    // Each of the two kinds of server takes what the other kind expects for garbage.
-    private string? Explain(HttpRequestException fault) => fault.HttpRequestError switch
+    private static bool IsDropped(HttpRequestException fault) => fault
+        is { HttpRequestError: HttpRequestError.ResponseEnded }
+        or { HttpRequestError: HttpRequestError.SecureConnectionError, InnerException: IOException }
+        or { HttpRequestError: HttpRequestError.Unknown, InnerException.InnerException: SocketException };
+
+    // A TLS server drops a plain request, and so does a TCP proxy whose server is down.
+    private async Task<HttpRequestException> ExplainDropAsync(HttpRequestException fault, CancellationToken cancel)
     {
-        HttpRequestError.ResponseEnded when address.Scheme is "http" or "ws" =>
-            $"{address.Authority} closed the connection without a response. A bank that accepts remote connections "
-                + "requires https: use the invitation that 'blockchain invite' prints there",
-        HttpRequestError.SecureConnectionError => ExplainHandshake(fault),
-        _ => null,
-    };
+        if (!IsSchemeKnown && address.Scheme is "http" or "ws" && await SpeaksTlsAsync(cancel).ConfigureAwait(false))
+        {
+            return new(
+                HttpRequestError.SecureConnectionError,
+                $"{address.Authority} requires https: use the invitation that 'blockchain invite' prints there", fault);
+        }
+
+        // A connection that ends during its TLS handshake has carried no request. Any other may have.
+        bool isUnsent = fault.HttpRequestError == HttpRequestError.SecureConnectionError;
+        return new(
+            isUnsent ? HttpRequestError.ConnectionError : fault.HttpRequestError,
+            $"{address.Authority} closed the connection without a response. If it is a proxy, the server behind it is "
+                + "probably down",
+            fault);
+    }
+
+    private async Task<bool> SpeaksTlsAsync(CancellationToken cancel)
+    {
+        using HttpRequestMessage probe = new(HttpMethod.Head, new UriBuilder("https", address.Host, address.Port).Uri);
+        try
+        {
+            (await base.SendAsync(probe, cancel).ConfigureAwait(false)).Dispose();
+            return true;
+        }
+        catch (Exception fault) when (fault is HttpRequestException or SocketException or OperationCanceledException)
+        {
+            // A certificate that is rejected was presented.
+            return fault.InnerException is RejectedException;
+        }
+    }
 
     private string ExplainHandshake(HttpRequestException fault)
     {
