@@ -16,11 +16,13 @@ internal sealed class BankCalls : IDisposable
     private readonly BankAddresses _banks;
     private readonly KeyPair _keys;
     private IBankApi _bank;
+    private long _pageBytes;
 
     /// <summary>Calls the bank where it is at the time.</summary>
     public BankCalls(BankAddresses banks, KeyPair keys)
     {
-        (_banks, _keys, _bank) = (banks, keys, Rest.Bank(banks.Current, keys));
+        (_banks, _keys) = (banks, keys);
+        _bank = ConnectBank();
         banks.Moved += Renew;
     }
 
@@ -34,12 +36,15 @@ internal sealed class BankCalls : IDisposable
     /// <summary>What the bank serves.</summary>
     public IBankApi Bank => _bank;
 
+    /// <summary>How much has arrived of the page that the bank is sending; 0 between pages.</summary>
+    public long PageBytesReceived => Volatile.Read(ref _pageBytes);
+
     /// <summary>Whether a request to join was sent, with or without an answer.</summary>
     internal bool HasSentJoin { get; private set; }
 
     /// <summary>The bank was silent: no call waits for it any longer, and none is made on a connection from
     /// before.</summary>
-    public void Renew() => Interlocked.Exchange(ref _bank, Rest.Bank(_banks.Current, _keys)).Dispose();
+    public void Renew() => Interlocked.Exchange(ref _bank, ConnectBank()).Dispose();
 
     /// <summary>Other routes of the bank, called with this account's key. The caller disposes of the result.</summary>
     public T Connect<T>(JsonSerializerContext types) => Rest.Connect<T>(Address, types, _keys);
@@ -133,6 +138,8 @@ internal sealed class BankCalls : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => _bank.Dispose();
+
+    private IBankApi ConnectBank() => Rest.Bank(_banks.Current, _keys, bytes => Volatile.Write(ref _pageBytes, bytes));
 
     private async Task<ClientInput> JoinThereAsync(
         JoinRequest request, Hash? known, CancellationToken cancellationToken)

@@ -20,8 +20,18 @@ public static class Rest
 
     /// <summary>The bank at this address.</summary>
     /// <param name="self">The own key, to show that there is an account; null for none.</param>
-    public static IBankApi Bank(Uri address, KeyPair? self = null) =>
-        Connect<IBankApi>(address, WireJson.Default, self);
+    public static IBankApi Bank(Uri address, KeyPair? self = null) => Bank(address, self, progress: null);
+
+    /// <summary>The same, with the progress of its downloads. Only the bank may send a page slowly: a member could use
+    /// that to keep a client from catching up.</summary>
+    internal static IBankApi Bank(Uri address, KeyPair? self, Action<long>? progress)
+    {
+        HttpClient http = Connect(
+            address, self, next: null,
+            new DownloadTimeoutHandler(OverallTimeout, MaxAnswerBytes, TimeProvider.System, progress));
+        http.Timeout = Timeout.InfiniteTimeSpan;
+        return Over<IBankApi>(http, WireJson.Default);
+    }
 
     /// <summary>The client at this address.</summary>
     /// <param name="self">The own key, to show that there is an account; null for none.</param>
@@ -56,12 +66,17 @@ public static class Rest
                 : fault,
         });
 
-    private static HttpClient Connect(Uri address, KeyPair? self, Func<CancellationToken, Task<Uri>>? next)
+    private static HttpClient Connect(
+        Uri address, KeyPair? self, Func<CancellationToken, Task<Uri>>? next, DelegatingHandler? timeouts = null)
     {
-        HttpMessageHandler handler = new WholeAnswerHandler(MaxAnswerBytes)
+        HttpMessageHandler handler = new RetryHandler { InnerHandler = CreateHandler(address, self) };
+        if (timeouts is not null)
         {
-            InnerHandler = new RetryHandler { InnerHandler = CreateHandler(address, self) },
-        };
+            timeouts.InnerHandler = handler;
+            handler = timeouts;
+        }
+
+        handler = new WholeAnswerHandler(MaxAnswerBytes) { InnerHandler = handler };
         return new HttpClient(next is null ? handler : new FollowHandler(next) { InnerHandler = handler })
         {
             // Messages name it, and an invitation is not for them.
