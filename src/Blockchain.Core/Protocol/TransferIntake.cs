@@ -34,8 +34,9 @@ internal sealed class TransferIntake
     /// <summary>The stored transfers that belong to another history.</summary>
     public IReadOnlyCollection<Transfer> Held => [.. _held.Values];
 
-    /// <summary>Whether it is known which of the stored transfers are held.</summary>
-    public bool KnowsHeld => _hasCheckedAnchors || _context.State is { Intents.Count: 0 } or { IntentAnchors: null };
+    /// <summary>Whether it is known which of the stored transfers are held. The chain only grows, so a transfer whose
+    /// anchor it has will never be.</summary>
+    public bool KnowsHeld => _hasCheckedAnchors || !Intents.Transfers.Any(LacksAnchor);
 
     private LedgerState Ledger => _context.Ledger;
 
@@ -54,14 +55,13 @@ internal sealed class TransferIntake
     /// only then does the chain have every block from before this start, and every earlier request is void.</summary>
     public void CheckAnchors()
     {
-        if (_hasCheckedAnchors || _context.State.IntentAnchors is not { } anchors)
+        if (_hasCheckedAnchors || _context.State.IntentAnchors is null)
         {
             return;
         }
 
         _hasCheckedAnchors = true;
-        foreach (Transfer transfer in Intents.Transfers.Where(
-            each => anchors.TryGetValue(each.Id, out BlockRef anchor) && !Ledger.Holds(anchor)))
+        foreach (Transfer transfer in Intents.Transfers.Where(LacksAnchor))
         {
             Intents.Settle(transfer.Id, out _);
             _held.Add(transfer.Id, transfer);
@@ -185,6 +185,9 @@ internal sealed class TransferIntake
     private static TransferId[] BatchOf(Transfer row, IEnumerable<Transfer> all) => row.Terms is TransferTerms.Atomic
         ? [.. all.Where(each => each.Terms == row.Terms).Select(each => each.Id)]
         : [row.Id];
+
+    private bool LacksAnchor(Transfer transfer) => _context.State.IntentAnchors is { } anchors
+        && anchors.TryGetValue(transfer.Id, out BlockRef anchor) && !Ledger.Holds(anchor);
 
     private Transfer? Find(TransferId id) => Intents.Find(id) ?? _held.GetValueOrDefault(id);
 
