@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Refit;
 
 namespace Blockchain.Payments;
@@ -56,4 +57,9 @@ public sealed record AccountBalance(int Account, string Name, string Balance);
 
 /// <summary>A page of transfers.</summary>
 /// <param name="Next">The block index at which the next page starts; null on the last page.</param>
-public sealed record PaymentPage(IReadOnlyList<Payment> Transfers, long? Next);
+public sealed record PaymentPage(IReadOnlyList<Payment> Transfers, long? Next)
+{
+    /// <summary>Whether later transfers may be missing, because the client could not catch up with the bank.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LocalCopy { get; init; }
+}

@@ -77,6 +77,11 @@ public sealed record Payment(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Replayed { get; init; }
 
+    /// <summary>Whether this replay or dry run comes from the client's own chain, which may be behind the bank's.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LocalCopy { get; init; }
+
     /// <summary>Whether this answers a dry run, which paid nothing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool DryRun { get; init; }
@@ -85,7 +90,8 @@ public sealed record Payment(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public IReadOnlyList<string>? Warnings { get; init; }
 
-    /// <summary>While pending: the names of the clients that it waits for, or "the bank".</summary>
+    /// <summary>While pending: the names of the clients that it waits for, or "a turn", "missing blocks" or
+    /// "the bank".</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public IReadOnlyList<string>? WaitingFor { get; init; }
 

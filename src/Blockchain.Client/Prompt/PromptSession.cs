@@ -196,7 +196,7 @@ public sealed class PromptSession : IDisposable
                 _editor.Notice($"  warning: {read.Warning}");
             }
 
-            await _runner.RefreshFollowerAsync(read.Command).WaitAsync(cancellationToken);
+            await _runner.RefreshAsync(read.Command, cancellationToken).WaitAsync(cancellationToken);
             switch (read.Command)
             {
                 case null:

@@ -71,11 +71,14 @@ internal static class AccountEndpoints
             return Problems.BadRequest($"'from' is a block index, and 'limit' is from 1 to {MaxLimit}.");
         }
 
-        await app.Wait().ReadyAsync(Needs.Chain, cancellation);
+        bool isCurrent = await app.Wait().TryCatchUpAsync(BankWait.Patience, cancellation);
         List<TransferResult.Recorded> found =
             await app.History.ReadAsync(from, cancellation).Take(limit + 1).ToListAsync(cancellation);
         return TypedResults.Ok(new PaymentPage(
-            [.. found.Take(limit).Select(each => each.ToPayment())], found.ElementAtOrDefault(limit)?.Index));
+            [.. found.Take(limit).Select(each => each.ToPayment())], found.ElementAtOrDefault(limit)?.Index)
+        {
+            LocalCopy = !isCurrent,
+        });
     }
 
     // Last-Event-ID wins over 'from', because an SSE library that reconnects repeats its original URL.

@@ -33,6 +33,11 @@ internal static class ApiAdapter
             result.ProblemDetails.Extensions["advice"] = advice;
         }
 
+        if (problem.LocalCopy)
+        {
+            result.ProblemDetails.Extensions["localCopy"] = true;
+        }
+
         return result;
     }
 

@@ -27,11 +27,13 @@ internal static class ListEndpoint
         decimal? reviewed = request.Parameter<decimal>("reviewed");
         bool dryRun = reviewed is null;
         byte[] content = await request.ReadBytesAsync(ListFile.MaxBytes);
-        if (await app.Wait().ReadyAsync(dryRun ? Needs.Bank : Needs.Membership, request.Aborted) is { } down)
+        Rejection? down = await app.Wait().ReadyAsync(dryRun ? Needs.Bank : Needs.Membership, request.Aborted);
+        if (down is { IsOutage: false })
         {
             return down.ToProblem();
         }
 
+        app = app.During(down);
         ListOptions options = OptionsOf(request);
         (string text, ListLayout layout) = (ListText.Decode(content).Text, TransferList.LayoutOf(collect));
         ListHeader found = HeaderSearch.FindLikeliest(text, layout, options);
@@ -74,12 +76,12 @@ internal static class ListEndpoint
             },
         };
         BatchResult result = await app.Batches.RunAsync(order, app.Wait(limit: BankWait.Patience), request.Aborted);
-        ListAnswer answer = Describe(result, list, collect, await app.Accounts.PartiesAsync()) with
+        Party[] parties = await app.Accounts.PartiesAsync();
+        return result.Rejection?.ToProblem() ?? ApiResponse.Ok(Describe(result, list, collect, parties) with
         {
             Columns = unread.Columns,
             Remarks = list.Columns.Remarks.ConvertAll(remark => remark.Text),
-        };
-        return result.Rejection?.ToProblem() ?? ApiResponse.Ok(answer);
+        });
     }
 
     private static ListOptions OptionsOf(ApiRequest request)
@@ -130,7 +132,8 @@ internal static class ListEndpoint
     private static ListAnswer Describe(BatchResult result, TransferList list, bool isCollection, Party[] parties)
     {
         BatchPlan plan = result.Plan;
-        string[] warnings = [.. list.Notes, .. plan.Warnings.Lines];
+        string[] stale = plan.IsLocalCopy ? ["This comes from your own records. The bank could not be asked."] : [];
+        string[] warnings = [.. list.Notes, .. plan.Warnings.Lines, .. stale];
         if (result.FaultOf("the list") is { } fault)
         {
             return new(fault.Causes, warnings, [], "0.00", []);

@@ -30,13 +30,8 @@ internal static class BatchEndpoint
             return ApiResponse.BadRequest(error);
         }
 
-        if (await OrderHandler.PrepareAsync(fields, request, app) is { } notReady)
-        {
-            return notReady;
-        }
-
         BatchOrder order = new(rows) { IsAtomic = !isCollection, IsCollection = isCollection, DryRun = fields.DryRun };
-        return await SubmitAsync(order, request, app);
+        return await OrderHandler.WhenReadyAsync(fields, request, app, ready => SubmitAsync(order, request, ready));
     }
 
     /// <param name="holdsRefused">Whether a refused row is reported as held, instead of failing the request.</param>
@@ -110,7 +105,8 @@ internal static class BatchEndpoint
                 return problem;
             }
 
-            transfers.Add((result with { Note = item.Note ?? result.Note }).ToPayment());
+            bool isLocal = plan.IsLocalCopy && result is TransferResult.Recorded or TransferResult.Preview;
+            transfers.Add((result with { Note = item.Note ?? result.Note, IsLocalCopy = isLocal }).ToPayment());
         }
 
         // Rows are looked up one by one, so the batch is pending as long as any of them was.

@@ -10,10 +10,12 @@ namespace Blockchain.Client.Api;
 internal static partial class OrderHandler
 {
     /// <summary>Waits until the client can pay, and checks the account that the caller expects to pay from.</summary>
-    /// <returns>Null to go ahead; otherwise the response.</returns>
-    public static async Task<ApiResponse?> PrepareAsync(RequestFields fields, ApiRequest request, ClientApplication app)
+    /// <param name="run">Carries out the request. See <see cref="ClientApplication.During"/> for its argument.</param>
+    public static async Task<ApiResponse> WhenReadyAsync(
+        RequestFields fields, ApiRequest request, ClientApplication app, Func<ClientApplication, Task<ApiResponse>> run)
     {
-        if (await app.Wait().ReadyAsync(fields.DryRun ? Needs.Bank : Needs.Membership, request.Aborted) is { } down)
+        Rejection? down = await app.Wait().ReadyAsync(fields.DryRun ? Needs.Bank : Needs.Membership, request.Aborted);
+        if (down is { IsOutage: false })
         {
             return down.ToProblem();
         }
@@ -22,7 +24,7 @@ internal static partial class OrderHandler
             && await app.Queries.ResolveAsync(from) != (await app.Queries.StatusAsync()).Id
             ? ApiResponse.BadRequest(
                 $"'from' is {Rejection.Excerpt(from)}, but this client pays only from {app.Session.Name}'s account.")
-            : null;
+            : await run(app.During(down));
     }
 
     /// <summary>The handler of a route that takes one order.</summary>
@@ -41,8 +43,8 @@ internal static partial class OrderHandler
 
             order = order with { Memo = fields["memo"] ?? string.Empty, Key = fields["key"] };
             BankWait wait = app.Wait(limit: WaitLimit(request));
-            return order.Invalid?.ToProblem() ?? await PrepareAsync(fields, request, app)
-                ?? Respond(await app.RunAsync(order, fields.DryRun, wait, request.Aborted), fields, request, app);
+            return order.Invalid?.ToProblem() ?? await WhenReadyAsync(fields, request, app, async ready =>
+                Respond(await ready.RunAsync(order, fields.DryRun, wait, request.Aborted), fields, request, app));
         };
 
     private static ApiResponse Respond(

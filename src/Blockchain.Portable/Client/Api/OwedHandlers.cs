@@ -38,15 +38,15 @@ internal static class OwedHandlers
             return ApiResponse.BadRequest(error);
         }
 
-        if (await OrderHandler.PrepareAsync(fields, request, app) is { } notReady)
-        {
-            return notReady;
-        }
+        return await OrderHandler.WhenReadyAsync(
+            fields, request, app, async ready => ready.Outage?.ToProblem() ?? await RetryAsync(fields, request, app));
+    }
 
-        return await app.Owed.PlanRetryAsync(fields["row"], fields.DryRun, fields.IsStrict) is { } order
+    private static async Task<ApiResponse> RetryAsync(
+        RequestFields fields, ApiRequest request, ClientApplication app) =>
+        await app.Owed.PlanRetryAsync(fields["row"], fields.DryRun, fields.IsStrict) is { } order
             ? await BatchEndpoint.SubmitAsync(order, request, app, holdsRefused: true)
             : OwedOperations.NotOwed(fields["row"]!).ToProblem();
-    }
 
     private static string? FindError(RequestFields fields) => fields["key"] is null
         ? fields.StrictError

@@ -38,17 +38,12 @@ internal static class TransferHandlers
         }
 
         TransferResult? found = await app.Transfers.FindAsync(id);
-        if (found is null)
+        bool isCurrent = found is not null || await app.Wait().TryCatchUpAsync(BankWait.Patience, cancellation);
+        return (found ?? await app.Transfers.FindAsync(id)) switch
         {
-            await app.Wait().ReadyAsync(Needs.Chain, cancellation);
-            found = await app.Transfers.FindAsync(id);
-        }
-
-        return found switch
-        {
-            null => ApiResponse.NotFound($"this client has no record of transfer {id}."),
+            null => NoRecord(id, isCurrent),
             TransferResult.Rejected copied => ApiResponse.NotFound(copied.Reason.Message),
-            _ => ApiResponse.Ok(found.ToPayment()),
+            var result => ApiResponse.Ok(result.ToPayment()),
         };
     }
 
@@ -74,4 +69,11 @@ internal static class TransferHandlers
                 TransferResult.Rejected rejected => rejected.Reason.ToProblem(),
                 var cancelled => ApiResponse.Ok(cancelled.ToPayment()),
             };
+
+    private static ApiResponse NoRecord(TransferId id, bool isCurrent)
+    {
+        ApiResponse response = ApiResponse.NotFound(
+            $"this client has no record of transfer {id}" + (isCurrent ? "." : $", but {LocalCopy.Warning}"));
+        return response with { Body = (ProblemDto)response.Body! with { LocalCopy = !isCurrent } };
+    }
 }

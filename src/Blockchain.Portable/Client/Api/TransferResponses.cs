@@ -31,6 +31,7 @@ internal static partial class TransferResponses
         return payment with
         {
             Replayed = result.IsReplay,
+            LocalCopy = result.IsLocalCopy,
             Warnings = result.Warnings is [] ? null : result.Warnings,
             Note = result.Note ?? payment.Note,
         };

@@ -21,7 +21,6 @@ internal sealed class BankWait(
     public static readonly TimeSpan StallAfter = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan CatchUpTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan NoticeAfter = TimeSpan.FromSeconds(2);
 
     // A bank that ends or begins may answer strangely for a moment.
@@ -68,61 +67,35 @@ internal sealed class BankWait(
     /// <returns>Null to go ahead; otherwise why not.</returns>
     public async Task<Rejection?> ReadyAsync(Needs needs, CancellationToken cancellationToken)
     {
-        long since = time.GetTimestamp();
-        if (needs == Needs.Nothing
-            || (needs is Needs.Chain or Needs.Bank && await session.TryCatchUpAsync(cancellationToken)))
+        DownloadWatch download = new(session, time, notice);
+        switch (needs)
         {
-            return null;
+            case Needs.Chain when !await TryCatchUpAsync(ClientSessionExtensions.SyncTimeout, cancellationToken):
+                notice?.Invoke($"warning: {LocalCopy.Warning}");
+                return null;
+            case Needs.Nothing or Needs.Chain:
+            case Needs.Bank when await TryCatchUpWithoutJoiningAsync(download, cancellationToken):
+                return null;
+            default:
+                Rejection? rejection = await JoinAsync(needs, download, cancellationToken);
+                return needs == Needs.View ? null : rejection;
+        }
+    }
+
+    /// <summary>Brings the chain up to date, and waits only briefly for a bank that does not answer.</summary>
+    /// <param name="timeout">How long to wait for blocks that the bank says it has.</param>
+    /// <returns>False if the chain may be behind.</returns>
+    public async Task<bool> TryCatchUpAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        DownloadWatch download = new(session, time, notice);
+        if (await TryCatchUpWithoutJoiningAsync(download, cancellationToken))
+        {
+            return true;
         }
 
-        session.Join();
-        bool needsBank = needs is Needs.Bank or Needs.Membership;
-        (string? refusal, string? place) = (null, null);
-        long explainedAt = since;
-        TimeSpan askAt = StallAfter;
-        while (await UnreadyStatusAsync(needs, cancellationToken) is { } status)
-        {
-            TimeSpan waited = time.GetElapsedTime(since);
-            if (status.Phase is ClientPhase.Stopped or ClientPhase.Leaving)
-            {
-                return needsBank ? throw new OperationCanceledException("the client has stopped") : null;
-            }
-
-            if (status.IsInLine && needs == Needs.Membership && notice is not null)
-            {
-                // Waiting for a round is not an outage. A user who is told the reason decides how long to wait.
-                since = time.GetTimestamp();
-                if (time.GetElapsedTime(explainedAt) > StallAfter)
-                {
-                    explainedAt = since;
-                    place = Report(await _queries.ExplainWaitAsync(cancellationToken), place);
-                }
-
-                await Task.Delay(LookAgain / 5, time, cancellationToken);
-                continue;
-            }
-
-            await CheckRestoreAsync(waited);
-            if (IsInVain() || waited > (needsBank ? Patience : CatchUpTimeout))
-            {
-                return needsBank ? Unreachable(needs, refusal, (await _queries.PendingAsync()).Count) : null;
-            }
-
-            Notice(needsBank ? waited : TimeSpan.Zero);
-            if (waited > askAt && !_isRestoring && session.BankTrouble is null)
-            {
-                askAt += StallAfter;
-                string? reason = await session.AskRefusalAsync(cancellationToken);
-                refusal = Report(reason is null ? null : $"the bank is not accepting transfers: {reason}", refusal);
-            }
-
-            // A join normally takes a few round trips, and a one-shot command waits for it.
-            await Task.Delay(waited < Doubt ? LookAgain / 10 : LookAgain, time, cancellationToken);
-        }
-
-        // Payers hear of a commit before other members do. A client that is not a member has just caught up.
-        await (needs == Needs.Chain ? session.SyncAsync() : Task.CompletedTask);
-        return null;
+        // Payers hear of a commit before other members do.
+        return await JoinAsync(Needs.Chain, download, cancellationToken) is not { IsOutage: true }
+            && await session.Internals.TrySyncAsync(timeout, cancellationToken);
     }
 
     /// <summary>Waits until the client knows which of its stored transfers are held.</summary>
@@ -183,6 +156,72 @@ internal sealed class BankWait(
         return true;
     }
 
+    private async Task<bool> TryCatchUpWithoutJoiningAsync(DownloadWatch download, CancellationToken cancellation)
+    {
+        Task<bool> done = session.TryCatchUpAsync(cancellation);
+        while (!await CompletesSoonAsync(done, cancellation))
+        {
+            cancellation.ThrowIfCancellationRequested();
+            await download.PollAsync(isDownloading: true);
+        }
+
+        return await done;
+    }
+
+    /// <returns>Null once the client has what an operation needs; otherwise why the wait has ended.</returns>
+    private async Task<Rejection?> JoinAsync(Needs needs, DownloadWatch download, CancellationToken cancellationToken)
+    {
+        session.Join();
+        bool needsBank = needs is Needs.Bank or Needs.Membership;
+        (string? refusal, string? place) = (null, null);
+        long since = download.AdvancedAt;
+        long explainedAt = since;
+        TimeSpan askAt = StallAfter;
+        while (await UnreadyStatusAsync(needs, cancellationToken) is { } status)
+        {
+            if (status.Phase is ClientPhase.Stopped or ClientPhase.Leaving)
+            {
+                return needsBank ? throw new OperationCanceledException("the client has stopped") : null;
+            }
+
+            await download.PollAsync();
+            since = Math.Max(since, download.AdvancedAt);
+            TimeSpan waited = time.GetElapsedTime(since);
+            if (status.IsInLine && needs == Needs.Membership && notice is not null)
+            {
+                // Waiting for a round is not an outage. A user who is told the reason decides how long to wait.
+                since = time.GetTimestamp();
+                if (time.GetElapsedTime(explainedAt) > StallAfter)
+                {
+                    explainedAt = since;
+                    place = Report(await _queries.ExplainWaitAsync(cancellationToken), place);
+                }
+
+                await Task.Delay(LookAgain / 5, time, cancellationToken);
+                continue;
+            }
+
+            await CheckRestoreAsync(waited);
+            if (IsInVain() || waited > (needsBank ? Patience : ClientSessionExtensions.SyncTimeout))
+            {
+                return await GiveUpAsync(needs, refusal, download.IsCatchingUp);
+            }
+
+            Notice(needsBank && !(download.IsCatchingUp && session.BankReachable) ? waited : TimeSpan.Zero);
+            if (waited > askAt && !_isRestoring && session.BankTrouble is null)
+            {
+                askAt += StallAfter;
+                string? reason = await session.AskRefusalAsync(cancellationToken);
+                refusal = Report(reason is null ? null : $"the bank is not accepting transfers: {reason}", refusal);
+            }
+
+            // A join normally takes a few round trips, and a one-shot command waits for it.
+            await Task.Delay(waited < Doubt ? LookAgain / 10 : LookAgain, time, cancellationToken);
+        }
+
+        return null;
+    }
+
     // Unlike a race with Task.Delay, this leaves no timer to fire after a transfer has settled.
     private async ValueTask<bool> CompletesSoonAsync(Task done, CancellationToken cancellation)
     {
@@ -230,21 +269,52 @@ internal sealed class BankWait(
         return line;
     }
 
-    private Rejection Unreachable(Needs needs, string? refusal, int pending)
+    private async Task<Rejection> GiveUpAsync(Needs needs, string? refusal, bool isCatchingUp)
     {
-        string trouble = session.BankTrouble is { } known ? $": {known}" : string.Empty;
+        ClientStatus status = await _queries.StatusAsync();
         refusal = _isRestoring ? BankRefusal.Restoring : refusal;
-        string cause = refusal ?? $"the bank at {session.BankAddress} " + (session.IsAnswered
-            ? $"cannot be used{trouble}. Check the address in --bank, and any proxy"
-            : needs == Needs.Membership && session.BankReachable
-            ? $"is reachable, but did not admit this client to the lock group within {Patience.TotalSeconds:0} s"
-                + $"{trouble}. It may be overloaded, or a slow member may be blocking the lock"
-            : $"has not answered for {Patience.TotalSeconds:0} s{trouble}. Start it, or name another with --bank");
-        string outcome = pending == 0
-            ? "Nothing was paid, so it is safe to retry."
-            : $"This command stored nothing, but earlier transfers are still pending ({pending}) and will be paid when "
-                + "the bank is back. 'queue' lists them.";
-        return new Rejection(
-            RejectionCode.Unreachable, needs == Needs.Membership ? $"{cause}. {outcome}" : $"{cause}.");
+        string message = $"{refusal ?? CauseOf(needs, status, isCatchingUp)}.";
+        if (needs == Needs.Membership)
+        {
+            // An earlier attempt with the same idempotency key may have been paid.
+            int pending = (await _queries.PendingAsync()).Count;
+            message += " This attempt sent nothing, so it can be repeated."
+                + (pending == 0 ? "" : $" Earlier transfers are still pending ({pending}); 'queue' lists them.");
+        }
+
+        // A follower that is following has had an answer to its join, and only lacks its link.
+        return new Rejection(RejectionCode.Unreachable, message)
+        {
+            IsOutage = refusal is null && !session.BankReachable && !session.IsAnswered
+                && status is { Id: > 0, Phase: ClientPhase.Joining or ClientPhase.Installing }
+                && status.Id <= status.Accounts,
+        };
+    }
+
+    private string CauseOf(Needs needs, ClientStatus status, bool isCatchingUp)
+    {
+        string bank = $"the bank at {session.BankAddress}";
+        string trouble = session.BankTrouble is { } known ? $": {known}" : string.Empty;
+        string timeout = $"{Patience.TotalSeconds:0} s";
+        if (session.IsAnswered)
+        {
+            return $"{bank} cannot be used{trouble}. Check the address in --bank, and any proxy";
+        }
+
+        if (isCatchingUp && session.BankReachable)
+        {
+            return $"this client is catching up with the ledger, but has received no blocks for {timeout}";
+        }
+
+        if (status.IsInLine)
+        {
+            return $"this client is still in line after {timeout}, and needs its turn to check its stored transfers "
+                + "against the bank's history";
+        }
+
+        return needs == Needs.Membership && session.BankReachable
+            ? $"{bank} is reachable, but did not admit this client to the lock group within {timeout}{trouble}. It "
+                + "may be overloaded, or a slow member may be blocking the lock"
+            : $"{bank} has not answered for {timeout}{trouble}. Start it, or name another with --bank";
     }
 }

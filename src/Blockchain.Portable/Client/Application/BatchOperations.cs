@@ -5,17 +5,28 @@ using Blockchain.Core.Protocol;
 namespace Blockchain.Client.Application;
 
 /// <summary>Pays lists of transfers.</summary>
-internal sealed class BatchOperations(IClientSession session, IdempotencyResolver keys)
+/// <param name="outage">See <see cref="ClientApplication.During"/>.</param>
+internal sealed class BatchOperations(IClientSession session, IdempotencyResolver keys, Rejection? outage = null)
 {
     /// <summary>Checks a list, submits the rows whose keys are new, and waits for every row's outcome.</summary>
     public async Task<BatchResult> RunAsync(BatchOrder order, BankWait wait, CancellationToken cancellation)
     {
         using IDisposable held = await keys.Locks.AcquireAsync(order.Rows.Select(row => row.Order?.Key ?? ""));
         BatchPlan plan = await BatchPlanner.PlanAsync(order, session, keys);
+        if (await FindObstacleAsync(plan) is { } obstacle)
+        {
+            return new BatchResult(BatchEnd.Rejected, plan, obstacle);
+        }
+
         order.Checked?.Invoke(plan);
         if (FindEarlyEnd(order, plan) is { } end)
         {
             return new BatchResult(end, plan);
+        }
+
+        if (outage is not null)
+        {
+            return await FinishAsync(plan, []);
         }
 
         if (order.IsAtomic && FindOverlap(plan) is { } overlap)
@@ -109,6 +120,18 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
         RefusalCode = Rejection.Of(fault).Code,
     };
 
+    private async Task<Rejection?> FindObstacleAsync(BatchPlan plan)
+    {
+        bool isRepeat = plan.Errors.Count == 0
+            && plan.Items.All(item => item.Status is BatchStatus.PaidBefore or BatchStatus.Pending);
+        if (outage is not null && !isRepeat)
+        {
+            return outage;
+        }
+
+        return plan.Items.Any(item => item.IsReplay) ? await new ClientQueries(session).RefuseIfStoppedAsync() : null;
+    }
+
     private async Task<Rejection?> UpgradeAsync(BatchPlan plan, CancellationToken cancellation) =>
         await LedgerUpgrade.WouldAbortAsync(session, new Money(plan.Unpaid.Sum(item => item.Order.Amount.Minor)))
             ? new Rejection(
@@ -135,7 +158,8 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
             }));
         }
 
-        plan = plan with { Items = items };
+        // A row that has just settled shows that the chain is current.
+        plan = plan with { Items = items, IsLocalCopy = plan.IsLocalCopy && items.All(item => item.Settled is null) };
         return new BatchResult(plan.Pending.Any() ? BatchEnd.Pending : BatchEnd.Done, plan);
     }
 

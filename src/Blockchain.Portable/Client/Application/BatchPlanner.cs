@@ -18,7 +18,7 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
 
     public static async Task<BatchPlan> PlanAsync(BatchOrder order, IClientSession session, IdempotencyResolver keys)
     {
-        await session.SyncAsync();
+        bool isCurrent = await session.TrySyncAsync();
         BatchPlanner planner = new(keys, order.Lookalikes);
         ListChecker checker = planner._checker;
         IReadOnlyList<BatchRow> rows = order.Rows;
@@ -52,7 +52,10 @@ internal sealed class BatchPlanner(IdempotencyResolver keys, KeyLookalikes looka
 
             return planner.Available(process.Ledger, process.Id);
         });
-        return new BatchPlan(planner._items, Findings.Of(checker.Errors), Findings.Of(checker.Warnings), available);
+        return new BatchPlan(planner._items, Findings.Of(checker.Errors), Findings.Of(checker.Warnings), available)
+        {
+            IsLocalCopy = !isCurrent,
+        };
     }
 
     /// <summary>The accounts that a list can name and, if it derives its keys, the keys in use.</summary>

@@ -12,15 +12,16 @@ internal sealed class ClientApplication
 {
     private readonly TimeProvider _time;
 
-    public ClientApplication(IClientSession session, TimeProvider time)
+    public ClientApplication(IClientSession session, TimeProvider time, Rejection? outage = null)
     {
         IdempotencyResolver keys = IdempotencyResolver.Of(session);
         _time = time;
         Session = session;
+        Outage = outage;
         Queries = new ClientQueries(session);
         Transfers = new TransferOperations(session, Queries, keys);
         Mandates = new MandateOperations(session, Transfers);
-        Batches = new BatchOperations(session, keys);
+        Batches = new BatchOperations(session, keys, outage);
         Owed = new OwedOperations(session);
         Statements = new StatementQueries(session);
         History = new TransferHistory(session, Queries);
@@ -29,6 +30,9 @@ internal sealed class ClientApplication
     }
 
     public IClientSession Session { get; }
+
+    /// <summary>Null unless this instance comes from <see cref="During"/>.</summary>
+    public Rejection? Outage { get; }
 
     public ClientQueries Queries { get; }
 
@@ -48,6 +52,11 @@ internal sealed class ClientApplication
 
     public EntryQueries Entries { get; }
 
+    /// <summary>The operations for a request that has waited for the bank in vain. Orders and lists then submit
+    /// nothing: they report an earlier attempt with the same key, or else the outage.</summary>
+    /// <param name="outage">Null if the client is ready.</param>
+    public ClientApplication During(Rejection? outage) => outage is null ? this : new(Session, _time, outage);
+
     /// <summary>Previews an order, or carries it out and waits.</summary>
     public async Task<TransferResult> RunAsync(Order order, bool dryRun, BankWait wait, CancellationToken cancellation)
     {
@@ -56,15 +65,21 @@ internal sealed class ClientApplication
             return new TransferResult.Rejected(invalid);
         }
 
-        await (dryRun || order.ReadsLedger ? Session.SyncAsync() : Task.CompletedTask);
+        bool isStale = Outage is null && (dryRun || order.ReadsLedger) && !await Session.TrySyncAsync();
         Resolution resolved = await order.ResolveAsync(Session, IdempotencyResolver.Of(Session));
         if (resolved.Transfer is not { } transfer)
         {
-            return new TransferResult.Rejected(resolved.Rejection!);
+            return new TransferResult.Rejected(Outage ?? resolved.Rejection!);
+        }
+
+        if (Outage is not null)
+        {
+            return await Transfers.RecallAsync(transfer) ?? new TransferResult.Rejected(Outage);
         }
 
         TransferResult result =
             await (dryRun ? Transfers.PreviewAsync(transfer) : Transfers.PayAsync(transfer, wait, cancellation));
+        result = result is TransferResult.Preview ? result with { IsLocalCopy = isStale } : result;
         return transfer.Terms is Setting setting
             ? await Mandates.FollowUpAsync(setting, result, dryRun, wait, cancellation)
             : result;

@@ -21,6 +21,9 @@ internal sealed record ClientStatus(
 
     /// <summary>Whether it is a follower that is waiting for a round.</summary>
     public bool IsInLine { get; init; }
+
+    /// <summary>Whether it must download blocks before it can take part.</summary>
+    public bool IsCatchingUp { get; init; }
 }
 
 /// <summary>The request queue, earliest first.</summary>
@@ -42,6 +45,9 @@ internal sealed class ClientQueries(IClientSession session)
     /// <summary>What a follower in line waits for while the rounds before it go on as usual.</summary>
     public const string ATurn = "a turn";
 
+    /// <summary>What a client waits for while it catches up.</summary>
+    public const string MissingBlocks = "missing blocks";
+
     public Task<ClientStatus> StatusAsync() => session.ReadAsync(process => new ClientStatus(
         process.Id, process.Clock, process.Phase, process.View?.Epoch ?? 0,
         [.. process.View?.Members.Select(member => member.Id) ?? []], process.Chain.SettledCount,
@@ -50,7 +56,12 @@ internal sealed class ClientQueries(IClientSession session)
     {
         IsReadyToPay = process.IsReadyToPay,
         IsInLine = process.Line is not null,
+        IsCatchingUp = IsCatchingUp(process),
     });
+
+    /// <summary>A client that has stopped replays no result: after a fork, that payment may be lost.</summary>
+    public Task<Rejection?> RefuseIfStoppedAsync() =>
+        session.ReadAsync(process => process.Phase == ClientPhase.Stopped ? Rejection.Of(SubmitFault.Stopped) : null);
 
     public Task<Dictionary<int, string>> AccountNamesAsync() => session.ReadAsync(
         process => process.Ledger.Accounts.ToDictionary(account => account.Id, account => account.Name));
@@ -119,9 +130,12 @@ internal sealed class ClientQueries(IClientSession session)
     /// hold up the round before this follower's, or else the bank.</summary>
     public async Task<IReadOnlyList<string>> WaitingForAsync()
     {
-        string[] members = await session.ReadAsync(process => process.Line is { Slow: [] }
-            ? [ATurn]
-            : process.Blockers.Select(Wording.With(process.Ledger).Account).ToArray());
+        string[] members = await session.ReadAsync<string[]>(process => process switch
+        {
+            { Line: null } when IsCatchingUp(process) => [MissingBlocks],
+            { Line.Slow: [] } => [ATurn],
+            _ => [.. process.Blockers.Select(Wording.With(process.Ledger).Account)],
+        });
         return members.Length > 0 && session.BankReachable ? members : [TheBank];
     }
 
@@ -139,7 +153,11 @@ internal sealed class ClientQueries(IClientSession session)
         {
             [TheBank] => "waiting for the bank",
             [ATurn] => "waiting for a turn",
+            [MissingBlocks] => DownloadWatch.Describe(await session.ReadAsync(own => own.Chain.ContiguousCount)),
             var members => $"waiting for {string.Join(", ", members)} to reply or release the lock",
         };
     }
+
+    private static bool IsCatchingUp(ClientProcess process) =>
+        process is { IsBehind: true, Phase: ClientPhase.Joining or ClientPhase.Installing };
 }

@@ -51,6 +51,10 @@ internal sealed record Rejection(RejectionCode Code, string Summary, Advice? Adv
     /// <summary>The summary, and the advice in the words of the command line.</summary>
     public string Message => Advice is null ? Summary : $"{Summary} {Advice.Text}";
 
+    /// <summary>Whether nobody answers at the bank's address, and the client has a chain with its account and no reason
+    /// to doubt it. See <see cref="ClientApplication.During"/>.</summary>
+    public bool IsOutage { get; init; }
+
     /// <summary>The last part of the problem type, in <c>--json</c> output and over HTTP.</summary>
     public string Kind => Code switch
     {

@@ -45,6 +45,17 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         };
     }
 
+    /// <summary>What the chain and the pending transfers say about an order's key. Nothing is submitted.</summary>
+    /// <returns>An earlier attempt or a conflict with one; null if there is neither.</returns>
+    public async Task<TransferResult?> RecallAsync(TransferOrder order)
+    {
+        // Repeating the approval of a correction also makes the correction, which needs the bank.
+        (OrderCheck check, _) = await session.ReadAsync(process => Check(order, process));
+        return check.Key.First is null || order.Terms is Setting.ApproveCorrection
+            ? null
+            : await KnownResultAsync(check);
+    }
+
     /// <summary>What has become of a transfer that was accepted. One that has disappeared was cancelled, or refused
     /// because its payer is suspended.</summary>
     public async Task<TransferResult> StateOfAsync(Transfer transfer) => await FindAsync(transfer.Id) switch
@@ -207,9 +218,18 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
     {
         { Rejection: { } rejection } => new TransferResult.Rejected(rejection),
         { Key.First: { } first } =>
-            await StateOfAsync(first) with { IsReplay = true, Warnings = check.Warning is { } text ? [text] : [] },
+            await ReplayAsync(first) with { Warnings = check.Warning is { } text ? [text] : [] },
         _ => null,
     };
+
+    private async Task<TransferResult> ReplayAsync(Transfer first)
+    {
+        TransferResult result = await StateOfAsync(first) with { IsReplay = true };
+        bool isLocal = result is TransferResult.Recorded && !session.BankReachable && !await session.TrySyncAsync();
+        return await queries.RefuseIfStoppedAsync() is { } stopped
+            ? new TransferResult.Rejected(stopped)
+            : result with { IsLocalCopy = isLocal };
+    }
 
     private async Task<TransferResult> SubmitAsync(Transfer order, CancellationToken cancellation)
     {

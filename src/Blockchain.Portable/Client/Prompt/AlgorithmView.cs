@@ -106,7 +106,7 @@ internal sealed class AlgorithmView
         foreach ((int place, ReadResult read) in commands.Index())
         {
             Print(read.Warning?.Insert(0, "warning: "));
-            await _runner.RefreshFollowerAsync(read.Command);
+            await _runner.RefreshAsync(read.Command, cancellation);
             KeepOpen();
             Reply? reply = await RunAsync(read.Command!, $"{typed.Key}-{place}", cancellation);
             Print(reply is null ? null : string.Join('\n', reply.Lines));

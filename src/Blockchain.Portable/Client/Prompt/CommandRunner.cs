@@ -92,16 +92,33 @@ public sealed class CommandRunner
     /// Waits until the client is a member, so that the command can be carried out. A command that needs no bank waits
     /// only for as long as catching up takes when there is one.
     /// </summary>
-    /// <returns>Null to go on; otherwise why the client is no member.</returns>
+    /// <returns>Null to go on; otherwise the reply to the command. It says why the client is no member, or during an
+    /// outage what its own chain knows of an idempotency key.</returns>
     /// <exception cref="OperationCanceledException">The caller, or the client, has stopped.</exception>
     public async Task<Reply?> WaitForMembershipAsync(Command command, CancellationToken cancellationToken) =>
-        await _app.Wait(_notice).ReadyAsync(command.Needs, cancellationToken) is { } no ? Replies.Of(no) : null;
+        await _app.Wait(_notice).ReadyAsync(command.Needs, cancellationToken) switch
+        {
+            null => null,
+            { IsOutage: true } outage when command is Command.Transfer or Command.Place or Command.Pay =>
+                await new CommandRunner(_app.During(outage), _notice).RunAsync(command, cancellationToken),
+            var rejection => Replies.Of(rejection),
+        };
 
-    /// <summary>A prompt does not wait for the bank, but an idle follower's chain can be seconds behind it.</summary>
-    internal async Task RefreshFollowerAsync(Command? command)
+    /// <summary>A prompt does not wait for the bank, but it does for blocks: an idle follower's chain can be seconds
+    /// behind, and a client that is catching up may know no accounts yet.</summary>
+    internal async Task RefreshAsync(Command? command, CancellationToken cancellationToken)
     {
-        if (command?.Needs is not (null or Needs.Nothing)
-            && (await _app.Queries.StatusAsync()).Phase == Core.Protocol.ClientPhase.Following)
+        if (command?.Needs is null or Needs.Nothing)
+        {
+            return;
+        }
+
+        ClientStatus status = await _app.Queries.StatusAsync();
+        if (status.IsCatchingUp && command.Needs != Needs.View && _app.Session.BankReachable)
+        {
+            await _app.Wait(_notice).ReadyAsync(Needs.Chain, cancellationToken);
+        }
+        else if (status.Phase == Core.Protocol.ClientPhase.Following)
         {
             await _app.Session.SyncAsync();
         }

@@ -90,6 +90,11 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
             return Refuse([.. fault.Rows, $"{fault.Summary}: {nothing}"]);
         }
 
+        if (result.Rejection is { } rejection)
+        {
+            return Replies.Of(rejection);
+        }
+
         if (pay.Strict && plan.Warnings.Count > 0)
         {
             return Refuse($"{pay.File} has warnings, which --strict does not accept: {nothing}");
@@ -111,9 +116,8 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
                     + "the bank again. Repeat the command then to see their results; nothing is paid twice.");
         }
 
-        return result.Rejection is { } rejection
-            ? Replies.Of(rejection)
-            : ListReport.Render(plan, [.. list.Notes, .. plan.Warnings.Lines], wording, pay);
+        Tell(plan.IsLocalCopy ? [$"warning: {LocalCopy.Warning}"] : []);
+        return ListReport.Render(plan, [.. list.Notes, .. plan.Warnings.Lines], wording, pay);
     }
 
     private BatchOrder OrderOf(Command.Pay pay, TransferList list) => new(list.Rows)

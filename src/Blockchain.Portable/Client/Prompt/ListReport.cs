@@ -44,7 +44,11 @@ internal static class ListReport
         return new Reply(
             failed ? ExitCode.Failed : ExitCode.Done,
             rows.Length == 0 ? ["no payments"] : [.. table.Lines(), $"{total} in all: {counts}", .. owing],
-            new PaymentsAnswer(pay.IsCollection ? "collect" : "pay", pay.DryRun, rows, total) { Warnings = warnings })
+            new PaymentsAnswer(pay.IsCollection ? "collect" : "pay", pay.DryRun, rows, total)
+            {
+                Warnings = warnings,
+                LocalCopy = plan.IsLocalCopy,
+            })
         {
             Outcomes = [.. items.Select(item => item.Settled).OfType<TransferId>()],
         };

@@ -17,9 +17,12 @@ internal static class Notices
         string dot = Console.OutputEncoding.WebName == "utf-8" ? "·" : "-";
         string account = status.Id == 0 ? string.Empty : $" (account {status.Id})";
         string bank = session.BankReachable ? session.BankAddress : $"{session.BankAddress} (waiting for it)";
-        string others = status.Phase == ClientPhase.Following ? "following"
-            : peers.Length == 0 ? "no peers yet"
-            : $"peers {names.List(peers)}";
+        string others = status switch
+        {
+            { IsCatchingUp: true } => "catching up",
+            { Phase: ClientPhase.Following } => "following",
+            _ => peers.Length == 0 ? "no peers yet" : $"peers {names.List(peers)}",
+        };
         string trace = session.Internals.Trace is { IsOn: true } ? "'trace off' hides" : "'trace on' shows";
         string copy = status.HasFollowed
             ? $"\n{CopyText.Confirmed(session.Internals.Witnesses?.Confirmed)}"

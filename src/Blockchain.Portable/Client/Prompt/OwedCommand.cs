@@ -93,6 +93,11 @@ internal sealed class OwedCommand(ClientApplication app, Action<string>? notice,
             return Replies.Error(ExitCode.Failed, "refused", [.. fault.Causes, advice]);
         }
 
+        if (result.Rejection is { } rejection)
+        {
+            return Replies.Of(rejection);
+        }
+
         if (result.IsPending)
         {
             return Reply.Error(

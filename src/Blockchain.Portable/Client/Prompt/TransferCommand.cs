@@ -110,7 +110,22 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
             : (null, Render(result, await app.Session.NamesAsync()));
     }
 
-    public static Reply Render(TransferResult result, Wording wording) => result switch
+    public static Reply Render(TransferResult result, Wording wording)
+    {
+        Reply reply = Describe(result, wording);
+        return reply.Json switch
+        {
+            TransferAnswer answer => reply with { Json = answer with { LocalCopy = result.IsLocalCopy } },
+            UnsettledAnswer answer => reply with { Json = answer with { LocalCopy = result.IsLocalCopy } },
+            _ => reply,
+        };
+    }
+
+    /// <summary>The reply to <c>cancel</c>, for which a cancellation is a success.</summary>
+    public static Reply RenderCancelled(Transfer transfer, Wording wording) =>
+        Unsettled(transfer, "CANCELLED", null, wording, command: "cancel");
+
+    private static Reply Describe(TransferResult result, Wording wording) => result switch
     {
         TransferResult.Settled { Event: var settled } =>
             WithNote(Replies.Settled(settled, wording), result.Note) with { Outcomes = [settled.Block.Transfer.Id] },
@@ -128,10 +143,6 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
         TransferResult.Rejected rejected => Replies.Of(rejected.Reason),
         _ => throw new ArgumentOutOfRangeException(nameof(result)),
     };
-
-    /// <summary>The reply to <c>cancel</c>, for which a cancellation is a success.</summary>
-    public static Reply RenderCancelled(Transfer transfer, Wording wording) =>
-        Unsettled(transfer, "CANCELLED", null, wording, command: "cancel");
 
     private static Reply WithNote(Reply reply, string? note) => note is null
         ? reply
@@ -176,7 +187,7 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
 
     private void Warn(TransferResult result)
     {
-        foreach (string warning in result.Warnings)
+        foreach (string warning in result.IsLocalCopy ? [.. result.Warnings, LocalCopy.Warning] : result.Warnings)
         {
             notice?.Invoke($"warning: {warning}");
         }

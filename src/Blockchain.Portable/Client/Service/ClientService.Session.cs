@@ -12,7 +12,6 @@ namespace Blockchain.Client.Service;
 internal sealed partial class ClientService
 {
     private static readonly TimeSpan LeaveCheckInterval = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan SyncTimeout = TimeSpan.FromSeconds(3);
 
     /// <inheritdoc/>
     public string Name => folder.Identity.Name;
@@ -46,6 +45,9 @@ internal sealed partial class ClientService
 
     /// <inheritdoc/>
     public bool IsKnownMember => _isMember;
+
+    /// <inheritdoc/>
+    public long PageBytesReceived => calls.PageBytesReceived;
 
     /// <inheritdoc/>
     public string? BankTrouble => _bankTrouble ?? bank.Trouble;
@@ -190,26 +192,32 @@ internal sealed partial class ClientService
         });
 
     /// <inheritdoc/>
-    public async Task SyncAsync()
+    public Task SyncAsync() => TrySyncAsync(ClientSessionExtensions.SyncTimeout, CancellationToken.None);
+
+    /// <inheritdoc/>
+    public async Task<bool> TrySyncAsync(TimeSpan timeout, CancellationToken cancellationToken)
     {
-        using CancellationTokenSource timeout = new(SyncTimeout, time);
+        if (!_join.Wanted.IsCompleted)
+        {
+            // No link will bring blocks. Each command of such a client catches up over HTTP before it runs.
+            return _join.HasCaughtUp;
+        }
+
+        using CancellationTokenSource timer = new(ClientSessionExtensions.SyncTimeout, time);
+        using CancellationTokenSource either =
+            CancellationTokenSource.CreateLinkedTokenSource(timer.Token, cancellationToken);
         try
         {
-            long count = bank.IsUp ? (await calls.Bank.GetLedgerAsync(0, 1, timeout.Token)).Count : 0;
-            if (options.Value.Follow)
-            {
-                await inbox.PostAsync(
-                    process => process.Ledger.Count < count ? new ClientInput.Refresh() : null, timeout.Token);
-            }
+            LedgerPageDto page = await calls.Bank.GetLedgerAsync(0, 1, either.Token);
+            timer.CancelAfter(timeout);
 
-            while (await ReadAsync(process => process.Ledger.Count < count))
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(10), time, timeout.Token);
-            }
+            // Without a link, another bank may have the address.
+            return page.Blocks is [var first] && first.Hash == folder.Identity.Ledger?.ToString()
+                && await ReachAsync(page.Count, either.Token);
         }
-        catch (Exception error) when (BankCalls.IsExpected(error))
+        catch (Exception error) when (BankCalls.IsExpected(error) && !cancellationToken.IsCancellationRequested)
         {
-            // The caller continues with the chain that it has.
+            return false;
         }
     }
 
@@ -320,6 +328,28 @@ internal sealed partial class ClientService
             {
             }
         }
+    }
+
+    /// <returns>False if the client has stopped.</returns>
+    private async Task<bool> ReachAsync(long count, CancellationToken cancellationToken)
+    {
+        if (options.Value.Follow && bank.IsUp)
+        {
+            await inbox.PostAsync(
+                process => process.Ledger.Count < count ? new ClientInput.Refresh() : null, cancellationToken);
+        }
+
+        while (await ReadAsync(process => (process.Ledger.Count, process.Phase)) is (var own, not ClientPhase.Stopped))
+        {
+            if (own >= count)
+            {
+                return true;
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(10), time, cancellationToken);
+        }
+
+        return false;
     }
 
     // With a link the bank has proven who it is. Without one another may have its address by now.

@@ -18,12 +18,16 @@ internal sealed class DeferredJoin(bool isDeferred, Inbox inbox, BankCalls calls
     /// <summary>Completes when the client is to join.</summary>
     public Task Wanted => isDeferred ? _wanted.Task : Task.CompletedTask;
 
+    /// <summary>Whether the last <see cref="TryCatchUpAsync"/> has succeeded.</summary>
+    public bool HasCaughtUp { get; private set; }
+
     public void Request() => _wanted.TrySetResult();
 
     /// <returns>False if the client must join instead: the bank is unreachable or not ready, or its ledger does not
     /// extend the client's. Only a join lets the bank recover lost blocks or detect a fork.</returns>
     public async Task<bool> TryCatchUpAsync(CancellationToken cancellation)
     {
+        HasCaughtUp = false;
         if (Wanted.IsCompleted)
         {
             return false;
@@ -31,7 +35,8 @@ internal sealed class DeferredJoin(bool isDeferred, Inbox inbox, BankCalls calls
 
         try
         {
-            return await FindHeadAsync(cancellation) is { } head && await FetchAsync(head, cancellation);
+            HasCaughtUp = await FindHeadAsync(cancellation) is { } head && await FetchAsync(head, cancellation);
+            return HasCaughtUp;
         }
         catch (Exception error) when (BankCalls.IsExpected(error) && !cancellation.IsCancellationRequested)
         {

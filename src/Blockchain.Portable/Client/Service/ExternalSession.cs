@@ -16,6 +16,8 @@ internal sealed class ExternalSession(IClientSession session) : IClientInternals
 
     public bool IsKnownMember => false;
 
+    public long PageBytesReceived => 0;
+
     public Namesake? Namesake => null;
 
     public ProtocolTrace? Trace => null;
@@ -32,6 +34,12 @@ internal sealed class ExternalSession(IClientSession session) : IClientInternals
 
     public async Task<SubmitResult?> TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide) =>
         await session.ReadAsync(decide) is { } order ? await session.SubmitAsync(order) : null;
+
+    public async Task<bool> TrySyncAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    {
+        await session.SyncAsync();
+        return session.BankReachable;
+    }
 
     public Task<BankRefusal?> ProbeBankAsync(TimeSpan maxAge) => Task.FromResult<BankRefusal?>(null);
 

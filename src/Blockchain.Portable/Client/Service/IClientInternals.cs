@@ -18,6 +18,9 @@ internal interface IClientInternals
     /// <summary>True if the event loop's last step left the client in the lock group.</summary>
     bool IsKnownMember { get; }
 
+    /// <inheritdoc cref="BankCalls.PageBytesReceived"/>
+    long PageBytesReceived { get; }
+
     /// <summary>The client that was probably meant, if this one has no account.</summary>
     Namesake? Namesake { get; }
 
@@ -44,6 +47,11 @@ internal interface IClientInternals
     /// <returns>Null if <paramref name="decide"/> returns no order.</returns>
     Task<SubmitResult?> TrySubmitAsync(Func<ClientProcess, PaymentOrder?> decide);
 
+    /// <summary>Asks the bank how long its ledger is, with or without a link, and waits for those blocks.</summary>
+    /// <returns>False if the chain may be behind: the bank did not answer, or the blocks did not arrive in time.
+    /// </returns>
+    Task<bool> TrySyncAsync(TimeSpan timeout, CancellationToken cancellationToken);
+
     /// <summary>Why the bank accepts no transfers, from the <see cref="BankProbe"/>.</summary>
     Task<BankRefusal?> ProbeBankAsync(TimeSpan maxAge);
 
@@ -56,9 +64,15 @@ internal interface IClientInternals
 
 internal static class ClientSessionExtensions
 {
+    /// <summary>How long an operation that works without the bank waits for it.</summary>
+    public static readonly TimeSpan SyncTimeout = TimeSpan.FromSeconds(3);
+
     extension(IClientSession session)
     {
         public IClientInternals Internals => session as IClientInternals ?? new ExternalSession(session);
+
+        /// <summary>Like <see cref="IClientSession.SyncAsync"/>, but says whether the chain is now current.</summary>
+        public Task<bool> TrySyncAsync() => session.Internals.TrySyncAsync(SyncTimeout, CancellationToken.None);
 
         /// <summary>Whether the bank says that it is being restored.</summary>
         public async Task<bool> IsBankRestoringAsync() =>

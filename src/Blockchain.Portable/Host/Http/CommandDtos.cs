@@ -38,6 +38,10 @@ public sealed record TransferAnswer(
     /// <summary>True if an earlier command with the same key made the transfer; otherwise left out.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Replayed { get; init; }
+
+    /// <summary>True if this comes from the client's own chain, which may be behind the bank's.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LocalCopy { get; init; }
 }
 
 /// <summary>A transfer that has no block.</summary>
@@ -46,7 +50,12 @@ public sealed record TransferAnswer(
 /// <param name="Status">READY or ABORT in a dry run; otherwise PENDING, CANCELLED or ABORT.</param>
 public sealed record UnsettledAnswer(
     string Command, string? Txid, int From, int To, string Amount, string Status, string? Reason, string Memo,
-    string? Key, bool DryRun);
+    string? Key, bool DryRun)
+{
+    /// <inheritdoc cref="TransferAnswer.LocalCopy"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LocalCopy { get; init; }
+}
 
 /// <summary>A list of payments.</summary>
 /// <param name="Command">"pay".</param>
@@ -57,6 +66,10 @@ public sealed record PaymentsAnswer(string Command, bool DryRun, PaymentLine[] P
 {
     /// <summary>Ignored parts of the file, and rows that might not mean what they say.</summary>
     public string[] Warnings { get; init; } = [];
+
+    /// <inheritdoc cref="TransferAnswer.LocalCopy"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LocalCopy { get; init; }
 }
 
 /// <summary>One line of <see cref="PaymentsAnswer"/>.</summary>

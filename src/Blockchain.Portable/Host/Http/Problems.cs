@@ -19,6 +19,10 @@ public sealed record ProblemDto(
     /// <summary>A stable code for what to do about it; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Advice { get; init; }
+
+    /// <summary>True if this comes from the client's own chain, which may be behind the bank's.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LocalCopy { get; init; }
 }
 
 /// <summary>The other side answered, and the answer is no or is not understood.</summary>

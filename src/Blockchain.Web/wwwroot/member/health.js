@@ -7,7 +7,7 @@ const EXPIRY_MS = 5000;
 const CONNECTING_MS = 3000;
 
 /** What a payment can wait for, other than a member. See ClientQueries.cs. */
-const NOT_MEMBERS = ["the bank", "a turn"];
+const NOT_MEMBERS = ["the bank", "a turn", "missing blocks"];
 
 /**
  * @typedef {object} Evidence

@@ -56,10 +56,11 @@ function finished(draft, payment, isEarlier) {
         + `${when(draft.sentMs ?? draft.createdMs)}. For a new ${draft.title}, enter it once more.`;
     const now = payment.kind === "CORRECTION" ? `${amount(payment.amount)} has been taken back from the account.`
         : "It is recorded in the ledger.";
+    const unconfirmed = "This comes from your own records. The bank could not be asked.";
     return page(isPayment(draft) ? "Paid" : "Done",
         draft.shortfall && payment.kind !== "CORRECTION" ? note("bad", draft.shortfall)
         : note("good", isEarlier ? earlier : now),
-        notice("plain", remarks(payment)), summary(draft),
+        notice("plain", [...remarks(payment), payment.localCopy ? unconfirmed : undefined]), summary(draft),
         actions(isPayment(draft) && link(`#/entry/${payment.block}`, "Details and receipt"), home()));
 }
 

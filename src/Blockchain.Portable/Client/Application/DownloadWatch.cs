@@ -1,0 +1,52 @@
+using Blockchain.Client.Service;
+
+namespace Blockchain.Client.Application;
+
+/// <summary>Follows the download of missing blocks for one waiting command, and reports its progress.</summary>
+internal sealed class DownloadWatch(IClientSession session, TimeProvider time, Action<string>? notice)
+{
+    // Every client of a busy ledger is behind for a moment, again and again.
+    private static readonly TimeSpan MinLag = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(5);
+
+    // A high-water mark, so that fetching the same page again and again is no progress.
+    private (long Blocks, long Bytes) _furthest = (-1, 0);
+    private long? _behindSince;
+    private long? _reportedAt;
+
+    /// <summary>Whether the client has been behind for more than a moment.</summary>
+    public bool IsCatchingUp { get; private set; }
+
+    /// <summary>When the download last advanced; at first, when the wait began.</summary>
+    public long AdvancedAt { get; private set; } = time.GetTimestamp();
+
+    public static string Describe(long blocks) => $"catching up with the ledger; blocks so far: {blocks}";
+
+    /// <param name="isDownloading">True for a download before the join, which the protocol does not know of.</param>
+    public async Task PollAsync(bool isDownloading = false)
+    {
+        (bool isBehind, long blocks) =
+            await session.ReadAsync(process => (process.IsBehind, process.Chain.ContiguousCount));
+        bool wasCatchingUp = IsCatchingUp;
+        _behindSince = isBehind || isDownloading ? _behindSince ?? time.GetTimestamp() : null;
+        IsCatchingUp = _behindSince is { } since && time.GetElapsedTime(since) >= MinLag;
+
+        (long, long) position = (blocks, session.Internals.PageBytesReceived);
+        if (position.CompareTo(_furthest) <= 0)
+        {
+            return;
+        }
+
+        _furthest = position;
+        if (IsCatchingUp || wasCatchingUp)
+        {
+            AdvancedAt = time.GetTimestamp();
+        }
+
+        if (IsCatchingUp && (_reportedAt is not { } last || time.GetElapsedTime(last) >= ReportEvery))
+        {
+            _reportedAt = AdvancedAt;
+            notice?.Invoke(Describe(blocks));
+        }
+    }
+}
