@@ -21,15 +21,16 @@ public sealed class HandshakeErrorTests
     }
 
     [Theory]
-    [InlineData("", "the TLS handshake with * failed: *EOF*")]
+    [InlineData("", "* closed the connection during the TLS handshake*", HttpRequestError.ConnectionError)]
     [InlineData("15030300020228", "the TLS handshake with * failed: *")] // A handshake_failure alert.
     [InlineData("485454502f312e31203430300d0a0d0a", "* does not support https *")] // HTTP/1.1 400
-    public async Task The_message_depends_on_what_the_server_sent(string reply, string expected)
+    public async Task The_message_depends_on_what_the_server_sent(
+        string reply, string expected, HttpRequestError error = HttpRequestError.SecureConnectionError)
     {
         using TcpListener server = new(IPAddress.Loopback, 0);
         server.Start();
 
-        Task<string> failure = FailureAsync(new Uri($"https://{server.LocalEndpoint}"), null);
+        Task<string> failure = FailureAsync(new Uri($"https://{server.LocalEndpoint}"), null, error);
         using Socket connection = await server.AcceptSocketAsync();
         await connection.SendAsync(Convert.FromHexString(reply));
         connection.Shutdown(SocketShutdown.Send);
@@ -37,11 +38,12 @@ public sealed class HandshakeErrorTests
         (await failure).Should().Match(expected);
     }
 
-    private static async Task<string> FailureAsync(Uri address, KeyPair? key)
+    private static async Task<string> FailureAsync(
+        Uri address, KeyPair? key, HttpRequestError error = HttpRequestError.SecureConnectionError)
     {
         using HttpClient http = new(new DirectHandler(address, key));
         HttpRequestException failure = await Assert.ThrowsAsync<HttpRequestException>(() => http.GetAsync(address));
-        failure.HttpRequestError.Should().Be(HttpRequestError.SecureConnectionError);
+        failure.HttpRequestError.Should().Be(error);
         return failure.Message;
     }
 }

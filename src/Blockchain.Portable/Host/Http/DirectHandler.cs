@@ -115,10 +115,10 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
 
         // A connection that ends during its TLS handshake has carried no request. Any other may have.
         bool isUnsent = fault.HttpRequestError == HttpRequestError.SecureConnectionError;
+        string when = isUnsent ? "during the TLS handshake" : "without a response";
         return new(
             isUnsent ? HttpRequestError.ConnectionError : fault.HttpRequestError,
-            $"{address.Authority} closed the connection without a response. If it is a proxy, the server behind it is "
-                + "probably down",
+            $"{address.Authority} closed the connection {when}. If it is a proxy, the server behind it may be down",
             fault);
     }
 
