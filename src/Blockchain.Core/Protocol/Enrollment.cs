@@ -1,6 +1,7 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Exclusion;
 using Blockchain.Core.Messages;
+using static Blockchain.Core.Protocol.EnrollmentState;
 
 namespace Blockchain.Core.Protocol;
 
@@ -13,30 +14,37 @@ internal sealed class Enrollment(
 {
     private const long JoinRetryMs = 500;
 
-    private string _targetCause = string.Empty;
+    private EnrollmentState _state =
+        new Joining(!context.Rules.HasFlag(ProtocolRules.Rejoin) && context.Id > 0 ? 0 : null);
+
+    // A client that is leaving joins no more, but still installs views and answers requests until one drops it.
+    private bool _isLeaving;
     private ViewInfo? _viewBeforeLink;
-    private ViewInfo? _droppedBy;
-    private int _joinedEpoch = !context.Rules.HasFlag(ProtocolRules.Rejoin) && context.Id > 0 ? 0 : int.MaxValue;
     private bool _saidUnreachable;
     private long _nextJoinMs;
     private long _lingerUntilMs = long.MinValue;
 
-    public ClientPhase Phase { get => replica.IsAlarmed ? ClientPhase.Stopped : field; private set; }
+    public ClientPhase Phase => (replica.IsAlarmed, _isLeaving) switch
+    {
+        (true, _) => ClientPhase.Stopped,
+        (_, true) => ClientPhase.Leaving,
+        _ => _state.Phase,
+    };
 
     public JoinSender Joins { get; } = new(context, replica, bank, pipelining);
 
     /// <summary>The bank's latest word on this follower's wait for a round; null unless it is waiting for one.
     /// </summary>
-    public FromBank.InLine? Line { get => Phase == ClientPhase.Joining && bank.IsUp ? field : null; set; }
+    public FromBank.InLine? Line => Phase == ClientPhase.Joining && bank.IsUp ? ((Joining)_state).Line : null;
 
     /// <summary>The lock in the installed view; null unless the client is a member of it.</summary>
-    public LockSession? Session { get => replica.IsAlarmed ? null : field; private set; }
+    public LockSession? Session => replica.IsAlarmed ? null : (_state as Member)?.Session;
 
     /// <summary>The installed view, or the one that excluded this client; null before the first.</summary>
     public ViewInfo? View { get; private set; }
 
     /// <summary>The view to install once the replica has caught up with it.</summary>
-    public ViewInfo? Target { get; private set; }
+    public ViewInfo? Target => (_state as Installing)?.Target;
 
     /// <summary>The latest view that the client knows.</summary>
     public ViewInfo? Latest => Target ?? View;
@@ -61,7 +69,7 @@ internal sealed class Enrollment(
     /// <summary>Keeps a follower in the lock group for a while, or takes it there.</summary>
     public void Enroll()
     {
-        if (Phase == ClientPhase.Following && _droppedBy is { } view && !replica.Holds(view))
+        if (Phase == ClientPhase.Following && _state is Following { DroppedBy: { } view } && !replica.Holds(view))
         {
             // Its transfers are probably among the blocks that it lacks.
             return;
@@ -117,9 +125,8 @@ internal sealed class Enrollment(
             return;
         }
 
-        _joinedEpoch = answer.View.Epoch;
         _saidUnreachable = false;
-        Phase = ClientPhase.Installing;
+        Become(new Installing(answer.View.Epoch, answer.View, string.Empty));
         OnView(answer.View, string.Empty);
     }
 
@@ -141,7 +148,7 @@ internal sealed class Enrollment(
             case null or JoinRefusal.Repeated or JoinRefusal.Recovering or JoinRefusal.Full:
                 break;
             default:
-                Phase = ClientPhase.Stopped;
+                Become(new Refused());
                 context.Tell(new ClientEvent.JoinRefused(reason.Value));
                 break;
         }
@@ -156,7 +163,7 @@ internal sealed class Enrollment(
         }
 
         // Rule 11: a view from before this incarnation's join is ignored.
-        if (view.Epoch < _joinedEpoch || view.Epoch < Latest?.Epoch)
+        if (_state.JoinedEpoch is null || view.Epoch < _state.JoinedEpoch || view.Epoch < Latest?.Epoch)
         {
             return;
         }
@@ -184,7 +191,7 @@ internal sealed class Enrollment(
     /// <returns>Whether this call installed one.</returns>
     public bool TryInstall()
     {
-        if (Target is not { } view)
+        if (_state is not Installing(_, var view, var cause))
         {
             return false;
         }
@@ -200,7 +207,7 @@ internal sealed class Enrollment(
             return false;
         }
 
-        Install(view);
+        Install(view, cause);
         return true;
     }
 
@@ -210,18 +217,28 @@ internal sealed class Enrollment(
         if (context.IsQuitting && Phase is ClientPhase.Member or ClientPhase.Installing
             && Session?.Own is not { AwaitsBank: true })
         {
-            Phase = ClientPhase.Leaving;
+            _isLeaving = true;
             context.SendToBank(new ToBank.Leave());
         }
     }
 
-    public void OnQuit() => Phase = Phase is ClientPhase.Joining or ClientPhase.Following ? ClientPhase.Leaving : Phase;
+    public void OnQuit() => _isLeaving |= _state is Joining or Following;
+
+    /// <param name="line">Null if the bank's last report no longer holds.</param>
+    public void OnLine(FromBank.InLine? line)
+    {
+        if (_state is Joining joining)
+        {
+            Become(joining with { Line = line });
+        }
+    }
 
     public void OnBankConnected() => _saidUnreachable = false;
 
     public void OnBankDisconnected()
     {
-        (_viewBeforeLink, Line) = (Latest, null);
+        _viewBeforeLink = Latest;
+        OnLine(null);
         Joins.OnBankDisconnected();
         if (Phase == ClientPhase.Following)
         {
@@ -250,7 +267,7 @@ internal sealed class Enrollment(
         {
             JoinAgain();
             View = View is { } earlier && replica.Holds(earlier) ? earlier : null;
-            _joinedEpoch = int.MaxValue;
+            Become(new Joining(JoinedEpoch: null));
         }
 
         _viewBeforeLink = null;
@@ -263,9 +280,10 @@ internal sealed class Enrollment(
     private bool HasOtherIncarnation(ViewInfo view) => context.Rules.HasFlag(ProtocolRules.Rejoin) && view.Members.Any(
         member => member.Id == context.Id && member.Endpoint.Length > 0 && member.Endpoint != context.State.Endpoint);
 
-    private void Follow(ViewInfo view)
+    private void Follow(ViewInfo view, bool wasDropped = false)
     {
-        (Phase, View, _joinedEpoch) = (ClientPhase.Following, view, int.MaxValue);
+        Become(new Following(wasDropped ? view : null));
+        View = view;
         replica.CatchUp.Learn(view.Index, view.Hash);
         context.Tell(new ClientEvent.Following(view.Epoch));
     }
@@ -294,9 +312,7 @@ internal sealed class Enrollment(
             return;
         }
 
-        EndSession();
-        (Target, _targetCause) = (view, cause);
-        Enter(ClientPhase.Installing);
+        EndSession(new Installing(_state.JoinedEpoch, view, cause));
     }
 
     private void OnEvicted(ViewInfo view)
@@ -306,8 +322,7 @@ internal sealed class Enrollment(
         JoinAgain();
         if (isEndOfRound)
         {
-            Follow(view);
-            _droppedBy = view;
+            Follow(view, wasDropped: true);
             return;
         }
 
@@ -315,46 +330,43 @@ internal sealed class Enrollment(
         if (context.State.Follows && !context.IsQuitting)
         {
             // The rounds that pass while it waits in line do not concern it.
-            _joinedEpoch = int.MaxValue;
+            Become(new Joining(JoinedEpoch: null));
         }
     }
 
     private void JoinAgain()
     {
-        EndSession();
-        (Target, Line, _droppedBy) = (null, null, null);
+        EndSession(new Joining(_state.JoinedEpoch));
         context.Emit(new ClientOutput.Connect([]));
-        Enter(ClientPhase.Joining);
         _nextJoinMs = context.NowMs;
     }
 
-    private void Enter(ClientPhase phase) => Phase = Phase == ClientPhase.Leaving ? Phase : phase;
+    private void Become(EnrollmentState next) => _state = _state.Become(next);
 
     /// <summary>A later view voids every request of the old one.</summary>
-    private void EndSession()
+    private void EndSession(EnrollmentState next)
     {
-        Session = null;
+        Become(next);
         intents.WaitAgain();
     }
 
-    private void Install(ViewInfo view)
+    private void Install(ViewInfo view, string cause)
     {
-        Invariant.Holds(Session is null, "a client takes part in one view at a time");
         Invariant.Holds(
             view.Epoch == context.Ledger.Epoch || !context.Rules.HasFlag(ProtocolRules.Catchup),
             "a client installs only the last view of its chain");
-        (Target, View) = (null, view);
+        View = view;
         clock.Begin(view.Clock);
         replica.Chain.DropBefore(view.Epoch);
         int[] others = [.. view.Members.Select(member => member.Id).Where(id => id != context.Id)];
         LinkSet links = new(
             view.Epoch, context.Id, others, ConnectedPeers, replica.CatchUp.DelayMs, context.Emit, context.Rules);
-        Session = new LockSession(
+        LockSession session = new(
             context, view.Epoch, new LamportMutex(context.Id, others, clock), links, intents, replica, bank,
             pipelining);
-        Enter(ClientPhase.Member);
+        Become(new Member(_state.JoinedEpoch, session));
         ConnectToMembers();
-        context.Tell(new ClientEvent.Installed(view, _targetCause));
+        context.Tell(new ClientEvent.Installed(view, cause));
     }
 
     private void ConnectToMembers()
