@@ -26,6 +26,7 @@ public sealed class BankProcess
     private readonly ClockWarnings _clockWarnings;
     private readonly ViewPublisher _views;
     private readonly FollowerFeed _followers;
+    private readonly FollowerLine _line;
     private readonly Membership _membership;
     private readonly Reception _reception;
     private readonly Sequencer _sequencer;
@@ -50,15 +51,17 @@ public sealed class BankProcess
         BankLedger writer = new(state.Ledger, _log.Read, rules) { Veto = _suspensions.Check };
         JoinCoalescer coalescer = new();
         _views = new ViewPublisher(_context, _roster, _log, coalescer);
-        _followers = new FollowerFeed(_context, _roster, _log, _views, _joins);
+        _followers = new FollowerFeed(_context, _roster, _log, _views);
         JoinRules joinRules = new(state.Ledger, writer, _roster, _joins, _gate, _followers, state.MaxMembers);
-        Rounds rounds = new(_context, _roster, _joins, joinRules);
+        _line = new FollowerLine(_context, _roster, _joins, joinRules, _gate, _log, _followers);
+        _joins.LineChanged += _line.OnQueueChanged;
         _membership = new Membership(
-            _context, _roster, _joins, joinRules, _gate, _log, writer, _clock, coalescer, _views, rounds);
+            _context, _roster, _joins, joinRules, _gate, _log, writer, _clock, coalescer, _views, _line);
         _reception = new Reception(
             _context, _roster, _joins, joinRules, _reconciliation, _log, _clock, coalescer, _views, _membership,
-            _followers, _suspensions);
-        _sequencer = new Sequencer(_context, _roster, _gate, _log, writer, _clock, _membership, _suspensions, rules);
+            _followers, _line, _suspensions);
+        _sequencer = new Sequencer(
+            _context, _roster, _gate, _log, writer, _clock, _membership, _line, _suspensions, rules);
         _challenges = new ChallengeRelay(_context, _roster, _gate);
     }
 
@@ -143,8 +146,7 @@ public sealed class BankProcess
     public bool IsFollowing(int client) => _roster.IsFollowing(client);
 
     /// <summary>The members that a follower in line is waiting for; empty for every other client.</summary>
-    internal IReadOnlyList<int> FindSlow(int client) =>
-        _joins.IsInLine(client) ? _membership.DescribeLine(client).Slow : [];
+    internal IReadOnlyList<int> FindSlow(int client) => _line.FindSlow(client);
 
     /// <summary>The accounts that a restored bank is waiting for: those that have not reported, and those that hold
     /// blocks that it has not recovered.</summary>
@@ -178,7 +180,7 @@ public sealed class BankProcess
             case BankInput.Persisted persisted:
                 _log.OnPersisted(persisted.Index);
                 _reconciliation.Forks.ReviewMissing(DurableCount);
-                _views.AnnounceIfDurable();
+                _line.OnDropped(_views.AnnounceIfDurable());
                 break;
             case BankInput.CheckpointSigned signed:
                 _log.OnSigned(signed.Checkpoint);
@@ -196,7 +198,7 @@ public sealed class BankProcess
                 _reception.OnDisconnected(disconnected.Client);
                 break;
             case BankInput.Fetched fetched:
-                OpenGateIf(_reconciliation.OnFetched(fetched));
+                OnFetched(fetched);
                 break;
             case BankInput.ForkReported report:
                 OpenGateIf(_reconciliation.OnForkReported(report));
@@ -242,7 +244,7 @@ public sealed class BankProcess
         _reception.AnswerAwaited();
         OpenGateIf(_reconciliation.RetryFetch());
         _log.SignIfDue();
-        _followers.Tick();
+        _followers.Tick(timedOut: _line.OnLinkChanged);
         Array.ForEach(_clockWarnings.TakeNew(nowMs), warning => _context.Tell(new BankEvent.ClockWarning(warning)));
     }
 
@@ -264,7 +266,7 @@ public sealed class BankProcess
                 _reception.OnJoin(client, join);
                 break;
             case ToBank.Blocked blocked:
-                _roster[client].Blocked = (Ledger.Epoch, blocked.By);
+                _line.OnBlocked(client, blocked.By);
                 break;
             case ToBank.Heartbeat heartbeat:
                 _reception.OnHeartbeat(client, heartbeat);
@@ -332,6 +334,13 @@ public sealed class BankProcess
             default:
                 throw new InvariantException("the inputs of the bank are closed");
         }
+    }
+
+    private void OnFetched(BankInput.Fetched fetched)
+    {
+        bool hasRecoveryEnded = _reconciliation.OnFetched(fetched);
+        _line.TrackMembers();
+        OpenGateIf(hasRecoveryEnded);
     }
 
     private void OpenGateIf(bool hasRecoveryEnded)

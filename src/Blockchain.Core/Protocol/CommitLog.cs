@@ -155,12 +155,13 @@ internal sealed class CommitLog(BankContext context, Roster roster)
     {
         if (!isChangingView)
         {
-            return _payers.Where(payer => roster[payer].Seat is { Pipelines: true } && roster.IsConnected(payer));
+            return _payers.Where(
+                payer => roster[payer].Standing.Seat is { Pipelines: true } && roster.IsConnected(payer));
         }
 
         return Ledger.Members.Any(IsFollower) ? roster.Active : roster.Active.Where(IsFollower);
 
-        bool IsFollower(int client) => roster[client].Seat is not null;
+        bool IsFollower(int client) => roster[client].Standing.Seat is not null;
     }
 
     private void Remember(Block block)

@@ -5,8 +5,7 @@ namespace Blockchain.Core.Protocol;
 
 /// <summary>Rule 18: keeps the followers informed, at a cost that does not depend on the number of transfers. They get
 /// only the latest head, checkpoint and view, a few times a second, and fetch the blocks themselves.</summary>
-internal sealed class FollowerFeed(
-    BankContext context, Roster roster, CommitLog log, ViewPublisher views, JoinQueue joins)
+internal sealed class FollowerFeed(BankContext context, Roster roster, CommitLog log, ViewPublisher views)
 {
     private const long MinPeriodMs = 250;
     private const long MaxPeriodMs = 2_000;
@@ -35,11 +34,7 @@ internal sealed class FollowerFeed(
         return Contains(client);
     }
 
-    public void Remove(int client)
-    {
-        _subscribers.Remove(client);
-        roster[client].IsIdle = false;
-    }
+    public void Remove(int client) => _subscribers.Remove(client);
 
     public void Heard(int client) => _subscribers.GetValueOrDefault(client)?.HeardMs = context.NowMs;
 
@@ -59,23 +54,23 @@ internal sealed class FollowerFeed(
         }
     }
 
-    public void Tick()
+    /// <param name="timedOut">Called with each follower that is disconnected for its silence.</param>
+    public void Tick(Action<int> timedOut)
     {
         if (context.NowMs < _nextMs)
         {
             return;
         }
 
-        HashSet<int?> inLine = [.. joins.Line.Select(join => join.Follower)];
         foreach ((int client, Subscriber subscriber) in _subscribers)
         {
             if (context.NowMs - subscriber.HeardMs > TimeoutMs + roster.Detector.GraceMs
                 && !context.Ledger.IsMember(client))
             {
-                Remove(client);
+                timedOut(client);
                 context.Emit(new BankOutput.Disconnect(client));
             }
-            else if (roster.IsFollowing(client) && !inLine.Contains(client))
+            else if (roster.IsFollowing(client) && roster[client].Standing.State == FollowerState.Following)
             {
                 SendNews(client);
             }

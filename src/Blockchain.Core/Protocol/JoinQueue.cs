@@ -8,14 +8,15 @@ internal sealed class JoinQueue(BankContext context)
 {
     private readonly List<BankInput.Join> _waiting = [];
 
+    /// <summary>Raised with a follower whose join has been added or removed.</summary>
+    public event Action<int>? LineChanged;
+
     public IReadOnlyList<BankInput.Join> Waiting => _waiting;
 
     /// <summary>The followers that wait for a round, in the order in which they asked.</summary>
     public IEnumerable<BankInput.Join> Line => _waiting.Where(static join => join.Follower is not null);
 
     public bool HasLine => _waiting.Exists(static join => join.Follower is not null);
-
-    public bool IsInLine(int client) => _waiting.Exists(join => join.Follower == client);
 
     public BankInput.Join? Find(PublicKey key) => _waiting.Find(join => join.Request.PublicKey == key);
 
@@ -29,6 +30,7 @@ internal sealed class JoinQueue(BankContext context)
         int place = _waiting.FindIndex(other => other.Follower is not null && other.Follower == join.Follower);
         Refuse(join.Request.PublicKey, JoinRefusal.Repeated);
         _waiting.Insert(place < 0 ? _waiting.Count : Math.Min(place, _waiting.Count), join);
+        OnChanged(join);
     }
 
     /// <summary>Removes the joins that match. The caller answers them.</summary>
@@ -36,6 +38,7 @@ internal sealed class JoinQueue(BankContext context)
     {
         List<BankInput.Join> taken = _waiting.FindAll(matches);
         _waiting.RemoveAll(taken.Contains);
+        taken.ForEach(OnChanged);
         return taken;
     }
 
@@ -49,8 +52,17 @@ internal sealed class JoinQueue(BankContext context)
             if (reasonFor(join.Request) is { } reason)
             {
                 _waiting.Remove(join);
+                OnChanged(join);
                 context.Refuse(join, reason);
             }
+        }
+    }
+
+    private void OnChanged(BankInput.Join join)
+    {
+        if (join.Follower is { } follower)
+        {
+            LineChanged?.Invoke(follower);
         }
     }
 }

@@ -9,12 +9,10 @@ namespace Blockchain.Core.Protocol;
 /// meanwhile share the next.</summary>
 internal sealed class Membership(
     BankContext context, Roster roster, JoinQueue joins, JoinRules rules, WriteGate gate, CommitLog log,
-    BankLedger writer, BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, Rounds rounds)
+    BankLedger writer, BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, FollowerLine line)
 {
     private const long RetireAfterMs = 1_000;
 
-    // Several times what the members of a view need for a turn each, unless one of them is slow.
-    private const long RoundMs = 1_000;
     private const int ClassJoinViews = 30;
 
     // How long the operator's next order waits for a member to install the view, and to have its turn.
@@ -23,7 +21,6 @@ internal sealed class Membership(
 
     private PendingChanges _pending = PendingChanges.None;
     private Urgency _urgency;
-    private long _lastViewMs;
 
     // How often new accounts have voided the requests of members that are still waiting for a turn.
     private int _interruptions;
@@ -52,11 +49,12 @@ internal sealed class Membership(
 
     private LedgerState Ledger => context.Ledger;
 
-    private long ViewAgeMs => context.NowMs - _lastViewMs;
+    private long ViewAgeMs => line.ViewAgeMs;
 
     // How old a view must be before a new account may interrupt it: one second, two, and then four for as long as a
     // class takes to join. After that it doubles again, so that even the slowest member gets its turn.
-    private long ProtectedMs => RoundMs << Math.Max(Math.Min(_interruptions, 2), _interruptions - ClassJoinViews);
+    private long ProtectedMs =>
+        FollowerLine.RoundMs << Math.Max(Math.Min(_interruptions, 2), _interruptions - ClassJoinViews);
 
     /// <summary>Whether the other members must go on waiting for a client: it is a member, and not about to be removed.
     /// </summary>
@@ -122,14 +120,11 @@ internal sealed class Membership(
 
     public void RetireFinished()
     {
-        foreach (int follower in rounds.Finished)
+        foreach (int follower in line.Finished)
         {
             Retire(follower, isTakingPart: true);
         }
     }
-
-    /// <inheritdoc cref="Rounds.Describe"/>
-    public FromBank.InLine DescribeLine(int follower) => rounds.Describe(follower, isOverdue: ViewAgeMs > RoundMs);
 
     public void Remove(int client, string cause) => Remove(client, cause, Urgency.Immediate);
 
@@ -141,7 +136,7 @@ internal sealed class Membership(
     /// <summary>Asks for a view if a waiting join can be admitted now.</summary>
     public void TryAdmit(BankInput.Join? join)
     {
-        if (join is null || IsInLine(join) || !rules.IsAdmissible(join))
+        if (join is null || line.AwaitsRound(join) || !rules.IsAdmissible(join))
         {
             return;
         }
@@ -206,22 +201,22 @@ internal sealed class Membership(
 
     public void ChangeViewIfDue()
     {
-        if (_interruptions > 0 && !rounds.IsTurnAwaited)
+        if (_interruptions > 0 && !line.IsTurnAwaited)
         {
             _interruptions = 0;
         }
 
-        if (!gate.MayChangeView || !(IsRoundDue() || (_cause is not null && IsDue())))
+        if (!gate.MayChangeView || !(line.IsDue(_pending.Leavers) || (_cause is not null && IsDue())))
         {
             return;
         }
 
-        if (_urgency == Urgency.NewFollower && rounds.IsTurnAwaited)
+        if (_urgency == Urgency.NewFollower && line.IsTurnAwaited)
         {
             _interruptions++;
         }
 
-        BankInput.Join[] entering = [.. joins.Waiting.Where(join => !IsInLine(join)).Union(StartRound())];
+        BankInput.Join[] entering = [.. joins.Waiting.Where(join => !line.AwaitsRound(join)).Union(StartRound())];
         ViewPlan plan = ViewPlanner.Plan(Ledger, gate.Policy, _pending, entering, rules);
         Check(plan);
         foreach ((BankInput.Join join, JoinRefusal reason) in plan.Refused)
@@ -234,22 +229,16 @@ internal sealed class Membership(
             RetireKey(account);
         }
 
-        joins.Take(plan.Admitted.Contains).ForEach(Welcome);
+        joins.Waiting.Where(plan.Admitted.Contains).ToList().ForEach(Welcome);
+        joins.Take(plan.Admitted.Contains);
         Append(plan, _cause ?? string.Empty);
     }
-
-    // A follower that has started again within the view needs a new one at once, like any member.
-    private bool IsInLine(BankInput.Join join) => join.Follower is { } follower && !Ledger.IsMember(follower);
-
-    // A member before 0.5.0 cannot say that it awaits a turn, so it is given the time for one.
-    private bool IsRoundDue() => rounds.IsDue(_pending.Leavers) && (ViewAgeMs >= RoundMs
-        || !Ledger.Members.Any(member => roster.VersionOf(member)?.Protocol < ToBank.Follow.SinceProtocol));
 
     /// <summary>Any view can start a round, whatever it is made for.</summary>
     private IReadOnlyList<BankInput.Join> StartRound()
     {
-        RoundPlan round = rounds.Plan(_pending.Leavers);
-        foreach (BankInput.Join join in round.Entering.Where(IsInLine))
+        RoundPlan round = line.Plan(_pending.Leavers);
+        foreach (BankInput.Join join in round.Entering.Where(line.AwaitsRound))
         {
             WantView($"{join.Request.Name} joined");
         }
@@ -283,7 +272,8 @@ internal sealed class Membership(
         Presence presence = roster[member];
         bool isInstalling = presence.InstalledEpoch < Ledger.Epoch
             && presence.Version?.Protocol >= ToBank.Heartbeat.AfterOrdersSinceProtocol;
-        return !(isInstalling && ViewAgeMs < InstallTimeoutMs) && !(presence.AwaitsTurn && ViewAgeMs < TurnTimeoutMs);
+        return !(isInstalling && ViewAgeMs < InstallTimeoutMs)
+            && !(presence.Standing.AwaitsTurn && ViewAgeMs < TurnTimeoutMs);
     }
 
     private void RetireKey(int account)
@@ -298,10 +288,11 @@ internal sealed class Membership(
     private bool IsDue() => _urgency switch
     {
         Urgency.Immediate => true,
-        Urgency.Retirement => ViewAgeMs >= RetireAfterMs && !rounds.IsTurnAwaited,
-        Urgency.NewFollower when ViewAgeMs < ProtectedMs && rounds.IsTurnAwaited => false,
+        Urgency.Retirement => ViewAgeMs >= RetireAfterMs && !line.IsTurnAwaited,
+        Urgency.NewFollower when ViewAgeMs < ProtectedMs && line.IsTurnAwaited => false,
         _ => coalescer.TryAdmit(
-            Ledger.Members.Count, joins.Waiting.Count(join => !IsInLine(join)), context.NowMs, roster.Detector.GraceMs),
+            Ledger.Members.Count, joins.Waiting.Count(join => !line.AwaitsRound(join)), context.NowMs,
+            roster.Detector.GraceMs),
     };
 
     private void Remove(int client, string cause, Urgency urgency)
@@ -350,12 +341,8 @@ internal sealed class Membership(
             Presence presence = roster[client];
             presence.Incarnation = presence.JoinedIncarnation = request.Incarnation;
             presence.Endpoint = request.Endpoint;
-            presence.Seat = join.Follower is null ? null : new Seat(Ledger.Epoch + 1, context.NowMs, request.Pipelines);
             roster.Detector.Renew(client);
-            if (presence.Seat is not null)
-            {
-                (presence.IsIdle, presence.AwaitsTurn) = (false, true);
-            }
+            line.OnAdmitted(client, join);
         }
     }
 
@@ -367,7 +354,8 @@ internal sealed class Membership(
         (IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes) = writer.ChangeView(
             plan.Changes.Orders, plan.Members, keys, plan.Opened, context.State.BankKey, unixMs, plan.Changes.Imports);
         Invariant.Holds(Ledger.Epoch == epoch + 1, "each view change raises the epoch by one");
-        (_pending, _cause, _urgency, _lastViewMs) = (PendingChanges.None, null, default, context.NowMs);
+        (_pending, _cause, _urgency) = (PendingChanges.None, null, default);
+        line.OnViewMade();
 
         // Otherwise whoever had the old key could lock the owner out with a high incarnation.
         Array.ForEach(keys, key => roster[key.Account].ForgetIncarnations());

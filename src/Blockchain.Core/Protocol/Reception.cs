@@ -7,7 +7,7 @@ namespace Blockchain.Core.Protocol;
 internal sealed class Reception(
     BankContext context, Roster roster, JoinQueue joins, JoinRules rules, Reconciliation reconciliation, CommitLog log,
     BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, Membership membership, FollowerFeed followers,
-    SuspensionRules suspensions)
+    FollowerLine line, SuspensionRules suspensions)
 {
     private LedgerState Ledger => context.Ledger;
 
@@ -30,7 +30,7 @@ internal sealed class Reception(
             membership.Remove(client, "needs an upgrade");
         }
 
-        followers.Remove(client);
+        line.OnLinkChanged(client);
 
         // A join from the previous link gets no answer: this link may belong to a program that cannot read one.
         joins.Take(join => join.Link == client);
@@ -51,7 +51,7 @@ internal sealed class Reception(
     public void OnDisconnected(int client)
     {
         roster.Detector.Disconnected(client);
-        followers.Remove(client);
+        line.OnLinkChanged(client);
     }
 
     /// <summary>Any message shows that its client is alive.</summary>
@@ -80,7 +80,7 @@ internal sealed class Reception(
 
         // A join on the link is older than this message, so the follower has given up waiting.
         joins.Take(join => join.Link == client).ForEach(join => context.Refuse(join, JoinRefusal.Repeated));
-        roster[client].IsIdle = true;
+        line.OnFollow(client);
         coalescer.Arrived(client);
         if (isAccepted)
         {
@@ -121,7 +121,7 @@ internal sealed class Reception(
     {
         Presence presence = roster[client];
         Account? account = Ledger.Find(client);
-        Gate.Reports.Add(client, isFollower: presence.IsIdle);
+        Gate.Reports.Add(client, isFollower: presence.Standing.IsPaced);
         if (presence.IsSoleNewLink && hello.Incarnation < presence.Incarnation)
         {
             // Incarnations follow the wall clock, so a client restored from its key can have a lower one than an
@@ -183,7 +183,7 @@ internal sealed class Reception(
         reconciliation.OnJoin(client, request);
         membership.OpenGateIfDue();
         membership.TryAdmit(join);
-        if (TryKeepInLine(client))
+        if (line.TryKeepWaiting(client))
         {
             log.SendDurable(client, log.DurableCount);
         }
@@ -219,7 +219,8 @@ internal sealed class Reception(
     public void OnHeartbeat(int client, ToBank.Heartbeat heartbeat)
     {
         roster[client].OnHeartbeat(heartbeat);
-        TryKeepInLine(client);
+        line.OnHeartbeat(client, heartbeat);
+        line.TryKeepWaiting(client);
         if (heartbeat.Epoch < views.View?.Epoch)
         {
             views.Send(client);
@@ -287,23 +288,6 @@ internal sealed class Reception(
         return isHeard && reconciliation.DetectFork(join.Request) ? JoinRefusal.Forked : reason;
     }
 
-    /// <summary>A follower in line hears of new blocks only in answer to its own messages, and gets them on its link.
-    /// </summary>
-    /// <returns>False if the client is not such a follower.</returns>
-    private bool TryKeepInLine(int client)
-    {
-        if (!joins.IsInLine(client) || !Gate.MayWrite || roster.VersionOf(client) is not { HasRounds: true }
-            || !roster.IsConnected(client))
-        {
-            return false;
-        }
-
-        roster[client].IsIdle = followers.TryAdd(client);
-        log.SendBlocks(client);
-        context.Send(client, membership.DescribeLine(client));
-        return true;
-    }
-
     // A resumed guardian's approval counts again, and an older client sends held transfers only in a new view.
     private void OnSuspensionsChanged()
     {
@@ -346,7 +330,7 @@ internal sealed class Reception(
             return true;
         }
 
-        presence.IsIdle = false;
+        line.OnAskedForLock(client);
         Gate.Reports.Joining(join.Request);
         return TryAnswerAgain(join, client);
     }

@@ -7,6 +7,8 @@ internal sealed class Roster(BankContext context)
 
     public FailureDetector Detector { get; } = new(context.State.LeaseMs);
 
+    public IEnumerable<int> Known => _clients.Keys;
+
     /// <summary>The clients that have a link.</summary>
     public IEnumerable<int> Connected => _clients.Keys.Where(IsConnected);
 
@@ -14,8 +16,9 @@ internal sealed class Roster(BankContext context)
     public IEnumerable<int> Active => _clients
         .Where(each => !IsFollowing(each.Key, each.Value) && IsConnected(each.Key)).Select(each => each.Key);
 
-    public Presence this[int client] =>
-        _clients.TryGetValue(client, out Presence? presence) ? presence : _clients[client] = new Presence();
+    public Presence this[int client] => _clients.TryGetValue(client, out Presence? presence)
+        ? presence
+        : _clients[client] = new Presence(context.Ledger.IsMember(client));
 
     public bool IsConnected(int client) => Detector.IsConnected(client);
 
@@ -25,5 +28,6 @@ internal sealed class Roster(BankContext context)
     public bool IsFollowing(int client) =>
         _clients.TryGetValue(client, out Presence? presence) && IsFollowing(client, presence) && IsConnected(client);
 
-    private bool IsFollowing(int client, Presence presence) => presence.IsIdle && !context.Ledger.IsMember(client);
+    private bool IsFollowing(int client, Presence presence) =>
+        presence.Standing.IsPaced && !context.Ledger.IsMember(client);
 }

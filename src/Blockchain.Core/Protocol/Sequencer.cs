@@ -7,7 +7,7 @@ namespace Blockchain.Core.Protocol;
 /// <summary>Appends members' requests (rule 7) and the operator's orders to the ledger.</summary>
 internal sealed class Sequencer(
     BankContext context, Roster roster, WriteGate gate, CommitLog log, BankLedger writer, BookingClock clock,
-    Membership membership, SuspensionRules suspensions, ProtocolRules rules)
+    Membership membership, FollowerLine line, SuspensionRules suspensions, ProtocolRules rules)
 {
     private readonly HeldRequests _held = new(context.Ledger);
 
@@ -128,8 +128,8 @@ internal sealed class Sequencer(
         switch (writer.Apply(client, request, signatureHolds))
         {
             case ApplyResult.Applied applied:
-                Presence payer = roster[client];
-                (payer.AwaitsTurn, payer.TurnEpoch, payer.InstalledEpoch) = (false, request.Epoch, request.Epoch);
+                roster[client].InstalledEpoch = request.Epoch;
+                line.OnApplied(client, request.Epoch);
                 log.Persist(applied.FirstIndex, applied.Blocks, applied.Hashes);
                 context.Send(client, new FromBank.Receipt(
                     request.Token, request.Token, applied.FirstIndex, applied.Outcomes, applied.Hashes[^1])
@@ -179,7 +179,7 @@ internal sealed class Sequencer(
     {
         if (reason == Refusal.PayerSuspended)
         {
-            roster[client].AwaitsTurn = false;
+            line.OnRefused(client);
             suspensions.Answer(token, roster.VersionOf(client)).ForEach(message => context.Send(client, message));
             if (SuspensionRules.KnowsRefusal(roster.VersionOf(client)))
             {

@@ -31,13 +31,15 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
         context.Tell(new BankEvent.ViewMade(Describe(), cause));
     }
 
-    public void AnnounceIfDurable()
+    /// <returns>The members that the announced view has dropped.</returns>
+    public int[] AnnounceIfDurable()
     {
         if (!log.IsViewDurable || Current is not null)
         {
-            return;
+            return [];
         }
 
+        int[] dropped = [.. (View?.Members ?? []).Select(member => member.Id).Where(id => !Ledger.IsMember(id))];
         Announce();
         log.SignIfDue(isUrgent: true);
         foreach (BankInput.Join join in _admitted)
@@ -64,6 +66,7 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
         }
 
         _admitted.Clear();
+        return dropped;
     }
 
     /// <summary>Answers a follower with the ledger's last view, as soon as that is durable.</summary>
@@ -113,18 +116,11 @@ internal sealed class ViewPublisher(BankContext context, Roster roster, CommitLo
     {
         Invariant.Holds(log.IsViewDurable, "a view is announced only when it is durable");
         Invariant.Holds(View is null || View.Epoch <= Ledger.Epoch, "announced epochs never decrease");
-        IReadOnlyList<MemberInfo> before = View?.Members ?? [];
         View = Describe();
-        _pipelining = [.. Ledger.Members.Where(id => roster[id].Seat is { Pipelines: true })];
+        _pipelining = [.. Ledger.Members.Where(id => roster[id].Standing.Seat is { Pipelines: true })];
         foreach (int client in roster.Active)
         {
             Send(client);
-        }
-
-        // A follower that has left may be asleep, and so never say that it only follows again.
-        foreach (MemberInfo member in before.Where(member => !Ledger.IsMember(member.Id)))
-        {
-            roster[member.Id].IsIdle |= roster[member.Id].Seat is not null && roster.IsConnected(member.Id);
         }
     }
 }
