@@ -54,9 +54,10 @@ public sealed class BankProcess
         _followers = new FollowerFeed(_context, _roster, _log, _views);
         JoinRules joinRules = new(state.Ledger, writer, _roster, _joins, _gate, _followers, state.MaxMembers);
         _line = new FollowerLine(_context, _roster, _joins, joinRules, _gate, _log, _followers);
-        _joins.LineChanged += _line.OnQueueChanged;
+        _joins.LineChanged = _line.OnQueueChanged;
+        Arrivals arrivals = new(_context, _roster, _joins, joinRules, _line, coalescer);
         _membership = new Membership(
-            _context, _roster, _joins, joinRules, _gate, _log, writer, _clock, coalescer, _views, _line);
+            _context, _roster, _joins, joinRules, _gate, _log, writer, _clock, _views, _line, arrivals);
         _reception = new Reception(
             _context, _roster, _joins, joinRules, _reconciliation, _log, _clock, coalescer, _views, _membership,
             _followers, _line, _suspensions);
@@ -238,7 +239,7 @@ public sealed class BankProcess
         {
             _membership.RemoveSuspects();
             _membership.RetireFinished();
-            _reception.AnswerUnlinked();
+            _reception.AnswerOverdue();
         }
 
         _reception.AnswerAwaited();

@@ -9,6 +9,9 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
     private ToBank.Follow? _declared;
     private bool _mustRepeatRequest;
 
+    // The settled blocks that the bank last heard of, while this client is too far behind to be admitted.
+    private long? _reported;
+
     public bool IsUp => monitor.IsUp;
 
     public bool RelaysChallenges => IsUp && context.BankVersion.Protocol >= Challenge.SinceProtocol;
@@ -45,6 +48,30 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
         if (IsUp && enrollment.Role != _declared)
         {
             DeclareRole();
+        }
+    }
+
+    /// <summary>Rule 21: a client that is far behind downloads the ledger before it is admitted. It reports its
+    /// progress at once, so that it does not fall behind again before the next heartbeat.</summary>
+    public void TrackDownload()
+    {
+        long settled = replica.Chain.SettledCount;
+        if (enrollment.Phase != ClientPhase.Joining || !IsUp)
+        {
+            _reported = null;
+            return;
+        }
+
+        if (settled > _reported)
+        {
+            SendHeartbeat();
+            _reported = replica.IsBehind ? settled : null;
+        }
+
+        _reported ??= replica.CatchUp.Durable.Index - settled >= Limits.PushedBlocks ? settled : null;
+        if (_reported is not null)
+        {
+            replica.CatchUp.Hurry();
         }
     }
 

@@ -25,6 +25,9 @@ public sealed record BankState(
 
     /// <summary>The size limit of a view. Simulations lower it in order to reach it.</summary>
     internal int MaxMembers { get; init; } = Limits.Members;
+
+    /// <summary>How many blocks a client may lack when it enters a view. Simulations lower it too.</summary>
+    internal int MaxLag { get; init; } = Limits.PushedBlocks;
 }
 
 /// <summary>Where the bank stands.</summary>

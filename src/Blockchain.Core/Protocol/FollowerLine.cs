@@ -56,7 +56,7 @@ internal sealed class FollowerLine(
 
     public void OnBlocked(int client, IReadOnlyList<int> by) => Of(client).OnBlocked(Ledger.Epoch, by);
 
-    public void OnApplied(int client, int epoch) => Of(client).Serve(epoch);
+    public void OnApplied(int client, int epoch, long firstIndex) => Of(client).Serve(epoch, firstIndex);
 
     public void OnRefused(int client) => Of(client).ForfeitTurn();
 

@@ -8,8 +8,8 @@ internal sealed class JoinQueue(BankContext context)
 {
     private readonly List<BankInput.Join> _waiting = [];
 
-    /// <summary>Raised with a follower whose join has been added or removed.</summary>
-    public event Action<int>? LineChanged;
+    /// <summary>Called with a follower whose join has been added or removed.</summary>
+    public Action<int>? LineChanged { get; set; }
 
     public IReadOnlyList<BankInput.Join> Waiting => _waiting;
 

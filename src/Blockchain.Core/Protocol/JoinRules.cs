@@ -23,9 +23,21 @@ internal sealed class JoinRules(
     public bool CanReplay(int member) => roster.VersionOf(member) is not { } version || CanReplay(version);
 
     /// <summary>A client without an account gets one at once. A client with an account becomes a member only when it
-    /// has a link, because all members wait to hear from each other.</summary>
-    public bool IsAdmissible(BankInput.Join join) => ledger.FindOwner(join.Request.PublicKey) is not { } account
-        || (roster.IsConnected(account.Id) && !roster[account.Id].Progress.IsStalled);
+    /// has a link and has caught up, because all members wait to hear from each other.</summary>
+    public bool IsAdmissible(BankInput.Join join) => ledger.FindOwner(join.Request.PublicKey) is not { Id: var id }
+        || (IsResponsive(id) && !IsFarBehind(id, join));
+
+    /// <summary>Whether a client has a link, and has not stalled on a view.</summary>
+    public bool IsResponsive(int client) => roster.IsConnected(client) && !roster[client].Progress.IsStalled;
+
+    /// <summary>Whether admitting a join puts its client in the view.</summary>
+    public bool WantsPlace(BankInput.Join join) => ledger.FindOwner(join.Request.PublicKey) is { } account
+        && (!join.Request.Follows || ledger.IsMember(account.Id));
+
+    /// <summary>Whether a client must download blocks before it gets the place that it asks for. The checkpoint in its
+    /// join saves one that is current the wait for its hello.</summary>
+    public bool IsFarBehind(int client, BankInput.Join join) => WantsPlace(join)
+        && roster[client].Backlog.IsLong(ledger.Count, claimed: join.Request.Checkpoint?.Index + 1 ?? 0);
 
     /// <summary>Why a join is refused as it arrives; null if it is not.</summary>
     /// <param name="isKeyRetiring">Whether its key is being rotated out.</param>

@@ -9,40 +9,21 @@ namespace Blockchain.Core.Protocol;
 /// meanwhile share the next.</summary>
 internal sealed class Membership(
     BankContext context, Roster roster, JoinQueue joins, JoinRules rules, WriteGate gate, CommitLog log,
-    BankLedger writer, BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, FollowerLine line)
+    BankLedger writer, BookingClock clock, ViewPublisher views, FollowerLine line, Arrivals arrivals)
 {
     private const long RetireAfterMs = 1_000;
-
-    private const int ClassJoinViews = 30;
 
     // How long the operator's next order waits for a member to install the view, and to have its turn.
     private const long InstallTimeoutMs = 1_000;
     private const long TurnTimeoutMs = 5_000;
 
     private PendingChanges _pending = PendingChanges.None;
-    private Urgency _urgency;
 
-    // How often new accounts have voided the requests of members that are still waiting for a turn.
-    private int _interruptions;
-
-    // Why the next view is wanted; null if none is.
+    // Why the next view is wanted, apart from joins; null if it is not.
     private string? _cause;
 
-    /// <summary>Every view voids the requests in flight, so a change waits as long as it can.</summary>
-    private enum Urgency
-    {
-        /// <summary>A follower has finished paying, and still answers requests.</summary>
-        Retirement,
-
-        /// <summary>A follower wants an account.</summary>
-        NewFollower,
-
-        /// <summary>Another client wants to join. It blocks nobody meanwhile.</summary>
-        Join,
-
-        /// <summary>The lock is blocked, or the operator is waiting.</summary>
-        Immediate,
-    }
+    // Whether the lock is blocked or the operator is waiting. Otherwise, only followers that have paid want to leave.
+    private bool _isUrgent;
 
     /// <summary>Whether the members that were waiting have had their turn since the operator's last order.</summary>
     public bool IsOrderDue => !gate.MayWrite || !Ledger.ViewHasOrders || Ledger.Members.All(HasHadTurn);
@@ -51,15 +32,9 @@ internal sealed class Membership(
 
     private long ViewAgeMs => line.ViewAgeMs;
 
-    // How old a view must be before a new account may interrupt it: one second, two, and then four for as long as a
-    // class takes to join. After that it doubles again, so that even the slowest member gets its turn.
-    private long ProtectedMs =>
-        FollowerLine.RoundMs << Math.Max(Math.Min(_interruptions, 2), _interruptions - ClassJoinViews);
-
     /// <summary>Whether the other members must go on waiting for a client: it is a member, and not about to be removed.
     /// </summary>
-    public bool IsStaying(int client) =>
-        Ledger.IsMember(client) && !(_pending.Leavers.Contains(client) && _urgency == Urgency.Immediate);
+    public bool IsStaying(int client) => Ledger.IsMember(client) && !(_pending.Leavers.Contains(client) && _isUrgent);
 
     public bool IsRotatingKey(int account) => _pending.IsRotatingKey(account, Ledger);
 
@@ -126,34 +101,11 @@ internal sealed class Membership(
         }
     }
 
-    public void Remove(int client, string cause) => Remove(client, cause, Urgency.Immediate);
+    public void Remove(int client, string cause) => Remove(client, cause, isUrgent: true);
 
     /// <summary>Takes a follower out of the view.</summary>
     /// <param name="isTakingPart">Whether it still answers requests.</param>
-    public void Retire(int client, bool isTakingPart) =>
-        Remove(client, "is following", isTakingPart ? Urgency.Retirement : Urgency.Immediate);
-
-    /// <summary>Asks for a view if a waiting join can be admitted now.</summary>
-    public void TryAdmit(BankInput.Join? join)
-    {
-        if (join is null || line.AwaitsRound(join) || !rules.IsAdmissible(join))
-        {
-            return;
-        }
-
-        if (KeyHandover.FindMissing(join.Request, Ledger) is not null)
-        {
-            WantView($"{join.Request.Name} repeated a key change");
-            return;
-        }
-
-        Account? account = Ledger.FindOwner(join.Request.PublicKey);
-        bool isMember = account is not null && Ledger.IsMember(account.Id);
-        string what = account is null ? ViewCauses.OpenedAccount : isMember ? ViewCauses.Restarted : "joined";
-        WantView(
-            $"{join.Request.Name} {what}",
-            isMember ? Urgency.Immediate : join.Request.Follows ? Urgency.NewFollower : Urgency.Join);
-    }
+    public void Retire(int client, bool isTakingPart) => Remove(client, "is following", isUrgent: !isTakingPart);
 
     public void RotateKey(NewKey key, ISignatureScheme signatures)
     {
@@ -201,22 +153,28 @@ internal sealed class Membership(
 
     public void ChangeViewIfDue()
     {
-        if (_interruptions > 0 && !line.IsTurnAwaited)
-        {
-            _interruptions = 0;
-        }
-
-        if (!gate.MayChangeView || !(line.IsDue(_pending.Leavers) || (_cause is not null && IsDue())))
+        if (!gate.MayChangeView)
         {
             return;
         }
 
-        if (_urgency == Urgency.NewFollower && line.IsTurnAwaited)
+        bool isNeeded = IsPendingDue() || line.IsDue(_pending.Leavers);
+        if (!arrivals.AreDue(_pending.Leavers) && !isNeeded)
         {
-            _interruptions++;
+            return;
         }
 
-        BankInput.Join[] entering = [.. joins.Waiting.Where(join => !line.AwaitsRound(join)).Union(StartRound())];
+        foreach (int member in arrivals.HeldMembers)
+        {
+            Remove(member, ViewCauses.Restarted);
+        }
+
+        BankInput.Join[] entering = [.. arrivals.Choose(isForThem: !isNeeded).Union(StartRound())];
+        foreach (BankInput.Join join in entering.Where(rules.IsAdmissible))
+        {
+            WantView(arrivals.Describe(join));
+        }
+
         ViewPlan plan = ViewPlanner.Plan(Ledger, gate.Policy, _pending, entering, rules);
         Check(plan);
         foreach ((BankInput.Join join, JoinRefusal reason) in plan.Refused)
@@ -238,17 +196,12 @@ internal sealed class Membership(
     private IReadOnlyList<BankInput.Join> StartRound()
     {
         RoundPlan round = line.Plan(_pending.Leavers);
-        foreach (BankInput.Join join in round.Entering.Where(line.AwaitsRound))
-        {
-            WantView($"{join.Request.Name} joined");
-        }
-
         foreach (int follower in round.Leaving)
         {
             Retire(follower, isTakingPart: true);
         }
 
-        return round.Entering;
+        return [.. round.Entering.Where(line.AwaitsRound)];
     }
 
     private void Check(ViewPlan plan)
@@ -283,19 +236,11 @@ internal sealed class Membership(
         WantView($"{Ledger.Find(account)!.Name} has a new key");
     }
 
-    /// <summary>Rule 18: followers leave only when every member that was waiting has had its turn. A new account does
-    /// not wait that long for a slow member, but the more of them interrupt it, the more time it gets.</summary>
-    private bool IsDue() => _urgency switch
-    {
-        Urgency.Immediate => true,
-        Urgency.Retirement => ViewAgeMs >= RetireAfterMs && !line.IsTurnAwaited,
-        Urgency.NewFollower when ViewAgeMs < ProtectedMs && line.IsTurnAwaited => false,
-        _ => coalescer.TryAdmit(
-            Ledger.Members.Count, joins.Waiting.Count(join => !line.AwaitsRound(join)), context.NowMs,
-            roster.Detector.GraceMs),
-    };
+    /// <summary>Rule 18: followers leave only when every member that was waiting has had its turn.</summary>
+    private bool IsPendingDue() =>
+        _cause is not null && (_isUrgent || (ViewAgeMs >= RetireAfterMs && !line.IsTurnAwaited));
 
-    private void Remove(int client, string cause, Urgency urgency)
+    private void Remove(int client, string cause, bool isUrgent)
     {
         if (!Ledger.IsMember(client))
         {
@@ -305,12 +250,10 @@ internal sealed class Membership(
         if (!_pending.Leavers.Contains(client))
         {
             _pending = _pending with { Leavers = _pending.Leavers.Add(client) };
-            WantView($"{Wording.With(Ledger).Client(client)} {cause}", urgency);
+            WantView($"{Wording.With(Ledger).Client(client)} {cause}", isUrgent);
         }
-        else if (urgency > _urgency)
-        {
-            _urgency = urgency;
-        }
+
+        _isUrgent |= isUrgent;
     }
 
     private void RemoveSuspended()
@@ -326,9 +269,9 @@ internal sealed class Membership(
         }
     }
 
-    private void WantView(string cause, Urgency urgency = Urgency.Immediate)
+    private void WantView(string cause, bool isUrgent = true)
     {
-        _urgency = urgency > _urgency ? urgency : _urgency;
+        _isUrgent |= isUrgent;
         string causes = _cause is null ? cause : _cause + ViewCauses.Separator + cause;
         _cause = causes.Length <= Limits.CauseCharacters ? causes : _cause ?? string.Empty;
     }
@@ -354,7 +297,7 @@ internal sealed class Membership(
         (IReadOnlyList<Block> blocks, IReadOnlyList<Hash> hashes) = writer.ChangeView(
             plan.Changes.Orders, plan.Members, keys, plan.Opened, context.State.BankKey, unixMs, plan.Changes.Imports);
         Invariant.Holds(Ledger.Epoch == epoch + 1, "each view change raises the epoch by one");
-        (_pending, _cause, _urgency) = (PendingChanges.None, null, default);
+        (_pending, _cause, _isUrgent) = (PendingChanges.None, null, false);
         line.OnViewMade();
 
         // Otherwise whoever had the old key could lock the owner out with a high incarnation.

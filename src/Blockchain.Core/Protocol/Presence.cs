@@ -3,7 +3,7 @@ using Blockchain.Core.Messages;
 namespace Blockchain.Core.Protocol;
 
 /// <summary>What the bank knows of a client beside its account; gone when the bank restarts.</summary>
-internal sealed class Presence(bool isMember)
+internal sealed class Presence(bool isMember, int maxLag)
 {
     /// <summary>What it declared on its latest link; null before the first.</summary>
     public ProgramVersion? Version { get; set; }
@@ -37,6 +37,15 @@ internal sealed class Presence(bool isMember)
     public long? HelloDueMs { get; set; }
 
     public InstallProgress Progress { get; } = new();
+
+    public Backlog Backlog { get; private set; } = new(maxLag);
+
+    /// <summary>Forgets what the previous link reported: this one may belong to a client with another chain.</summary>
+    public void OnNewLink()
+    {
+        (KnownBlocks, Backlog) = (null, new Backlog(maxLag));
+        Progress.Restart();
+    }
 
     public void OnHeartbeat(ToBank.Heartbeat heartbeat)
     {

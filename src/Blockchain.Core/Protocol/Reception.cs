@@ -9,6 +9,9 @@ internal sealed class Reception(
     BookingClock clock, JoinCoalescer coalescer, ViewPublisher views, Membership membership, FollowerFeed followers,
     FollowerLine line, SuspensionRules suspensions)
 {
+    // Well below the timeout of a client's call.
+    private const long MaxCallMs = 5_000;
+
     private LedgerState Ledger => context.Ledger;
 
     private WriteGate Gate => reconciliation.Gate;
@@ -34,9 +37,8 @@ internal sealed class Reception(
 
         // A join from the previous link gets no answer: this link may belong to a program that cannot read one.
         joins.Take(join => join.Link == client);
-        presence.KnownBlocks = null;
         presence.IsSoleNewLink = !roster.IsConnected(client);
-        presence.Progress.Restart();
+        presence.OnNewLink();
         roster.Detector.Connected(client);
         if (Gate.Policy.Suspended.Count > 0)
         {
@@ -45,7 +47,6 @@ internal sealed class Reception(
 
         views.Send(client);
         log.SendHead(client);
-        membership.TryAdmit(joins.Find(client));
     }
 
     public void OnDisconnected(int client)
@@ -139,6 +140,7 @@ internal sealed class Reception(
         }
 
         (presence.IsSoleNewLink, presence.HelloDueMs, presence.KnownBlocks) = (false, null, hello.Settled);
+        OnReport(client, hello.Settled);
         presence.Incarnation = Math.Max(presence.Incarnation, hello.Incarnation);
         if (presence.Endpoint != hello.Endpoint && hello.Incarnation == presence.Incarnation)
         {
@@ -182,7 +184,6 @@ internal sealed class Reception(
         joins.Add(join);
         reconciliation.OnJoin(client, request);
         membership.OpenGateIfDue();
-        membership.TryAdmit(join);
         if (line.TryKeepWaiting(client))
         {
             log.SendDurable(client, log.DurableCount);
@@ -208,6 +209,7 @@ internal sealed class Reception(
         }
         else if (presence.Asked != (asked.Incarnation, asked.Attempt))
         {
+            OnReport(client, asked.Settled);
             OnJoin(join);
         }
         else if (joins.Find(client) is null && views.Current is not null && !TryAnswerAgain(join, client))
@@ -219,6 +221,7 @@ internal sealed class Reception(
     public void OnHeartbeat(int client, ToBank.Heartbeat heartbeat)
     {
         roster[client].OnHeartbeat(heartbeat);
+        OnReport(client, heartbeat.Settled);
         line.OnHeartbeat(client, heartbeat);
         line.TryKeepWaiting(client);
         if (heartbeat.Epoch < views.View?.Epoch)
@@ -252,9 +255,8 @@ internal sealed class Reception(
         }
     }
 
-    /// <summary>Answers again to clients that have no link: one that lost the first answer does not know its number,
-    /// and cannot open a link without it.</summary>
-    public void AnswerUnlinked()
+    /// <summary>Answers overdue joins without admitting their clients, which then ask again.</summary>
+    public void AnswerOverdue()
     {
         if (views.Current is not { } view)
         {
@@ -311,8 +313,26 @@ internal sealed class Reception(
     /// <summary>A follower that loses its link joins again, and that refusal tells it why.</summary>
     private void Dismiss(int follower) => context.Emit(new BankOutput.Disconnect(follower));
 
-    private bool IsOverdue(BankInput.Join join) =>
-        !rules.IsAdmissible(join) && context.NowMs - roster[IdOf(join)].AskedMs >= FailureDetector.ReconnectMs;
+    private bool IsOverdue(BankInput.Join join)
+    {
+        if (Ledger.FindOwner(join.Request.PublicKey) is not { Id: var client })
+        {
+            return false;
+        }
+
+        // A client that lost the first answer does not know its number, and cannot open a link without it.
+        long waitedMs = context.NowMs - roster[client].AskedMs;
+        if (!rules.IsResponsive(client))
+        {
+            return waitedMs >= FailureDetector.ReconnectMs;
+        }
+
+        // A call that timed out would blame the bank. A follower that has caught up keeps its place in line.
+        return join.Link is null && waitedMs >= MaxCallMs && (join.Follower is null || !rules.IsAdmissible(join));
+    }
+
+    private void OnReport(int client, long settled) =>
+        roster[client].Backlog.Report(settled, log.DurableCount, context.NowMs);
 
     private int IdOf(BankInput.Join join) => Ledger.FindOwner(join.Request.PublicKey)!.Id;
 
@@ -356,10 +376,14 @@ internal sealed class Reception(
         views.AnswerFollower(join, client);
     }
 
+    // Its join may not have arrived yet, or may have been admitted for a checkpoint whose blocks it has lost.
+    private bool HasRestartedFarBehind(int member, ToBank.Heartbeat heartbeat) => joins.Find(member) is { } join
+        ? rules.IsFarBehind(member, join)
+        : heartbeat.Epoch == 0 && roster[member].Backlog.IsFarTooLong(log.DurableCount);
+
     private void CheckProgress(int client, ToBank.Heartbeat heartbeat)
     {
         InstallProgress progress = roster[client].Progress;
-        bool wasStalled = progress.IsStalled;
         ViewInfo? toInstall = Gate.MayWrite && membership.IsStaying(client) ? views.View : null;
         progress.Observe(heartbeat, toInstall, context.NowMs, context.State.LeaseMs, roster.Detector.GraceMs);
         if (progress.IsUnchanged && heartbeat.Settled < log.DurableCount)
@@ -373,9 +397,9 @@ internal sealed class Reception(
             context.Tell(new BankEvent.Stalled(client, views.View!.Epoch));
             membership.Remove(client, "is not catching up");
         }
-        else if (wasStalled && !progress.IsStalled)
+        else if (Ledger.IsMember(client) && HasRestartedFarBehind(client, heartbeat))
         {
-            membership.TryAdmit(joins.Find(client));
+            membership.Remove(client, "is catching up");
         }
     }
 }

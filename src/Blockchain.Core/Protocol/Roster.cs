@@ -18,7 +18,7 @@ internal sealed class Roster(BankContext context)
 
     public Presence this[int client] => _clients.TryGetValue(client, out Presence? presence)
         ? presence
-        : _clients[client] = new Presence(context.Ledger.IsMember(client));
+        : _clients[client] = new Presence(context.Ledger.IsMember(client), context.State.MaxLag);
 
     public bool IsConnected(int client) => Detector.IsConnected(client);
 

@@ -129,7 +129,7 @@ internal sealed class Sequencer(
         {
             case ApplyResult.Applied applied:
                 roster[client].InstalledEpoch = request.Epoch;
-                line.OnApplied(client, request.Epoch);
+                line.OnApplied(client, request.Epoch, applied.FirstIndex);
                 log.Persist(applied.FirstIndex, applied.Blocks, applied.Hashes);
                 context.Send(client, new FromBank.Receipt(
                     request.Token, request.Token, applied.FirstIndex, applied.Outcomes, applied.Hashes[^1])

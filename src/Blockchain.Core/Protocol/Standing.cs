@@ -36,7 +36,9 @@ internal sealed class Standing(bool isInView)
 {
     private bool _isInView = isInView;
     private bool _isQueued;
-    private int? _turnEpoch;
+
+    // Its latest turn, and the length of the ledger before it.
+    private (int Epoch, long Blocks)? _turn;
 
     public FollowerState State { get; private set; }
 
@@ -54,7 +56,7 @@ internal sealed class Standing(bool isInView)
     /// <summary>The members that it last said its request was waiting for, and the bank's view at that time.</summary>
     public (int Epoch, IReadOnlyList<int> By)? Blocked { get; private set; }
 
-    public bool HasUsedSeat => _turnEpoch >= Seat?.Epoch;
+    public bool HasUsedSeat => _turn?.Epoch >= Seat?.Epoch;
 
     public void Pace(bool isPaced)
     {
@@ -95,15 +97,16 @@ internal sealed class Standing(bool isInView)
     {
         // A heartbeat can cross the view that admits the client, or the receipt that ends its turn.
         bool isBeforeSeat = heartbeat.Epoch < Seat?.Epoch;
-        AwaitsTurn = (isBeforeSeat && AwaitsTurn) || (heartbeat.AwaitsTurn && heartbeat.Epoch != _turnEpoch);
+        bool isBeforeReceipt = heartbeat.Epoch == _turn?.Epoch && heartbeat.Settled <= _turn.Value.Blocks;
+        AwaitsTurn = (isBeforeSeat && AwaitsTurn) || (heartbeat.AwaitsTurn && !isBeforeReceipt);
     }
 
     public void OnBlocked(int epoch, IReadOnlyList<int> by) => Blocked = (epoch, by);
 
     /// <summary>The bank has applied its request.</summary>
-    public void Serve(int epoch)
+    public void Serve(int epoch, long firstIndex)
     {
-        (AwaitsTurn, _turnEpoch) = (false, epoch);
+        (AwaitsTurn, _turn) = (false, (epoch, firstIndex));
         Update();
     }
 
