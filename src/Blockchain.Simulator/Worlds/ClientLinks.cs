@@ -162,7 +162,7 @@ internal sealed class ClientLinks(World world, SimulatedClient host)
                     peer is null ? world.Bank.FaceOf(host.Id).Read(from) : peer.Links.Read(from);
                 if (blocks is not null)
                 {
-                    answer(() => Fetched(life, from, blocks));
+                    answer(() => world.Network.Download(host.Place, blocks.Count, () => Fetched(life, from, blocks)));
                 }
 
                 return blocks is not null;

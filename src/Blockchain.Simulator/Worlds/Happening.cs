@@ -316,6 +316,12 @@ public enum Happening
 
     /// <summary>Transfers that a follower's user canceled in time.</summary>
     Cancellation,
+
+    /// <summary>Clients that downloaded a long ledger over a slow link while a member paid.</summary>
+    LongDownload,
+
+    /// <summary>Members that joined for one command and left again, while others waited for a turn.</summary>
+    OneShotMember,
 }
 
 /// <summary>Counts of what happened.</summary>

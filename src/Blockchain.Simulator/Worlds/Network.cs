@@ -8,8 +8,10 @@ namespace Blockchain.Simulator.Worlds;
 internal sealed class Network(Schedule schedule, Prng random, FaultPlan plan, Coverage coverage)
 {
     private const int CallTimeoutMs = 1_500;
+    private const int SlowCallTimeoutMs = 15_000;
     private readonly HashSet<(int From, int To)> _blocked = [];
     private readonly Dictionary<int, long> _disturbedUntilMs = [];
+    private readonly Dictionary<int, (int LatencyMs, int BlocksPerSecond)> _slowLinks = [];
 
     /// <summary>Says how long messages take; null when chance does.</summary>
     public ScriptPlayer? Player { get; init; }
@@ -33,6 +35,24 @@ internal sealed class Network(Schedule schedule, Prng random, FaultPlan plan, Co
 
     /// <summary>Mends everything.</summary>
     public void Heal() => _blocked.Clear();
+
+    /// <summary>Puts a place behind a slow link. Its calls get the timeout of the real host.</summary>
+    /// <param name="latencyMs">What the link adds in each direction.</param>
+    public void Throttle(int place, int latencyMs, int blocksPerSecond = int.MaxValue) =>
+        _slowLinks[place] = (latencyMs, blocksPerSecond);
+
+    /// <summary>Lets a page of blocks arrive once the link of a place has carried it.</summary>
+    public void Download(int place, int blocks, Action arrive)
+    {
+        if (_slowLinks.TryGetValue(place, out (int, int BlocksPerSecond) link))
+        {
+            schedule.After(blocks * 1_000L / link.BlocksPerSecond, arrive);
+        }
+        else
+        {
+            arrive();
+        }
+    }
 
     /// <summary>How long a message takes.</summary>
     public long Latency()
@@ -73,7 +93,7 @@ internal sealed class Network(Schedule schedule, Prng random, FaultPlan plan, Co
             return false;
         }
 
-        long arrival = schedule.Now + Latency();
+        long arrival = schedule.Now + Latency(from, to);
         if (plan.Has(Fault.Reorder) && random.PerMille(plan.ReorderPerMille))
         {
             coverage.Count(Happening.ReorderedMessage);
@@ -115,7 +135,7 @@ internal sealed class Network(Schedule schedule, Prng random, FaultPlan plan, Co
         {
             if (!Vanishes(to, from))
             {
-                schedule.After(Latency(), () => Finish(answer));
+                schedule.After(Latency(to, from), () => Finish(answer));
             }
         }
 
@@ -127,19 +147,22 @@ internal sealed class Network(Schedule schedule, Prng random, FaultPlan plan, Co
             }
         }
 
-        schedule.After(CallTimeoutMs, () => Finish(failed));
+        schedule.After(_slowLinks.ContainsKey(from) ? SlowCallTimeoutMs : CallTimeoutMs, () => Finish(failed));
         if (Vanishes(from, to))
         {
             return;
         }
 
-        schedule.After(Latency(), Serve);
+        schedule.After(Latency(from, to), Serve);
         if (plan.Has(Fault.Duplicate) && random.PerMille(plan.DuplicatePerMille))
         {
             coverage.Count(Happening.DuplicatedMessage);
             schedule.After(Latency() + random.Between(0, 300), Serve);
         }
     }
+
+    private long Latency(int from, int to) =>
+        Latency() + _slowLinks.GetValueOrDefault(from).LatencyMs + _slowLinks.GetValueOrDefault(to).LatencyMs;
 
     private void Arrive(Connection connection, int to, long at, Action deliver) => schedule.At(at, () =>
     {

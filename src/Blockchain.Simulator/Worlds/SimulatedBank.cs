@@ -85,6 +85,7 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
         {
             Policy = Disk.Policy,
             MaxMembers = world.Followers.MaxMembers,
+            MaxLag = world.MaxLag,
             SignOrder = digest => SimulatedSignatures.Sign(_key, digest),
         };
         Process = new BankProcess(state, SimulatedSignatures.Instance, world.Options.Rules);

@@ -28,6 +28,7 @@ internal sealed class SimulatedClient
         _world = world;
         Place = place;
         Name = name;
+        Follows = world.Followers.Follows(place);
         Key = SimulatedSignatures.KeyOf(name);
         _links = new ClientLinks(world, this);
         _store = new ClientStore(world, this);
@@ -43,7 +44,7 @@ internal sealed class SimulatedClient
     public PublicKey Key { get; set; }
 
     /// <summary>Whether it runs as a follower.</summary>
-    public bool Follows => _world.Followers.Follows(Place);
+    public bool Follows { get; set; }
 
     /// <summary>Whether it accepts connections.</summary>
     public bool IsDialable => !_world.Plan.Chosen.HasFlag(Fault.Firewall) || Place % 3 == 0;

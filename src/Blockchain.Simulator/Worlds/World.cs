@@ -18,6 +18,7 @@ internal sealed class World
     private readonly FaultInjector _injector;
     private readonly List<SimulatedClient> _clients = [];
     private readonly HashSet<int> _fullDisks = [];
+    private readonly Prng _admission;
     private int _bankLives;
 
     /// <summary>Makes the world of a seed.</summary>
@@ -29,6 +30,8 @@ internal sealed class World
         Random = new Prng(seed);
         Plan = new FaultPlan(Random, options.Allowed);
         Followers = new FollowerPlan(seed, Plan);
+        _admission = new Prng(seed ^ 0x5555_5555_5555_5555);
+        MaxLag = Plan.Chosen != Fault.None && _admission.PerMille(300) ? 8 : Limits.PushedBlocks;
         Deposit = new Money(Random.PerMille(50) ? 0 : Random.Pick([100L, 1_000L, 100_000L]));
         LeaseMs = Random.Pick([1_000, 1_500, 1_500, 3_000, 10_000]);
         MaxBatch = Random.Pick([1, 3, Limits.RequestTransfers, Limits.RequestTransfers]);
@@ -69,6 +72,9 @@ internal sealed class World
 
     /// <summary>Silence after which the bank evicts, in milliseconds.</summary>
     public int LeaseMs { get; }
+
+    /// <summary>How far a client may be behind when it enters a view. A low limit lets every fault meet it.</summary>
+    public int MaxLag { get; }
 
     /// <summary>Most transfers in a request.</summary>
     public int MaxBatch { get; }
@@ -187,6 +193,16 @@ internal sealed class World
         return client;
     }
 
+    public SimulatedClient AddClient(bool follows)
+    {
+        SimulatedClient client = AddClient();
+        client.Follows = follows;
+        return client;
+    }
+
+    /// <summary>Runs until a condition holds, or the time is up.</summary>
+    public void RunFor(long ms, Func<bool> done) => RunUntil(Schedule.Now + ms, done);
+
     /// <summary>A client dies and comes back after a while.</summary>
     public void Crash(SimulatedClient client, string why)
     {
@@ -282,7 +298,18 @@ internal sealed class World
     private void RunEpilogue()
     {
         _clients.ForEach(client => client.Retired |= client.IsSuperseded);
-        if (Plan.Chosen.HasFlag(Fault.Books) && Random.PerMille(200))
+
+        // Ordinary members cannot take turns in a view that is too small for them.
+        bool hasRoom = Followers.MaxMembers == Limits.Members;
+        if (hasRoom && Plan.Chosen.HasFlag(Fault.Join) && _admission.PerMille(60))
+        {
+            new Latecomer(this, _admission).Run();
+        }
+        else if (hasRoom && Plan.Chosen.HasFlag(Fault.Leave) && _admission.PerMille(80))
+        {
+            new ScriptStream(this, _admission).Run();
+        }
+        else if (Plan.Chosen.HasFlag(Fault.Books) && Random.PerMille(200))
         {
             LoadCheck load = new(this);
             load.Begin();

@@ -22,6 +22,9 @@ internal sealed class WorldChecks(World world)
     // That of the bank's last step, also while the bank is down.
     private LedgerState? _ledger;
 
+    /// <summary>Set while a stream of one-shot members runs.</summary>
+    public WaitingCheck? Waiting { get; set; }
+
     public Histories History { get; } = new();
 
     public RecoveryCheck Recovery => field ??= new(world, History);
@@ -335,6 +338,7 @@ internal sealed class WorldChecks(World world)
             case BankEvent.ViewMade made:
                 world.Coverage.Count(Happening.View);
                 world.Users.ViewMade(made.View);
+                Waiting?.OnView(made.View);
                 break;
             case BankEvent.Restored restored:
                 world.Coverage.Count(Happening.RollbackRepaired);

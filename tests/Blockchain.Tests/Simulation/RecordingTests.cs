@@ -58,16 +58,21 @@ public sealed class RecordingTests
     [Fact]
     public void A_long_world_is_kept_from_its_end_and_says_first_how_things_stand()
     {
-        SoakOptions options = new() { First = 5, Clients = 10, Faults = Fault.None };
-        int all = 0;
-        SoakRunner.RunWatched(options, _ => all++);
+        SoakOptions options = Enumerable.Range(1, 50)
+            .Select(seed => new SoakOptions { First = (ulong)seed, Clients = 10, Faults = Fault.None }).First(IsLong);
 
         IReadOnlyList<TraceEvent> events = Recorder.Record(options).Events;
 
-        all.Should().BeGreaterThan(Recorder.MostEvents);
         events.Take(11).Should().AllBeOfType<TraceEvent.Started>().And.BeInAscendingOrder(one => one.TimeMs);
         events[11].Should().BeOfType<TraceEvent.Standing>().Which.Members.Should().Equal(Enumerable.Range(1, 10));
         events.Should().HaveCount(12 + Recorder.MostEvents);
+
+        static bool IsLong(SoakOptions world)
+        {
+            int all = 0;
+            SoakRunner.RunWatched(world, _ => all++);
+            return all > 2 * Recorder.MostEvents;
+        }
     }
 
     [Fact]
