@@ -8,6 +8,7 @@ using Blockchain.IntegrationTests.Support;
 namespace Blockchain.IntegrationTests.Cli;
 
 /// <summary>`demo` from its first line to its last process.</summary>
+[Collection(Ports.DefaultBankPort)]
 public sealed class DemoVerbTests : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);

@@ -5,6 +5,7 @@ using Blockchain.Tests.Releases;
 
 namespace Blockchain.IntegrationTests.Releases;
 
+[Collection(Ports.DefaultBankPort)]
 public sealed class ReleasedClassTests
 {
     [TabFact]

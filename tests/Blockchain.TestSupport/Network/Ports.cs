@@ -7,6 +7,9 @@ namespace Blockchain.IntegrationTests.Support;
 /// took, port 0 is better.</summary>
 public static class Ports
 {
+    /// <summary>The collection of tests that compete for port 8000.</summary>
+    public const string DefaultBankPort = "default bank port";
+
     // Below the range from which systems take ports for outgoing connections, so that no client of another test
     // gets the port between the look and the use.
     // The two test projects can run side by side, so each gets its own range.
