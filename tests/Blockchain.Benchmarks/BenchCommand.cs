@@ -10,6 +10,7 @@ using Blockchain.Benchmarks.Growth;
 using Blockchain.Benchmarks.Hall;
 using Blockchain.Benchmarks.Mining;
 using Blockchain.Benchmarks.Network;
+using Blockchain.Benchmarks.Newcomers;
 using Blockchain.Benchmarks.Peers;
 using Blockchain.Benchmarks.Recovery;
 using Blockchain.Benchmarks.Strangers;
@@ -53,7 +54,7 @@ internal static class BenchCommand
 
     private static readonly Setting<string?> Peers = new(
         "--peers", "postgres: also start PostgreSQL and run the transfers under an advisory lock. With --distance, "
-            + "postgres skips release 0.6.0, and none skips PostgreSQL too.",
+            + "postgres skips release 0.7.0, and none skips PostgreSQL too.",
         "LIST", null, ParsePeers);
 
     private static readonly Setting<string> Data = new(
@@ -143,9 +144,18 @@ internal static class BenchCommand
 
     private static readonly Setting<TimeSpan> RoundTrip = new(
         "--distance", $"Measure {DistanceResult.DefaultFollowers} followers, or --class N, at this round-trip time "
-            + "from their bank, beside PostgreSQL and either release 0.6.0 or --against. At 100ms and the default "
+            + "from their bank, beside PostgreSQL and either release 0.7.0 or --against. At 100ms and the default "
             + "size, a missed target fails the run.",
         "DURATION", null, ParseDistance);
+
+    private static readonly Setting<int> Bursts = new(
+        "--bursts", "With --distance: how often all followers pay at once. Each burst is reported.", "N", "1",
+        Texts.Number(1, 100));
+
+    private static readonly Setting<int> Newcomer = new(
+        "--newcomer", $"Measure how much a client that downloads this many blocks at {NewcomerRun.LinkKilobits} "
+            + "kbit/s delays a payer, beside release 0.7.0 or --against. Fails above one view change.",
+        "BLOCKS", null, Texts.Number(GrowthRun.FewestBlocks, NewcomerRun.MaxBlocks));
 
     private static readonly Setting<int> Minutes = new(
         "--minutes", "With --simulate and --distance: each follower pays once a minute and sleeps about every ten, "
@@ -191,9 +201,10 @@ internal static class BenchCommand
             scripts/bench --class 30 --peers postgres
             scripts/bench --class 256 --simulate 1
             scripts/bench --class 30 --follow --against ../older
-            scripts/bench --native --distance 100ms
+            scripts/bench --native --distance 100ms --bursts 5
             scripts/bench --distance 100ms --class 6 --peers none
             scripts/bench --class 300 --follow --simulate 1 --distance 100ms --minutes 60
+            scripts/bench --native --newcomer 20000
             scripts/bench --hall 30,300
             scripts/bench --stranger
             scripts/bench --growth --blocks 1000,100000
@@ -213,7 +224,8 @@ internal static class BenchCommand
                 Phones.Option, HallCommand.Sizes.Option, HallCommand.Screenshots.Option,
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
-                Tabs.Option, RoundTrip.Option, Minutes.Option, Callers.Option, Quick, Program.Option, Native, Json,
+                Tabs.Option, RoundTrip.Option, Bursts.Option, Minutes.Option, Newcomer.Option, Callers.Option, Quick,
+                Program.Option, Native, Json,
             ],
             RunAsync);
         command.Options.Add(new HelpOption());
@@ -238,6 +250,7 @@ internal static class BenchCommand
         (int[] clients, HallCommand? hall) = (settings.Read(Clients) ?? [], HallCommand.Read(settings));
         (bool isTls, bool isStranger) = (settings.Read(Tls), settings.Read(Stranger));
         (int connections, int downloads) = (settings.Read(Connections), settings.Read(Phones));
+        int behind = settings.Read(Newcomer);
         int[]? callers = ReadCallers(context);
         BenchOptions options = ReadOptions(context, callers is not null);
         (bool isGrowth, int[] blocks) = ReadGrowth(settings);
@@ -249,13 +262,13 @@ internal static class BenchCommand
         (bool IsGiven, string Name)[] kinds =
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
-            (downloads > 0, "--downloads"),
+            (downloads > 0, "--downloads"), (behind > 0, "--newcomer"),
             (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
             (options.Logging, "--logging"), (imported > 0, "--import"), (entries > 0, "--page"),
             (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0 && distance is null, "--class"),
             (distance is not null, "--distance"), (tabs > 0, "--tabs"),
             (settings.IsGiven(Callers), "--callers"), (settings.Read(Quick), "--quick"), (hall is not null, "--hall"),
-            (members == 0 && rows == 0 && callers is null && distance is null && settings.IsGiven(Against),
+            (members + rows + behind == 0 && callers is null && distance is null && settings.IsGiven(Against),
                 "--against"),
         ];
         RefuseCombination(settings, kinds);
@@ -289,6 +302,7 @@ internal static class BenchCommand
                 : deposits > 0 ? await DepositRun.RunAsync(options, deposits, asJson, context.Stopping)
                 : rows > 0 ? await ListRun.RunAsync(options, rows, other, asJson, context.Stopping)
                 : downloads > 0 ? await DownloadRun.RunAsync(options, downloads, asJson, context.Stopping)
+                : behind > 0 ? await NewcomerRun.RunAsync(options.Data, behind, other, asJson, context.Stopping)
                 : entries > 0 ? await PageRun.RunAsync(options, entries, asJson, context.Stopping)
                 : isRecovery ? await RecoverAsync(options, asJson, context.Stopping)
                 : other is null ? await RunAsync(options, clients, asJson, context.Stopping)
@@ -432,6 +446,11 @@ internal static class BenchCommand
         SettingsReader settings = context.Settings;
         if (!settings.IsGiven(RoundTrip) || settings.IsGiven(Simulate))
         {
+            if (settings.IsGiven(Bursts))
+            {
+                settings.Fault("--bursts: needs --distance, and cannot take --simulate");
+            }
+
             return null;
         }
 
@@ -444,12 +463,12 @@ internal static class BenchCommand
         }
         else if (needsRelease && release is null)
         {
-            settings.Fault("--distance: needs --against, --peers, or scripts/bench, which builds release 0.6.0");
+            settings.Fault("--distance: needs --against, --peers, or scripts/bench, which builds release 0.7.0");
         }
 
         return new DistanceOptions(
             settings.Read(RoundTrip), members > 0 ? members : DistanceResult.DefaultFollowers,
-            settings.Read(Peers) != "none", release);
+            settings.Read(Peers) != "none", release, settings.Read(Bursts));
     }
 
     private static BenchOptions ReadOptions(VerbContext context, bool hasCallers)

@@ -75,9 +75,23 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
             ChildProcess client =
                 Start(NameOf(number), ["client", "--stay", "--bank", bank, "--name", NameOf(number), .. options]);
             string address = await ReadAddressAsync(client, cancel);
-            await ReadAsync(client, cancel);
+            await (options.Contains("--follow") ? ReadAsync(client, cancel) : WaitForViewAsync(client, cancel));
             return address;
         }
+    }
+
+    /// <summary>Kills a member and starts it again.</summary>
+    /// <returns>The time from when it listens until it has installed its view.</returns>
+    public async Task<TimeSpan> RestartAsync(int number, string bank, CancellationToken cancel)
+    {
+        await Client(number).KillAsync();
+        await Client(number).DisposeAsync();
+        ChildProcess client = _processes[number + 1] = checkout.Start(
+            NameOf(number), "client", "--stay", "--bank", bank, "--name", NameOf(number), "--json", "--data", data);
+        _addresses[number] = await ReadAddressAsync(client, cancel);
+        Stopwatch watch = Stopwatch.StartNew();
+        await WaitForViewAsync(client, cancel);
+        return watch.Elapsed;
     }
 
     public ChildProcess Client(int number) => _processes[number + 1];
@@ -98,12 +112,14 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
         return decimal.Parse(body.GetProperty("balance").ToString(), CultureInfo.InvariantCulture);
     }
 
+    /// <param name="payee">Null for the next client.</param>
     /// <returns>Whether the transfer succeeded in time.</returns>
-    public async Task<bool> PayAsync(int client, CancellationToken cancel)
+    public async Task<bool> PayAsync(int client, CancellationToken cancel, string? payee = null)
     {
+        payee ??= NameOf((client + 1) % _addresses.Length);
         using HttpRequestMessage request = new(HttpMethod.Post, $"{_addresses[client]}/transfers")
         {
-            Content = JsonContent.Create(new { to = NameOf((client + 1) % _addresses.Length), amount = "0.01" }),
+            Content = JsonContent.Create(new { to = payee, amount = "0.01" }),
             Headers = { Authorization = new("Bearer", TokenOf(client)) },
         };
         try
@@ -162,6 +178,13 @@ internal sealed class ClassNetwork(Checkout checkout, string data) : IAsyncDispo
 
     private static async Task<JsonElement> ReadAsync(ChildProcess process, CancellationToken cancel) =>
         JsonElement.Parse(await process.ReadAsync(StartTimeout, cancel));
+
+    private static async Task WaitForViewAsync(ChildProcess member, CancellationToken cancel)
+    {
+        while (!(await ReadAsync(member, cancel)).TryGetProperty("members", out _))
+        {
+        }
+    }
 
     private static async Task<string> ReadAddressAsync(ChildProcess process, CancellationToken cancel) =>
         (await ReadAsync(process, cancel)).GetProperty("address").ToString();

@@ -1,19 +1,23 @@
 using System.Net;
 using System.Net.Sockets;
+using Blockchain.Benchmarks.Downloads;
 
 namespace Blockchain.Benchmarks.Distance;
 
-/// <summary>Forwards connections to a loopback port with half a round trip of delay each way, and unlimited bandwidth.
-/// A new connection costs one more round trip, for the TCP handshake.</summary>
+/// <summary>Forwards connections to a loopback port with half a round trip of delay each way. A new connection costs
+/// one more round trip, for the TCP handshake.</summary>
 internal sealed class DelayProxy : IDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly DelayLine _line;
+    private readonly SharedLink? _downlink;
     private long _bytes;
 
-    public DelayProxy(DelayLine line, int targetPort)
+    /// <param name="downlink">Limits the bandwidth from the target; null for no limit.</param>
+    public DelayProxy(DelayLine line, int targetPort, SharedLink? downlink = null)
     {
         _line = line;
+        _downlink = downlink;
         _listener.Start();
         _ = AcceptAsync(targetPort);
     }
@@ -92,11 +96,16 @@ internal sealed class DelayProxy : IDisposable
         using Socket near = accepted;
         using Socket far = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         near.NoDelay = true;
+        if (_downlink is not null)
+        {
+            SharedLink.ShrinkWindow(far);
+        }
+
         await far.ConnectAsync(IPAddress.Loopback, targetPort);
-        await Task.WhenAll(PumpAsync(near, far, established), PumpAsync(far, near, established));
+        await Task.WhenAll(PumpAsync(near, far, established, null), PumpAsync(far, near, established, _downlink));
     }
 
-    private async Task PumpAsync(Socket from, Socket to, TimeSpan established)
+    private async Task PumpAsync(Socket from, Socket to, TimeSpan established, SharedLink? link)
     {
         byte[] buffer = new byte[65_536];
         Task delivered = Task.CompletedTask;
@@ -105,7 +114,7 @@ internal sealed class DelayProxy : IDisposable
         {
             try
             {
-                count = await from.ReceiveAsync(buffer);
+                count = await (link?.ReceiveAsync(from, buffer) ?? from.ReceiveAsync(buffer));
             }
             catch (SocketException)
             {

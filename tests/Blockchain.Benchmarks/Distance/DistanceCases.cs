@@ -10,11 +10,12 @@ internal sealed record CaseResult(double Median, double Worst, int? Views, doubl
 /// <param name="Alone">One payer pays while all others are idle.</param>
 /// <param name="BesideOne">A second one pays right afterward.</param>
 /// <param name="Again">The second one pays several more times in a row.</param>
+/// <param name="AllAtOnce">Of the <paramref name="Bursts"/>, the one whose worst latency is the median.</param>
 /// <param name="Trickle">Everyone pays once, at random moments, on average one a second.</param>
 /// <param name="TrickleAndFreeze">The same, and each payer freezes a second after its payment.</param>
 internal sealed record SystemResult(
     CaseResult Alone, CaseResult BesideOne, CaseResult Again, CaseResult AllAtOnce, CaseResult Trickle,
-    CaseResult TrickleAndFreeze);
+    CaseResult TrickleAndFreeze, CaseResult[] Bursts);
 
 /// <summary>Runs the cases on one system, with the same schedule for every system, and checks its balances.</summary>
 internal sealed class DistanceCases(string name, IDistantSystem system, DelayProxy proxy, DistanceOptions options)
@@ -29,13 +30,19 @@ internal sealed class DistanceCases(string name, IDistantSystem system, DelayPro
         Random random = new(1);
         TimeSpan[] moments = [.. _cents.Select(_ => TimeSpan.FromSeconds(random.NextDouble() * options.Payers))];
         await system.SettleAsync(cancel);
+        CaseResult alone = await MeasureAsync("alone", () => RepeatAsync(0, 1, cancel), cancel);
+        CaseResult besideOne = await MeasureAsync("beside one", () => RepeatAsync(1, 1, cancel), cancel);
+        CaseResult again = await MeasureAsync("again", () => RepeatAsync(1, Repeats, cancel), cancel);
+        CaseResult[] bursts = new CaseResult[options.Bursts];
+        for (int i = 0; i < bursts.Length; i++)
+        {
+            bursts[i] = await AllPayAsync("all at once", new TimeSpan[options.Payers], freezes: false, cancel);
+        }
+
         SystemResult result = new(
-            await MeasureAsync("alone", () => RepeatAsync(0, 1, cancel), cancel),
-            await MeasureAsync("beside one", () => RepeatAsync(1, 1, cancel), cancel),
-            await MeasureAsync("again", () => RepeatAsync(1, Repeats, cancel), cancel),
-            await AllPayAsync("all at once", new TimeSpan[options.Payers], freezes: false, cancel),
+            alone, besideOne, again, bursts.OrderBy(burst => burst.Worst).ElementAt(bursts.Length / 2),
             await AllPayAsync("trickle", moments, freezes: false, cancel),
-            await AllPayAsync("trickle and freeze", moments, freezes: true, cancel));
+            await AllPayAsync("trickle and freeze", moments, freezes: true, cancel), bursts);
         return await system.HasBalancesAsync(_cents, cancel)
             ? result
             : throw new CliException(ExitCode.Failed, $"the balances of {name} do not match its payments.");

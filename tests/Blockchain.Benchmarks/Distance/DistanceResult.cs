@@ -12,7 +12,7 @@ internal sealed record ProbeResult(double P50Ms, double P99Ms, double WorstMs)
 }
 
 /// <summary>The report of <c>scripts/bench --distance</c>. A baseline that was skipped is null.</summary>
-/// <param name="There">Release 0.6.0, or the program of <c>--against</c>.</param>
+/// <param name="There">Release 0.7.0, or the program of <c>--against</c>.</param>
 internal sealed record DistanceResult(
     int Followers, double DistanceMs, ProbeResult Proxy, SystemResult Here, SystemResult? There,
     SystemResult? PostgresLock, SystemResult? PostgresProcedure)
@@ -73,7 +73,7 @@ internal sealed record DistanceResult(
             (DistanceRun.ProcedureName, PostgresProcedure),
         ];
         TextTable table = new("case", "system", ">median", ">worst", ">views", ">kB/payment");
-        foreach ((string title, Func<SystemResult, CaseResult> read) in Cases)
+        foreach ((string title, Func<SystemResult, CaseResult> read) in Cases.Concat(BurstCases()))
         {
             foreach ((string name, SystemResult? result) in systems.Where(system => system.Result is not null))
             {
@@ -91,6 +91,15 @@ internal sealed record DistanceResult(
             $"the proxy's round trip: p50 {Format(Proxy.P50Ms)} ms, p99 {Format(Proxy.P99Ms)} ms, "
                 + $"worst {Format(Proxy.WorstMs)} ms",
         ];
+    }
+
+    private IEnumerable<(string Title, Func<SystemResult, CaseResult> Read)> BurstCases()
+    {
+        for (int i = 0; i < Here.Bursts.Length && Here.Bursts.Length > 1; i++)
+        {
+            int burst = i;
+            yield return ($"burst {burst + 1}", system => system.Bursts[burst]);
+        }
     }
 
     private static string Format(double value) => value.ToString("F1", CultureInfo.InvariantCulture);

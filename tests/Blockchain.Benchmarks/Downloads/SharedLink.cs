@@ -19,22 +19,32 @@ internal sealed class SharedLink(double bytesPerSecond)
     /// <summary>All that has passed, including HTTP headers.</summary>
     public long Bytes => Interlocked.Read(ref _bytes);
 
+    /// <summary>With loopback's large buffers and segments, the kernel would take whole files from the server at once.
+    /// </summary>
+    public static void ShrinkWindow(Socket socket)
+    {
+        socket.ReceiveBufferSize = WindowBytes;
+        if (OperatingSystem.IsLinux())
+        {
+            socket.SetRawSocketOption(
+                (int)SocketOptionLevel.Tcp, LinuxMaxSegmentOption, BitConverter.GetBytes(SegmentBytes));
+        }
+    }
+
+    /// <summary>Receives one turn's bytes, and completes when they have passed the link.</summary>
+    public async Task<int> ReceiveAsync(Socket socket, byte[] buffer)
+    {
+        int count = await socket.ReceiveAsync(buffer.AsMemory(0, TurnBytes));
+        await PassAsync(count, CancellationToken.None);
+        return count;
+    }
+
     public async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancel)
     {
-        // With loopback's large buffers and segments, the kernel would take whole files from the server at once.
-        Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp)
-        {
-            NoDelay = true,
-            ReceiveBufferSize = WindowBytes,
-        };
+        Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            if (OperatingSystem.IsLinux())
-            {
-                socket.SetRawSocketOption(
-                    (int)SocketOptionLevel.Tcp, LinuxMaxSegmentOption, BitConverter.GetBytes(SegmentBytes));
-            }
-
+            ShrinkWindow(socket);
             await socket.ConnectAsync(context.DnsEndPoint, cancel);
             return new PacedStream(socket, this);
         }

@@ -26,7 +26,7 @@ internal sealed class Checkout
         ? Beside(typeof(Checkout).Assembly.Location)
         : OfProgram(Native);
 
-    /// <summary>Release 0.6.0, if <c>scripts/bench</c> has built it as a baseline.</summary>
+    /// <summary>The earlier release that <c>scripts/bench</c> has built as a baseline, if any.</summary>
     public static Checkout? Release =>
         Environment.GetEnvironmentVariable("BLOCKCHAIN_RELEASE") is { } file ? OfProgram(file) : null;
 
