@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 namespace Blockchain.IntegrationTests.Tabs;
 
 /// <summary>Nothing is lost or paid twice, whatever happens to the tab, its network or its storage.</summary>
-[Collection(BrowserTests.Name)]
+[Collection(TabCollection.Name)]
 public sealed class TabDurabilityTests(Chromium browser) : IAsyncLifetime
 {
     private readonly Phone _bob = new(browser);

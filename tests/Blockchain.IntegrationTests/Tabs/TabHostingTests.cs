@@ -3,7 +3,7 @@ using Blockchain.WebTests.Support;
 
 namespace Blockchain.IntegrationTests.Tabs;
 
-[Collection(BrowserTests.Name)]
+[Collection(TabCollection.Name)]
 public sealed class TabHostingTests(Chromium browser)
 {
     [TabFact("nginx")]

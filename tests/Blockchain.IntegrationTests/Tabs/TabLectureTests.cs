@@ -7,7 +7,7 @@ using Microsoft.Playwright;
 namespace Blockchain.IntegrationTests.Tabs;
 
 /// <summary>The lecture of docs/teaching.md, with its command, behind its nginx configuration.</summary>
-[Collection(BrowserTests.Name)]
+[Collection(TabCollection.Name)]
 public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
 {
     // A page that hides this name must still understand the status of a transfer.

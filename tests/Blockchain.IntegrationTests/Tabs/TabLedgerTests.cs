@@ -6,7 +6,7 @@ using Microsoft.Playwright;
 namespace Blockchain.IntegrationTests.Tabs;
 
 /// <summary>Tabs share the lock and the chain with terminal clients, and verify the bank.</summary>
-[Collection(BrowserTests.Name)]
+[Collection(TabCollection.Name)]
 public sealed class TabLedgerTests(Chromium browser)
 {
     [TabFact]

@@ -1,9 +1,7 @@
-using Blockchain.WebTests.Support;
-
 namespace Blockchain.IntegrationTests.Tabs;
 
 /// <summary>Safari's engine. This says nothing about a phone's memory limits or its treatment of hidden tabs.</summary>
-[Collection(BrowserTests.Name)]
+[Collection(TabCollection.Name)]
 public sealed class TabWebKitTests
 {
     [TabFact(WebKit.Program)]

@@ -23,7 +23,10 @@ public sealed class ReleasedRoundTests
         ClientHost[] followers = await Task.WhenAll(expected["followers"]!.AsArray().Select(name =>
             network.ClientAsync(new ClientOptions
             {
-                Bank = network.Bank.Address, Name = $"{name}", DataDirectory = network.DataDirectory, Follow = true,
+                Bank = network.Bank.Address,
+                Name = $"{name}",
+                DataDirectory = network.DataDirectory,
+                Follow = true,
             })));
 
         foreach (JsonNode? pending in expected["pending"]!.AsArray())
