@@ -17,15 +17,11 @@ public sealed class RoundsTests(ITestOutputHelper output)
     private const int SettledPerRound = 8;
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(2);
 
-    private enum Kind
-    {
-        KillBank,
-        KillClient,
-        StopClient,
-        CutBankLink,
-        CutPeerLinks,
-        Delay,
-    }
+    private static readonly FaultKind[] Kinds =
+    [
+        FaultKind.KillBank, FaultKind.KillClient, FaultKind.StopClient, FaultKind.CutBankLink, FaultKind.CutPeerLinks,
+        FaultKind.Delay,
+    ];
 
     [UnixFact]
     public async Task Rounds_of_kills_stops_and_cuts_under_load_lose_nothing()
@@ -39,10 +35,12 @@ public sealed class RoundsTests(ITestOutputHelper output)
         using CancellationTokenSource enough = new();
         Task[] loads = [.. network.Members.Select(member => LoadAsync(member, enough.Token))];
 
-        Dictionary<Kind, int> happened = [];
-        foreach (Kind kind in Plan(random, rounds))
+        FaultSchedule faults = new(network, random);
+        Dictionary<FaultKind, int> happened = [];
+        foreach (FaultKind kind in faults.Plan(rounds, Kinds))
         {
-            await RoundAsync(network, kind, random);
+            await network.WaitForAcknowledgedAsync(network.AcknowledgedCount + random.Next(SettledPerRound));
+            await faults.RunAsync(kind, () => WaitForEveryoneAsync(network));
             happened[kind] = happened.GetValueOrDefault(kind) + 1;
         }
 
@@ -60,63 +58,14 @@ public sealed class RoundsTests(ITestOutputHelper output)
             + "nothing lost");
     }
 
-    /// <summary>Every kind in turn, in an order of the seed, so that a short run has them all.</summary>
-    private static IEnumerable<Kind> Plan(Random random, int rounds)
+    /// <summary>Waits until the load goes on for everyone.</summary>
+    private static async Task WaitForEveryoneAsync(FaultNetwork network)
     {
-        Kind[] kinds = Environment.GetEnvironmentVariable("BLOCKCHAIN_FAULT_KINDS") is { Length: > 0 } list
-            ? [.. list.Split(',').Select(name => Enum.Parse<Kind>(name, ignoreCase: true))]
-            : Enum.GetValues<Kind>();
-        for (int i = 0; i < rounds; i++)
-        {
-            if (i % kinds.Length == 0)
-            {
-                random.Shuffle(kinds);
-            }
-
-            yield return kinds[i % kinds.Length];
-        }
-    }
-
-    /// <summary>One fault in the middle of the load, and then until the load goes on for everyone.</summary>
-    private static async Task RoundAsync(FaultNetwork network, Kind kind, Random random)
-    {
-        await network.WaitForAcknowledgedAsync(network.AcknowledgedCount + random.Next(SettledPerRound));
-        Member member = network.Members[random.Next(network.Members.Count)];
-        switch (kind)
-        {
-            case Kind.KillBank:
-                await network.KillBankAsync();
-                await network.StartBankAsync();
-                break;
-            case Kind.KillClient:
-                await member.KillAsync();
-                member.Start();
-                break;
-            case Kind.StopClient:
-                member.Process.Signal(UnixSignal.Stop);
-                await network.WaitForEvictionAsync(member);
-                member.Process.Signal(UnixSignal.Continue);
-                break;
-            case Kind.CutBankLink:
-                member.BankProxy!.Cut();
-                break;
-            case Kind.CutPeerLinks:
-                member.PeerProxy?.Cut();
-                break;
-            case Kind.Delay:
-                member.BankProxy!.Delay(TimeSpan.FromMilliseconds(random.Next(30)));
-                member.PeerProxy?.Delay(TimeSpan.FromMilliseconds(random.Next(30)));
-                break;
-        }
-
         int[] told = [.. network.Members.Select(other => other.AcknowledgedCount)];
         for (int i = 0; i < told.Length; i++)
         {
             await network.Members[i].WaitForAcknowledgedAsync(told[i] + (SettledPerRound / Clients));
         }
-
-        member.BankProxy!.Delay(TimeSpan.Zero);
-        member.PeerProxy?.Delay(TimeSpan.Zero);
     }
 
     /// <summary>Load from life to life.</summary>
