@@ -31,7 +31,7 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
         _behindSince = isBehind || isDownloading ? _behindSince ?? time.GetTimestamp() : null;
         IsCatchingUp = _behindSince is { } since && time.GetElapsedTime(since) >= MinLag;
 
-        (long, long) position = (blocks, session.Internals.PageBytesReceived);
+        (long Blocks, long Bytes) position = (blocks, session.Internals.PageBytesReceived);
         if (position.CompareTo(_furthest) <= 0)
         {
             return;
@@ -46,7 +46,7 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
         if (IsCatchingUp && (_reportedAt is not { } last || time.GetElapsedTime(last) >= ReportEvery))
         {
             _reportedAt = AdvancedAt;
-            notice?.Invoke(Describe(blocks));
+            notice?.Invoke(Describe(blocks) + (position.Bytes > 0 ? $", and {position.Bytes / 1_000} kB more" : ""));
         }
     }
 }
