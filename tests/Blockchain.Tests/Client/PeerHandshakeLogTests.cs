@@ -3,6 +3,9 @@ using System.Net.WebSockets;
 using Blockchain.Client;
 using Blockchain.Client.Links;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Keys;
+using Blockchain.Host.Links;
+using Blockchain.Tests.Listener;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -29,6 +32,43 @@ public sealed class PeerHandshakeLogTests
         await alice.Running.Services.GetRequiredService<PeerLinks>().AcceptAsync(socket, false, () => { }, default);
 
         warnings.Names.Contains("PeerRefused").Should().Be(isWarning);
+    }
+
+    [Fact]
+    public async Task A_dialed_peer_that_hangs_up_is_no_warning()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        await network.MemberAsync("alice");
+        using Warnings warnings = new();
+        PeersHangUp transport = new();
+
+        await using ClientHost bob = await ScopedTransport.RunAsync(transport, () => ClientHost.StartAsync(
+            network.Options("bob"), (logging, _) => logging.AddProvider(warnings), default));
+        await SmallNetwork.UntilAsync(bob, _ => transport.Dials.Count > 1);
+
+        warnings.Names.Should().NotContain("PeerLinkFailed");
+    }
+
+    private sealed class PeersHangUp : ITransport
+    {
+        public ConcurrentQueue<Uri> Dials { get; } = [];
+
+        public bool ReachesPeers => true;
+
+        public HttpMessageHandler CreateHandler(Uri address, KeyPair? self) =>
+            DirectTransport.Instance.CreateHandler(address, self);
+
+        public async Task<DialedLink> DialAsync(Uri address, LinkParties parties, CancellationToken cancel)
+        {
+            if (parties.Peer != Core.Limits.Bank)
+            {
+                Dials.Enqueue(address);
+                using WebSocket ended = WebSocket.CreateFromStream(new MemoryStream(), new WebSocketCreationOptions());
+                await Handshake.ConnectAsync(ended, parties, LinkBinding.ForDial(address), cancel);
+            }
+
+            return await DirectTransport.Instance.DialAsync(address, parties, cancel);
+        }
     }
 
     private sealed class Warnings : ILoggerProvider, ILogger
