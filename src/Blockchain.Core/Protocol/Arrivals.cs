@@ -9,12 +9,10 @@ internal sealed class Arrivals(
 {
     private readonly TurnGuard _guard = new(context, roster, line);
 
-    /// <summary>The members that have restarted, and must not enter the next view.</summary>
-    public IEnumerable<int> HeldMembers => Ready.Where(IsHeld).Select(MemberOf).OfType<int>();
-
     private LedgerState Ledger => context.Ledger;
 
-    private IEnumerable<BankInput.Join> Waiting => joins.Waiting.Where(join => !line.AwaitsRound(join));
+    private IEnumerable<BankInput.Join> Waiting =>
+        line.HasOtherJoins ? joins.Waiting.Where(join => !line.AwaitsRound(join)) : [];
 
     private IEnumerable<BankInput.Join> Ready => Waiting.Where(rules.IsAdmissible);
 
@@ -22,7 +20,10 @@ internal sealed class Arrivals(
     /// <inheritdoc cref="TurnGuard.Review"/>
     public bool AreDue(IReadOnlySet<int> leavers)
     {
-        _guard.Review(leavers);
+        if (_guard.HasInterrupted || line.HasOtherJoins)
+        {
+            _guard.Review(leavers);
+        }
 
         // The others wait for a restarted member until a view replaces its earlier incarnation.
         if (Ready.Any(join => MemberOf(join) is not null || RepeatsKeyChange(join)))
@@ -30,22 +31,33 @@ internal sealed class Arrivals(
             return true;
         }
 
-        return Ready.Any(join => join.Request.Follows ? _guard.AllowsNewFollower : _guard.AllowsJoin)
+        return Ready.Any(MayInterrupt)
             && coalescer.TryAdmit(Ledger.Members.Count, Waiting.Count(), context.NowMs, roster.Detector.GraceMs);
     }
 
-    /// <summary>Chooses the joins that the next view may answer.</summary>
+    /// <summary>Chooses the joins that the next view may answer. Opening an account adds no member, so any view may do
+    /// that.</summary>
     /// <param name="isForThem">Whether nothing else needs that view.</param>
-    public BankInput.Join[] Choose(bool isForThem)
+    /// <param name="holdMember">Called with each member that has restarted, and must wait outside the view.</param>
+    public BankInput.Join[] Choose(bool isForThem, Action<int> holdMember)
     {
-        BankInput.Join[] chosen = [.. Waiting.Where(join => !IsHeld(join))];
-        if (isForThem || chosen.Any(join => rules.WantsPlace(join) && rules.IsAdmissible(join)))
+        if (!_guard.AllowsJoin)
+        {
+            Ready.Select(MemberOf).OfType<int>().ToList().ForEach(holdMember);
+            return [.. Waiting.Where(join => !rules.WantsPlace(join))];
+        }
+
+        if (Ready.Any(join => rules.WantsPlace(join) || (isForThem && MayInterrupt(join))))
         {
             _guard.OnJoinView();
         }
 
-        return chosen;
+        return All();
     }
+
+    /// <summary>Every waiting join, for a view that starts a round or records an order. Such views can follow each
+    /// other without end, so none of them might last long enough for a join to interrupt it.</summary>
+    public BankInput.Join[] All() => [.. Waiting];
 
     /// <summary>The join as the cause of a view.</summary>
     public string Describe(BankInput.Join join) => $"{join.Request.Name} " + join switch
@@ -56,8 +68,8 @@ internal sealed class Arrivals(
         _ => "joined",
     };
 
-    // Opening an account adds no member, so any view may do that.
-    private bool IsHeld(BankInput.Join join) => !_guard.AllowsJoin && rules.WantsPlace(join);
+    private bool MayInterrupt(BankInput.Join join) =>
+        join.Request.Follows ? _guard.AllowsNewFollower : _guard.AllowsJoin;
 
     private bool RepeatsKeyChange(BankInput.Join join) => KeyHandover.FindMissing(join.Request, Ledger) is not null;
 

@@ -318,6 +318,7 @@ internal sealed class Enrollment(
     private void OnEvicted(ViewInfo view)
     {
         bool isEndOfRound = context.State.Follows && !AwaitsTurn && !IsIn(view) && !context.IsQuitting;
+        bool wasInView = _state is not Joining;
         (View, _lingerUntilMs) = (view, long.MinValue);
         JoinAgain();
         if (isEndOfRound)
@@ -326,7 +327,11 @@ internal sealed class Enrollment(
             return;
         }
 
-        context.Tell(new ClientEvent.Evicted(view.Epoch));
+        if (wasInView)
+        {
+            context.Tell(new ClientEvent.Evicted(view.Epoch));
+        }
+
         if (context.State.Follows && !context.IsQuitting)
         {
             // The rounds that pass while it waits in line do not concern it.

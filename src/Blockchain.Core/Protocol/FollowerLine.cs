@@ -31,6 +31,11 @@ internal sealed class FollowerLine(
     /// a join.</summary>
     public IEnumerable<int> Finished => Seated.Skip(1).Any() && !IsTurnAwaited ? Seated.Where(Pipelines) : [];
 
+    /// <summary>Whether any join waits for something other than a round. Its cost does not depend on the line.
+    /// </summary>
+    public bool HasOtherJoins => joins.Waiting.Count > joins.LineLength
+        || (joins.LineLength > 0 && Ledger.Members.Any(member => Of(member).State == FollowerState.Rejoining));
+
     private LedgerState Ledger => context.Ledger;
 
     private IEnumerable<int> Seated => Ledger.Members.Where(member => Of(member).Seat is not null);
@@ -131,7 +136,7 @@ internal sealed class FollowerLine(
     /// given the time for one.</summary>
     /// <param name="leavers">The members that the next view removes anyway.</param>
     public bool IsDue(IReadOnlySet<int> leavers) =>
-        joins.HasLine && !IsTurnAwaited && Plan(leavers).Entering.Count > 0 && (ViewAgeMs >= RoundMs
+        joins.LineLength > 0 && !IsTurnAwaited && Plan(leavers).Entering.Count > 0 && (ViewAgeMs >= RoundMs
             || !Ledger.Members.Any(member => roster.VersionOf(member)?.Protocol < ToBank.Follow.SinceProtocol));
 
     /// <param name="leavers">The members that the next view removes anyway.</param>

@@ -16,7 +16,7 @@ internal sealed class JoinQueue(BankContext context)
     /// <summary>The followers that wait for a round, in the order in which they asked.</summary>
     public IEnumerable<BankInput.Join> Line => _waiting.Where(static join => join.Follower is not null);
 
-    public bool HasLine => _waiting.Exists(static join => join.Follower is not null);
+    public int LineLength { get; private set; }
 
     public BankInput.Join? Find(PublicKey key) => _waiting.Find(join => join.Request.PublicKey == key);
 
@@ -62,6 +62,7 @@ internal sealed class JoinQueue(BankContext context)
     {
         if (join.Follower is { } follower)
         {
+            LineLength = Line.Count();
             LineChanged?.Invoke(follower);
         }
     }

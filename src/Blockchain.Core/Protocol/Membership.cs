@@ -158,18 +158,16 @@ internal sealed class Membership(
             return;
         }
 
-        bool isNeeded = IsPendingDue() || line.IsDue(_pending.Leavers);
-        if (!arrivals.AreDue(_pending.Leavers) && !isNeeded)
+        bool isRoundDue = line.IsDue(_pending.Leavers), isPendingDue = IsPendingDue();
+        if (!arrivals.AreDue(_pending.Leavers) && !isRoundDue && !isPendingDue)
         {
             return;
         }
 
-        foreach (int member in arrivals.HeldMembers)
-        {
-            Remove(member, ViewCauses.Restarted);
-        }
-
-        BankInput.Join[] entering = [.. arrivals.Choose(isForThem: !isNeeded).Union(StartRound())];
+        BankInput.Join[] chosen = isRoundDue || _pending.Orders.Count > 0
+            ? arrivals.All()
+            : arrivals.Choose(isForThem: !isPendingDue, holdMember: id => Remove(id, ViewCauses.Restarted));
+        BankInput.Join[] entering = [.. chosen, .. StartRound()];
         foreach (BankInput.Join join in entering.Where(rules.IsAdmissible))
         {
             WantView(arrivals.Describe(join));

@@ -327,8 +327,10 @@ internal sealed class Reception(
             return waitedMs >= FailureDetector.ReconnectMs;
         }
 
-        // A call that timed out would blame the bank. A follower that has caught up keeps its place in line.
-        return join.Link is null && waitedMs >= MaxCallMs && (join.Follower is null || !rules.IsAdmissible(join));
+        // A call that timed out would blame the bank. An answer costs a follower its place in line, so it gets one
+        // only during a download, and only if it can then wait on its link.
+        return join.Link is null && waitedMs >= MaxCallMs
+            && (join.Follower is null || (join.Request.Version.HasRounds && rules.IsFarBehind(client, join)));
     }
 
     private void OnReport(int client, long settled) =>

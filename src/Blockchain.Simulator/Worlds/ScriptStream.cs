@@ -7,6 +7,10 @@ internal sealed class ScriptStream(World world, Prng random)
     private const int TimeoutMs = 90_000;
     private const int PollMs = 10;
 
+    // After this long, a real command gives up.
+    private const int JoinTimeoutMs = 30_000;
+
+    private readonly List<SimulatedClient> _scripts = [];
     private readonly int _payingPerMille = random.Pick([0, 700, 1_000, 1_000]);
     private readonly int _maxGapMs = random.Pick([10, 100, 300]);
 
@@ -22,7 +26,8 @@ internal sealed class ScriptStream(World world, Prng random)
         world.RunFor(TimeoutMs, () => payers.All(payer => payer.Client.Process!.IsReady));
         for (int scripts = random.Between(2, 4); scripts > 0; scripts--)
         {
-            StartLater(world.AddClient(follows: false));
+            _scripts.Add(world.AddClient(follows: false));
+            StartLater(_scripts[^1]);
         }
 
         OpenAccounts(random.Pick([0, 0, 5]));
@@ -34,6 +39,10 @@ internal sealed class ScriptStream(World world, Prng random)
         {
             throw new ViolationException("progress", $"{starved.Client.Name} cannot pay while scripts come and go");
         }
+
+        // The scripts that were held for the payers must get in too.
+        SimulatedClient[] held = [.. _scripts.Where(script => script.Process is { View: null })];
+        world.RunFor(TimeoutMs, () => held.All(script => script.Process is not { View: null }));
     }
 
     private void OpenAccounts(int count)
@@ -48,6 +57,13 @@ internal sealed class ScriptStream(World world, Prng random)
     private void StartLater(SimulatedClient script) => world.Schedule.After(random.Between(1, _maxGapMs), () =>
     {
         script.Start();
+        script.AfterInThisLife(JoinTimeoutMs, () =>
+        {
+            if (script.Process!.View is null)
+            {
+                throw new ViolationException("progress", $"the script {script.Name} is never admitted");
+            }
+        });
         Payer payer = new(world, script, gapMs: 0);
         if (random.PerMille(_payingPerMille))
         {

@@ -10,8 +10,8 @@ internal sealed class WaitingCheck(World world, IReadOnlyList<Payer> payers)
     private const int MaxInterruptions = 2;
     private const int FullViewMs = 4_000;
 
-    // Two heartbeats and a slow round trip, by which time the bank has heard of a wait.
-    private const int NoticeMs = 2_000;
+    // The interval between heartbeats, and the latency of a slow link.
+    private const int HeartbeatMs = 1_000;
 
     private readonly Dictionary<Payer, Wait> _waits = [];
     private IReadOnlyList<int> _members = [.. world.Bank.Process!.Ledger.Members];
@@ -32,9 +32,9 @@ internal sealed class WaitingCheck(World world, IReadOnlyList<Payer> payers)
                 payer.SinceMs!.Value, payer.IsSubmitted, members.Contains(payer.Client.Id), HasHadTurn(payer));
             Wait wait = _waits.GetValueOrDefault(payer) is { } known && known.Stage == stage
                 ? known
-                : _waits[payer] = new Wait(stage, nowMs);
+                : _waits[payer] = new Wait(stage, nowMs + NoticeMsOf(payer.Client, stage));
             bool isInterrupted =
-                isForJoin && !stage.HasHadTurn && nowMs - _viewMs < FullViewMs && nowMs - wait.SinceMs > NoticeMs;
+                isForJoin && nowMs > wait.KnownMs && !stage.HasHadTurn && nowMs - _viewMs < FullViewMs;
             if (isInterrupted && ++wait.Interruptions > MaxInterruptions)
             {
                 throw new ViolationException(
@@ -46,12 +46,24 @@ internal sealed class WaitingCheck(World world, IReadOnlyList<Payer> payers)
         (_members, _accounts, _viewMs) = (members, accounts, nowMs);
     }
 
+    /// <summary>How long the bank may take to learn of a wait. It knows that a follower which it seats needs a turn.
+    /// </summary>
+    private int NoticeMsOf(SimulatedClient client, Stage stage)
+    {
+        if (client.Follows && stage.IsInView && !_members.Contains(client.Id))
+        {
+            return 0;
+        }
+
+        return stage.IsSubmitted ? HeartbeatMs : 2 * HeartbeatMs;
+    }
+
     private bool HasHadTurn(Payer payer) => payer.IsSubmitted
         && payer.Client.Process!.Pending.All(transfer => world.Bank.Process!.Ledger.TryFind(transfer.Id, out _, out _));
 
     private sealed record Stage(long PaymentMs, bool IsSubmitted, bool IsInView, bool HasHadTurn);
 
-    private sealed record Wait(Stage Stage, long SinceMs)
+    private sealed record Wait(Stage Stage, long KnownMs)
     {
         public int Interruptions { get; set; }
     }

@@ -91,6 +91,62 @@ public sealed class BoundedWaitingTests
         }
     }
 
+    [Fact]
+    public void Beside_a_member_that_never_takes_its_turn_only_a_rare_join_waits_over_four_seconds()
+    {
+        Start(follows: false);
+        _network.Pay(Slow, 1, "1.00");
+        _network.RunFor(600, hold: IsApply);
+
+        long[] waits = [.. Enumerable.Range(0, 70).Select(_ => Rejoin(() => _network.RunFor(250, hold: IsApply)))];
+
+        waits.Where(wait => wait > 4_250).Select(wait => wait / 1_000).Should().Equal(16, 32);
+    }
+
+    [Fact]
+    public void Members_that_restart_while_joins_are_held_return_together()
+    {
+        TestNetwork network = new(clients: 9);
+        network.Pay(1, 2, "1.00");
+        network.RunFor(600, hold: IsApply);
+
+        for (int id = 2; id <= 9; id++)
+        {
+            network.Kill(id);
+            network.Restart(id);
+            network.RunFor(50, hold: IsApply);
+        }
+
+        network.Bank.Ledger.Members.Should().Equal(1, 2);
+        network.RunFor(2_100, hold: IsApply);
+        network.Bank.Ledger.Members.Should().HaveCount(9);
+    }
+
+    [Theory]
+    [InlineData(500)]
+    [InlineData(600)]
+    public void Rounds_beside_a_distant_member_do_not_keep_a_script_out(int delayMs)
+    {
+        Start(follows: true);
+        int[] followers = [Slow, 4, 5];
+        Array.ForEach(followers[1..], id => _network.AddClient($"follower-{id}", follows: true));
+        Dictionary<long, long> sentMs = [];
+
+        for (int run = 0; run < 6; run++)
+        {
+            Enumerable.Range(0, 40 + (3 * run)).ToList().ForEach(_ => Step());
+            Rejoin(Step).Should().BeLessThan(5_000);
+        }
+
+        void Step()
+        {
+            followers.Where(id => _network[id] is { Pending.Count: 0, Phase: ClientPhase.Following }).Take(1).ToList()
+                .ForEach(id => _network.Pay(id, 1, "0.01"));
+            _network.RunFor(50, hold: sent => sent is { From: 1 } or { To: 1 }
+                && (sentMs.TryAdd(sent.Number, _network.NowMs) || _network.NowMs - sentMs[sent.Number] < delayMs));
+        }
+    }
+
     private static bool IsApply(TestNetwork.Envelope sent) => sent.Message is ToBank.Apply;
 
     private bool IsSlowApply(TestNetwork.Envelope sent) => !HasViewLasted && IsApply(sent);
@@ -100,6 +156,21 @@ public sealed class BoundedWaitingTests
         _network.AddClient("slow", follows);
         _network.AddClient("script");
         _network.RunFor(1_000);
+    }
+
+    /// <returns>How long the script waited to be admitted again.</returns>
+    private long Rejoin(Action step)
+    {
+        _network.Feed(Limits.Bank, new BankInput.Received(Script, new ToBank.Leave()));
+        _network.Kill(Script);
+        _network.Restart(Script);
+        long startMs = _network.NowMs;
+        while (!_network.Bank.Ledger.IsMember(Script) && _network.NowMs - startMs < 60_000)
+        {
+            step();
+        }
+
+        return _network.NowMs - startMs;
     }
 
     /// <param name="leaves">False to restart without leaving, as after a crash.</param>

@@ -83,6 +83,23 @@ public sealed class CatchUpFirstTests
     }
 
     [Fact]
+    public void A_member_reports_its_eviction_once_however_many_views_pass_while_it_catches_up()
+    {
+        _network.AddClient("late");
+        _network.Paused.Add(Late);
+        _network.RunFor(3_000);
+        Grow(Far);
+        Latecomer.CanFetch = false;
+        _network.Paused.Clear();
+        _network.RunFor(600);
+
+        _network.AddClient("other");
+        _network.RunFor(600);
+
+        Latecomer.Happened<ClientEvent.Evicted>().Should().ContainSingle();
+    }
+
+    [Fact]
     public void A_current_client_is_admitted_before_its_hello_arrives()
     {
         _network.AddClient("late");
