@@ -28,6 +28,12 @@ internal sealed class WaitingCheck(World world, IReadOnlyList<Payer> payers)
         bool isForJoin = members.Except(_members).Any() || (accounts > _accounts && !_members.Except(members).Any());
         foreach (Payer payer in payers.Where(each => each.SinceMs is not null))
         {
+            if (!members.Contains(payer.Client.Id) && IsCatchingUp(payer.Client))
+            {
+                _waits.Remove(payer);
+                continue;
+            }
+
             Stage stage = new(
                 payer.SinceMs!.Value, payer.IsSubmitted, members.Contains(payer.Client.Id), HasHadTurn(payer));
             Wait wait = _waits.GetValueOrDefault(payer) is { } known && known.Stage == stage
@@ -57,6 +63,10 @@ internal sealed class WaitingCheck(World world, IReadOnlyList<Payer> payers)
 
         return stage.IsSubmitted ? HeartbeatMs : 2 * HeartbeatMs;
     }
+
+    // Only a follower that has caught up is waiting for a round.
+    private bool IsCatchingUp(SimulatedClient client) =>
+        world.Bank.Process!.Ledger.Count - client.Process!.Ledger.Count > world.MaxLag;
 
     private bool HasHadTurn(Payer payer) => payer.IsSubmitted
         && payer.Client.Process!.Pending.All(transfer => world.Bank.Process!.Ledger.TryFind(transfer.Id, out _, out _));
