@@ -20,6 +20,8 @@ internal sealed class Backlog(int maxLag)
     // A client that has been far behind may be on a slow link, where even maxLag blocks take long.
     private bool _isDownloading;
 
+    public bool HasFinishedLap { get; private set; }
+
     /// <param name="blocks">The length of the ledger.</param>
     /// <param name="claimed">What its join shows it to hold. That counts only until its first report.</param>
     public bool IsLong(long blocks, long claimed = 0) =>
@@ -37,7 +39,7 @@ internal sealed class Backlog(int maxLag)
             long gained = _settled - lap.From;
             _allowance = isQuick ? 2 * gained : 0;
             _isDownloading &= !isQuick && gained > maxLag;
-            _lap = null;
+            (_lap, HasFinishedLap) = (null, true);
         }
 
         _lap ??= new Lap(_settled, durable, nowMs);

@@ -320,9 +320,11 @@ internal sealed class Reception(
             return false;
         }
 
-        // A client that lost the first answer does not know its number, and cannot open a link without it.
+        // A client whose chain lacks its key needs an answer to learn its number. Until then it fetches no blocks, and
+        // may not even have a link.
         long waitedMs = context.NowMs - roster[client].AskedMs;
-        if (!rules.IsResponsive(client))
+        bool isFarBehind = join.Link is null && rules.IsFarBehind(client, join);
+        if (!rules.IsResponsive(client) || (isFarBehind && !roster[client].Backlog.HasFinishedLap))
         {
             return waitedMs >= FailureDetector.ReconnectMs;
         }
@@ -330,7 +332,7 @@ internal sealed class Reception(
         // A call that timed out would blame the bank. An answer costs a follower its place in line, so it gets one
         // only during a download, and only if it can then wait on its link.
         return join.Link is null && waitedMs >= MaxCallMs
-            && (join.Follower is null || (join.Request.Version.HasRounds && rules.IsFarBehind(client, join)));
+            && (join.Follower is null || (isFarBehind && join.Request.Version.HasRounds));
     }
 
     private void OnReport(int client, long settled) =>

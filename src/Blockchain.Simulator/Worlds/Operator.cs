@@ -22,6 +22,9 @@ internal sealed class Operator(World world)
     /// <summary>The names of the accounts that were ever revoked. A rollback may have undone that.</summary>
     public HashSet<string> Revoked { get; } = [];
 
+    /// <summary>Whether a suspension or closed admission is in force, or about to be.</summary>
+    public bool IsRestricting => !_isAdmissionOpen || _suspended.Count > 0;
+
     private Prng Random => world.Random;
 
     public void Begin()

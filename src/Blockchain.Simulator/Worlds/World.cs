@@ -299,13 +299,14 @@ internal sealed class World
     {
         _clients.ForEach(client => client.Retired |= client.IsSuperseded);
 
-        // Ordinary members cannot take turns in a view that is too small for them.
-        bool hasRoom = Followers.MaxMembers == Limits.Members;
-        if (hasRoom && Plan.Chosen.HasFlag(Fault.Join) && _admission.PerMille(60))
+        // Ordinary members cannot take turns in a view that is too small for them. The operator's last restriction
+        // may not have reached the bank yet, and would rightly refuse newcomers.
+        bool isOpen = Followers.MaxMembers == Limits.Members && !Operator.IsRestricting;
+        if (isOpen && Plan.Chosen.HasFlag(Fault.Join) && _admission.PerMille(60))
         {
             new Latecomer(this, _admission).Run();
         }
-        else if (hasRoom && Plan.Chosen.HasFlag(Fault.Leave) && _admission.PerMille(80))
+        else if (isOpen && Plan.Chosen.HasFlag(Fault.Leave) && _admission.PerMille(80))
         {
             new ScriptStream(this, _admission).Run();
         }

@@ -82,6 +82,27 @@ public sealed class CatchUpFirstTests
         ItGetsInAndPays();
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_client_that_has_a_link_but_no_chain_is_soon_told_its_number(bool follows)
+    {
+        _network.AddClient("late", follows);
+        _network.RunFor(1_000);
+        _network.Pay(Late, 1, "0.01");
+        _network.Kill(Late);
+        _network.RunFor(4_000);
+        Grow(Far);
+        Latecomer.Stored.Clear();
+        Latecomer.Checkpoint = null;
+
+        _network.Restart(Late);
+        _network.ConnectBank(Late);
+        _network.RunFor(1_500);
+
+        _network[Late].Phase.Should().Be(ClientPhase.Member);
+    }
+
     [Fact]
     public void A_member_reports_its_eviction_once_however_many_views_pass_while_it_catches_up()
     {
