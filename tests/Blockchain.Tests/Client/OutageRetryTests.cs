@@ -97,6 +97,21 @@ public sealed class OutageRetryTests : IAsyncLifetime
             (await prompt.RunAsync(CommandParser.Parse(line)[0].Command!, default)).Lines.Should()
                 .ContainSingle(line).Which.Should().Contain("has stopped");
         }
+
+        await RestartWithoutBankAsync();
+        (await PostAsync("/transfers", Rent)).Should().Match($"503{Unsent}", "it remembers the fork");
+    }
+
+    [Fact]
+    public async Task A_client_forgets_a_fork_once_the_bank_has_accepted_its_chain_again()
+    {
+        await _alice.DisposeAsync();
+        await File.WriteAllTextAsync(Path.Combine(Folder, "forked"), string.Empty);
+        _alice = await _network.MemberAsync("alice");
+
+        await RestartWithoutBankAsync();
+
+        (await PostAsync("/transfers", Rent)).Should().Match(Paid);
     }
 
     private static string Batch(params string[] keys) =>

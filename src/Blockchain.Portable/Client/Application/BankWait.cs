@@ -287,7 +287,7 @@ internal sealed class BankWait(
         {
             IsOutage = refusal is null && !session.BankReachable && !session.IsAnswered
                 && status is { Id: > 0, Phase: ClientPhase.Joining or ClientPhase.Installing }
-                && status.Id <= status.Accounts,
+                && status.Id <= status.Accounts && !session.Internals.HasSeenFork,
         };
     }
 

@@ -29,7 +29,10 @@ public sealed class ClientFolder : IDisposable
     {
         Path = path;
         _lock = folderLock;
+        Fork = new ForkMark(path);
     }
+
+    internal ForkMark Fork { get; }
 
     /// <summary>Where it is.</summary>
     public string Path { get; }

@@ -202,7 +202,12 @@ internal sealed partial class ClientService
 
         if (happened is ClientEvent.Alarm or ClientEvent.JoinRefused { Reason: JoinRefusal.Forked })
         {
+            folder.Fork.Update(isSet: true);
             _forkReport ??= ReportForkAsync(_process.Checkpoint);
+        }
+        else if (happened is ClientEvent.Installed or ClientEvent.Following && _forkReport is null)
+        {
+            folder.Fork.Update(isSet: false);
         }
 
         metrics.Happened(happened);

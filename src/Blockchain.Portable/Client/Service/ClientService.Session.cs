@@ -47,6 +47,9 @@ internal sealed partial class ClientService
     public bool IsKnownMember => _isMember;
 
     /// <inheritdoc/>
+    public bool HasSeenFork => folder.Fork.IsSet;
+
+    /// <inheritdoc/>
     public long PageBytesReceived => calls.PageBytesReceived;
 
     /// <inheritdoc/>
@@ -192,7 +195,8 @@ internal sealed partial class ClientService
         });
 
     /// <inheritdoc/>
-    public Task SyncAsync() => TrySyncAsync(ClientSessionExtensions.SyncTimeout, CancellationToken.None);
+    public Task SyncAsync() =>
+        bank.IsUp ? TrySyncAsync(ClientSessionExtensions.SyncTimeout, CancellationToken.None) : Task.CompletedTask;
 
     /// <inheritdoc/>
     public async Task<bool> TrySyncAsync(TimeSpan timeout, CancellationToken cancellationToken)
@@ -208,12 +212,13 @@ internal sealed partial class ClientService
             CancellationTokenSource.CreateLinkedTokenSource(timer.Token, cancellationToken);
         try
         {
+            long own = await ReadAsync(process => process.Ledger.Count);
             LedgerPageDto page = await calls.Bank.GetLedgerAsync(0, 1, either.Token);
             timer.CancelAfter(timeout);
 
-            // Without a link, another bank may have the address.
-            return page.Blocks is [var first] && first.Hash == folder.Identity.Ledger?.ToString()
-                && await ReachAsync(page.Count, either.Token);
+            // Without a link, another bank may have the address. A shorter ledger has been restored.
+            return page.Count >= own && page.Blocks is [var first]
+                && first.Hash == folder.Identity.Ledger?.ToString() && await ReachAsync(page.Count, either.Token);
         }
         catch (Exception error) when (BankCalls.IsExpected(error) && !cancellationToken.IsCancellationRequested)
         {

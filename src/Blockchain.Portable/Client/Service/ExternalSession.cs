@@ -16,6 +16,8 @@ internal sealed class ExternalSession(IClientSession session) : IClientInternals
 
     public bool IsKnownMember => false;
 
+    public bool HasSeenFork => false;
+
     public long PageBytesReceived => 0;
 
     public Namesake? Namesake => null;

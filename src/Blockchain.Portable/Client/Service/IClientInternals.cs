@@ -18,6 +18,9 @@ internal interface IClientInternals
     /// <summary>True if the event loop's last step left the client in the lock group.</summary>
     bool IsKnownMember { get; }
 
+    /// <summary>Whether it has stopped on a fork, in this run or an earlier one, and has not joined since.</summary>
+    bool HasSeenFork { get; }
+
     /// <inheritdoc cref="BankCalls.PageBytesReceived"/>
     long PageBytesReceived { get; }
 
