@@ -16,6 +16,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     private const int MostPayments = 3;
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan ShortDownload = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(50);
     private readonly Broadcast<ClientEvent>.Listener _events = session.Events.Follow();
     private readonly Dictionary<TransferId, Token> _tokens = [];
@@ -69,6 +70,11 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         while (time.GetElapsedTime(since) < Patience && session.BankTrouble is null && !await IsSettledInAsync())
         {
             if (time.GetElapsedTime(since) > BankProbe.Fresh && await session.IsBankRestoringAsync())
+            {
+                break;
+            }
+
+            if (time.GetElapsedTime(since) > ShortDownload && await _queries.IsDownloadingAsync())
             {
                 break;
             }

@@ -68,7 +68,7 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
             _reported = replica.IsBehind ? settled : null;
         }
 
-        _reported ??= replica.CatchUp.Durable.Index - settled >= Limits.PushedBlocks ? settled : null;
+        _reported ??= replica.IsFarBehind ? settled : null;
         if (_reported is not null)
         {
             replica.CatchUp.Hurry();

@@ -41,6 +41,9 @@ internal sealed class Replica(
     /// <summary>Whether it knows of a durable block that it has not settled.</summary>
     public bool IsBehind => CatchUp.Durable.Index >= Chain.SettledCount;
 
+    /// <summary>Whether it lacks so many blocks that the bank keeps it out of the view (rule 21).</summary>
+    public bool IsFarBehind => CatchUp.Durable.Index - Chain.SettledCount >= Limits.PushedBlocks;
+
     /// <summary>Whether the bank's history includes this chain. After a reconnect the bank must show that again,
     /// because a restored one may have reused the numbers of views and accounts.</summary>
     public bool IsConfirmedByBank => _links <= 1 || (_coveringHead is { } head && Ledger.Holds(head));

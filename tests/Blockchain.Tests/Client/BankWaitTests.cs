@@ -95,6 +95,27 @@ public sealed class BankWaitTests
         (await queries.ExplainWaitAsync(default)).Should().StartWith("catching up");
     }
 
+    [Fact]
+    public async Task A_follower_that_is_far_behind_reports_its_download_instead_of_its_place_in_line()
+    {
+        TestNetwork network = new(clients: 2);
+        network.AddClient("late", follows: true);
+        network.RunFor(1_000);
+        network.Clients[2].CanFetch = false;
+        Enumerable.Range(0, 300).ToList().ForEach(_ => network.Pay(1, 2, "0.01"));
+        network.RunFor(1_000);
+        ClientQueries queries = new(new FakeSession(network, 3));
+        (await queries.StatusAsync()).IsCatchingUp.Should().BeTrue();
+
+        network.Pay(3, 1, "1");
+        network.RunFor(100);
+
+        network[3].Line.Should().NotBeNull();
+        (await queries.WaitingForAsync()).Should().Equal("missing blocks");
+        (await queries.ExplainWaitAsync(default)).Should()
+            .Be($"catching up with the ledger: {network[3].Ledger.Count} of {network.BankStored.Count} blocks");
+    }
+
     /// <summary>Client 1 has returned, and gets the blocks that it has missed only from the test.</summary>
     private static TestNetwork Behind()
     {

@@ -191,7 +191,7 @@ internal sealed class BankWait(
             {
                 // Waiting for a round is not an outage. A user who is told the reason decides how long to wait.
                 since = time.GetTimestamp();
-                if (time.GetElapsedTime(explainedAt) > StallAfter)
+                if (time.GetElapsedTime(explainedAt) > StallAfter && !download.IsCatchingUp)
                 {
                     explainedAt = since;
                     place = Report(await _queries.ExplainWaitAsync(cancellationToken), place);

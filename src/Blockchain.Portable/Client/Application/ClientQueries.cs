@@ -59,6 +59,8 @@ internal sealed class ClientQueries(IClientSession session)
         IsCatchingUp = IsCatchingUp(process),
     });
 
+    public Task<bool> IsDownloadingAsync() => session.ReadAsync(process => process.IsDownloading);
+
     /// <summary>A client that has stopped replays no result: after a fork, that payment may be lost.</summary>
     public Task<Rejection?> RefuseIfStoppedAsync() =>
         session.ReadAsync(process => process.Phase == ClientPhase.Stopped ? Rejection.Of(SubmitFault.Stopped) : null);
@@ -132,7 +134,7 @@ internal sealed class ClientQueries(IClientSession session)
     {
         string[] members = await session.ReadAsync<string[]>(process => process switch
         {
-            { Line: null } when IsCatchingUp(process) => [MissingBlocks],
+            { Line: null } or { IsDownloading: true } when IsCatchingUp(process) => [MissingBlocks],
             { Line.Slow: [] } => [ATurn],
             _ => [.. process.Blockers.Select(Wording.With(process.Ledger).Account)],
         });
@@ -147,17 +149,17 @@ internal sealed class ClientQueries(IClientSession session)
             return $"waiting for the bank, which is not accepting transfers: {reason}. Accepted transfers are kept.";
         }
 
-        string? inLine = await session.ReadAsync(
-            process => process.Line is { } line ? Wording.With(process.Ledger).Of(line) : null);
+        string? inLine = await session.ReadAsync(process =>
+            process is { Line: { } line, IsDownloading: false } ? Wording.With(process.Ledger).Of(line) : null);
         return inLine ?? await WaitingForAsync() switch
         {
             [TheBank] => "waiting for the bank",
             [ATurn] => "waiting for a turn",
-            [MissingBlocks] => DownloadWatch.Describe(await session.ReadAsync(own => own.Chain.ContiguousCount)),
+            [MissingBlocks] => await session.ReadAsync(DownloadWatch.Describe),
             var members => $"waiting for {string.Join(", ", members)} to reply or release the lock",
         };
     }
 
     private static bool IsCatchingUp(ClientProcess process) =>
-        process is { IsBehind: true, Phase: ClientPhase.Joining or ClientPhase.Installing };
+        process is { IsDownloading: true } or { IsBehind: true, Phase: ClientPhase.Joining or ClientPhase.Installing };
 }

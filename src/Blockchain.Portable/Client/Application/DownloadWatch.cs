@@ -1,4 +1,5 @@
 using Blockchain.Client.Service;
+using Blockchain.Core.Protocol;
 
 namespace Blockchain.Client.Application;
 
@@ -20,7 +21,9 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
     /// <summary>When the download last advanced; at first, when the wait began.</summary>
     public long AdvancedAt { get; private set; } = time.GetTimestamp();
 
-    public static string Describe(long blocks) => $"catching up with the ledger; blocks so far: {blocks}";
+    public static string Describe(ClientProcess process) => process.KnownCount > process.Chain.ContiguousCount
+        ? $"catching up with the ledger: {process.Chain.ContiguousCount} of {process.KnownCount} blocks"
+        : $"catching up with the ledger: {process.Chain.ContiguousCount} blocks so far";
 
     /// <param name="isDownloading">True for a download before the join, which the protocol does not know of.</param>
     public async Task PollAsync(bool isDownloading = false)
@@ -46,7 +49,7 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
         if (IsCatchingUp && (_reportedAt is not { } last || time.GetElapsedTime(last) >= ReportEvery))
         {
             _reportedAt = AdvancedAt;
-            notice?.Invoke(Describe(blocks) + (position.Bytes > 0 ? $", and {position.Bytes / 1_000} kB more" : ""));
+            notice?.Invoke(await session.ReadAsync(Describe));
         }
     }
 }
