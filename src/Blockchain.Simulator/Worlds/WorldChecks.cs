@@ -426,6 +426,10 @@ internal sealed class WorldChecks(World world)
     private bool IsJustified(JoinRefusal reason, SimulatedClient host) => reason switch
     {
         JoinRefusal.Revoked or JoinRefusal.InvalidKey when world.Operator.Revoked.Contains(host.Name) => true,
+
+        // A dishonest guardian can replace a key unasked, and the bank refuses the old one before that is durable.
+        JoinRefusal.InvalidKey when world.Liar is not null && _ledger!.HasKey(host.Key)
+            && _ledger.FindOwner(host.Key) is null => true,
         JoinRefusal.InvalidKey or JoinRefusal.NameTaken => world.Succession.IsContested(host) || host.IsSuperseded
             || _unidentified.Contains(host),
         JoinRefusal.Suspended or JoinRefusal.AdmissionClosed => world.Operator.HasRestricted,
