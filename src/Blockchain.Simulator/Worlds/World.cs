@@ -216,7 +216,9 @@ internal sealed class World
     {
         Coverage.Count(Happening.BankCrash);
         Bank.Kill(why);
-        Schedule.After(Random.Between(20, LeaseMs), Bank.Start);
+
+        // By then a standby may have taken over, and the replaced bank must not take the ledger back.
+        Schedule.After(Random.Between(20, LeaseMs), () => Bank.Start());
     }
 
     /// <summary>A number for a life of a bank that none has had.</summary>

@@ -34,6 +34,21 @@ public sealed class TakeoverTests
         (world.Bank.Disk.Policy.Fork is null).Should().Be(isReplaced);
     }
 
+    [Fact]
+    public void A_delayed_restart_does_not_revive_a_bank_that_has_been_replaced()
+    {
+        World world = new(1, new WorldOptions(1, Fault.None, ProtocolRules.All), trace: null);
+        SimulatedBank first = world.Bank;
+        first.Start();
+        world.CrashBank("killed");
+
+        world.TakeOver();
+        world.RunFor(2 * world.LeaseMs, () => false);
+
+        first.Process.Should().BeNull();
+        world.Bank.Process.Should().NotBeNull();
+    }
+
     /// <returns>The join of a stopped client whose checkpoint is ahead of the restarted bank.</returns>
     private static JoinRequest RollBackBehindClient(World world)
     {
