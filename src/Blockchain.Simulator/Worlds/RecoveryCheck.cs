@@ -18,6 +18,7 @@ internal sealed class RecoveryCheck(World world, Histories history)
     private readonly HashSet<Hash> _resolved = [];
     private readonly HashSet<string> _suspended = [];
     private bool _wasClockBehind;
+    private bool _hasWritten;
     private bool _isExplicit;
     private long _startedMs;
 
@@ -45,8 +46,11 @@ internal sealed class RecoveryCheck(World world, Histories history)
         _isExplicit = Bank.Policy.AwaitsAllAccounts;
         _heard.Clear();
         _suspended.Clear();
-        _wasClockBehind = false;
+        (_wasClockBehind, _hasWritten) = (false, false);
     }
+
+    /// <summary>The bank has appended a block of its own.</summary>
+    public void OnWritten() => _hasWritten = true;
 
     /// <summary>Notes the bank's reasons to distrust blocks that no checkpoint covers.</summary>
     public void OnFetched(IReadOnlyList<Block> blocks)
@@ -81,6 +85,8 @@ internal sealed class RecoveryCheck(World world, Histories history)
 
     public void OnAlarm(BankEvent.Alarm alarm)
     {
+        // Its first blocks may equal the lost ones by chance. Having written them, it can recover no others.
+        HasForked |= IsBehind && _hasWritten;
         Require(HasForked, "alarm", $"the bank accuses client {alarm.Client}: {alarm.Evidence.Explanation}");
         Require(
             !history.Ancestry(alarm.Evidence.Other).Any(_resolved.Contains), "resolution",

@@ -294,6 +294,11 @@ internal sealed class WorldChecks(World world)
             }
         }
 
+        if (supplier is null)
+        {
+            Recovery.OnWritten();
+        }
+
         if (!_ordered.IsWhole)
         {
             throw new ViolationException("atomicity", "the bank stored part of a request or view change");
