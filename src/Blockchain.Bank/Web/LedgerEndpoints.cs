@@ -95,9 +95,7 @@ internal static class LedgerEndpoints
         bool wantsBytes = request.GetTypedHeaders().Accept.Any(
             static accept => accept.MediaType.Equals(BlockStream.ContentType, StringComparison.OrdinalIgnoreCase));
         IResult answer = wantsBytes
-            ? TypedResults.Bytes(
-                BlockStream.Write([.. store.Read(from, limit).Select(row => Block.Decode(row.Bytes.Span))]),
-                BlockStream.ContentType)
+            ? new BinaryPage([.. store.Read(from, limit).Select(row => Block.Decode(row.Bytes.Span))])
             : TypedResults.Ok(Page(store, from, limit));
         return store.IsHeld() ? answer : throw new BankBusyException();
     }

@@ -1,4 +1,3 @@
-using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
@@ -36,16 +35,13 @@ internal sealed class HeldChainReader(Func<ReadAccess> bank, Func<IReadOnlyDicti
     private static async Task<HeldChain?> TryReadAsync(int holder, ReadAccess access, CancellationToken cancel)
     {
         using IBankApi asBank = access.Bank();
-        using IClientApi asClient = access.Client();
+        using LedgerDownload download =
+            holder == 0 ? LedgerDownload.FromBank(access) : LedgerDownload.FromClient(access);
         try
         {
             // First the checkpoint, then the blocks: a running process moves both forward.
             Checkpoint? checkpoint = await ReadCheckpointAsync(asBank, cancel);
-            IReadOnlyList<Block> blocks = await ReadBlocksAsync(
-                from => holder == 0
-                    ? asBank.GetBlocksAsync(from, Limits.FetchBlocks, cancel)
-                    : asClient.GetBlocksAsync(from, Limits.FetchBlocks, cancel));
-            return new HeldChain(holder, blocks, checkpoint);
+            return new HeldChain(holder, await ReadBlocksAsync(download, cancel), checkpoint);
         }
         catch (HttpRequestException)
         {
@@ -53,13 +49,11 @@ internal sealed class HeldChainReader(Func<ReadAccess> bank, Func<IReadOnlyDicti
         }
     }
 
-    private static async Task<IReadOnlyList<Block>> ReadBlocksAsync(Func<long, Task<IReadOnlyList<Block>>> read)
+    private static async Task<IReadOnlyList<Block>> ReadBlocksAsync(LedgerDownload download, CancellationToken cancel)
     {
         List<Block> blocks = [];
-        IReadOnlyList<Block> page;
-        do
+        await foreach (IReadOnlyList<Block> page in download.ReadAllAsync(0, cancel))
         {
-            page = await read(blocks.Count);
             blocks.AddRange(page);
             if (blocks.Count > MostBlocks)
             {
@@ -69,7 +63,7 @@ internal sealed class HeldChainReader(Func<ReadAccess> bank, Func<IReadOnlyDicti
                         + "'blockchain export' writes longer ones.");
             }
         }
-        while (page.Count == Limits.FetchBlocks);
+
         return blocks;
     }
 

@@ -1,61 +1,138 @@
+using System.IO.Compression;
+using System.Web;
+using Blockchain.Core;
+using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Blockchain.Tests.Links;
 
-/// <summary>A body of 1 MB, which takes 16 s at 500 kbit/s, against a timeout of 15 s.</summary>
+/// <summary>Downloads of 10,000 blocks over links that are slow or cut, against a timeout of 15 s.</summary>
 public sealed class SlowDownloadTests
 {
-    private const int BodyBytes = 1_000_000;
+    private static readonly Block[] Ledger =
+    [
+        .. Enumerable.Range(1, 10_000).Select(epoch => new Block.View(
+            epoch, new BlockKey(new Token(epoch, Limits.Bank), 0), epoch, [],
+            new PublicKey(Hash.Of(BitConverter.GetBytes(epoch)).Value, default))),
+    ];
+
     private readonly FakeTimeProvider _time = new();
-    private readonly List<long> _progress = [];
+    private readonly List<int> _requests = [];
 
     [Fact]
-    public async Task A_page_of_blocks_may_take_as_long_as_it_keeps_arriving()
+    public async Task A_page_may_take_as_long_as_it_keeps_arriving()
     {
-        (await GetAsync(BlockStream.ContentType, bitsPerSecond: 500_000)).Should().HaveCount(BodyBytes);
+        using LedgerDownload download = Connect(bitsPerSecond: 16_000);
 
-        _progress.TakeLast(2).Should().Equal(BodyBytes, 0);
+        (await ReadAllAsync(download)).Should().Equal(Ledger.Select(block => block.Epoch));
+        _requests.Should().Equal(0, 4_096, 8_192);
+    }
+
+    [Fact]
+    public async Task The_next_page_is_requested_before_the_caller_asks_for_it()
+    {
+        using LedgerDownload download = Connect();
+
+        await download.ReadPageAsync(0, default);
+
+        _requests.Should().Equal(0, 4_096);
     }
 
     [Theory]
-    [InlineData(BlockStream.ContentType, 1_000)]
-    [InlineData("application/json", 500_000)]
-    public async Task A_page_that_trickles_and_any_other_slow_body_time_out(string type, int bitsPerSecond) =>
-        await this.Awaiting(test => test.GetAsync(type, bitsPerSecond)).Should().ThrowAsync<TaskCanceledException>()
-            .Where(fault => fault.InnerException is TimeoutException);
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_download_that_is_cut_resumes_after_its_last_whole_block(bool compresses)
+    {
+        using LedgerDownload download = Connect(cutAfter: 30_000, compresses: compresses);
+
+        (await ReadAllAsync(download)).Should().Equal(Ledger.Select(block => block.Epoch));
+        _requests.Should().HaveCountGreaterThan(10).And.OnlyHaveUniqueItems();
+    }
 
     [Fact]
-    public async Task A_page_that_is_too_long_is_not_read() =>
-        await this.Awaiting(test => test.GetAsync(BlockStream.ContentType, 500_000, maxBytes: 10_000)).Should()
-            .ThrowAsync<HttpRequestException>().WithMessage("*10000 bytes");
-
-    private async Task<byte[]> GetAsync(string type, int bitsPerSecond, long maxBytes = BodyBytes)
+    public async Task A_page_that_trickles_times_out_and_keeps_its_whole_blocks()
     {
-        using HttpMessageInvoker http = new(
-            new DownloadTimeoutHandler(TimeSpan.FromSeconds(15), maxBytes, _time, _progress.Add)
-            {
-                InnerHandler = new Server(type, new SlowStream(_time, bitsPerSecond)),
-            });
-        using HttpRequestMessage request = new();
-        using HttpResponseMessage response = await http.SendAsync(request, default);
-        return await response.Content.ReadAsByteArrayAsync();
+        using LedgerDownload download = Connect(bitsPerSecond: 1_000, compresses: false);
+
+        BlockPage page = await download.Pages.ReadAsync(0, default);
+
+        page.IsCut.Should().BeTrue();
+        page.Blocks.Count.Should().BeInRange(1, 30);
     }
 
-    private sealed class Server(string type, Stream body) : HttpMessageHandler
+    [Fact]
+    public async Task A_download_that_gets_no_block_fails()
+    {
+        using LedgerDownload download = Connect(cutAfter: 10);
+
+        await download.Awaiting(ReadAllAsync).Should().ThrowAsync<HttpRequestException>().WithMessage("*was lost*");
+    }
+
+    [Fact]
+    public async Task A_page_is_not_decompressed_beyond_the_size_limit()
+    {
+        Link? link = null;
+        using LedgerDownload download = Connect(_ => link = new(Compress(new byte[2 * Rest.MaxAnswerBytes]), _time));
+
+        await download.Awaiting(ReadAllAsync).Should().ThrowAsync<ApiException>()
+            .Where(fault => fault.Type == ProblemTypes.InvalidAnswer);
+        link!.Left.Should().BePositive();
+    }
+
+    private static async Task<List<int>> ReadAllAsync(LedgerDownload download) =>
+        await download.ReadAllAsync(0, default).SelectMany(page => page).Select(block => block.Epoch).ToListAsync();
+
+    private static byte[] Compress(byte[] bytes)
+    {
+        using MemoryStream compressed = new();
+        using (GZipStream gzip = new(compressed, CompressionLevel.Fastest))
+        {
+            gzip.Write(bytes);
+        }
+
+        return compressed.ToArray();
+    }
+
+    private LedgerDownload Connect(int bitsPerSecond = int.MaxValue, int? cutAfter = null, bool compresses = true) =>
+        Connect(
+            from =>
+            {
+                _requests.Add(from);
+                byte[] page = BlockStream.Write([.. Ledger.Skip(from).Take(Limits.FetchBlocks)]);
+                return new Link(compresses ? Compress(page) : page, _time, bitsPerSecond, cutAfter);
+            },
+            compresses);
+
+    private LedgerDownload Connect(Func<int, Stream> serve, bool compresses = true) => new(
+        new HttpClient(new Server(serve, compresses)) { BaseAddress = new("http://127.0.0.1") }, "/ledger", _time);
+
+    private sealed class Server(Func<int, Stream> serve, bool compresses) : HttpMessageHandler
     {
         protected override Task<HttpResponseMessage> SendAsync(
-            HttpRequestMessage request, CancellationToken cancellationToken) => Task.FromResult(
-            new HttpResponseMessage { Content = new StreamContent(body) { Headers = { ContentType = new(type) } } });
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            string from = HttpUtility.ParseQueryString(request.RequestUri!.Query)["from"]!;
+            StreamContent content = new(serve(int.Parse(from, System.Globalization.CultureInfo.InvariantCulture)));
+            content.Headers.ContentEncoding.Add(compresses ? "gzip" : "identity");
+            return Task.FromResult(new HttpResponseMessage { Content = content });
+        }
     }
 
-    private sealed class SlowStream(FakeTimeProvider time, int bitsPerSecond) : MemoryStream(new byte[BodyBytes])
+    private sealed class Link(byte[] body, FakeTimeProvider time, int bitsPerSecond = int.MaxValue, int? cutAfter = null)
+        : MemoryStream(body)
     {
-        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+        public int Left { get; private set; } = body.Length;
+
+        public override async ValueTask<int> ReadAsync(
+            Memory<byte> buffer, CancellationToken cancellationToken = default)
         {
-            Memory<byte> packet = buffer[..Math.Min(buffer.Length, 1_000)];
-            time.Advance(TimeSpan.FromSeconds(8.0 * packet.Length / bitsPerSecond));
-            return base.ReadAsync(packet, cancellationToken);
+            int size = (int)Math.Min(Math.Min(buffer.Length, 1_000), (cutAfter ?? int.MaxValue) - Position);
+            time.Advance(TimeSpan.FromSeconds(8.0 * size / bitsPerSecond));
+            int count = size > 0 ? await base.ReadAsync(buffer[..size], cancellationToken) : throw new IOException();
+            Left -= count;
+            return count;
         }
     }
 }

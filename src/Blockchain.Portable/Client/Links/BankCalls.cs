@@ -15,15 +15,14 @@ internal sealed class BankCalls : IDisposable
 {
     private readonly BankAddresses _banks;
     private readonly KeyPair _keys;
-    private IBankApi _bank;
-    private long _pageBytes;
+    private Connection _connection;
 
     /// <summary>Calls the bank where it is at the time.</summary>
     public BankCalls(BankAddresses banks, KeyPair keys)
     {
         (_banks, _keys) = (banks, keys);
-        _bank = ConnectBank();
-        banks.Moved += Renew;
+        _connection = ConnectBank();
+        banks.Moved += Reconnect;
     }
 
     /// <summary>Blocks per download. A tab verifies each page on its only thread, and answers nobody meanwhile.
@@ -34,17 +33,23 @@ internal sealed class BankCalls : IDisposable
     public Uri Address => _banks.Current;
 
     /// <summary>What the bank serves.</summary>
-    public IBankApi Bank => _bank;
+    public IBankApi Bank => _connection.Api;
 
     /// <summary>How much has arrived of the page that the bank is sending; 0 between pages.</summary>
-    public long PageBytesReceived => Volatile.Read(ref _pageBytes);
+    public long PageBytesReceived => _connection.Download.Pages.BytesReceived;
 
     /// <summary>Whether a request to join was sent, with or without an answer.</summary>
     internal bool HasSentJoin { get; private set; }
 
     /// <summary>The bank was silent: no call waits for it any longer, and none is made on a connection from
-    /// before.</summary>
-    public void Renew() => Interlocked.Exchange(ref _bank, ConnectBank()).Dispose();
+    /// before. A page that is still arriving has only delayed the bank's messages, and goes on.</summary>
+    public void Renew()
+    {
+        if (!_connection.Download.Pages.IsArriving)
+        {
+            Reconnect();
+        }
+    }
 
     /// <summary>Other routes of the bank, called with this account's key. The caller disposes of the result.</summary>
     public T Connect<T>(JsonSerializerContext types) => Rest.Connect<T>(Address, types, _keys);
@@ -120,10 +125,12 @@ internal sealed class BankCalls : IDisposable
     {
         if (AsksBank(fetch))
         {
-            return new ClientInput.Fetched(fetch.From, await _bank.GetBlocksAsync(
-                fetch.From, PageBlocks, cancellationToken).ConfigureAwait(false));
+            BlockPage page =
+                await _connection.Download.ReadPageAsync(fetch.From, cancellationToken).ConfigureAwait(false);
+            return new ClientInput.Fetched(fetch.From, page.Blocks);
         }
 
+        // A member gets no longer than any other call, or it could keep this client from catching up.
         Uri endpoint = Pin.Member(fetch.Endpoint, source)
             ?? throw new HttpRequestException($"client {fetch.Source} has no address");
         using IClientApi member = Rest.Client(endpoint, _keys);
@@ -137,9 +144,17 @@ internal sealed class BankCalls : IDisposable
             or OperationCanceledException or ObjectDisposedException;
 
     /// <inheritdoc/>
-    public void Dispose() => _bank.Dispose();
+    public void Dispose() => _connection.Download.Dispose();
 
-    private IBankApi ConnectBank() => Rest.Bank(_banks.Current, _keys, bytes => Volatile.Write(ref _pageBytes, bytes));
+    private void Reconnect() => Interlocked.Exchange(ref _connection, ConnectBank()).Download.Dispose();
+
+    // Both use one client, so that a short catch-up needs no second TLS handshake.
+    private Connection ConnectBank()
+    {
+        HttpClient http = Rest.Connect(_banks.Current, _keys);
+        return new Connection(
+            Rest.Over<IBankApi>(http, WireJson.Default), new(http, BankRoutes.Ledger, TimeProvider.System));
+    }
 
     private async Task<ClientInput> JoinThereAsync(
         JoinRequest request, Hash? known, CancellationToken cancellationToken)
@@ -148,7 +163,7 @@ internal sealed class BankCalls : IDisposable
         {
             Hash ledger = known ?? await AskLedgerAsync(cancellationToken).ConfigureAwait(false);
             HasSentJoin = true;
-            JoinAnswerDto answer = await _bank
+            JoinAnswerDto answer = await Bank
                 .JoinAsync(JoinBody.Signed(ledger, request, _keys.Sign), cancellationToken).ConfigureAwait(false);
             return new ClientInput.Joined(answer.ToAccepted());
         }
@@ -167,9 +182,11 @@ internal sealed class BankCalls : IDisposable
     /// <summary>The id of the ledger that the bank keeps.</summary>
     public async Task<Hash> AskLedgerAsync(CancellationToken cancellationToken)
     {
-        LedgerPageDto page = await _bank.GetLedgerAsync(0, 1, cancellationToken).ConfigureAwait(false);
+        LedgerPageDto page = await Bank.GetLedgerAsync(0, 1, cancellationToken).ConfigureAwait(false);
         return page.Blocks is [{ Hash: var first }] && Hash.TryParse(first, out Hash ledger)
             ? ledger
             : throw new HttpRequestException("the bank has not initialized its ledger yet");
     }
+
+    private sealed record Connection(IBankApi Api, LedgerDownload Download);
 }

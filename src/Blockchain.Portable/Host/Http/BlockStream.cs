@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -10,6 +11,9 @@ public static class BlockStream
 {
     /// <summary>Accept this, and <c>/ledger</c> and <c>/chain</c> answer in this form.</summary>
     public const string ContentType = "application/octet-stream";
+
+    /// <summary>The content encoding with which a bank compresses a page.</summary>
+    internal const string Encoding = "gzip";
 
     /// <summary>The blocks as bytes; at most <see cref="Limits.FetchBlocks"/>.</summary>
     public static byte[] Write(IReadOnlyList<Block> blocks)
@@ -41,5 +45,17 @@ public static class BlockStream
         }
 
         return blocks;
+    }
+
+    /// <summary>The bytes of a truncated sequence, up to the end of its last whole block.</summary>
+    internal static ReadOnlySpan<byte> WholeBlocksOf(ReadOnlySpan<byte> bytes)
+    {
+        ReadOnlySpan<byte> rest = bytes;
+        while (BinaryPrimitives.TryReadUInt32BigEndian(rest, out uint length) && length <= rest.Length - sizeof(uint))
+        {
+            rest = rest[(sizeof(uint) + (int)length)..];
+        }
+
+        return bytes[..^rest.Length];
     }
 }

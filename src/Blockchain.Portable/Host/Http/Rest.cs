@@ -9,8 +9,8 @@ namespace Blockchain.Host.Http;
 /// and errors in two kinds.</summary>
 public static class Rest
 {
-    private const int MaxAnswerBytes = 32 << 20;
-    private static readonly TimeSpan OverallTimeout = TimeSpan.FromSeconds(15);
+    internal const int MaxAnswerBytes = 32 << 20;
+    internal static readonly TimeSpan OverallTimeout = TimeSpan.FromSeconds(15);
 
     /// <summary>The HTTP half of <c>Transport.Current</c>, which sets it: this folder cannot depend on links.</summary>
     internal static Func<Uri, KeyPair?, HttpMessageHandler> CreateHandler { private get; set; } =
@@ -20,18 +20,8 @@ public static class Rest
 
     /// <summary>The bank at this address.</summary>
     /// <param name="self">The own key, to show that there is an account; null for none.</param>
-    public static IBankApi Bank(Uri address, KeyPair? self = null) => Bank(address, self, progress: null);
-
-    /// <summary>The same, with the progress of its downloads. Only the bank may send a page slowly: a member could use
-    /// that to keep a client from catching up.</summary>
-    internal static IBankApi Bank(Uri address, KeyPair? self, Action<long>? progress)
-    {
-        HttpClient http = Connect(
-            address, self, next: null,
-            new DownloadTimeoutHandler(OverallTimeout, MaxAnswerBytes, TimeProvider.System, progress));
-        http.Timeout = Timeout.InfiniteTimeSpan;
-        return Over<IBankApi>(http, WireJson.Default);
-    }
+    public static IBankApi Bank(Uri address, KeyPair? self = null) =>
+        Connect<IBankApi>(address, WireJson.Default, self);
 
     /// <summary>The client at this address.</summary>
     /// <param name="self">The own key, to show that there is an account; null for none.</param>
@@ -57,26 +47,25 @@ public static class Rest
         RestService.ForGenerated<T>(http, new RefitSettings(new WireContent(types))
         {
             ExceptionFactory = static async answer => answer.IsSuccessStatusCode ? null : await RefusedAsync(answer),
-            DeserializationExceptionFactory = static (answer, _) => new(new ApiException(
-                200, ProblemTypes.InvalidAnswer, "invalid response",
-                $"the response to {answer.RequestMessage?.RequestUri?.PathAndQuery} is invalid; the server may be "
-                    + "another program or another version")),
-            TransportExceptionFactory = (_, fault, _) => fault.InnerException is TimeoutException
-                ? new HttpRequestException($"{http.BaseAddress} did not answer in time", fault)
-                : fault,
+            DeserializationExceptionFactory = static (answer, _) =>
+                new(InvalidAnswer(answer.RequestMessage?.RequestUri?.PathAndQuery)),
+            TransportExceptionFactory = (_, fault, _) =>
+                fault.InnerException is TimeoutException ? TimedOut(http, fault) : fault,
         });
 
-    private static HttpClient Connect(
-        Uri address, KeyPair? self, Func<CancellationToken, Task<Uri>>? next, DelegatingHandler? timeouts = null)
-    {
-        HttpMessageHandler handler = new RetryHandler { InnerHandler = CreateHandler(address, self) };
-        if (timeouts is not null)
-        {
-            timeouts.InnerHandler = handler;
-            handler = timeouts;
-        }
+    internal static ApiException InvalidAnswer(string? path) => new(
+        200, ProblemTypes.InvalidAnswer, "invalid response",
+        $"the response to {path} is invalid; the server may be another program or another version");
 
-        handler = new WholeAnswerHandler(MaxAnswerBytes) { InnerHandler = handler };
+    internal static HttpRequestException TimedOut(HttpClient http, Exception fault) =>
+        new($"{http.BaseAddress} did not answer in time", fault);
+
+    internal static HttpClient Connect(Uri address, KeyPair? self, Func<CancellationToken, Task<Uri>>? next = null)
+    {
+        HttpMessageHandler handler = new WholeAnswerHandler(MaxAnswerBytes)
+        {
+            InnerHandler = new RetryHandler { InnerHandler = CreateHandler(address, self) },
+        };
         return new HttpClient(next is null ? handler : new FollowHandler(next) { InnerHandler = handler })
         {
             // Messages name it, and an invitation is not for them.

@@ -6,12 +6,16 @@ namespace Blockchain.Host.Http;
 /// end to wait for.</summary>
 internal sealed class WholeAnswerHandler(long maxBytes) : DelegatingHandler
 {
+    /// <summary>Marks a request whose sender enforces both limits on a successful response.</summary>
+    public static readonly HttpRequestOptionsKey<bool> IsStreamed = new(nameof(IsStreamed));
+
     /// <inheritdoc/>
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken)
     {
         HttpResponseMessage answer = await base.SendAsync(request, cancellationToken);
-        if (answer.Content.Headers.ContentType?.MediaType != "text/event-stream")
+        bool isStreamed = answer.IsSuccessStatusCode && request.Options.TryGetValue(IsStreamed, out _);
+        if (!isStreamed && answer.Content.Headers.ContentType?.MediaType != "text/event-stream")
         {
             await answer.Content.LoadIntoBufferAsync(maxBytes, cancellationToken);
             answer.Content = answer.Content.Headers.ContentLength == 0 ? new EmptyContent() : answer.Content;
