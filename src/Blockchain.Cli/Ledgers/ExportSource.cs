@@ -15,7 +15,7 @@ namespace Blockchain.Cli.Ledgers;
 /// would write the same members and values for it.</summary>
 public sealed class ExportSource(string title, ExportFile file) : LedgerSource(title)
 {
-    private const int LongestLine = 1 << 16;
+    private const int LongestLine = ExportFile.MaxBlockLength;
 
     // An export of 0.1.0 is recognized by the absence of these members. It is all format 1 and has no END line.
     private static readonly string[] LaterMembers = ["format", "paymentKey", "transfers"];

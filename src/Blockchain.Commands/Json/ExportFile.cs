@@ -12,6 +12,9 @@ public sealed class ExportFile(string path) : IDisposable
     /// <summary>The path that means standard input.</summary>
     public const string StandardInput = "-";
 
+    /// <summary>The size limit of a block of a bank's ledger, in characters.</summary>
+    internal const int MaxBlockLength = 1 << 16;
+
     private readonly List<long> _lines = [];
     private JsonObjectReader? _reader;
     private Lazy<byte[]?>? _peeked;
@@ -26,7 +29,7 @@ public sealed class ExportFile(string path) : IDisposable
     {
         try
         {
-            return (_peeked ??= new(() => ReadNext(MaxReceiptLength))).Value ?? [];
+            return (_peeked ??= new(() => ReadNext(MaxReceiptLength, ReceiptPrefix.IsPossible))).Value ?? [];
         }
         catch (FormatFaultException)
         {
@@ -77,12 +80,12 @@ public sealed class ExportFile(string path) : IDisposable
         (_reader, _peeked) = (null, null);
     }
 
-    private byte[]? ReadNext(int maxLength)
+    private byte[]? ReadNext(int maxLength, Func<byte[], bool>? mayExceedBlock = null)
     {
         _reader ??= Open();
         try
         {
-            return _reader.Read(maxLength);
+            return _reader.Read(maxLength, MaxBlockLength, mayExceedBlock);
         }
         finally
         {

@@ -20,7 +20,16 @@ public sealed class JsonObjectReader(TextReader text) : IDisposable
 
     /// <summary>Reads the next object as UTF-8; null at the end of the text.</summary>
     /// <exception cref="FormatFaultException">The text is malformed, or the object is too long.</exception>
-    public byte[]? Read(int maxLength)
+    public byte[]? Read(int maxLength) => Read(maxLength, usualLength: int.MaxValue, mayContinue: null);
+
+    /// <inheritdoc/>
+    public void Dispose() => text.Dispose();
+
+    /// <summary>The same for an object that is rarely long. Runs of white space are shortened to one character.
+    /// </summary>
+    /// <param name="mayContinue">Gets the start of the object at its usual length, and whenever that has doubled.
+    /// </param>
+    internal byte[]? Read(int maxLength, int usualLength, Func<byte[], bool>? mayContinue)
     {
         bool isSeparated = SkipSeparator();
         Line = _line;
@@ -34,16 +43,17 @@ public sealed class JsonObjectReader(TextReader text) : IDisposable
             throw new FormatFaultException("expected a JSON object");
         }
 
-        CopyObject(maxLength);
+        CopyObject(maxLength, usualLength, mayContinue);
         return IsSpace(_next) || _next is End or '{' || (_inArray && _next is ',' or ']')
-            ? Encoding.UTF8.GetBytes(_object.ToString())
+            ? CopiedBytes()
             : throw new FormatFaultException("unexpected text after the JSON object");
     }
 
-    /// <inheritdoc/>
-    public void Dispose() => text.Dispose();
-
     private static bool IsSpace(int character) => character is ' ' or '\t' or '\r' or '\n';
+
+    private static FormatFaultException TooLong(int limit) => new($"the JSON object is longer than {limit} characters");
+
+    private byte[] CopiedBytes() => Encoding.UTF8.GetBytes(_object.ToString());
 
     private bool SkipSeparator()
     {
@@ -63,10 +73,11 @@ public sealed class JsonObjectReader(TextReader text) : IDisposable
         return false;
     }
 
-    private void CopyObject(int maxLength)
+    private void CopyObject(int maxLength, int usualLength, Func<byte[], bool>? mayContinue)
     {
         _object.Clear();
         (int depth, bool inString, bool isEscaped) = (0, false, false);
+        (long length, long checkAt) = (0, usualLength);
         do
         {
             if (_next == End || (inString && _next is '\r' or '\n'))
@@ -74,15 +85,24 @@ public sealed class JsonObjectReader(TextReader text) : IDisposable
                 throw new FormatFaultException(_next == End ? "the file is truncated here" : "a string is not closed");
             }
 
-            if (_object.Length == maxLength)
+            if (length++ == maxLength)
             {
-                throw new FormatFaultException($"the JSON object is longer than {maxLength} characters");
+                throw TooLong(maxLength);
+            }
+
+            if (_object.Length == checkAt && mayContinue is not null)
+            {
+                checkAt = mayContinue(CopiedBytes()) ? 2 * checkAt : throw TooLong(usualLength);
             }
 
             depth += inString ? 0 : _next switch { '{' => 1, '}' => -1, _ => 0 };
             inString ^= _next == '"' && !isEscaped;
             isEscaped = _next == '\\' && !isEscaped;
-            _object.Append((char)_next);
+            if (mayContinue is null || inString || !IsSpace(_next) || !IsSpace(_object[^1]))
+            {
+                _object.Append((char)_next);
+            }
+
             Advance();
         }
         while (depth > 0);
