@@ -30,6 +30,7 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
             throw new CliException(ExitCode.Usage, $"{source.Title} is a {source.Kind}, not a bank ledger.");
         }
 
+        (source as UrlSource)?.KeepBlocks();
         ParallelAudit audit = new();
         AuditReport report = await source.AuditAsync(audit, cancellation);
         Authentication counted = Verification.Authenticate(source, audit.Ledger, report, bankKey);
