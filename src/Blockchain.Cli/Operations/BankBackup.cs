@@ -126,18 +126,27 @@ internal static class BankBackup
             SnapshotDto snapshot = await admin.GetSnapshotAsync(cancel);
             Checkpoint end = WireConvert.ToCheckpoint(snapshot.Checkpoint);
             StoredPolicy.Save(target, StoredPolicy.Parse(snapshot.Policy));
-            using IBankApi api = Rest.Bank(address);
+            using LedgerDownload download = LedgerDownload.FromBank(new ReadAccess(address));
+            DownloadProgress progress = DownloadProgress.InTerminal("the ledger");
             LedgerState ledger = new();
-            while (target.Count <= end.Index)
+            await foreach (IReadOnlyList<Block> page in download.ReadAllAsync(0, cancel))
             {
-                int count = (int)Math.Min(Limits.FetchBlocks, end.Index + 1 - target.Count);
-                Append(target, ledger, await api.GetBlocksAsync(target.Count, count, cancel));
+                Append(target, ledger, [.. page.Take((int)Math.Min(page.Count, end.Index + 1 - ledger.Count))]);
+                if (ledger.Count > end.Index)
+                {
+                    target.Append(new LedgerBatch(target.Count, [], [], end));
+                    return true;
+                }
+
+                progress.Report(ledger.Count, end.Index + 1);
             }
 
-            target.Append(new LedgerBatch(target.Count, [], [], end));
-            return true;
+            throw MissingOrInvalid(ledger.Count);
         }
     }
+
+    private static IntegrityException MissingOrInvalid(long index) =>
+        new(index, "it is missing or invalid. Run verify on the ledger.");
 
     private static LedgerState Copy(
         ILedgerReader source, ILedgerStore target, BankPolicy policy, CancellationToken cancel)
@@ -171,7 +180,7 @@ internal static class BankBackup
             [.. blocks.TakeWhile(block => ledger.TryAppend(block) == LedgerFault.None).Select(_ => ledger.Head)];
         if (blocks.Count == 0 || hashes.Length < blocks.Count)
         {
-            throw new IntegrityException(ledger.Count, "it is missing or invalid. Run verify on the ledger.");
+            throw MissingOrInvalid(ledger.Count);
         }
 
         // An interrupted restore has stored some of them already.

@@ -2,11 +2,14 @@ using System.Collections.Concurrent;
 using System.Web;
 using Blockchain.Benchmarks.Joining;
 using Blockchain.Cli;
+using Blockchain.Cli.Ledgers;
 using Blockchain.Core;
+using Blockchain.Core.Audit;
 using Blockchain.Host.Keys;
 using Blockchain.Host.Links;
 using Blockchain.Tests.Listener;
 using Blockchain.Tests.Operations;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Blockchain.Tests.Audit;
 
@@ -41,12 +44,59 @@ public sealed class RemoteLedgerTests : IAsyncLifetime
         File.ReadAllText(_site.PathOf("remote")).Should().Be(File.ReadAllText(_site.PathOf("local")));
     }
 
+    [Fact]
+    public async Task A_download_that_is_cut_resumes_after_its_last_whole_block()
+    {
+        _recorder.CutsAfter = 50_000;
+
+        (await RunAsync("export", Bank, "--output", _site.PathOf("export"))).Should().Be(0);
+
+        _recorder.PageStarts.Should().HaveCountGreaterThan(2).And.BeInAscendingOrder().And.OnlyHaveUniqueItems();
+        await ExpectWholeLedgerAsync("export");
+    }
+
+    [Fact]
+    public async Task A_backup_resumes_too()
+    {
+        _recorder.CutsAfter = 50_000;
+
+        (await RunAsync("backup", _site.PathOf("backup"))).Should().Be(0);
+
+        _recorder.PageStarts.Should().HaveCountGreaterThan(2).And.OnlyHaveUniqueItems();
+        await ExpectWholeLedgerAsync("backup");
+    }
+
+    [Fact]
+    public void Progress_is_reported_only_every_few_seconds()
+    {
+        (FakeTimeProvider time, StringWriter output) = (new(), new() { NewLine = "\n" });
+        DownloadProgress progress = new("bank", output, time);
+
+        for (int blocks = 1; blocks <= 4; blocks++)
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            progress.Report(blocks, expected: 3);
+        }
+
+        output.ToString().Should().Be("downloading bank: 2 of 3 blocks\ndownloading bank: 4 blocks so far\n");
+    }
+
+    private async Task ExpectWholeLedgerAsync(string name)
+    {
+        using LedgerSource source = LedgerSources.FindOne(_site.PathOf(name), new(_site.Data));
+        (await Verification.AuditAsync(source, default)).Report.Should()
+            .Match<AuditReport>(report => report.Holds && report.Count >= Blocks);
+    }
+
     private Task<int> RunAsync(params string[] arguments) =>
         ScopedTransport.RunAsync(_recorder, () => CommandLine.RunAsync([.. arguments, "--data", _site.Data]));
 
     private sealed class Recorder : ITransport
     {
         public ConcurrentQueue<long> PageStarts { get; } = [];
+
+        /// <summary>The bytes of a page that arrive before its connection fails.</summary>
+        public int CutsAfter { get; set; } = int.MaxValue;
 
         public bool ReachesPeers => true;
 
@@ -59,15 +109,31 @@ public sealed class RemoteLedgerTests : IAsyncLifetime
 
     private sealed class Handler(Recorder recorder) : DelegatingHandler
     {
-        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancel)
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
         {
+            HttpResponseMessage response = await base.SendAsync(request, cancellationToken);
             var query = HttpUtility.ParseQueryString(request.RequestUri!.Query);
-            if (query["limit"] is not (null or "1") && long.TryParse(query["from"], out long from))
+            if (query["limit"] is null or "1" || !long.TryParse(query["from"], out long from))
             {
-                recorder.PageStarts.Enqueue(from);
+                return response;
             }
 
-            return base.SendAsync(request, cancel);
+            recorder.PageStarts.Enqueue(from);
+            using HttpContent whole = response.Content;
+            byte[] body = await whole.ReadAsByteArrayAsync(cancellationToken);
+            response.Content = new StreamContent(
+                body.Length > recorder.CutsAfter ? new CutStream(body[..recorder.CutsAfter]) : new MemoryStream(body));
+            whole.Headers.ContentEncoding.ToList().ForEach(response.Content.Headers.ContentEncoding.Add);
+            return response;
         }
+    }
+
+    private sealed class CutStream(byte[] bytes) : MemoryStream(bytes)
+    {
+        public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
+            Position < Length
+                ? base.ReadAsync(buffer, cancellationToken)
+                : throw new IOException("the connection was reset");
     }
 }
