@@ -8,6 +8,7 @@ using Blockchain.Benchmarks.Downloads;
 using Blockchain.Benchmarks.Groups;
 using Blockchain.Benchmarks.Growth;
 using Blockchain.Benchmarks.Hall;
+using Blockchain.Benchmarks.Joining;
 using Blockchain.Benchmarks.Mining;
 using Blockchain.Benchmarks.Network;
 using Blockchain.Benchmarks.Newcomers;
@@ -54,7 +55,7 @@ internal static class BenchCommand
 
     private static readonly Setting<string?> Peers = new(
         "--peers", "postgres: also start PostgreSQL and run the transfers under an advisory lock. With --distance, "
-            + "postgres skips release 0.7.0, and none skips PostgreSQL too.",
+            + "postgres skips release 0.7.0, and none skips PostgreSQL too. With --join, none skips release 0.7.0.",
         "LIST", null, ParsePeers);
 
     private static readonly Setting<string> Data = new(
@@ -205,6 +206,8 @@ internal static class BenchCommand
             scripts/bench --distance 100ms --class 6 --peers none
             scripts/bench --class 300 --follow --simulate 1 --distance 100ms --minutes 60
             scripts/bench --native --newcomer 20000
+            scripts/bench --native --join 2000,20000,300000
+            scripts/bench --join 20000 --parts terminal,report --peers none
             scripts/bench --hall 30,300
             scripts/bench --stranger
             scripts/bench --growth --blocks 1000,100000
@@ -225,7 +228,7 @@ internal static class BenchCommand
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
                 Tabs.Option, RoundTrip.Option, Bursts.Option, Minutes.Option, Newcomer.Option, Callers.Option, Quick,
-                Program.Option, Native, Json,
+                Program.Option, Native, Json, .. JoinCommand.Options,
             ],
             RunAsync);
         command.Options.Add(new HelpOption());
@@ -250,7 +253,7 @@ internal static class BenchCommand
         (int[] clients, HallCommand? hall) = (settings.Read(Clients) ?? [], HallCommand.Read(settings));
         (bool isTls, bool isStranger) = (settings.Read(Tls), settings.Read(Stranger));
         (int connections, int downloads) = (settings.Read(Connections), settings.Read(Phones));
-        int behind = settings.Read(Newcomer);
+        (int behind, JoinCommand? join) = (settings.Read(Newcomer), JoinCommand.Read(settings, Rounds, Peers));
         int[]? callers = ReadCallers(context);
         BenchOptions options = ReadOptions(context, callers is not null);
         (bool isGrowth, int[] blocks) = ReadGrowth(settings);
@@ -262,7 +265,7 @@ internal static class BenchCommand
         (bool IsGiven, string Name)[] kinds =
         [
             (isPow, "--pow"), (isGrowth, "--growth"), (isTls, "--tls"), (isStranger, "--stranger"),
-            (downloads > 0, "--downloads"), (behind > 0, "--newcomer"),
+            (downloads > 0, "--downloads"), (behind > 0, "--newcomer"), (join is not null, "--join"),
             (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
             (options.Logging, "--logging"), (imported > 0, "--import"), (entries > 0, "--page"),
             (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0 && distance is null, "--class"),
@@ -296,6 +299,7 @@ internal static class BenchCommand
                 : follow ? await ClassCommand.RunFollowersAsync(options, members, other, asJson, context.Stopping)
                 : members > 0 ? await ClassCommand.RunAsync(options, members, other, asJson, context.Stopping)
                 : hall is not null ? await hall.RunAsync(options.Data, asJson, context.Stopping)
+                : join is not null ? await join.RunAsync(options.Data, asJson, context.Stopping)
                 : isStranger ? await BotherAsync(options, connections, asJson, context.Stopping)
                 : backup > 0 ? await BackUpAsync(options, backup, asJson, context.Stopping)
                 : imported > 0 ? await ImportRun.RunAsync(options, imported, asJson, context.Stopping)

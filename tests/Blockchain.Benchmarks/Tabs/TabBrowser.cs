@@ -71,23 +71,14 @@ internal sealed class TabBrowser(IBrowserContext context, string name) : IAsyncD
             .Sum(sizes => sizes.ResponseHeadersSize + sizes.ResponseBodySize);
     }
 
-    /// <returns>Seconds until the stored account's balance shows.</returns>
-    public async Task<double> ReturnAsync(Uri link)
-    {
-        long start = Stopwatch.GetTimestamp();
-        await Page.GotoAsync(link.GetLeftPart(UriPartial.Authority));
-        await Page.WaitForFunctionAsync("() => document.querySelector('.figure')");
-        return Stopwatch.GetElapsedTime(start).TotalSeconds;
-    }
-
     /// <returns>The milliseconds that each payment took.</returns>
-    public Task<double[]> PayAsync(int count) => Page.EvaluateAsync<double[]>(
+    public Task<double[]> PayAsync(int count, string payee = TabBank.Payee) => Page.EvaluateAsync<double[]>(
         """
         async ([to, amount, count, timeout]) => {
             const { post } = await import("/member/api.js");
             const times = [];
             while (times.length < count) {
-                const [key, start] = [crypto.randomUUID(), performance.now()];
+                const [key, start] = [crypto.getRandomValues(new Uint32Array(4)).join("-"), performance.now()];
                 let result;
                 do {
                     result = await post("/transfers", { to, amount: `${amount}`, key });
@@ -100,22 +91,21 @@ internal sealed class TabBrowser(IBrowserContext context, string name) : IAsyncD
             return times;
         }
         """,
-        new object[] { TabBank.Payee, (double)TabBank.Amount, count, TimeoutMs });
+        new object[] { payee, (double)TabBank.Amount, count, TimeoutMs });
 
     /// <returns>The CPU time that all processes of this browser use meanwhile, in milliseconds.</returns>
     public async Task<double> MeasureCpuAsync(Func<Task> work)
     {
-        await using ICDPSession session = await context.Browser!.NewBrowserCDPSessionAsync();
-        double before = await ReadAsync();
+        BrowserUsage before = await ReadUsageAsync();
         await work();
-        return 1000 * (await ReadAsync() - before);
-
-        async Task<double> ReadAsync() => (await session.SendAsync("SystemInfo.getProcessInfo"))!.Value
-            .GetProperty("processInfo").EnumerateArray().Sum(process => process.GetProperty("cpuTime").GetDouble());
+        return 1000 * (await ReadUsageAsync()).SecondsSince(before);
     }
 
-    public Task<double> ReadWasmMemoryAsync() =>
-        Page.Workers.Single().EvaluateAsync<double>("getDotnetRuntime(0).Module.HEAPU8.length");
+    public async Task<BrowserUsage> ReadUsageAsync()
+    {
+        await using ICDPSession session = await context.Browser!.NewBrowserCDPSessionAsync();
+        return new((await session.SendAsync("SystemInfo.getProcessInfo"))!.Value.GetProperty("processInfo"));
+    }
 
     public Task ExpectBalanceAsync(decimal balance) =>
         Page.Locator(".figure").First.GetByText(FormattableString.Invariant($"{balance:0.00}")).WaitForAsync();

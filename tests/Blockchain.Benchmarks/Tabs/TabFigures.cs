@@ -4,7 +4,7 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Benchmarks.Tabs;
 
-/// <summary>The figures of <c>--tabs</c> or <c>--downloads</c>, and the targets that were missed.</summary>
+/// <summary>Figures of the browser client's benchmarks, and the targets that were missed.</summary>
 internal sealed class TabFigures
 {
     private readonly TextTable _table = new("figure", ">value", "target");

@@ -125,6 +125,21 @@ public sealed class BenchTests : IDisposable
     }
 
     [Fact]
+    public async Task Joining_counts_what_a_new_client_and_a_report_download()
+    {
+        RunResult result = await RunAsync(
+            "--join", "2000", "--parts", "terminal,report", "--peers", "none", "--json", "--data", _data.Path);
+
+        result.ExitCode.Should().Be(0, result.ToString());
+        JsonElement figures = JsonElement.Parse(result.Lines[0]);
+        Figure("ledger: signatures").Should().Be(533);
+        Figure("terminal: traffic over the chain's size").Should().BeInRange(0.2, 0.9);
+        Figure("report: traffic over the chain's size").Should().BeInRange(0.2, 0.9);
+
+        double Figure(string name) => figures.GetProperty(name).GetProperty("2000").GetDouble();
+    }
+
+    [Fact]
     public async Task Lengths_of_ledgers_without_growth_are_refused()
     {
         RunResult result = await RunAsync("--blocks", "5000");

@@ -1,0 +1,95 @@
+using System.Diagnostics;
+using Blockchain.Benchmarks.Tabs;
+using Microsoft.Playwright;
+
+namespace Blockchain.Benchmarks.Joining;
+
+/// <summary>A member's visits in one browser profile, each in a new Chromium process.</summary>
+/// <param name="record">Takes the name and the value of a figure.</param>
+internal sealed class TabVisits(IPlaywright playwright, JoinBank bank, Uri link, Action<string, double> record)
+{
+    public const string FirstCpu = "first visit, CPU s";
+    public const string FirstMemory = "first visit, peak MB";
+    public const string FirstSteps = "first visit, steps of progress";
+    public const string ReturnBalance = "return until a balance shows, s";
+    public const string ReturnReady = "return until it can pay, s";
+
+    private const double IdleCores = 0.1;
+    private const int MaxSettlingSeconds = 30;
+
+    // The form says what the member can spend once the client has opened the account. Only then does Review work.
+    private const string WatchReturn = """
+        globalThis.returned = new Promise(resolve => {
+            let balanceMs;
+            new MutationObserver((_, observer) => {
+                if (!balanceMs && document.querySelector(".figure")) {
+                    balanceMs = performance.now();
+                    location.hash = "#/pay";
+                } else if (balanceMs && document.querySelector("main")?.textContent.includes("You can spend")) {
+                    observer.disconnect();
+                    resolve([balanceMs, performance.now()]);
+                }
+            }).observe(document, { childList: true, subtree: true, characterData: true });
+        });
+        """;
+
+    private static readonly TimeSpan ReturnTimeout = TimeSpan.FromMinutes(5);
+
+    public async Task MeasureFirstAsync()
+    {
+        await using TabBrowser tab = await LaunchAsync();
+        BrowserUsage before = await WaitUntilIdleAsync(tab);
+        Stopwatch watch = Stopwatch.StartNew();
+        (double opening, int steps) = await tab.JoinAsync(link);
+        record("first visit, s", watch.Elapsed.TotalSeconds);
+        record("first visit after the click, s", opening);
+
+        // What the tab stores for its next visit is part of this one.
+        BrowserUsage after = await WaitUntilIdleAsync(tab);
+        record(FirstCpu, after.RendererSecondsSince(before));
+        record("first visit, whole browser, CPU s", after.SecondsSince(before));
+        record(FirstMemory, after.ReadPeakRendererBytes() / 1e6);
+        record("first visit, traffic MB", bank.Bytes / 1e6);
+        record(FirstSteps, steps);
+        await tab.PayAsync(1, JoinLedger.Payee);
+    }
+
+    public async Task MeasureReturnsAsync(int rounds)
+    {
+        List<double[]> visits = [];
+        while (visits.Count < rounds)
+        {
+            await using TabBrowser tab = await LaunchAsync();
+            await tab.Page.AddInitScriptAsync(WatchReturn);
+            await WaitUntilIdleAsync(tab);
+            await tab.Page.GotoAsync(link.GetLeftPart(UriPartial.Authority));
+            double[] times = await tab.Page.EvaluateAsync<double[]>("returned").WaitAsync(ReturnTimeout);
+            await tab.PayAsync(1, JoinLedger.Payee);
+            visits.Add([.. times, await tab.Page.EvaluateAsync<double>("performance.now()")]);
+        }
+
+        foreach ((int i, string name) in new[] { ReturnBalance, ReturnReady, "return until it has paid, s" }.Index())
+        {
+            record(name, Stats.Median(visits.Select(times => times[i])) / 1000);
+        }
+    }
+
+    // A tab stores its state up to a second after it has opened the account.
+    private static async Task<BrowserUsage> WaitUntilIdleAsync(TabBrowser tab)
+    {
+        BrowserUsage now = await tab.ReadUsageAsync();
+        for (int second = 1; second <= MaxSettlingSeconds; second++)
+        {
+            await Task.Delay(1000);
+            (BrowserUsage earlier, now) = (now, await tab.ReadUsageAsync());
+            if (second > 1 && now.SecondsSince(earlier) < IdleCores)
+            {
+                break;
+            }
+        }
+
+        return now;
+    }
+
+    private Task<TabBrowser> LaunchAsync() => TabBrowser.LaunchAsync(playwright, bank.Data, "newcomer");
+}
