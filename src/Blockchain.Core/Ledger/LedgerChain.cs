@@ -37,6 +37,9 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
 {
     private readonly List<ProvisionalBlock> _provisional = [];
 
+    // A lower bound on ContiguousCount, which saves scanning the pages of a download again and again.
+    private long _contiguous;
+
     /// <summary>The settled blocks and what they amount to.</summary>
     public LedgerState Settled => settled;
 
@@ -100,6 +103,7 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
         }
 
         _provisional.Insert(place, new ProvisionalBlock(block, index, default));
+        _contiguous = Math.Min(_contiguous, settled.Count + place);
         return true;
     }
 
@@ -109,13 +113,13 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
     {
         get
         {
-            int count = 0;
+            int count = (int)Math.Max(0, _contiguous - settled.Count);
             while (count < _provisional.Count && _provisional[count].Index == settled.Count + count)
             {
                 count++;
             }
 
-            return settled.Count + count;
+            return _contiguous = settled.Count + count;
         }
     }
 
@@ -154,6 +158,7 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
 
         _provisional.RemoveRange(place, end - place);
         _provisional.InsertRange(place, fetched);
+        _contiguous = from + blocks.Count;
         HashFrom(place);
         return true;
     }
@@ -189,12 +194,39 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
     {
         if (_provisional.RemoveAll(entry => entry.Block.Epoch < epoch) > 0)
         {
+            _contiguous = 0;
             HashFrom(0);
         }
     }
 
     /// <summary>Drops everything provisional.</summary>
-    public void DropProvisional() => _provisional.Clear();
+    public void DropProvisional()
+    {
+        _provisional.Clear();
+        _contiguous = 0;
+    }
+
+    /// <summary>Where settling up to a durable block can pause after at least <paramref name="count"/> blocks.
+    /// </summary>
+    /// <returns>Null if nowhere, or if the provisional blocks do not lead to that block.</returns>
+    internal BlockRef? FindPause(BlockRef durable, int count)
+    {
+        long last = durable.Index - settled.Count;
+        if (last >= _provisional.Count || _provisional[(int)last].Hash != durable.Hash)
+        {
+            return null;
+        }
+
+        for (int place = count - 1; place < last; place++)
+        {
+            if (EndsGroup(settled.Count + place))
+            {
+                return new BlockRef(settled.Count + place, _provisional[place].Hash);
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>Whether the provisional block at an index is known to end a request or a view change.</summary>
     internal bool EndsGroup(long index)

@@ -139,6 +139,10 @@ public sealed class BankProcess
     /// <summary>Whether a client's link is up.</summary>
     public bool IsConnected(int client) => _roster.IsConnected(client);
 
+    /// <summary>Whether a client's join is held until it has downloaded more blocks.</summary>
+    internal bool IsCatchingUp(int client) =>
+        _joins.Find(client) is not null && _roster[client].Backlog.IsLong(Ledger.Count);
+
     /// <summary>The connected followers that are outside the view, with their addresses.</summary>
     public IEnumerable<MemberInfo> Followers =>
         _roster.Connected.Where(IsFollowing).Select(id => new MemberInfo(id, _roster[id].Endpoint));

@@ -28,6 +28,9 @@ public sealed class CatchUp(int patienceMs)
     /// <summary>Whether an answer is outstanding.</summary>
     public bool InFlight { get; private set; }
 
+    /// <summary>Whether the last fetch failed or did not help.</summary>
+    internal bool HasMissed => _turn > 0;
+
     /// <summary>The longest artificial delay of a peer's messages. Changing it restarts the wait, so that a fetch does
     /// not overtake messages that were just let through.</summary>
     internal int DelayMs { get; set => (field, _waitingSinceMs) = (value, -1); } = patienceMs;
@@ -116,7 +119,7 @@ public sealed class CatchUp(int patienceMs)
         _waitingSinceMs = -1;
         _isSuspended = false;
         int passed = _marks.FindIndex(mark => mark.Index >= settled);
-        _marks.RemoveRange(0, passed < 0 ? _marks.Count - 1 : passed);
+        _marks.RemoveRange(0, passed < 0 ? Math.Max(0, _marks.Count - 1) : passed);
     }
 
     /// <summary>Starts a fetch.</summary>

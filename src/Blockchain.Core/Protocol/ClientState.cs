@@ -58,6 +58,13 @@ public sealed record ClientState
     /// <summary>The key changes that led to its key, oldest first.</summary>
     internal IReadOnlyList<KeyHandover> KeyHandovers { get; init; } = [];
 
+    /// <summary>Whether a long download settles page by page. Hosts of earlier releases lack the output for that.
+    /// </summary>
+    internal bool SettlesPages { get; init; }
+
+    /// <summary>About how many blocks one step may settle, for a host with one thread; null for any number.</summary>
+    internal int? SettleBlocks { get; init; }
+
     internal bool AcceptsNameOf(Account own) => !IsNameBound || own == Ledger.FindNamed(Name);
 }
 

@@ -12,6 +12,10 @@ internal sealed class Replica(
     ClientContext context, ISignatureScheme signatures, Action<Block.Payment, long, Hash> paid, Action<Token> advanced)
 {
     private const long StoreCheckpointEveryMs = 1_000;
+    private const string Rewritten = "the bank's ledger differs from what it had on disk before";
+
+    // Enough for one page to arrive while another settles.
+    private const int MaxUnsettled = 2 * Limits.FetchBlocks;
 
     private readonly List<Transfer> _received = [];
     private JoinAccepted? _unproven;
@@ -24,10 +28,14 @@ internal sealed class Replica(
     private int _links;
     private long _peerFetches;
     private bool _hasAskedBank;
+    private long _fetchTarget;
+    private bool _hasYielded;
 
     public LedgerChain Chain { get; } = new(context.Ledger, signatures);
 
     public CatchUp CatchUp { get; } = new(context.State.DelayMs);
+
+    public PageCheckpoints Pages => field ??= new(context, Chain, signatures);
 
     /// <summary>The latest checkpoint that agrees with the settled blocks.</summary>
     public Checkpoint? Checkpoint { get; private set; } = context.State.Checkpoint;
@@ -72,6 +80,7 @@ internal sealed class Replica(
     public void OnBankConnected()
     {
         CatchUp.Forget();
+        Pages.OnBankConnected();
         (_firstHead, _coveringHead) = (null, null);
         _links++;
     }
@@ -81,7 +90,7 @@ internal sealed class Replica(
         _firstHead ??= index;
         _coveringHead ??= index >= Ledger.Count - 1 ? new BlockRef(index, hash) : null;
         CatchUp.Learn(index, hash);
-        if (Verify(index, hash, Checkpoint, "the bank's ledger differs from what it had on disk before"))
+        if (Verify(index, hash, Checkpoint, Rewritten))
         {
             TrySettle();
         }
@@ -96,8 +105,23 @@ internal sealed class Replica(
         {
             _checkpointAhead = checkpoint;
             OnDurable(checkpoint.Index, checkpoint.Hash);
-            AdoptCheckpoint();
+            Adopt(_checkpointAhead);
         }
+    }
+
+    /// <summary>Takes the checkpoint that was requested for a page.</summary>
+    public void OnPageCheckpoint(Checkpoint? checkpoint)
+    {
+        if (Pages.TryAccept(checkpoint, _unproven) && Verify(checkpoint!.Index, checkpoint.Hash, Checkpoint, Rewritten))
+        {
+            TrySettle();
+        }
+    }
+
+    public void Resume()
+    {
+        _hasYielded = false;
+        TrySettle();
     }
 
     /// <summary>Rule 13: two hashes for one index, both signed by the bank, prove that it keeps two ledgers.</summary>
@@ -191,40 +215,26 @@ internal sealed class Replica(
             (index, hash) = CatchUp.DurableWithin(index);
         }
 
-        if (index < Chain.SettledCount || IsAlarmed)
+        SettleUpTo(index, hash);
+        if (Pages.Current is not { } page)
         {
             return;
         }
 
-        switch (Settle(index, hash))
+        SettleUpTo(page.Index, page.Hash);
+        if (!_hasYielded || page.Index < Chain.SettledCount)
         {
-            case SettleResult.ProvisionalWrong:
-                // A member's release contradicts the bank's disk, so the blocks must be fetched.
-                Chain.DropProvisional();
-                CatchUp.Hurry();
-                break;
-            case SettleResult.Invalid:
-                Alarm(new Evidence(
-                    Chain.SettledCount, Ledger.Head, hash, null,
-                    $"block {Chain.SettledCount} of the bank breaks a rule of the ledger: {Chain.Fault}"));
-                break;
-            case SettleResult.Settled:
-                CatchUp.Progressed(Chain.SettledCount);
-                Stall.OnSettled();
-                AdoptCheckpoint();
-                if (_checkpointEarly is { } early)
-                {
-                    OnCheckpoint(early);
-                }
-
-                break;
+            Pages.OnApplied();
+            Adopt(page);
         }
     }
 
     /// <param name="members">Who can supply blocks if the bank does not.</param>
     public void TryFetch(IReadOnlyList<MemberInfo> members)
     {
-        if (context.Id > 0 && CatchUp.IsDue(Chain.SettledCount, context.NowMs))
+        bool hasEnough = _hasYielded
+            && Chain.ContiguousCount > Math.Min(CatchUp.Durable.Index, Chain.SettledCount + MaxUnsettled);
+        if (context.Id > 0 && !hasEnough && CatchUp.IsDue(Chain.SettledCount, context.NowMs))
         {
             // Followers can rarely dial each other, so they return to the bank after each member.
             MemberInfo[] others = [.. members.Where(member => member.Id != context.Id)];
@@ -241,7 +251,6 @@ internal sealed class Replica(
             return;
         }
 
-        // A long ledger comes in pages. One that ends before the last durable block settles nothing yet.
         bool helped = Chain.Replace(fetched.From, fetched.Blocks);
         if (!helped && fetched.Blocks.Count > 0 && fetched.From > Chain.SettledCount)
         {
@@ -259,9 +268,21 @@ internal sealed class Replica(
             CatchUp.Hurry();
         }
 
-        if (isFromBank && !hasProgressed)
+        if (!isFromBank)
         {
-            Stall.OnMiss(fetched, Checkpoint);
+            return;
+        }
+
+        if (hasProgressed)
+        {
+            Pages.OnPage(isLast: Chain.ContiguousCount > _fetchTarget);
+            return;
+        }
+
+        Stall.OnMiss(fetched, Checkpoint);
+        if (fetched.Blocks.Count > 0)
+        {
+            Pages.OnMismatch();
         }
     }
 
@@ -307,7 +328,7 @@ internal sealed class Replica(
         int source = CatchUp.Start([.. others.Select(member => member.Id)]);
         _peerFetches += source == Limits.Bank ? 0 : 1;
         string endpoint = Array.Find(others, member => member.Id == source)?.Endpoint ?? string.Empty;
-        _hasAskedBank = source == Limits.Bank;
+        (_hasAskedBank, _fetchTarget) = (source == Limits.Bank, CatchUp.Durable.Index);
         long from = _hasAskedBank && Stall.CompareFrom is { } settled ? settled : Chain.ContiguousCount;
         context.Emit(new ClientOutput.Fetch(source, endpoint, from));
     }
@@ -316,10 +337,48 @@ internal sealed class Replica(
     {
         if (Stall.Compare(fetched) is { } other)
         {
-            Verify(other.Index, other.Hash, Checkpoint, "the bank's ledger differs from what it had on disk before");
+            Verify(other.Index, other.Hash, Checkpoint, Rewritten);
         }
 
         CatchUp.Finished(helped: true, context.NowMs);
+    }
+
+    private void SettleUpTo(long index, Hash hash)
+    {
+        if (index < Chain.SettledCount || IsAlarmed || _hasYielded)
+        {
+            return;
+        }
+
+        if (context.State.SettleBlocks is { } count && Chain.FindPause(new BlockRef(index, hash), count) is { } pause)
+        {
+            (index, hash, _hasYielded) = (pause.Index, pause.Hash, true);
+            context.Emit(new ClientOutput.Yield());
+        }
+
+        switch (Settle(index, hash))
+        {
+            case SettleResult.ProvisionalWrong:
+                // A member's release contradicts the bank's disk, so the blocks must be fetched.
+                Chain.DropProvisional();
+                CatchUp.Hurry();
+                break;
+            case SettleResult.Invalid:
+                Alarm(new Evidence(
+                    Chain.SettledCount, Ledger.Head, hash, null,
+                    $"block {Chain.SettledCount} of the bank breaks a rule of the ledger: {Chain.Fault}"));
+                break;
+            case SettleResult.Settled:
+                CatchUp.Progressed(Chain.SettledCount);
+                Stall.OnSettled();
+                Adopt(_checkpointAhead);
+                if (_checkpointEarly is { } early)
+                {
+                    OnCheckpoint(early);
+                }
+
+                break;
+        }
     }
 
     private SettleResult Settle(long index, Hash hash)
@@ -396,9 +455,9 @@ internal sealed class Replica(
         }
     }
 
-    private void AdoptCheckpoint()
+    private void Adopt(Checkpoint? checkpoint)
     {
-        if (_checkpointAhead is { } ahead && ahead.Index < Chain.SettledCount && !IsAlarmed
+        if (checkpoint is { } ahead && ahead.Index < Chain.SettledCount && !IsAlarmed
             && ahead.Index > (Checkpoint?.Index ?? -1) && ahead.Hash == Ledger.HashAt(ahead.Index))
         {
             Checkpoint = ahead;

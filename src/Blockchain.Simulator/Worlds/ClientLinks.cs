@@ -142,34 +142,6 @@ internal sealed class ClientLinks(World world, SimulatedClient host)
             () => host.StepIn(life, new ClientInput.JoinFailed(null)));
     }
 
-    /// <summary>Asks the bank or a member for blocks.</summary>
-    public void Fetch(int source, long from)
-    {
-        int life = host.Life;
-        SimulatedClient? peer = source == Limits.Bank ? null : world.FindClient(source);
-        if (source != Limits.Bank && peer is not { IsDialable: true })
-        {
-            host.AfterInThisLife(1, () => host.Step(new ClientInput.FetchFailed()));
-            return;
-        }
-
-        world.Network.Call(
-            host.Place,
-            peer?.Place ?? 0,
-            answer =>
-            {
-                IReadOnlyList<Block>? blocks =
-                    peer is null ? world.Bank.FaceOf(host.Id).Read(from) : peer.Links.Read(from);
-                if (blocks is not null)
-                {
-                    answer(() => world.Network.Download(host.Place, blocks.Count, () => Fetched(life, from, blocks)));
-                }
-
-                return blocks is not null;
-            },
-            () => host.StepIn(life, new ClientInput.FetchFailed()));
-    }
-
     /// <summary>Exchanges checkpoints with another client.</summary>
     public void Compare(MemberInfo peer, Checkpoint own)
     {
@@ -303,16 +275,6 @@ internal sealed class ClientLinks(World world, SimulatedClient host)
         connection.Set(host.Place, true);
         _at.Connect(host, connection);
         host.Step(new ClientInput.BankConnected());
-    }
-
-    private void Fetched(int life, long from, IReadOnlyList<Block> blocks)
-    {
-        if (life == host.Life && blocks.Count > 0)
-        {
-            world.Coverage.Count(Happening.CatchUp);
-        }
-
-        host.StepIn(life, new ClientInput.Fetched(from, blocks));
     }
 
     private void DialLater(int peer, long ms)

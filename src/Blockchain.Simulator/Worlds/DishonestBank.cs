@@ -54,7 +54,8 @@ internal sealed class DishonestBank(World world, ulong seed)
     public ClientInput[] Falsify(SimulatedClient client, ClientInput input)
     {
         if (_perMille == 0 || client.Process is not { } process
-            || input is not (ClientInput.FromBank or ClientInput.Joined or ClientInput.Fetched))
+            || input is not (ClientInput.FromBank or ClientInput.Joined or ClientInput.Fetched
+                or ClientInput.FetchedCheckpoint { Checkpoint: not null }))
         {
             return [input];
         }
@@ -75,6 +76,8 @@ internal sealed class DishonestBank(World world, ulong seed)
         {
             ClientInput.Joined joined => [Falsify(joined.Answer)],
             ClientInput.Fetched fetched => Falsify(fetched, process),
+            ClientInput.FetchedCheckpoint { Checkpoint: { } page } =>
+                [new ClientInput.FetchedCheckpoint(Sign(_random.Pick([page.Index, Near(page.Index)]), AnyHash()))],
             FromBank.NewBlocks sent => [.. Falsify(new ClientInput.Fetched(sent.From, sent.Blocks), process).Select(
                 lie => lie is ClientInput.Fetched page
                     ? new ClientInput.FromBank(new FromBank.NewBlocks(page.From, page.Blocks))
@@ -128,7 +131,9 @@ internal sealed class DishonestBank(World world, ulong seed)
         if (_newClients < MaxNewClients && _random.PerMille(100))
         {
             _newClients++;
-            world.AddClient().Start();
+            SimulatedClient newcomer = world.AddClient();
+            newcomer.Downloads.PageBlocks = world.PageBlocks;
+            newcomer.Start();
         }
         else if (client.Process?.Phase == ClientPhase.Stopped || _random.PerMille(50))
         {

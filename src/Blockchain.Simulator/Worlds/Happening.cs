@@ -322,6 +322,12 @@ public enum Happening
 
     /// <summary>Members that joined for one command and left again, while others waited for a turn.</summary>
     OneShotMember,
+
+    /// <summary>Pages of a download that settled under a checkpoint of their own.</summary>
+    SettledPage,
+
+    /// <summary>Clients that crashed between two pages of a download.</summary>
+    CrashBetweenPages,
 }
 
 /// <summary>Counts of what happened.</summary>

@@ -1,3 +1,4 @@
+using Blockchain.Core;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 
@@ -9,6 +10,7 @@ internal sealed class Latecomer(World world, Prng random)
 {
     private const int TimeoutMs = 60_000;
     private const int MinDownloadSeconds = 4;
+    private const int PageBlocks = 200;
 
     // A few view changes among clients that hold each other's messages, and well below any download.
     private const int MaxPaymentMs = 2_500;
@@ -42,7 +44,11 @@ internal sealed class Latecomer(World world, Prng random)
             late.Client.Start();
         }
 
-        Grow(blocksPerSecond * random.Between(MinDownloadSeconds, 2 * MinDownloadSeconds));
+        for (int seconds = random.Between(MinDownloadSeconds, 2 * MinDownloadSeconds); seconds > 0; seconds--)
+        {
+            Grow(blocksPerSecond);
+        }
+
         if (arrival == Arrival.StillInView)
         {
             Introduce(late);
@@ -51,8 +57,14 @@ internal sealed class Latecomer(World world, Prng random)
         }
 
         world.Network.Throttle(late.Client.Place, random.Between(0, 50), blocksPerSecond);
+        late.Client.Downloads.PageBlocks = random.Pick([PageBlocks, Limits.FetchBlocks]);
         late.Client.Start();
         member.Pay(int.MaxValue);
+        if (late.Client.Downloads.PageBlocks == PageBlocks && random.PerMille(500))
+        {
+            Interrupt(late.Client);
+        }
+
         late.Pay(1);
         world.RunFor(TimeoutMs, () => late.IsDone || member.LongestWaitMs > MaxPaymentMs);
         Check(member, late);
@@ -66,6 +78,18 @@ internal sealed class Latecomer(World world, Prng random)
         Demand(payer.IsDone, "progress", $"{payer.Client.Name} cannot pay in a quiet group");
     }
 
+    /// <summary>Kills the client once it has stored a page, and starts it again.</summary>
+    private void Interrupt(SimulatedClient client)
+    {
+        long stored = client.Disk.Checkpoint?.Index ?? -1;
+        long lacked = world.Bank.Process!.Ledger.Count - 1;
+        world.RunFor(TimeoutMs, () => client.Disk.Checkpoint?.Index > stored);
+        Demand(client.Disk.Checkpoint?.Index < lacked, "download", $"{client.Name} stores nothing until its last page");
+        client.Kill("between two pages");
+        world.Coverage.Count(Happening.CrashBetweenPages);
+        client.Start();
+    }
+
     private void Grow(int blocks)
     {
         BankProcess bank = world.Bank.Process!;
@@ -73,7 +97,7 @@ internal sealed class Latecomer(World world, Prng random)
         int payee = bank.Ledger.Accounts.Last(account => !account.IsClosed).Id;
         world.RunFor(TimeoutMs, () => bank.IsComplete);
         world.Bank.BookDeposits([.. Enumerable.Range(1, blocks).Select(number => new OperatorOrder.Deposit(
-            payee, new Money(1), new TransferId(new UInt128(3, (ulong)number)), string.Empty, string.Empty))]);
+            payee, new Money(1), new TransferId(new UInt128(3, (ulong)(target - number))), string.Empty, string.Empty))]);
         world.RunFor(2 * world.LeaseMs, () => bank.DurableCount >= target && bank.Ledger.Members.All(
             id => world.FindClient(id)?.Process?.View?.Epoch == bank.Ledger.Epoch));
         Demand(bank.DurableCount >= target, "progress", "the bank does not book a list of deposits");

@@ -86,7 +86,8 @@ internal sealed class RecoveryCheck(World world, Histories history)
     public void OnAlarm(BankEvent.Alarm alarm)
     {
         // Its first blocks may equal the lost ones by chance. Having written them, it can recover no others.
-        HasForked |= IsBehind && _hasWritten;
+        HasForked |= IsBehind && _hasWritten && alarm.Evidence.Proof is { } proof
+            && proof.Index >= Bank.Ledger.Count && history.IsCurrent(proof.Index, proof.Hash);
         Require(HasForked, "alarm", $"the bank accuses client {alarm.Client}: {alarm.Evidence.Explanation}");
         Require(
             !history.Ancestry(alarm.Evidence.Other).Any(_resolved.Contains), "resolution",

@@ -254,8 +254,8 @@ internal sealed class SimulatedBank(World world, BankDisk disk, SimulatedBank? f
     }
 
     /// <summary>The durable ledger from an index on; null when nobody is there.</summary>
-    public IReadOnlyList<Block>? Read(long from) =>
-        Process is null || Paused ? null : world.Wire.Copy(Disk.Read(from, Limits.FetchBlocks));
+    public IReadOnlyList<Block>? Read(long from, int count) =>
+        Process is null || Paused ? null : world.Wire.Copy(Disk.Read(from, count));
 
     /// <summary>The operator takes a client out of the view.</summary>
     public void Evict(int client) => Step(new BankInput.Evict(client));

@@ -32,6 +32,7 @@ internal sealed class SimulatedClient
         Key = SimulatedSignatures.KeyOf(name);
         _links = new ClientLinks(world, this);
         _store = new ClientStore(world, this);
+        Downloads = new ClientDownloads(world, this);
     }
 
     /// <summary>Its place on the wires, from 1. Its number as a client is another matter: the bank gives it.</summary>
@@ -98,6 +99,8 @@ internal sealed class SimulatedClient
 
     /// <summary>Its connections.</summary>
     public ClientLinks Links => _links;
+
+    public ClientDownloads Downloads { get; }
 
     /// <summary>Where peers reach this life.</summary>
     public string Endpoint => IsDialable ? FormattableString.Invariant($"{Place}.{Life}") : string.Empty;
@@ -174,6 +177,8 @@ internal sealed class SimulatedClient
             DelayMs = _world.DelayMs,
             Follows = Follows,
             LingerMs = _world.Followers.LingerMs,
+            SettlesPages = true,
+            SettleBlocks = Place % 2 == 1 ? _world.SettleBlocks : null,
         };
         Process = new ClientProcess(state, SimulatedSignatures.Instance, _world.Options.Rules);
         _store.Reset();
@@ -398,7 +403,13 @@ internal sealed class SimulatedClient
                 Sign(sign);
                 break;
             case ClientOutput.Fetch fetch:
-                _links.Fetch(fetch.Source, fetch.From);
+                Downloads.Fetch(fetch.Source, fetch.From);
+                break;
+            case ClientOutput.FetchCheckpoint fetch:
+                Downloads.FetchCheckpoint(fetch.Index);
+                break;
+            case ClientOutput.Yield:
+                AfterInThisLife(1, () => Step(new ClientInput.Resume()));
                 break;
             case ClientOutput.CompareCheckpoints compare:
                 _links.Compare(compare.Peer, compare.Own);

@@ -28,7 +28,8 @@ internal sealed class WaitingCheck(World world, IReadOnlyList<Payer> payers)
         bool isForJoin = members.Except(_members).Any() || (accounts > _accounts && !_members.Except(members).Any());
         foreach (Payer payer in payers.Where(each => each.SinceMs is not null))
         {
-            if (!members.Contains(payer.Client.Id) && IsCatchingUp(payer.Client))
+            // Only a follower that has caught up is waiting for a round.
+            if (!members.Contains(payer.Client.Id) && world.Bank.Process!.IsCatchingUp(payer.Client.Id))
             {
                 _waits.Remove(payer);
                 continue;
@@ -63,10 +64,6 @@ internal sealed class WaitingCheck(World world, IReadOnlyList<Payer> payers)
 
         return stage.IsSubmitted ? HeartbeatMs : 2 * HeartbeatMs;
     }
-
-    // Only a follower that has caught up is waiting for a round.
-    private bool IsCatchingUp(SimulatedClient client) =>
-        world.Bank.Process!.Ledger.Count - client.Process!.Ledger.Count > world.MaxLag;
 
     private bool HasHadTurn(Payer payer) => payer.IsSubmitted
         && payer.Client.Process!.Pending.All(transfer => world.Bank.Process!.Ledger.TryFind(transfer.Id, out _, out _));

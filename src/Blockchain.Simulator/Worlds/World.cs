@@ -32,6 +32,9 @@ internal sealed class World
         Followers = new FollowerPlan(seed, Plan);
         _admission = new Prng(seed ^ 0x5555_5555_5555_5555);
         MaxLag = Plan.Chosen != Fault.None && _admission.PerMille(300) ? 8 : Limits.PushedBlocks;
+        Prng downloads = new(seed ^ 0xD0_0410AD);
+        PageBlocks = Plan.Chosen == Fault.None ? Limits.FetchBlocks : downloads.Pick([3, 12, Limits.FetchBlocks]);
+        SettleBlocks = Plan.Chosen != Fault.None && downloads.PerMille(400) ? downloads.Between(1, 6) : null;
         Deposit = new Money(Random.PerMille(50) ? 0 : Random.Pick([100L, 1_000L, 100_000L]));
         LeaseMs = Random.Pick([1_000, 1_500, 1_500, 3_000, 10_000]);
         MaxBatch = Random.Pick([1, 3, Limits.RequestTransfers, Limits.RequestTransfers]);
@@ -75,6 +78,12 @@ internal sealed class World
 
     /// <summary>How far a client may be behind when it enters a view. A low limit lets every fault meet it.</summary>
     public int MaxLag { get; }
+
+    /// <summary>The length of the bank's pages while there are faults.</summary>
+    public int PageBlocks { get; }
+
+    /// <summary>How many blocks every second client settles in one step, as a tab does; null for all.</summary>
+    public int? SettleBlocks { get; }
 
     /// <summary>Most transfers in a request.</summary>
     public int MaxBatch { get; }
@@ -301,15 +310,16 @@ internal sealed class World
     {
         _clients.ForEach(client => client.Retired |= client.IsSuperseded);
 
-        // Ordinary members cannot take turns in a view that is too small for them. The operator's last restriction
-        // may not have reached the bank yet, and would rightly refuse newcomers.
-        bool isOpen = Followers.MaxMembers == Limits.Members && !Operator.IsRestricting;
-        if (isOpen && Plan.Chosen.HasFlag(Fault.Join) && _admission.PerMille(60))
+        // Ordinary members cannot take turns in a view that is too small for them.
+        bool hasRoom = Followers.MaxMembers == Limits.Members;
+        if (hasRoom && Plan.Chosen.HasFlag(Fault.Join) && _admission.PerMille(60))
         {
+            AwaitOpenAdmission();
             new Latecomer(this, _admission).Run();
         }
-        else if (isOpen && Plan.Chosen.HasFlag(Fault.Leave) && _admission.PerMille(80))
+        else if (hasRoom && Plan.Chosen.HasFlag(Fault.Leave) && _admission.PerMille(80))
         {
+            AwaitOpenAdmission();
             new ScriptStream(this, _admission).Run();
         }
         else if (Plan.Chosen.HasFlag(Fault.Books) && Random.PerMille(200))
@@ -330,6 +340,10 @@ internal sealed class World
             deception.Finish();
         }
     }
+
+    // The operator's last restriction would rightly refuse newcomers.
+    private void AwaitOpenAdmission() => RunFor(
+        HealingMs, () => !Operator.IsRestricting && Bank.Process!.Policy is { IsAdmissionOpen: true, Suspended: [] });
 
     private void EndFaults()
     {

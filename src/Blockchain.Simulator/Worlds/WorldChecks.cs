@@ -433,8 +433,8 @@ internal sealed class WorldChecks(World world)
         JoinRefusal.Revoked or JoinRefusal.InvalidKey when world.Operator.Revoked.Contains(host.Name) => true,
 
         // A dishonest guardian can replace a key unasked, and the bank refuses the old one before that is durable.
-        JoinRefusal.InvalidKey when world.Liar is not null && _ledger!.HasKey(host.Key)
-            && _ledger.FindOwner(host.Key) is null => true,
+        JoinRefusal.InvalidKey when LiarId is { } liar && _ledger!.FindOwnerEver(host.Key) is { } account
+            && account.PublicKey != host.Key && account.Mandate.Guardians.Members.Contains(liar) => true,
         JoinRefusal.InvalidKey or JoinRefusal.NameTaken => world.Succession.IsContested(host) || host.IsSuperseded
             || _unidentified.Contains(host),
         JoinRefusal.Suspended or JoinRefusal.AdmissionClosed => world.Operator.HasRestricted,
