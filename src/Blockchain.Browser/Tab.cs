@@ -3,8 +3,10 @@ using System.Text;
 using System.Text.Json;
 using Blockchain.Cli.Member;
 using Blockchain.Client.Files;
+using Blockchain.Client.Links;
 using Blockchain.Client.Service;
 using Blockchain.Core.Bytes;
+using Blockchain.Host.Audit;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.Host.Links;
@@ -32,6 +34,8 @@ internal static partial class Tab
 
         IndexedDbStore store = new();
         PlatformEcdsa.Substitute = static () => new ManagedEcdsa { Verifying = CountSignature };
+        VerifiedSignatures.Platform = WebCrypto.IsAvailable() ? WebCrypto.VerifyAsync : null;
+        VerifiedLedger.Progress = static (verified, total) => TellProgress(verified, total);
 
         // The bank must never hear of a key that a reload would lose.
         Transport.Current = new WebTransport(new Uri(listener), pin, store.CommitAsync);
@@ -77,4 +81,7 @@ internal static partial class Tab
 
     [JSImport("countSignature", "progress")]
     private static partial void CountSignature();
+
+    [JSImport("tellProgress", "progress")]
+    private static partial void TellProgress(double verified, double total);
 }

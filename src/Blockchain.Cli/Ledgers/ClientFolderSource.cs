@@ -24,6 +24,7 @@ public sealed class ClientFolderSource(string title, string folder) : LedgerSour
     public override async IAsyncEnumerable<RawBlock> ReadAsync(
         Action<AuditFault> fault, [EnumeratorCancellation] CancellationToken cancellation)
     {
+        DownloadMark? download = DownloadMark.Read(folder);
         using ChainReader reader = ChainReader.Open(ClientFolder.ChainPath(folder));
         foreach (RawBlock record in reader.Records())
         {
@@ -31,6 +32,7 @@ public sealed class ClientFolderSource(string title, string folder) : LedgerSour
             yield return record;
         }
 
+        Note = download?.Describe(reader.Count);
         if (reader.End == ChainEnd.Damaged)
         {
             fault(new AuditFault(reader.Count, AuditFaultKind.Unreadable, reader.Explanation!));
@@ -40,8 +42,14 @@ public sealed class ClientFolderSource(string title, string folder) : LedgerSour
     }
 
     /// <inheritdoc/>
-    public override Task<AuditReport> AuditAsync(ParallelAudit audit, CancellationToken cancellation) =>
-        Task.Run(() => ChainAudit.Run(audit, folder, long.MaxValue, out _, cancellation), cancellation);
+    public override async Task<AuditReport> AuditAsync(ParallelAudit audit, CancellationToken cancellation)
+    {
+        DownloadMark? download = DownloadMark.Read(folder);
+        AuditReport report =
+            await Task.Run(() => ChainAudit.Run(audit, folder, long.MaxValue, out _, cancellation), cancellation);
+        Note = download?.Describe(report.Count);
+        return report;
+    }
 
     /// <inheritdoc/>
     public override Task<Checkpoint?> ReadCheckpointAsync(long? block, CancellationToken cancellation) =>

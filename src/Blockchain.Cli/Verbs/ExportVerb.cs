@@ -63,7 +63,11 @@ public static class ExportVerb
             await Console.Error.WriteLineAsync(line);
         }
 
-        if (source is ClientFolderSource { IsRunning: false })
+        if (source is ClientFolderSource { Note: { } partial })
+        {
+            await Console.Error.WriteLineAsync($"warning: {partial}.");
+        }
+        else if (source is ClientFolderSource { IsRunning: false })
         {
             await Console.Error.WriteLineAsync(
                 "note: this client is stopped, so its copy ends where it last ran. To include any later blocks, "

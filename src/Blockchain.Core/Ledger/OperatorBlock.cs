@@ -43,13 +43,16 @@ public sealed class OperatorBlock : Block
     private protected override byte KindCode => Order.Kind.Code;
 
     /// <summary>What the bank signs: the ledger's id and every byte of the block before the signature.</summary>
-    public Hash Digest(Hash ledger)
+    public Hash Digest(Hash ledger) => WriteSigned(ledger).FinishHash();
+
+    /// <summary>The bytes behind that digest, in a writer that the caller finishes.</summary>
+    internal CanonicalWriter WriteSigned(Hash ledger)
     {
         CanonicalWriter writer = CanonicalWriter.Take();
         writer.Raw("blockchain/order/1"u8);
         writer.Hash(ledger);
         writer.Raw(Canonical.Span[..^Signature.Size]);
-        return writer.FinishHash();
+        return writer;
     }
 
     /// <summary>The same block with a new signature.</summary>

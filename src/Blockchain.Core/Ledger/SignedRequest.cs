@@ -40,7 +40,12 @@ public sealed record SignedRequest(int Epoch, Token Token, IReadOnlyList<Transfe
     public static Hash Digest(Hash ledger, int epoch, Token token, IReadOnlyList<Hash> transfers) =>
         Digest(ledger, epoch, token, transfers.Count, i => transfers[i]);
 
-    internal static Hash Digest(Hash ledger, int epoch, Token token, int count, Func<int, Hash> digestAt)
+    internal static Hash Digest(Hash ledger, int epoch, Token token, int count, Func<int, Hash> digestAt) =>
+        WriteSigned(ledger, epoch, token, count, digestAt).FinishHash();
+
+    /// <summary>The bytes that a client signs, in a writer that the caller finishes.</summary>
+    internal static CanonicalWriter WriteSigned(
+        Hash ledger, int epoch, Token token, int count, Func<int, Hash> digestAt)
     {
         // All digests come first: computing one uses the thread's spare writer.
         Hash[] digests = ArrayPool<Hash>.Shared.Rent(count);
@@ -62,7 +67,7 @@ public sealed record SignedRequest(int Epoch, Token Token, IReadOnlyList<Transfe
         }
 
         ArrayPool<Hash>.Shared.Return(digests);
-        return writer.FinishHash();
+        return writer;
     }
 
     /// <summary>Appends the count of the transfers (2 bytes) and each of them.</summary>

@@ -54,7 +54,10 @@ internal sealed class Replica(
 
     /// <summary>Whether the bank's history includes this chain. After a reconnect the bank must show that again,
     /// because a restored one may have reused the numbers of views and accounts.</summary>
-    public bool IsConfirmedByBank => _links <= 1 || (_coveringHead is { } head && Ledger.Holds(head));
+    public bool IsConfirmedByBank => _links <= 1 || IsCoveredByBank;
+
+    /// <summary>Whether the bank has shown on this link that its history includes this chain.</summary>
+    public bool IsCoveredByBank => _coveringHead is { } head && Ledger.Holds(head);
 
     private LedgerState Ledger => context.Ledger;
 

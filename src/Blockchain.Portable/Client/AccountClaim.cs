@@ -171,6 +171,7 @@ internal sealed class AccountClaim : IDisposable
         ClientFolder.StoreKeysIn(Folder, _temporary, replace: isOther);
         using ClientFolder folder = Open();
         Record(folder);
+        Chain.StoreIn(folder);
     }
 
     /// <exception cref="CliException"><see cref="IsFolderTaken"/>.</exception>
@@ -259,13 +260,13 @@ internal sealed class AccountClaim : IDisposable
 
     private async Task<bool> TryReadAsync(KeyPair reader, CancellationToken cancel)
     {
-        bool isContinued = Ledger.State.Count > 0;
+        bool isContinued = Chain.IsContinued;
         try
         {
             // A restored bank serves its blocks at once, but balances only when they are current.
             using IBankApi api = Rest.Bank(Address, reader);
             await api.GetAccountsAsync(cancel).ConfigureAwait(false);
-            await Ledger.UpdateAsync(reader, cancel).ConfigureAwait(false);
+            await Chain.UpdateAsync(reader, cancel).ConfigureAwait(false);
             return true;
         }
         catch (ApiException refused) when (refused.Status == 403)
@@ -275,6 +276,7 @@ internal sealed class AccountClaim : IDisposable
         catch (Exception fault) when (isContinued && fault is IntegrityException or ApiException { Status: < 500 })
         {
             // The bank may have been restored since the inspection.
+            Chain.DeletePages();
             Chain = new ClaimChain(_invitation, _dataDirectory, Address);
             return await TryReadAsync(reader, cancel).ConfigureAwait(false);
         }

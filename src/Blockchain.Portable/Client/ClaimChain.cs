@@ -1,5 +1,6 @@
 using Blockchain.Client.Files;
 using Blockchain.Client.Links;
+using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Keys;
@@ -10,14 +11,21 @@ namespace Blockchain.Client;
 /// checking signatures takes most of a claim's time.</summary>
 internal sealed class ClaimChain
 {
+    // A shorter ledger is downloaded again in a moment.
+    private const int MinKeptBlocks = 256;
+
     private readonly List<ReadOnlyMemory<byte>> _blocks = [];
+    private readonly ClaimPages _pages;
     private readonly (string Name, Uri Bank, Hash Pin) _source;
+    private bool _isResuming;
 
     public ClaimChain(PersonalInvitation invitation, string dataDirectory, Uri bank)
     {
         _source = SourceOf(invitation, bank);
         Succession = new Succession(dataDirectory, invitation.Name);
-        Ledger = new VerifiedLedger(bank, invitation.BankPin) { Downloaded = (_, page) => Add(page) };
+        Ledger = new VerifiedLedger(bank, invitation.BankPin) { Downloaded = Add };
+        _pages = new ClaimPages(
+            Path.Combine(dataDirectory, "downloads", $"{invitation.Name}-{invitation.BankPin.Short}"));
     }
 
     public VerifiedLedger Ledger { get; }
@@ -26,16 +34,36 @@ internal sealed class ClaimChain
 
     public bool IsFor(PersonalInvitation invitation, Uri bank) => _source == SourceOf(invitation, bank);
 
+    /// <summary>Whether it has blocks, or stored pages, from before. The bank may have been restored since.</summary>
+    public bool IsContinued => Ledger.State.Count > 0 || _pages.Exist;
+
+    /// <summary>Downloads the blocks that it lacks, after those that an interrupted claim has stored.</summary>
+    /// <inheritdoc cref="VerifiedLedger.UpdateAsync"/>
+    public async Task UpdateAsync(KeyPair reader, CancellationToken cancel)
+    {
+        _isResuming = Ledger.State.Count == 0;
+        foreach (IReadOnlyList<Block> page in _isResuming ? _pages.Read() : [])
+        {
+            await Ledger.ReplayAsync(page, cancel).ConfigureAwait(false);
+        }
+
+        _isResuming = false;
+        await Ledger.UpdateAsync(reader, cancel).ConfigureAwait(false);
+    }
+
+    public void DeletePages() => _pages.Delete();
+
     /// <summary>Gives the blocks to a folder that has none. A client that has its own must compare them with the
     /// bank's.</summary>
     public void StoreIn(ClientFolder folder)
     {
+        DeletePages();
         if (folder.Chain.Count > 0 || folder.Mark is not null)
         {
             return;
         }
 
-        foreach (ReadOnlyMemory<byte>[] page in _blocks.Chunk(BankCalls.PageBlocks))
+        foreach (ReadOnlyMemory<byte>[] page in _blocks.Chunk(Limits.FetchBlocks))
         {
             long from = folder.Chain.Count;
             folder.Chain.Append(
@@ -50,8 +78,13 @@ internal sealed class ClaimChain
     private static (string, Uri, Hash) SourceOf(PersonalInvitation invitation, Uri bank) =>
         (invitation.Name, bank, invitation.BankPin);
 
-    private void Add(IReadOnlyList<Block> page)
+    private void Add(long from, IReadOnlyList<Block> page)
     {
+        if (!_isResuming && page.Count > 0 && from + page.Count >= MinKeptBlocks && (from == 0 || _pages.Exist))
+        {
+            _pages.Keep(from, page);
+        }
+
         Succession.Add(page);
         _blocks.AddRange(page.Select(block => block.Canonical));
     }

@@ -27,6 +27,7 @@ internal static class ClientParts
         services.AddSingleton(provider => provider.GetRequiredService<IMeterFactory>().Create(MeterName));
         services.AddSingleton<ClientMetrics>();
         services.AddFiles(options, folder);
+        services.AddSingleton<Downloads>();
         services.AddPart<ClientService>();
         services.AddSingleton(provider => new ClientApplication(provider.GetRequiredService<ClientService>(), time));
         services.AddLinks(options, folder);

@@ -100,6 +100,12 @@ public sealed class OutageRetryTests : IAsyncLifetime
 
         await RestartWithoutBankAsync();
         (await PostAsync("/transfers", Rent)).Should().Match($"503{Unsent}", "it remembers the fork");
+        prompt = new(_alice.Session, TimeProvider.System);
+        foreach (string line in new[] { "t bob 2 --key rent", $"pay {List("a", "b")}" })
+        {
+            (await prompt.RunAsync(CommandParser.Parse(line)[0].Command!, default)).Lines.Should()
+                .ContainSingle(line).Which.Should().Contain("stopped on a fork");
+        }
     }
 
     [Fact]

@@ -135,8 +135,11 @@ async function start() {
         if (data.bank) {
             return Object.assign(host, data.bank);
         }
+        if (data.progress) {
+            return import("../member/opening.js").then(opening => opening.tellProgress(data.progress));
+        }
         if (data.signatures) {
-            return import("../member/opening.js").then(opening => opening.tellSignatures(data.signatures));
+            return;
         }
         const { status, type, body } = data.response;
         waiting.get(data.id)?.(new Response(body, { status, headers: { "Content-Type": type } }));

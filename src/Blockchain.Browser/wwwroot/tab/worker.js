@@ -2,6 +2,7 @@
 import { dotnet } from "../_framework/dotnet.js";
 import { DownloadError, fetchFile } from "./download.js";
 import { Folder, ROOT } from "./folder.js";
+import { isAvailable, verify } from "./signatures.js";
 import { Store, StoreError } from "./store.js";
 
 /**
@@ -30,13 +31,16 @@ const commit = () => committed = committed.then(async () => {
 /** How many have been verified since the page was last told. */
 let signatures = 0;
 
-// A long chain settles in one step, during which the page's requests are not answered.
+// Shows the page that the worker is alive during a long step, in which it answers no request.
 function countSignature() {
     if (++signatures === 100) {
         postMessage({ signatures });
         signatures = 0;
     }
 }
+
+/** @param {number} verified @param {number} total */
+const tellProgress = (verified, total) => postMessage({ progress: { verified, total } });
 
 /** @param {unknown} error @param {string[]} [accounts] */
 const halt = (error, accounts) => postMessage({
@@ -105,7 +109,8 @@ async function start() {
     const [runtime, stored] = await Promise.all([createRuntime(), store.take()]);
     folder = new Folder(runtime.Module.FS, stored);
     runtime.setModuleImports("store", { commit });
-    runtime.setModuleImports("progress", { countSignature });
+    runtime.setModuleImports("progress", { countSignature, tellProgress });
+    runtime.setModuleImports("signatures", { isAvailable, verify });
     await runtime.runMain(undefined, [ROOT, api ?? location.origin, bank, pin]);
     return (await runtime.getAssemblyExports("Blockchain.Browser")).Blockchain.Browser.Tab;
 }

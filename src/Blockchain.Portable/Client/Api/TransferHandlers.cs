@@ -1,4 +1,5 @@
 using Blockchain.Client.Application;
+using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
 using Blockchain.Payments;
@@ -26,7 +27,7 @@ internal static class TransferHandlers
 
         return await app.Transfers.FindIdAsync(key) is { } id
             && await app.Transfers.FindAsync(id) is { } found and not TransferResult.Rejected
-            ? ApiResponse.Ok(found.ToPayment())
+            ? Found(found, app)
             : ApiResponse.NotFound($"this account has no transfer with the key {Rejection.Excerpt(key)}.");
     }
 
@@ -43,7 +44,7 @@ internal static class TransferHandlers
         {
             null => NoRecord(id, isCurrent),
             TransferResult.Rejected copied => ApiResponse.NotFound(copied.Reason.Message),
-            var result => ApiResponse.Ok(result.ToPayment()),
+            var result => Found(result, app),
         };
     }
 
@@ -69,6 +70,10 @@ internal static class TransferHandlers
                 TransferResult.Rejected rejected => rejected.Reason.ToProblem(),
                 var cancelled => ApiResponse.Ok(cancelled.ToPayment()),
             };
+
+    // A fork may have lost the payment.
+    private static ApiResponse Found(TransferResult result, ClientApplication app) =>
+        ApiResponse.Ok((result with { IsLocalCopy = app.Session.Internals.HasSeenFork }).ToPayment());
 
     private static ApiResponse NoRecord(TransferId id, bool isCurrent)
     {

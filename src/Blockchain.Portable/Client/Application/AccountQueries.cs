@@ -40,9 +40,11 @@ internal sealed class AccountQueries(IClientSession session)
     public Task<Party[]> PartiesAsync() =>
         session.ReadAsync(process => process.Ledger.Accounts.Select(Party.Of).ToArray());
 
-    /// <summary>The length of the chain up to the bank's latest view; null once the client has that much.</summary>
-    public Task<long?> BlocksToOpenAsync() => session.ReadAsync<long?>(
-        process => process.View is { } view && view.Index >= process.Ledger.Count ? view.Index + 1 : null);
+    /// <summary>The length of the chain up to the bank's latest view, or to the end of a download; null once the
+    /// client has that much.</summary>
+    public Task<long?> BlocksToOpenAsync() => session.ReadAsync<long?>(process =>
+        Math.Max(process.View?.Index + 1 ?? 0, session.Internals.UnfinishedDownload?.Target ?? 0) is var total
+            && total > process.Ledger.Count ? total : null);
 
     /// <summary>How many blocks the client has without a gap, verified or not.</summary>
     public Task<long> DownloadedAsync() => session.ReadAsync(static process => process.Chain.ContiguousCount);

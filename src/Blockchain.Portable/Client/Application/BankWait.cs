@@ -71,7 +71,9 @@ internal sealed class BankWait(
         switch (needs)
         {
             case Needs.Chain when !await TryCatchUpAsync(ClientSessionExtensions.SyncTimeout, cancellationToken):
-                notice?.Invoke($"warning: {LocalCopy.Warning}");
+                long settled = (await _queries.StatusAsync()).Settled;
+                string? partial = session.Internals.UnfinishedDownload?.Describe(settled);
+                notice?.Invoke(partial is null ? $"warning: {LocalCopy.Warning}" : $"warning: {partial}.");
                 return null;
             case Needs.Nothing or Needs.Chain:
             case Needs.Bank when await TryCatchUpWithoutJoiningAsync(download, cancellationToken):
@@ -187,11 +189,11 @@ internal sealed class BankWait(
             await download.PollAsync();
             since = Math.Max(since, download.AdvancedAt);
             TimeSpan waited = time.GetElapsedTime(since);
-            if (status.IsInLine && needs == Needs.Membership && notice is not null)
+            if (status.IsInLine && needs == Needs.Membership && notice is not null && !download.IsCatchingUp)
             {
                 // Waiting for a round is not an outage. A user who is told the reason decides how long to wait.
                 since = time.GetTimestamp();
-                if (time.GetElapsedTime(explainedAt) > StallAfter && !download.IsCatchingUp)
+                if (time.GetElapsedTime(explainedAt) > StallAfter)
                 {
                     explainedAt = since;
                     place = Report(await _queries.ExplainWaitAsync(cancellationToken), place);

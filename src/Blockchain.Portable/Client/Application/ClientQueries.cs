@@ -62,8 +62,20 @@ internal sealed class ClientQueries(IClientSession session)
     public Task<bool> IsDownloadingAsync() => session.ReadAsync(process => process.IsDownloading);
 
     /// <summary>A client that has stopped replays no result: after a fork, that payment may be lost.</summary>
-    public Task<Rejection?> RefuseIfStoppedAsync() =>
-        session.ReadAsync(process => process.Phase == ClientPhase.Stopped ? Rejection.Of(SubmitFault.Stopped) : null);
+    public async Task<Rejection?> RefuseIfStoppedAsync()
+    {
+        if (await session.ReadAsync(process => process.Phase == ClientPhase.Stopped))
+        {
+            return Rejection.Of(SubmitFault.Stopped);
+        }
+
+        return session.Internals.HasSeenFork
+            ? new Rejection(
+                RejectionCode.Unreachable,
+                "this client stopped on a fork in an earlier run, and cannot confirm a payment until the bank has "
+                    + "accepted its chain again. This attempt sent nothing.")
+            : null;
+    }
 
     public Task<Dictionary<int, string>> AccountNamesAsync() => session.ReadAsync(
         process => process.Ledger.Accounts.ToDictionary(account => account.Id, account => account.Name));

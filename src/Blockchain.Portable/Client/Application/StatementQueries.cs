@@ -15,7 +15,9 @@ internal sealed class StatementQueries(IClientSession session)
         {
             LedgerState ledger = process.Ledger;
             int id = account is null ? process.Id : TransferOrder.Resolve(account, ledger) ?? 0;
-            return ledger.Find(id) is null ? null : new StatementBuilder(ledger, ledger.Count, id, period);
+            return ledger.Find(id) is null
+                ? null
+                : new StatementBuilder(ledger, ledger.Count, id, period) { SourceCaveat = CaveatOf(ledger) };
         });
         return statement is null ? null : await FillAsync(statement, cancellation);
     }
@@ -23,8 +25,13 @@ internal sealed class StatementQueries(IClientSession session)
     /// <summary>The statements of all accounts.</summary>
     public async Task<StatementBuilder> ReadAllAsync(Period period, CancellationToken cancellation) => await FillAsync(
         await session.ReadAsync(process => new StatementBuilder(
-            process.Ledger, process.Ledger.Count, process.Ledger.Accounts.Select(account => account.Id), period)),
+            process.Ledger, process.Ledger.Count, process.Ledger.Accounts.Select(account => account.Id), period)
+        {
+            SourceCaveat = CaveatOf(process.Ledger),
+        }),
         cancellation);
+
+    private string? CaveatOf(LedgerState ledger) => session.Internals.UnfinishedDownload?.Describe(ledger.Count);
 
     private async Task<StatementBuilder> FillAsync(StatementBuilder statement, CancellationToken cancellation)
     {

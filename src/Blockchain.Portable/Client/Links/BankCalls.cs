@@ -25,10 +25,6 @@ internal sealed class BankCalls : IDisposable
         banks.Moved += Reconnect;
     }
 
-    /// <summary>Blocks per download. A tab verifies each page on its only thread, and answers nobody meanwhile.
-    /// </summary>
-    public static int PageBlocks => OperatingSystem.IsBrowser() ? 100 : Limits.FetchBlocks;
-
     /// <summary>Where it is called.</summary>
     public Uri Address => _banks.Current;
 
@@ -120,7 +116,7 @@ internal sealed class BankCalls : IDisposable
 
     /// <summary>Blocks from the bank's ledger or from a member's chain.</summary>
     /// <param name="source">The key of whoever has them.</param>
-    public async Task<ClientInput> FetchAsync(
+    public async Task<ClientInput.Fetched> FetchAsync(
         ClientOutput.Fetch fetch, PublicKey source, CancellationToken cancellationToken)
     {
         if (AsksBank(fetch))

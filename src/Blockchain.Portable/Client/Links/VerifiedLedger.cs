@@ -13,9 +13,15 @@ namespace Blockchain.Client.Links;
 /// <param name="bankPin">The pin of the key that the ledger must have.</param>
 internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
 {
-    private readonly ParallelAudit _audit = new();
+    private readonly Signatures _signatures = new();
 
-    public LedgerState State => _audit.Ledger.Ledger;
+    /// <summary>Told how many blocks have been verified, and how many the bank has, or 0 if that is not known yet.
+    /// </summary>
+    public static Action<long, long>? Progress { get; set; }
+
+    public LedgerState State => Audit.Ledger;
+
+    private LedgerAudit Audit => field ??= new(_signatures);
 
     /// <summary>The bank's signature for the last block; null before the first update.</summary>
     public Checkpoint? Checkpoint { get; private set; }
@@ -29,17 +35,20 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
     /// <exception cref="CliException">It belongs to another bank.</exception>
     public async Task UpdateAsync(KeyPair reader, CancellationToken cancel)
     {
-        using IBankApi api = Rest.Bank(bank, reader);
-        IReadOnlyList<Block> page;
-        do
+        HttpClient http = Rest.Connect(bank, reader);
+        using LedgerDownload download = new(http, BankRoutes.Ledger, TimeProvider.System);
+        using IBankApi api = Rest.Over<IBankApi>(http, WireJson.Default);
+        long? total = null;
+        await foreach (IReadOnlyList<Block> page in download.ReadAllAsync(State.Count, cancel).ConfigureAwait(false))
         {
-            long from = State.Count;
-            page = await api.GetBlocksAsync(from, BankCalls.PageBlocks, cancel).ConfigureAwait(false);
-            _audit.Run(page.Select((block, i) => new RawBlock(from + i, block.Canonical, null)), cancel);
-            ThrowIf(_audit.Ledger.Fault);
-            Downloaded?.Invoke(from, page);
+            if (Progress is not null && page.Count > TabSteps.Blocks)
+            {
+                total ??= (await api.GetLedgerAsync(0, 1, cancel).ConfigureAwait(false)).Count;
+            }
+
+            await _signatures.Checked.VerifyAheadAsync(PageSignatures.Collect(State, [], page)).ConfigureAwait(false);
+            await AddAsync(page, total, cancel).ConfigureAwait(false);
         }
-        while (page.Count == BankCalls.PageBlocks);
 
         if (State.Count == 0 || Pin.Of(State.BankKey) != bankPin)
         {
@@ -49,11 +58,48 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
 
         LedgerCheckpointDto end = await api.GetCheckpointAtAsync(State.Count - 1, cancel).ConfigureAwait(false);
         Checkpoint = WireConvert.ToCheckpoint(end).Checkpoint;
-        ThrowIf(_audit.Ledger.Finish(Checkpoint).Fault ?? _audit.Ledger.History.UnfinishedViewChange);
+        ThrowIf(Audit.Finish(Checkpoint).Fault ?? Audit.History.UnfinishedViewChange);
         if (Checkpoint.Index != State.Count - 1)
         {
             throw new IntegrityException(State.Count - 1, "the bank did not sign the end of its history");
         }
+    }
+
+    /// <summary>Replays the next page, whose signatures this machine has verified before.</summary>
+    /// <exception cref="IntegrityException">It does not fit.</exception>
+    public async Task ReplayAsync(IReadOnlyList<Block> page, CancellationToken cancel)
+    {
+        _signatures.AreKnown = true;
+        try
+        {
+            await AddAsync(page, total: 0, cancel).ConfigureAwait(false);
+        }
+        finally
+        {
+            _signatures.AreKnown = false;
+        }
+    }
+
+    private async Task AddAsync(IReadOnlyList<Block> page, long? total, CancellationToken cancel)
+    {
+        long from = State.Count;
+        foreach (Block[] step in page.Chunk(TabSteps.Blocks))
+        {
+            foreach (Block block in step)
+            {
+                Audit.Add(new RawBlock(State.Count, block.Canonical, null));
+            }
+
+            ThrowIf(Audit.Fault);
+            if (total is { } known)
+            {
+                Progress?.Invoke(State.Count, known);
+                await TabSteps.YieldAsync().ConfigureAwait(false);
+            }
+        }
+
+        Downloaded?.Invoke(from, page);
+        cancel.ThrowIfCancellationRequested();
     }
 
     private static void ThrowIf(AuditFault? fault)
@@ -62,5 +108,15 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
         {
             throw new IntegrityException(fault.Index, fault.Explanation);
         }
+    }
+
+    private sealed class Signatures : ISignatureScheme
+    {
+        public VerifiedSignatures Checked { get; } = new();
+
+        public bool AreKnown { get; set; }
+
+        public bool Verify(PublicKey key, Hash digest, Signature signature) =>
+            AreKnown || Checked.Verify(key, digest, signature);
     }
 }

@@ -67,15 +67,38 @@ internal sealed partial class ClientService
                 JoinRequest request = join.Request with { UnixMs = time.GetUtcNow().ToUnixTimeMilliseconds() };
                 _ = Task.Run(() => CallAsync(() => JoinAsync(request, stoppingToken)), CancellationToken.None);
                 break;
-            case ClientOutput.Fetch fetch:
-                PublicKey source = _process.Ledger.Find(fetch.Source)?.PublicKey ?? default;
-                _ = Task.Run(() => CallAsync(() => FetchAsync(fetch, source, stoppingToken)), CancellationToken.None);
-                break;
             case ClientOutput.CompareCheckpoints compare:
                 Compare(compare, stoppingToken);
                 break;
             case ClientOutput.Tell tell:
                 Tell(tell.Event);
+                break;
+            default:
+                Download(output, stoppingToken);
+                break;
+        }
+    }
+
+    private void Download(ClientOutput output, CancellationToken stoppingToken)
+    {
+        switch (output)
+        {
+            case ClientOutput.Fetch fetch:
+                PublicKey source = _process.Ledger.Find(fetch.Source)?.PublicKey ?? default;
+                _ = Task.Run(() => CallAsync(() => FetchAsync(fetch, source, stoppingToken)), CancellationToken.None);
+                break;
+            case ClientOutput.FetchCheckpoint fetch:
+                downloads.Begin(_process);
+                _ = Task.Run(() => CallAsync(() => FetchAsync(fetch, stoppingToken)), CancellationToken.None);
+                break;
+            case ClientOutput.Yield:
+                if (folder.Chain.Count == 0)
+                {
+                    // A ledger of one page needs no checkpoint, and is stored in parts all the same.
+                    downloads.Begin(_process);
+                }
+
+                _ = CallAsync(ResumeAsync);
                 break;
             default:
                 throw new InvariantException("the outputs of a client are closed");
@@ -146,7 +169,9 @@ internal sealed partial class ClientService
         Exception? failure = null;
         try
         {
-            answer = await calls.FetchAsync(fetch, source, stoppingToken).ConfigureAwait(false);
+            ClientInput.Fetched page = await calls.FetchAsync(fetch, source, stoppingToken).ConfigureAwait(false);
+            await downloads.VerifyAheadAsync(page).ConfigureAwait(false);
+            answer = page;
         }
         catch (Exception fault) when (BankCalls.IsExpected(fault))
         {
@@ -165,6 +190,29 @@ internal sealed partial class ClientService
             _freshness.OnDownload(process, answer, failure);
             return null;
         }
+    }
+
+    private async Task FetchAsync(ClientOutput.FetchCheckpoint fetch, CancellationToken stoppingToken)
+    {
+        Checkpoint? checkpoint = null;
+        try
+        {
+            checkpoint = WireConvert.ToCheckpoint(
+                await calls.Bank.GetCheckpointAtAsync(fetch.Index, stoppingToken).ConfigureAwait(false)).Checkpoint;
+        }
+        catch (Exception fault) when (BankCalls.IsExpected(fault))
+        {
+            LogUnanswered(fault.Message);
+        }
+
+        await inbox.PostAsync(new ClientInput.FetchedCheckpoint(checkpoint), CancellationToken.None)
+            .ConfigureAwait(false);
+    }
+
+    private async Task ResumeAsync()
+    {
+        await TabSteps.YieldAsync().ConfigureAwait(false);
+        await inbox.PostAsync(new ClientInput.Resume(), CancellationToken.None).ConfigureAwait(false);
     }
 
     private void Compare(ClientOutput.CompareCheckpoints compare, CancellationToken stoppingToken)
@@ -204,10 +252,6 @@ internal sealed partial class ClientService
         {
             folder.Fork.Update(isSet: true);
             _forkReport ??= ReportForkAsync(_process.Checkpoint);
-        }
-        else if (happened is ClientEvent.Installed or ClientEvent.Following && _forkReport is null)
-        {
-            folder.Fork.Update(isSet: false);
         }
 
         metrics.Happened(happened);

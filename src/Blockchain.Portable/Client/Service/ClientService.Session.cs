@@ -53,6 +53,9 @@ internal sealed partial class ClientService
     public long PageBytesReceived => calls.PageBytesReceived;
 
     /// <inheritdoc/>
+    public Files.DownloadMark? UnfinishedDownload => downloads.Unfinished;
+
+    /// <inheritdoc/>
     public string? BankTrouble => _bankTrouble ?? bank.Trouble;
 
     /// <inheritdoc/>
@@ -216,9 +219,10 @@ internal sealed partial class ClientService
             LedgerPageDto page = await calls.Bank.GetLedgerAsync(0, 1, either.Token);
             timer.CancelAfter(timeout);
 
-            // Without a link, another bank may have the address. A shorter ledger has been restored.
+            // Without a link, another bank may have the address. A shorter ledger has been restored, and may fork.
             return page.Count >= own && page.Blocks is [var first]
-                && first.Hash == folder.Identity.Ledger?.ToString() && await ReachAsync(page.Count, either.Token);
+                && first.Hash == folder.Identity.Ledger?.ToString() && await ReachAsync(page.Count, either.Token)
+                && await ReadAsync(process => process.Ledger.HashAt(page.Count - 1).ToString() == page.Head);
         }
         catch (Exception error) when (BankCalls.IsExpected(error) && !cancellationToken.IsCancellationRequested)
         {

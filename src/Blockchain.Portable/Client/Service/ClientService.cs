@@ -21,7 +21,8 @@ namespace Blockchain.Client.Service;
 internal sealed partial class ClientService(
     IOptions<ClientOptions> options, ClientFolder folder, Inbox inbox, BankLink bank, PeerLinks peers, BankCalls calls,
     ChainWriter chain, IntentWriter intents, ClientMetrics metrics, TimeProvider time, ILogger<ClientService> logger,
-    DelayLine delays, HistoryWriter? history = null, Host.IBufferedLog? log = null, IStepObserver? steps = null)
+    DelayLine delays, Downloads downloads, HistoryWriter? history = null, Host.IBufferedLog? log = null,
+    IStepObserver? steps = null)
     : BackgroundService, IClientSession, IClientInternals
 {
     private const int MostBeforeFlush = 64;
@@ -39,7 +40,7 @@ internal sealed partial class ClientService(
     private readonly CopiedIds _copied = new(folder);
     private readonly BankProbe _probe = new(calls, time);
     private readonly Freshness _freshness = new(time);
-    private readonly OwnSignatures _signatures = new(folder.Keys.PublicKey);
+    private readonly OwnSignatures _signatures = new(folder.Keys.PublicKey, downloads.Signatures);
     private readonly DeferredJoin _join = new(
         options.Value.JoinOnDemand && folder.OpenIntents.Count == 0
             && folder.Ledger.FindOwner(folder.Keys.PublicKey) is not null,
@@ -127,6 +128,8 @@ internal sealed partial class ClientService(
             AlwaysReplies = options.Value.AlwaysReplies,
             Follows = options.Value.Follow,
             DelayMs = (int)options.Value.Delays.Longest.TotalMilliseconds,
+            SettlesPages = true,
+            SettleBlocks = OperatingSystem.IsBrowser() ? TabSteps.Blocks : null,
         };
         return new ClientProcess(state with { LingerMs = options.Value.LingerMs ?? state.LingerMs }, _signatures);
     }
@@ -196,6 +199,11 @@ internal sealed partial class ClientService(
         IReadOnlyList<ClientOutput> outputs = _process.Step(input);
         _isMember = _process.Phase == ClientPhase.Member;
         _freshness.Observe(input);
+        if (folder.Fork.IsSet && _forkReport is null && _process is { IsReady: true, IsCoveredByBank: true })
+        {
+            folder.Fork.Update(isSet: false);
+        }
+
         steps?.Tell(_process, before, input, outputs);
         if (Trace.IsOn && ClientStep.Of(_process, NowMs, before, input, outputs) is { } step)
         {
@@ -218,6 +226,7 @@ internal sealed partial class ClientService(
             await DispatchAsync(outputs[i], stoppingToken).ConfigureAwait(false);
         }
 
+        await downloads.FinishIfDoneAsync(_process).ConfigureAwait(false);
         if (_unsigned is { } sign)
         {
             // The request goes out first: the peers reply while it is signed.

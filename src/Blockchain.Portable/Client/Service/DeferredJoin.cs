@@ -1,8 +1,6 @@
 using Blockchain.Client.Links;
-using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 
@@ -13,6 +11,7 @@ namespace Blockchain.Client.Service;
 internal sealed class DeferredJoin(bool isDeferred, Inbox inbox, BankCalls calls)
 {
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(2);
     private readonly TaskCompletionSource _wanted = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Completes when the client is to join.</summary>
@@ -59,17 +58,11 @@ internal sealed class DeferredJoin(bool isDeferred, Inbox inbox, BankCalls calls
 
     private async Task<bool> FetchAsync(Checkpoint head, CancellationToken cancellation)
     {
-        long previous = -1;
-        while (await inbox.AskAsync(process => process.Chain.ContiguousCount) is var from
-            && from > previous && from <= head.Index)
+        await inbox.PostAsync(new ClientInput.CatchUpTo(head), cancellation);
+        while (await inbox.AskAsync(process => process.IsGaining))
         {
-            int count = (int)Math.Min(Limits.FetchBlocks, head.Index + 1 - from);
-            IReadOnlyList<Block> blocks = await calls.Bank.GetBlocksAsync(from, count, cancellation);
-            await inbox.PostAsync(new ClientInput.Fetched(from, blocks), cancellation);
-            previous = from;
+            await Task.Delay(PollInterval, cancellation);
         }
-
-        await inbox.PostAsync(new ClientInput.FromBank(new FromBank.Signed(head)), cancellation);
 
         return await inbox.AskAsync(process => process.Phase != ClientPhase.Stopped && process.Ledger.Count > head.Index
             && process.Checkpoint?.Index >= head.Index);

@@ -20,6 +20,8 @@ internal sealed class ExternalSession(IClientSession session) : IClientInternals
 
     public long PageBytesReceived => 0;
 
+    public DownloadMark? UnfinishedDownload => null;
+
     public Namesake? Namesake => null;
 
     public ProtocolTrace? Trace => null;

@@ -24,6 +24,9 @@ internal interface IClientInternals
     /// <inheritdoc cref="BankCalls.PageBytesReceived"/>
     long PageBytesReceived { get; }
 
+    /// <inheritdoc cref="Downloads.Unfinished"/>
+    DownloadMark? UnfinishedDownload { get; }
+
     /// <summary>The client that was probably meant, if this one has no account.</summary>
     Namesake? Namesake { get; }
 

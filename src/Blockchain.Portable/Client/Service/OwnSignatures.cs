@@ -4,12 +4,12 @@ namespace Blockchain.Client.Service;
 
 /// <summary>Checks signatures as <see cref="EcdsaP256"/> does, but knows those again that the client itself has just
 /// made: a check costs more than anything else that a client does for a transfer.</summary>
-internal sealed class OwnSignatures(PublicKey self) : ISignatureScheme
+internal sealed class OwnSignatures(PublicKey self, ISignatureScheme? others = null) : ISignatureScheme
 {
     // Requests are settled in order, soon after they are signed, and each once.
     private const int MostRemembered = 8;
     private readonly Queue<(Hash Digest, Signature Signature)> _made = new(MostRemembered);
-    private readonly EcdsaP256 _others = new();
+    private readonly ISignatureScheme _others = others ?? new EcdsaP256();
 
     /// <summary>Remembers what was signed with the client's key.</summary>
     public void Remember(Hash digest, Signature signature)

@@ -15,27 +15,19 @@ export const openingScreen = name => page("Opening your account…",
 
 /** @typedef {{ verified: number, total?: number | null, downloaded?: number }} Progress */
 
-/** @type {Progress} */
-let last = { verified: 0 };
-
 /** Shows the progress of a request that verifies the ledger while no client runs.
  * @template T @param {HTMLElement} place @param {Promise<T>} request */
 export function withProgress(place, request) {
-    last = { verified: 0 };
     show(progress);
     place.append(progress);
     return request.finally(() => progress.parentNode === place && progress.remove());
 }
 
 /** @param {Progress} now */
-export function tellProgress(now) {
-    const { verified, total, downloaded = 0 } = last = now;
+export function tellProgress({ verified, total, downloaded = 0 }) {
     const [label, done] = verified === 0 && downloaded > 0 ? ["Records downloaded", downloaded]
         : ["Records checked", verified];
     const max = total ? Math.max(total, done) : null;
     show(progress, h("progress", { "aria-label": label, max, value: max && done }),
         h("p", {}, `${label}: ${done.toLocaleString()}`, max && ` of ${max.toLocaleString()}`));
 }
-
-/** Progress within one long step. A signature covers at least one record. @param {number} added */
-export const tellSignatures = added => tellProgress({ total: last.total, verified: last.verified + added });

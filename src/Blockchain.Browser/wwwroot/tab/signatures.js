@@ -1,0 +1,39 @@
+// Verifies batches of signatures with WebCrypto, for WebCrypto.cs.
+
+const KEY_BYTES = 65;
+const SIGNATURE_BYTES = 64;
+const LENGTH_BYTES = 4;
+const MAX_KEYS = 4096;
+const ECDSA = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
+
+/** Importing a key costs more than a verification. @type {Map<string, Promise<CryptoKey>>} */
+const keys = new Map();
+
+/** Plain HTTP has no WebCrypto. */
+export const isAvailable = () => Boolean(crypto.subtle);
+
+/** @param {Uint8Array<ArrayBuffer>} bytes */
+function importKey(bytes) {
+    const name = String.fromCharCode(...bytes);
+    const key = keys.get(name) ?? crypto.subtle.importKey("raw", bytes, ECDSA, false, ["verify"]);
+    keys.set(name, key);
+    return key;
+}
+
+/** @param {Uint8Array<ArrayBuffer>} batch For each signature: its key, itself, and the signed bytes behind their length.
+ * @returns {Promise<string>} For each, 1 if it is valid. The client checks the others again by itself. */
+export async function verify(batch) {
+    if (keys.size > MAX_KEYS) {
+        keys.clear();
+    }
+    const view = new DataView(batch.buffer, batch.byteOffset);
+    let offset = 0;
+    const take = (/** @type {number} */ length) => batch.subarray(offset, offset += length);
+    const results = [];
+    while (offset < batch.length) {
+        const [key, signature] = [importKey(take(KEY_BYTES)), take(SIGNATURE_BYTES)];
+        const message = take(LENGTH_BYTES + view.getUint32(offset)).subarray(LENGTH_BYTES);
+        results.push(key.then(imported => crypto.subtle.verify(ECDSA, imported, signature, message)).then(Number, () => 0));
+    }
+    return (await Promise.all(results)).join("");
+}

@@ -1,0 +1,60 @@
+using Blockchain.Client.Files;
+using Blockchain.Client.Links;
+using Blockchain.Core.Audit;
+using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
+using Blockchain.Host.Audit;
+
+namespace Blockchain.Client.Service;
+
+/// <summary>The host's part in a long download: it verifies each page's signatures in a batch, and marks the chain as
+/// incomplete until the last page is stored.</summary>
+internal sealed class Downloads(ClientFolder folder, Inbox inbox, ChainWriter chain)
+{
+    private volatile DownloadMark? _unfinished = DownloadMark.Read(folder.Path);
+
+    /// <summary>The scheme with which the process checks signatures.</summary>
+    public VerifiedSignatures Signatures { get; } = new();
+
+    /// <summary>The download that has not reached its target, in this run or an earlier one; null for none.</summary>
+    public DownloadMark? Unfinished => _unfinished;
+
+    /// <summary>Call it beside the loop, before the process gets the page.</summary>
+    public async Task VerifyAheadAsync(ClientInput.Fetched page)
+    {
+        if (page.Blocks.Count >= VerifiedSignatures.MinPageBlocks && VerifiedSignatures.Platform is not null)
+        {
+            await Signatures.VerifyAheadAsync(await inbox.AskAsync(Collect).ConfigureAwait(false))
+                .ConfigureAwait(false);
+        }
+
+        List<SignedMessage> Collect(ClientProcess process)
+        {
+            Block[] unsettled = [.. process.Chain.Provisional.Select(each => each.Block)];
+            return PageSignatures.Collect(process.Ledger, unsettled, page.Blocks);
+        }
+    }
+
+    /// <summary>Call it on the loop, before part of a download is stored.</summary>
+    public void Begin(ClientProcess process)
+    {
+        if (_unfinished is null)
+        {
+            DownloadMark mark = new(folder.Chain.Count, process.KnownCount);
+            mark.Write(folder.Path);
+            _unfinished = mark;
+        }
+    }
+
+    /// <summary>Call it on the loop after each step. A restored bank may never reach the target.</summary>
+    public async ValueTask FinishIfDoneAsync(ClientProcess process)
+    {
+        bool isCurrent = process is { IsReady: true, IsBehind: false };
+        if (_unfinished is { } mark && (process.Ledger.Count >= mark.Target || isCurrent))
+        {
+            await chain.DrainAsync().ConfigureAwait(false);
+            DownloadMark.Delete(folder.Path);
+            _unfinished = null;
+        }
+    }
+}
