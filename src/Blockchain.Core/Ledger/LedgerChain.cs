@@ -151,7 +151,8 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
         }
 
         int end = place;
-        while (end < _provisional.Count && _provisional[end].Block.Key <= last)
+        while (end < _provisional.Count
+            && (_provisional[end].Block.Key <= last || _provisional[end].Index < from + blocks.Count))
         {
             end++;
         }

@@ -254,6 +254,13 @@ internal sealed class Replica(
             return;
         }
 
+        if (CatchUp.InFlight && !_hasAskedBank)
+        {
+            // Nothing would ever show that a member has invented blocks beyond the bank's last one.
+            int known = (int)Math.Clamp(CatchUp.Durable.Index + 1 - fetched.From, 0, fetched.Blocks.Count);
+            fetched = fetched with { Blocks = [.. fetched.Blocks.Take(known)] };
+        }
+
         bool helped = Chain.Replace(fetched.From, fetched.Blocks);
         if (!helped && fetched.Blocks.Count > 0 && fetched.From > Chain.SettledCount)
         {
