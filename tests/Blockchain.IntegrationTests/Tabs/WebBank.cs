@@ -36,13 +36,15 @@ internal sealed class WebBank : IAsyncDisposable
     {
         WebBank bank = new(options);
         await bank.StartAsync();
-        bank.Link = (await bank.RunAsync("invite", "--web")).Trim();
+        await bank.ReadLinkAsync();
         await bank.RunAsync("client", "--bank", bank.Address, "--name", "alice", "-c", "balance");
         return bank;
     }
 
     /// <summary>A bank with another address and data folder, which is not started yet.</summary>
     public static WebBank Prepare(params string[] options) => new(options);
+
+    public async Task ReadLinkAsync() => Link = (await RunAsync("invite", "--web")).Trim();
 
     public async Task StopAsync()
     {

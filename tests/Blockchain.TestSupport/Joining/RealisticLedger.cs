@@ -8,6 +8,14 @@ using Blockchain.Host.Keys;
 
 namespace Blockchain.Benchmarks.Joining;
 
+/// <summary>What is wrong with the first account's payments in the second half of a ledger.</summary>
+internal enum LedgerForgery
+{
+    None,
+    BadSignature,
+    ReplacedKey,
+}
+
 /// <summary>
 /// Generates the ledger of a group of followers who pay now and then. Each payment is a view that admits the payer, one
 /// signed transfer with an idempotency key and a memo, and a view without members. The last one is made now.
@@ -46,16 +54,19 @@ internal sealed class RealisticLedger : IDisposable
     /// <summary>The keys by account number. The bank's come first.</summary>
     public IReadOnlyList<KeyPair> Keys => _keys;
 
+    public LedgerForgery Forgery { get; init; }
+
     private int Accounts => _keys.Length - 1;
 
     private long NowMs => _endMs - ((_length - _state.Count) * MsPerBlock);
 
     /// <summary>Writes a new ledger and its bank's key, as a stopped bank leaves them.</summary>
     /// <param name="data">The folder for the bank's <c>--data</c>.</param>
-    public static LedgerFolder Write(string data, int blocks, int accounts = DefaultAccounts)
+    public static LedgerFolder Write(
+        string data, int blocks, int accounts = DefaultAccounts, LedgerForgery forgery = LedgerForgery.None)
     {
         LedgerFolder folder = new(Directory.CreateDirectory(Path.Combine(data, "bank")).FullName);
-        using RealisticLedger ledger = new(blocks, accounts);
+        using RealisticLedger ledger = new(blocks, accounts) { Forgery = forgery };
         using SqliteLedgerStore store = SqliteLedgerStore.Open(folder);
         foreach (LedgerBatch batch in ledger.Generate())
         {
@@ -77,8 +88,15 @@ internal sealed class RealisticLedger : IDisposable
             ChangeView([], new NewAccount($"member-{account}", _keys[account].PublicKey, Deposit));
         }
 
+        bool mustForge = Forgery != LedgerForgery.None;
         while (_state.Count + BlocksPerPayment <= _length)
         {
+            if (mustForge && _state.Count >= _length / 2)
+            {
+                mustForge = false;
+                Forge();
+            }
+
             if (_pending.Count >= BatchBlocks)
             {
                 yield return TakeBatch();
@@ -99,6 +117,23 @@ internal sealed class RealisticLedger : IDisposable
 
     private void ChangeView(int[] members, params NewAccount[] joiners) =>
         _pending.AddRange(_rules.ChangeView(members, [], joiners, _keys[Limits.Bank].PublicKey, NowMs).Blocks);
+
+    private void Forge()
+    {
+        KeyPair other = KeyPair.Create();
+        if (Forgery == LedgerForgery.BadSignature)
+        {
+            (_keys[1], other) = (other, _keys[1]);
+        }
+        else
+        {
+            Signature consent = _keys[1].Sign(Block.KeyChange.Digest(_state.LedgerId, 1, other.PublicKey));
+            _pending.AddRange(_rules.ChangeView(
+                [], [new NewKey(1, other.PublicKey, consent)], [], _keys[Limits.Bank].PublicKey, NowMs).Blocks);
+        }
+
+        other.Dispose();
+    }
 
     private void Pay()
     {

@@ -39,6 +39,7 @@ public sealed class CutProxy : IAsyncDisposable
     private bool _refuses;
     private int _maxDelayMs;
     private int _waitingBytes;
+    private long _bytesBack;
 
     /// <summary>Starts to listen.</summary>
     /// <param name="listen">Where; port 0 for a free one.</param>
@@ -55,6 +56,9 @@ public sealed class CutProxy : IAsyncDisposable
 
     /// <summary>Where it listens.</summary>
     public IPEndPoint EndPoint => (IPEndPoint)_listener.LocalEndpoint;
+
+    /// <summary>Bytes that have gone to those who dialled.</summary>
+    public long BytesBack => Interlocked.Read(ref _bytesBack);
 
     /// <summary>Connections that stand.</summary>
     public int Connections
@@ -197,6 +201,7 @@ public sealed class CutProxy : IAsyncDisposable
                 Interlocked.Add(ref _waitingBytes, count);
                 await PassAsync(direction);
                 Interlocked.Add(ref _waitingBytes, -count);
+                Interlocked.Add(ref _bytesBack, direction == Direction.Back ? count : 0);
                 await to.SendAsync(buffer.AsMemory(0, count), _stop.Token);
             }
         }

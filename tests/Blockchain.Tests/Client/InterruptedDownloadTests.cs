@@ -1,0 +1,155 @@
+using System.Collections.Concurrent;
+using System.Web;
+using Blockchain.Benchmarks.Joining;
+using Blockchain.Cli.Ledgers;
+using Blockchain.Client;
+using Blockchain.Client.Files;
+using Blockchain.Commands.Settings;
+using Blockchain.Core;
+using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
+using Blockchain.Host.Links;
+using Blockchain.Tests.Listener;
+
+namespace Blockchain.Tests.Client;
+
+/// <summary>Clients of a real bank whose ledger has two pages, of which the second may be withheld.</summary>
+public sealed class InterruptedDownloadTests : IAsyncLifetime
+{
+    private const int Page = Limits.FetchBlocks;
+
+    private readonly SmallNetwork _network = new();
+    private readonly PageGate _gate = new();
+
+    public Task InitializeAsync()
+    {
+        RealisticLedger.Write(_network.DataDirectory, Page + 500, accounts: 3);
+        return _network.StartBankAsync();
+    }
+
+    public async Task DisposeAsync() => await _network.DisposeAsync();
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_partial_copy_says_so_and_resumes_after_its_last_page(bool follows)
+    {
+        string folder = ClientFolder.PathOf(_network.DataDirectory, "ann");
+        ClientHost ann = await StartAsync(follows);
+        await SmallNetwork.UntilAsync(ann, process => process.Ledger.Count == Page);
+        await ann.DisposeAsync();
+
+        const string Incomplete = "this copy is incomplete: the client has downloaded 4096 of at least 4598 blocks";
+        using ClientFolderSource source = new("ann", folder);
+        VerifiedLedger stored = await VerifiedLedger.AuditAsync(source, null, default);
+        (stored.Caveat, stored.Notes[^1]).Should().Be((Incomplete, Incomplete));
+        using IBankApi bank = Rest.Bank(_network.Bank.Address);
+        (await bank.GetMembersAsync(default)).Members.Should().BeEmpty();
+
+        _gate.Open();
+        ann = await StartAsync(follows);
+        await SmallNetwork.UntilAsync(ann, process => process.IsReady);
+        await SmallNetwork.PayAsync(ann, to: 1, minor: 1);
+
+        _gate.Starts.Min().Should().Be(Page);
+        DownloadMark.Read(folder).Should().BeNull();
+    }
+
+    [Fact]
+    public async Task A_page_is_compressed_only_for_a_caller_that_accepts_it()
+    {
+        using HttpClient http = new() { BaseAddress = _network.Bank.Address };
+        http.DefaultRequestHeaders.Accept.ParseAdd(BlockStream.ContentType);
+        Uri page = new($"/ledger?limit={Page}", UriKind.Relative);
+        byte[] plain = await http.GetByteArrayAsync(page);
+        BlockStream.Read(plain).Should().HaveCount(Page);
+
+        http.DefaultRequestHeaders.AcceptEncoding.ParseAdd("br, gzip");
+
+        (await http.GetByteArrayAsync(page)).Length.Should().BeLessThan(plain.Length * 6 / 10);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_claim_resumes_after_its_last_page_unless_that_is_damaged(bool isDamaged)
+    {
+        using TemporaryFolder home = new();
+        PersonalInvitation invitation = await ImportAsync();
+        await this.Awaiting(_ => InspectAsync(invitation, home.Path)).Should().ThrowAsync<HttpRequestException>();
+        string stored = Directory.GetFiles(home.Path, "*", SearchOption.AllDirectories).Single();
+        if (isDamaged)
+        {
+            byte[] bytes = await File.ReadAllBytesAsync(stored);
+            bytes[bytes.AsSpan().IndexOf("coffee"u8)] ^= 1;
+            await File.WriteAllBytesAsync(stored, bytes);
+        }
+
+        _gate.Open();
+        await InspectAsync(invitation, home.Path, accepts: true);
+
+        _gate.Starts.Min().Should().Be(isDamaged ? 0 : Page);
+        File.Exists(stored).Should().BeFalse();
+        ChainAudit.Run(ClientFolder.PathOf(home.Path, "maria"), long.MaxValue, out _, default).Holds.Should().BeTrue();
+    }
+
+    private async Task<PersonalInvitation> ImportAsync()
+    {
+        string list = Path.Combine(_network.DataDirectory, "members.csv");
+        await File.WriteAllTextAsync(list, "name,balance\nmaria,5\n");
+        (await Cli.CommandLine.RunAsync(["admin", "import", list, "--yes", "--data", _network.DataDirectory]))
+            .Should().Be(0);
+        return Texts.Personal(Path.Combine(_network.DataDirectory, "bank", "invitations", "maria.txt"));
+    }
+
+    private Task<ClaimTerms?> InspectAsync(PersonalInvitation invitation, string data, bool accepts = false) =>
+        ScopedTransport.RunAsync(_gate, async () =>
+        {
+            using AccountClaim claim = new(invitation, data, _network.Bank.Address);
+            ClaimTerms? terms = await claim.InspectAsync(default);
+            return accepts ? await claim.AcceptAsync(default) : terms;
+        });
+
+    private Task<ClientHost> StartAsync(bool follows) =>
+        ScopedTransport.RunAsync(_gate, () => _network.ClientAsync(_network.Options("ann") with { Follow = follows }));
+
+    /// <summary>Records where pages start, and fails all but the first until it is opened.</summary>
+    private sealed class PageGate : ITransport
+    {
+        private volatile bool _isOpen;
+
+        public ConcurrentQueue<long> Starts { get; } = [];
+
+        public bool ReachesPeers => true;
+
+        public void Open()
+        {
+            Starts.Clear();
+            _isOpen = true;
+        }
+
+        public HttpMessageHandler CreateHandler(Uri address, KeyPair? self) =>
+            new Handler(this) { InnerHandler = DirectTransport.Instance.CreateHandler(address, self) };
+
+        public Task<DialedLink> DialAsync(Uri address, LinkParties parties, CancellationToken cancel) =>
+            DirectTransport.Instance.DialAsync(address, parties, cancel);
+
+        private sealed class Handler(PageGate gate) : DelegatingHandler
+        {
+            protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancel)
+            {
+                var query = HttpUtility.ParseQueryString(request.RequestUri!.Query);
+                if (query["limit"] == $"{Page}" && long.TryParse(query["from"], out long from))
+                {
+                    gate.Starts.Enqueue(from);
+                    if (!gate._isOpen && from > 0)
+                    {
+                        throw new HttpRequestException("the page is withheld");
+                    }
+                }
+
+                return base.SendAsync(request, cancel);
+            }
+        }
+    }
+}
