@@ -40,13 +40,16 @@ internal sealed class TabVisits(IPlaywright playwright, JoinBank bank, Uri link,
         await using TabBrowser tab = await LaunchAsync();
         BrowserUsage before = await WaitUntilIdleAsync(tab);
         Stopwatch watch = Stopwatch.StartNew();
-        (double opening, int steps) = await tab.JoinAsync(link);
+        await tab.EnterNameAsync(link);
+        BrowserUsage started = await tab.ReadUsageAsync();
+        (double opening, int steps) = await tab.OpenAccountAsync();
         record("first visit, s", watch.Elapsed.TotalSeconds);
         record("first visit after the click, s", opening);
 
         // What the tab stores for its next visit is part of this one.
         BrowserUsage after = await WaitUntilIdleAsync(tab);
         record(FirstCpu, after.RendererSecondsSince(before));
+        record("first visit after the click, CPU s", after.RendererSecondsSince(started));
         record("first visit, whole browser, CPU s", after.SecondsSince(before));
         record(FirstMemory, after.ReadPeakRendererBytes() / 1e6);
         record("first visit, traffic MB", bank.Bytes / 1e6);

@@ -33,12 +33,22 @@ internal sealed class TabBrowser(IBrowserContext context, string name) : IAsyncD
         return new(context, name);
     }
 
-    /// <returns>The time from the click until the account is ready, and how many different counts of records the
-    /// progress bar showed.</returns>
-    public async Task<(double Seconds, int Steps)> JoinAsync(Uri link)
+    public async Task JoinAsync(Uri link)
+    {
+        await EnterNameAsync(link);
+        await OpenAccountAsync();
+    }
+
+    public async Task EnterNameAsync(Uri link)
     {
         await Page.GotoAsync(link.AbsoluteUri);
         await Page.GetByLabel("Choose an account name").FillAsync(name);
+    }
+
+    /// <returns>The time from the click until the account is ready, and how many different counts of records the
+    /// progress bar showed.</returns>
+    public async Task<(double Seconds, int Steps)> OpenAccountAsync()
+    {
         await Page.EvaluateAsync("""
             () => {
                 globalThis.steps = new Set();
