@@ -2,6 +2,7 @@ using Blockchain.Cli.Member;
 using Blockchain.Client;
 using Blockchain.Client.Files;
 using Blockchain.Client.Service;
+using Blockchain.Core;
 using Blockchain.Host.Files;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -12,17 +13,23 @@ namespace Blockchain.Browser;
 /// <param name="bank">The address that the installed program uses.</param>
 internal sealed class TabPlatform(Uri bank, IFolderStore store) : IPagePlatform
 {
+    // A snapshot holds values as they lie in memory, so it fits only the code that wrote it.
+    private static readonly string BuildId = $"{ProgramVersion.Current.Release} "
+        + $"{typeof(ProgramVersion).Module.ModuleVersionId} {typeof(ClientFolder).Module.ModuleVersionId}";
+
     public Uri Bank => bank;
 
     public async Task<RunningClient> StartAsync(ClientOptions options, CancellationToken cancel)
     {
-        ClientFolder folder = ClientFolder.Open(options.DataDirectory, options.Name!, options.Bank?.ToString());
+        ClientFolder folder =
+            ClientFolder.Open(options.DataDirectory, options.Name!, options.Bank?.ToString(), time: null, BuildId);
         return await RunningClient.StartAsync(folder, Build, BeginAsync, cancel);
 
         IHost Build()
         {
             HostApplicationBuilder builder = Microsoft.Extensions.Hosting.Host.CreateEmptyApplicationBuilder(null);
             builder.Services.AddSingleton(store).AddClientParts(options, folder, TimeProvider.System);
+            builder.Services.AddHostedService<SnapshotService>();
             return builder.Build();
         }
 

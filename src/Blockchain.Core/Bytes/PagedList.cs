@@ -5,6 +5,7 @@ namespace Blockchain.Core.Bytes;
 /// <summary>An append-only list for per-block data. It grows in pages, whereas <see cref="List{T}"/> would copy all of
 /// its items each time it doubles, and leave up to half of its memory unused.</summary>
 internal sealed class PagedList<T> : IReadOnlyList<T>
+    where T : unmanaged
 {
     // With items of 8 bytes or more, a page is on the large object heap, so the garbage collector never copies it.
     private const int PageSize = 1 << 14;
@@ -32,6 +33,19 @@ internal sealed class PagedList<T> : IReadOnlyList<T>
 
         _pages[^1].Add(item);
         Count = checked(Count + 1);
+    }
+
+    public void Save(SnapshotWriter snapshot) => snapshot.Each(_pages, snapshot.Values);
+
+    public void Load(SnapshotReader snapshot)
+    {
+        _pages.Clear();
+        snapshot.Each(() =>
+        {
+            _pages.Add(_pages.Count == 0 ? [] : new List<T>(PageSize));
+            snapshot.Values(_pages[^1]);
+            Count += _pages[^1].Count;
+        });
     }
 
     /// <inheritdoc/>

@@ -5,8 +5,6 @@ namespace Blockchain.Core.Ledger;
 /// <summary>An account of the ledger. It belongs to the client of the same number.</summary>
 public sealed class Account(int id, string name, Money deposit, PublicKey publicKey)
 {
-    private readonly List<Transfer> _keyed = [];
-
     /// <summary>Number, from 1.</summary>
     public int Id { get; } = id;
 
@@ -45,12 +43,34 @@ public sealed class Account(int id, string name, Money deposit, PublicKey public
     internal Token? ImportableAt { get; set; }
 
     /// <summary>The transfers that it signed with an idempotency key, aborted ones included, in chain order.</summary>
-    public IReadOnlyList<Transfer> KeyedTransfers => _keyed;
+    public IReadOnlyList<Transfer> KeyedTransfers => Keyed.All;
+
+    internal KeyedTransferList Keyed { get; } = new();
 
     /// <summary>A copy that shares only <see cref="KeyedTransfers"/>.</summary>
     internal Account Copy() => (Account)MemberwiseClone();
 
-    internal void AddKeyed(Transfer transfer) => _keyed.Add(transfer);
+    internal void Save(SnapshotWriter snapshot)
+    {
+        snapshot.Value(Id);
+        snapshot.Text(Name);
+        snapshot.Value(Balance);
+        snapshot.Value(PublicKey);
+        snapshot.Value((CreditLimit, IsClosed, IsManaged, ReinvitedAfter, HasBeenMember, ImportableAt));
+        Mandate.Save(snapshot);
+        Keyed.Save(snapshot);
+    }
+
+    internal static Account Load(SnapshotReader snapshot)
+    {
+        Account account = new(
+            snapshot.Value<int>(), snapshot.Text(), snapshot.Value<Money>(), snapshot.Value<PublicKey>());
+        (account.CreditLimit, account.IsClosed, account.IsManaged, account.ReinvitedAfter, account.HasBeenMember,
+            account.ImportableAt) = snapshot.Value<(Money, bool, bool, Hash?, bool, Token?)>();
+        account.Mandate = Mandate.Load(snapshot);
+        account.Keyed.Load(snapshot);
+        return account;
+    }
 
     /// <param name="isOpening">Whether this is an imported debt, which may exceed the credit limit.</param>
     internal void Add(long minor, bool isOpening = false)

@@ -1,3 +1,5 @@
+using Blockchain.Core.Bytes;
+
 namespace Blockchain.Core.Ledger;
 
 /// <summary>
@@ -126,6 +128,31 @@ public sealed class BookingIndex
         }
     }
 
+    internal void Save(SnapshotWriter snapshot)
+    {
+        snapshot.Value((LatestMs, LatestPayerMs));
+        snapshot.Values(_firstOfEachQuarterHour);
+        snapshot.Values(_accountOpenedMs);
+        snapshot.Values(_gaps);
+        snapshot.Each(_segments, segment => segment.Save(snapshot));
+        snapshot.Each(_displayNames, change =>
+        {
+            snapshot.Value(change.Ms);
+            snapshot.Value(change.Account);
+            snapshot.Text(change.Text);
+        });
+    }
+
+    internal void Load(SnapshotReader snapshot)
+    {
+        (LatestMs, LatestPayerMs) = snapshot.Value<(long, long)>();
+        snapshot.Values(_firstOfEachQuarterHour);
+        snapshot.Values(_accountOpenedMs);
+        snapshot.Values(_gaps);
+        snapshot.Each(() => _segments.Add(Segment.Load(snapshot)));
+        snapshot.Each(() => _displayNames.Add((snapshot.Value<long>(), snapshot.Value<int>(), snapshot.Text())));
+    }
+
     private void CloseGap(long end)
     {
         _gaps[^1] = _gaps[^1] with { End = end, CeilingMs = LatestMs };
@@ -143,5 +170,15 @@ public sealed class BookingIndex
         public long MaxMs { get; set; }
 
         public long BalanceOf(int account) => account <= balances.Length ? balances[account - 1] : 0;
+
+        public void Save(SnapshotWriter snapshot)
+        {
+            snapshot.Values<long>(balances);
+            snapshot.Value(MinMs);
+            snapshot.Value(MaxMs);
+        }
+
+        public static Segment Load(SnapshotReader snapshot) =>
+            new(snapshot.Values<long>()) { MinMs = snapshot.Value<long>(), MaxMs = snapshot.Value<long>() };
     }
 }

@@ -1,3 +1,5 @@
+using Blockchain.Core.Bytes;
+
 namespace Blockchain.Core.Ledger;
 
 /// <summary>One collector's unpaid collections from one payer, and what that payer has sent it meanwhile.</summary>
@@ -71,6 +73,32 @@ internal sealed class CollectionHistory(int payer, int collector)
         }
 
         return sums;
+    }
+
+    public void Save(SnapshotWriter snapshot)
+    {
+        snapshot.Value(payer);
+        snapshot.Value(collector);
+        snapshot.Value(LastCollected);
+        snapshot.Values(_transfers);
+        snapshot.Each(_failures.Values, failure =>
+        {
+            snapshot.Encoded(failure.Transfer.Write);
+            snapshot.Value(failure.Outcome);
+            snapshot.Value(failure.Index);
+        });
+    }
+
+    public static CollectionHistory Load(SnapshotReader snapshot)
+    {
+        CollectionHistory history = new(snapshot.Value<int>(), snapshot.Value<int>())
+        {
+            LastCollected = snapshot.Value<(Money, long)>(),
+        };
+        snapshot.Values(history._transfers);
+        snapshot.Each(() => history.SetFailure(
+            new FailedCollection(snapshot.Encoded(Transfer.Read), snapshot.Value<Outcome>(), snapshot.Value<long>())));
+        return history;
     }
 }
 

@@ -1,3 +1,5 @@
+using Blockchain.Core.Bytes;
+
 namespace Blockchain.Core.Ledger;
 
 /// <summary>An aborted collection whose idempotency key has not succeeded since.</summary>
@@ -35,6 +37,26 @@ internal sealed class CollectionIndex
         {
             AddCollection(transfer, outcome, index);
         }
+    }
+
+    public void Save(SnapshotWriter snapshot)
+    {
+        snapshot.Value(LastIndex);
+        snapshot.Each(_histories.Values, history => history.Save(snapshot));
+    }
+
+    public void Load(SnapshotReader snapshot)
+    {
+        LastIndex = snapshot.Value<long>();
+        snapshot.Each(() =>
+        {
+            CollectionHistory history = CollectionHistory.Load(snapshot);
+            _histories.Add((history.Payer, history.Collector), history);
+            foreach (FailedCollection failure in history.Failures)
+            {
+                _failed.Add((history.Collector, failure.Transfer.PaymentKey), failure);
+            }
+        });
     }
 
     private void AddCollection(Transfer collection, Outcome outcome, long index)

@@ -17,8 +17,7 @@ public sealed class LedgerState
     private readonly Dictionary<string, int> _names = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<PublicKey, int> _owners = [];
     private readonly TransferIndex _transfers = new();
-    private readonly Dictionary<(int Account, string PaymentKey), Transfer> _paid = [];
-    private readonly List<Transfer> _keyedDeposits = [];
+    private readonly KeyedTransferList _keyedDeposits = new();
     private readonly Dictionary<TransferId, DateOnly> _valueDates = [];
     private readonly PagedList<Hash> _hashes = [];
 
@@ -83,7 +82,7 @@ public sealed class LedgerState
     public Money Total { get; private set; }
 
     /// <summary>The deposits that have an idempotency key, in chain order.</summary>
-    public IReadOnlyList<Transfer> KeyedDeposits => _keyedDeposits;
+    public IReadOnlyList<Transfer> KeyedDeposits => _keyedDeposits.All;
 
     /// <summary>Sum of all deposits and opening balances, less the corrections.</summary>
     public Money Deposits { get; private set; }
@@ -150,7 +149,8 @@ public sealed class LedgerState
     }
 
     /// <summary>The payment that an account has made under a payment key, or null.</summary>
-    public Transfer? FindPaid(int account, string paymentKey) => _paid.GetValueOrDefault((account, paymentKey));
+    public Transfer? FindPaid(int account, string paymentKey) =>
+        (account == Limits.Bank ? _keyedDeposits : Find(account)?.Keyed)?.FindPaid(paymentKey);
 
     /// <summary>The value date of a deposit; null if it has none.</summary>
     public DateOnly? FindValueDate(TransferId id) => _valueDates.TryGetValue(id, out DateOnly date) ? date : null;
@@ -245,11 +245,53 @@ public sealed class LedgerState
         return copy;
     }
 
+    /// <summary>Writes everything that <see cref="Load"/> needs to continue without the blocks so far.</summary>
+    internal void Save(SnapshotWriter snapshot)
+    {
+        snapshot.Value((FirstFormat, Format, Head, LastKey, Anchor, BankKey));
+        snapshot.Value((Epoch, ViewIndex, ViewToken, _orderedView, _reinvitation, _missing));
+        snapshot.Value((Total, Deposits, Withdrawals, _issued));
+        snapshot.Values<int>(_members);
+        snapshot.Each(_accounts, account => account.Save(snapshot));
+        snapshot.Pairs(_owners);
+        snapshot.Pairs(_valueDates);
+        snapshot.Each(_batch, row => snapshot.Values(row.Canonical.Span));
+        _transfers.Save(snapshot);
+        _keyedDeposits.Save(snapshot);
+        _hashes.Save(snapshot);
+        _refundable.Save(snapshot);
+        Bookings.Save(snapshot);
+        Collections.Save(snapshot);
+    }
+
+    /// <summary>Fills a new state. Parts of it are decoded on first use, so even readers must not overlap.</summary>
+    internal void Load(SnapshotReader snapshot)
+    {
+        Invariant.Holds(Count == 0, "a snapshot is loaded into an empty state");
+        (FirstFormat, Format, Head, LastKey, Anchor, BankKey) =
+            snapshot.Value<(byte, byte, Hash, BlockKey, BlockRef, PublicKey)>();
+        (Epoch, ViewIndex, ViewToken, _orderedView, _reinvitation, _missing) =
+            snapshot.Value<(int, long, Token, int?, (int, Token, Hash), int)>();
+        (Total, Deposits, Withdrawals, _issued) = snapshot.Value<(Money, Money, Money, long)>();
+        _members = snapshot.Values<int>();
+        snapshot.Each(() => _accounts.Add(Account.Load(snapshot)));
+        _accounts.ForEach(account => _names.Add(account.Name, account.Id));
+        snapshot.Pairs(_owners);
+        snapshot.Pairs(_valueDates);
+        snapshot.Each(() => _batch.Add((Block.Payment)Block.Decode(snapshot.Values<byte>())));
+        _transfers.Load(snapshot);
+        _keyedDeposits.Load(snapshot);
+        _hashes.Load(snapshot);
+        _refundable.Load(snapshot);
+        Bookings.Load(snapshot);
+        Collections.Load(snapshot);
+    }
+
     private static (int, int, Money, string, TransferTerms?) IntentOf(Transfer transfer) => (
         transfer.From, transfer.To, transfer.Amount, transfer.Memo,
         transfer.Terms is TransferTerms.Atomic or TransferTerms.Withdrawal ? null : transfer.Terms);
 
-    private bool CanOpen(string name, PublicKey key) => ClientName.IsValid(name) && !HasName(name) && !HasKey(key);
+    internal bool CanOpen(string name, PublicKey key) => ClientName.IsValid(name) && !HasName(name) && !HasKey(key);
 
     internal LedgerFault Check(Block block)
     {
@@ -281,83 +323,16 @@ public sealed class LedgerState
 
         return block switch
         {
-            Block.View view => CheckView(view),
-            Block.Open open => CheckOpen(open),
+            Block.View view => MembershipRules.Check(view, this),
+            Block.Open open => MembershipRules.Check(open, this),
             Block.Payment payment => CheckPayment(payment),
-            Block.KeyChange change => CheckKeyChange(change),
+            Block.KeyChange change => MembershipRules.Check(change, this),
             { Key.Token.Client: not Limits.Bank } => LedgerFault.WrongMaker,
             _ when block.Epoch != Epoch => LedgerFault.WrongEpoch,
             OperatorBlock signed => signed.Format < signed.Order.Format ? LedgerFault.WrongFormat : Check(signed.Order),
             ImportBlock import => CheckImport(import),
             _ => throw new InvariantException("the kinds of block are closed"),
         };
-    }
-
-    private LedgerFault CheckView(Block.View view)
-    {
-        if (view.Key.Token.Client != Limits.Bank)
-        {
-            return LedgerFault.WrongMaker;
-        }
-
-        if (view.Epoch != Epoch + 1)
-        {
-            return LedgerFault.WrongEpoch;
-        }
-
-        if (Count > 0 && view.BankKey != BankKey)
-        {
-            return LedgerFault.WrongBankKey;
-        }
-
-        for (int i = 0; i < view.Members.Count; i++)
-        {
-            if (Find(view.Members[i]) is null || (i > 0 && view.Members[i] <= view.Members[i - 1]))
-            {
-                return LedgerFault.WrongMembers;
-            }
-        }
-
-        return LedgerFault.None;
-    }
-
-    private LedgerFault CheckOpen(Block.Open open)
-    {
-        if (open.Key.Token.Client != Limits.Bank)
-        {
-            return LedgerFault.WrongMaker;
-        }
-
-        if (open.Epoch != Epoch)
-        {
-            return LedgerFault.WrongEpoch;
-        }
-
-        if (open.Account != _accounts.Count + 1 || !CanOpen(open.Name, open.PublicKey))
-        {
-            return LedgerFault.WrongAccount;
-        }
-
-        return open.Deposit.Minor is >= 0 and <= Limits.AmountMinor && _issued <= long.MaxValue - open.Deposit.Minor
-            ? LedgerFault.None
-            : LedgerFault.WrongDeposit;
-    }
-
-    private LedgerFault CheckKeyChange(Block.KeyChange change)
-    {
-        if (change.Key.Token.Client != Limits.Bank)
-        {
-            return LedgerFault.WrongMaker;
-        }
-
-        if (change.Epoch != Epoch)
-        {
-            return LedgerFault.WrongEpoch;
-        }
-
-        return Find(change.Account) is not { } account || HasKey(change.PublicKey) ? LedgerFault.WrongAccount
-            : change.IsRecovery && !account.Mandate.ApprovedKeys.Contains(change.PublicKey) ? LedgerFault.NotApproved
-            : LedgerFault.None;
     }
 
     private LedgerFault CheckImport(ImportBlock import) =>
@@ -442,11 +417,7 @@ public sealed class LedgerState
                 _valueDates.Add(deposit.Id, date);
             }
 
-            if (deposit.PaymentKey.Length > 0)
-            {
-                _paid.Add((Limits.Bank, deposit.PaymentKey), deposit);
-                _keyedDeposits.Add(deposit);
-            }
+            _keyedDeposits.Add(deposit, outcome);
         }
     }
 
@@ -547,7 +518,7 @@ public sealed class LedgerState
                 _transfers.Set(payment.Transfer.Id, _hashes.Count, payment.Outcome);
                 _missing = payment.Format == 1 ? 0 : (payment.Owner?.Transfers ?? _missing) - 1;
                 ApplyTerms(payment);
-                IndexKey(payment.Transfer, payment.Outcome);
+                Find(payment.Transfer.Signer)?.Keyed.Add(payment.Transfer, payment.Outcome);
                 Collections.Add(payment.Transfer, payment.Outcome, Count);
                 break;
             case Block.KeyChange change:
@@ -570,19 +541,5 @@ public sealed class LedgerState
         LastKey = block.Key;
         Head = hash;
         _hashes.Add(hash);
-    }
-
-    private void IndexKey(Transfer transfer, Outcome outcome)
-    {
-        if (transfer.PaymentKey.Length == 0)
-        {
-            return;
-        }
-
-        Find(transfer.Signer)?.AddKeyed(transfer);
-        if (outcome == Outcome.Success)
-        {
-            _paid[(transfer.Signer, transfer.PaymentKey)] = transfer;
-        }
     }
 }

@@ -86,6 +86,34 @@ public sealed record Mandate
     internal Mandate WithoutApprovalsBy(int guardian) =>
         Approvals.IsEmpty ? this : this with { Approvals = Approvals.RemoveAll(open => open.Guardian == guardian) };
 
+    internal void Save(SnapshotWriter snapshot)
+    {
+        snapshot.Each(Approvals, open =>
+        {
+            snapshot.Value(open.Guardian);
+            snapshot.Encoded(open.Approval.Write);
+        });
+        snapshot.Text(DisplayName);
+        snapshot.Encoded(Guardians.WriteFields);
+        snapshot.Values<KeyValuePair<int, Allowance>>(Allowances.ToArray());
+        snapshot.Value(LastReplaced);
+    }
+
+    internal static Mandate Load(SnapshotReader snapshot)
+    {
+        List<(int, Setting.Approval)> approvals = [];
+        snapshot.Each(
+            () => approvals.Add((snapshot.Value<int>(), (Setting.Approval)snapshot.Encoded(TransferTerms.Read)!)));
+        return new Mandate
+        {
+            Approvals = [.. approvals],
+            DisplayName = snapshot.Text(),
+            Guardians = snapshot.Encoded(Setting.Guardians.ReadFields),
+            Allowances = None.Allowances.AddRange(snapshot.Values<KeyValuePair<int, Allowance>>()),
+            LastReplaced = snapshot.Value<Allowance>(),
+        };
+    }
+
     private Mandate Collect(int collector, long minor)
     {
         (Money remaining, Money collected) = Allowances[collector];

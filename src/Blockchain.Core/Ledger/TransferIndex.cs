@@ -1,3 +1,7 @@
+using Blockchain.Core.Bytes;
+using Entry = System.Collections.Generic.KeyValuePair<
+    Blockchain.Core.Ledger.TransferId, (int Index, Blockchain.Core.Ledger.Outcome Outcome)>;
+
 namespace Blockchain.Core.Ledger;
 
 /// <summary>
@@ -17,16 +21,47 @@ internal sealed class TransferIndex
     private readonly Dictionary<TransferId, (int Index, Outcome Outcome)>?[] _parts =
         new Dictionary<TransferId, (int Index, Outcome Outcome)>?[Parts];
 
+    // The parts of a snapshot that have not been used yet. Hashing all of their ids would slow down a start.
+    private Entry[]?[]? _unopened;
+
     /// <summary>Finds a transfer.</summary>
     /// <param name="place">Index of its block, and what came of it, when the result is true.</param>
     public bool TryFind(TransferId id, out (int Index, Outcome Outcome) place)
     {
         place = default;
-        return _parts[PartOf(id)]?.TryGetValue(id, out place) ?? false;
+        return Open(PartOf(id))?.TryGetValue(id, out place) ?? false;
     }
 
     /// <summary>Notes where a transfer stands, in the place of what was noted before.</summary>
-    public void Set(TransferId id, int index, Outcome outcome) => (_parts[PartOf(id)] ??= [])[id] = (index, outcome);
+    public void Set(TransferId id, int index, Outcome outcome) =>
+        (Open(PartOf(id)) ?? (_parts[PartOf(id)] = []))[id] = (index, outcome);
+
+    public void Save(SnapshotWriter snapshot)
+    {
+        for (int part = 0; part < Parts; part++)
+        {
+            snapshot.Values<Entry>(_unopened?[part] ?? _parts[part]?.ToArray());
+        }
+    }
+
+    public void Load(SnapshotReader snapshot)
+    {
+        _unopened = new Entry[Parts][];
+        for (int part = 0; part < Parts; part++)
+        {
+            _unopened[part] = snapshot.Values<Entry>();
+        }
+    }
+
+    private Dictionary<TransferId, (int Index, Outcome Outcome)>? Open(int part)
+    {
+        if (_unopened?[part] is { } entries)
+        {
+            (_parts[part], _unopened[part]) = (new(entries), null);
+        }
+
+        return _parts[part];
+    }
 
     private static int PartOf(TransferId id) => (int)(id.Value >> TimeShift) & (Parts - 1);
 }

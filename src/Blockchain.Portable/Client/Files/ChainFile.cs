@@ -40,9 +40,13 @@ public sealed class ChainFile : IDisposable
     /// <param name="mark">What must be there: null for nothing.</param>
     /// <exception cref="IntegrityException">A block that must be there is not as it was written.</exception>
     /// <exception cref="StoreFaultException">The file cannot be read or written.</exception>
-    public static ChainFile Open(string path, StoredMark? mark, out LedgerState ledger)
+    public static ChainFile Open(string path, StoredMark? mark, out LedgerState ledger) =>
+        Open(path, mark, start: null, out ledger);
+
+    /// <summary>The same, but replays only the blocks after a snapshot.</summary>
+    internal static ChainFile Open(string path, StoredMark? mark, ChainSnapshot? start, out LedgerState ledger)
     {
-        ChainReplay replay = new(path, mark?.Count ?? 0);
+        ChainReplay replay = new(path, mark?.Count ?? 0, start);
         replay.Run();
         ledger = replay.Ledger;
         if (mark is not null)
@@ -114,6 +118,16 @@ public sealed class ChainFile : IDisposable
         }
 
         return blocks;
+    }
+
+    /// <summary>A snapshot of all stored blocks, which <paramref name="ledger"/> must have replayed.</summary>
+    internal ChainSnapshot SnapshotOf(LedgerState ledger)
+    {
+        lock (_gate)
+        {
+            Invariant.Holds(ledger.Count == _offsets.Count, "a snapshot covers the stored blocks");
+            return new ChainSnapshot(ledger, [.. _offsets], EndOf(_offsets[^1]));
+        }
     }
 
     /// <inheritdoc/>

@@ -73,6 +73,9 @@ public sealed class ChainReader : IDisposable
         }
     }
 
+    /// <summary>Continues after records that are known to be intact.</summary>
+    internal void Skip(long count, long offset) => (Count, Offset, _stream.Position) = (count, offset, offset);
+
     /// <summary>Moves to the next record.</summary>
     /// <returns>False at the end; then <see cref="End"/> says of which kind.</returns>
     public bool Read()

@@ -7,19 +7,20 @@ namespace Blockchain.Client.Files;
 
 /// <summary>Replays chain.log at startup, up to the last complete request.</summary>
 /// <param name="required">The number of blocks that were flushed and must be intact.</param>
-internal sealed class ChainReplay(string path, long required)
+/// <param name="start">The state after the first blocks, which are then skipped; null to replay them all.</param>
+internal sealed class ChainReplay(string path, long required, ChainSnapshot? start = null)
 {
     private readonly List<(Block Block, Hash Hash, long End)> _group = [];
     private readonly EcdsaP256 _signatures = new();
 
     /// <summary>The blocks that count.</summary>
-    public LedgerState Ledger { get; } = new();
+    public LedgerState Ledger { get; } = start?.Ledger ?? new();
 
     /// <summary>The file offset of each of them.</summary>
-    public List<long> Offsets { get; } = [];
+    public List<long> Offsets { get; } = start?.Offsets ?? [];
 
     /// <summary>Where the last of them ends. It is 0 if there are none, so that the header is written again.</summary>
-    public long End { get; private set; }
+    public long End { get; private set; } = start?.End ?? 0;
 
     /// <summary>Reads the file without changing it.</summary>
     /// <exception cref="IntegrityException">A required block is damaged or missing.</exception>
@@ -27,6 +28,11 @@ internal sealed class ChainReplay(string path, long required)
     public void Run()
     {
         using ChainReader reader = ChainReader.Open(path);
+        if (start is not null)
+        {
+            reader.Skip(Ledger.Count, End);
+        }
+
         string? fault = null;
         while (fault is null && reader.Read())
         {

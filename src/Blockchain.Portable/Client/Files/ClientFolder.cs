@@ -34,6 +34,9 @@ public sealed class ClientFolder : IDisposable
 
     internal ForkMark Fork { get; }
 
+    /// <summary>Null if this client keeps no snapshot.</summary>
+    internal SnapshotFile? Snapshot { get; private init; }
+
     /// <summary>Where it is.</summary>
     public string Path { get; }
 
@@ -98,7 +101,13 @@ public sealed class ClientFolder : IDisposable
     /// <param name="bank">Where the bank is; null for where the client knows it.</param>
     /// <exception cref="StoreFaultException">It is in use, or cannot be read or written.</exception>
     /// <exception cref="IntegrityException">What it holds was changed by something else.</exception>
-    public static ClientFolder Open(string dataDirectory, string name, string? bank, TimeProvider? time = null)
+    public static ClientFolder Open(string dataDirectory, string name, string? bank, TimeProvider? time = null) =>
+        Open(dataDirectory, name, bank, time, snapshotBuild: null);
+
+    /// <summary>The same, starting from the folder's snapshot if it is valid.</summary>
+    /// <param name="snapshotBuild">Identifies this build of the program; null to use no snapshot.</param>
+    internal static ClientFolder Open(
+        string dataDirectory, string name, string? bank, TimeProvider? time, string? snapshotBuild)
     {
         string path = PathOf(dataDirectory, name);
         if (!Directory.Exists(path) && !ClientName.IsFree(name))
@@ -107,7 +116,10 @@ public sealed class ClientFolder : IDisposable
             throw new CliException(ExitCode.Usage, $"{name} is not a valid name for a new client: {ClientName.Rule}.");
         }
 
-        ClientFolder folder = new(path, FolderLock.Take(path));
+        ClientFolder folder = new(path, FolderLock.Take(path))
+        {
+            Snapshot = snapshotBuild is null ? null : new SnapshotFile(path, snapshotBuild),
+        };
         try
         {
             folder.Load(name, bank, time ?? TimeProvider.System);
@@ -326,7 +338,7 @@ public sealed class ClientFolder : IDisposable
 
         Incarnation = CountLife(time.GetUtcNow().ToUnixTimeMilliseconds());
         Mark = CheckpointFile.Read(MarkPath(Path));
-        Chain = ChainFile.Open(ChainPath(Path), Mark, out LedgerState ledger);
+        Chain = ChainFile.Open(ChainPath(Path), Mark, Snapshot?.Read(), out LedgerState ledger);
         Ledger = ledger;
         if (Identity.Ledger is { } known && ledger.Count > 0
             && (known != ledger.LedgerId || Identity.BankKey != ledger.BankKey))
