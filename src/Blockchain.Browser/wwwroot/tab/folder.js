@@ -1,7 +1,8 @@
-// The client's data folder in the runtime's in-memory file system, as chunks for the store.
+// The client's data folder in the runtime's in-memory file system, as chunks for the store. The key of a chunk is
+// OFFSET:PATH, and an empty file has one empty chunk.
 
 /**
- * @typedef {Map<string, Uint8Array>} Chunks The key is OFFSET:PATH. An empty file has one empty chunk.
+ * @typedef {Map<string, { buffer: Uint8Array, size: number }>} Contents By path. After the file, a buffer has zeros.
  * @typedef {Record<string, (...parameters: any[]) => any>} FileSystem Emscripten's FS.
  * @typedef {{ node: object, size: number }} File A file that is replaced has another node, and a renamed one the same.
  */
@@ -16,6 +17,43 @@ const CHUNK_BYTES = 32 << 10;
 /** @param {number} size */
 const countChunks = size => Math.max(1, Math.ceil(size / CHUNK_BYTES));
 
+/** @param {string} key */
+const locateChunk = key => ({ offset: parseInt(key, 10), path: key.slice(key.indexOf(":") + 1) });
+
+/** Puts the files together as their chunks arrive, so that a long chain is in memory only once.
+ * @param {string[]} keys Of all chunks. */
+export function assemble(keys) {
+    /** @type {Contents} */
+    const contents = new Map();
+    for (const { offset, path } of keys.map(locateChunk).sort((a, b) => b.offset - a.offset)) {
+        if (!contents.has(path)) {
+            // With room to grow, which takes no memory until it is used.
+            contents.set(path, { buffer: new Uint8Array(Math.ceil(1.25 * offset) + CHUNK_BYTES), size: 0 });
+        }
+    }
+
+    /** @param {string} key @param {Uint8Array} bytes */
+    function add(key, bytes) {
+        const { offset, path } = locateChunk(key);
+        const file = contents.get(path);
+        if (file) {
+            file.buffer.set(bytes, offset);
+            file.size = Math.max(file.size, offset + bytes.length);
+        }
+    }
+    return { contents, add };
+}
+
+/** Emscripten copies a large file whenever it has grown by an eighth, which leaves much garbage during a download.
+ * @param {any} files */
+function growByDoubling({ filesystems: { MEMFS } }) {
+    const expand = MEMFS.expandFileStorage;
+    MEMFS.expandFileStorage = (/** @type {{ contents: Uint8Array | null }} */ node, /** @type {number} */ needed) => {
+        const capacity = node.contents?.length ?? 0;
+        expand(node, needed > capacity ? Math.max(needed, 2 * capacity) : needed);
+    };
+}
+
 export class Folder {
     #files;
 
@@ -25,28 +63,29 @@ export class Folder {
     /** For each node, the lowest offset that was written or cut since then. @type {WeakMap<object, number>} */
     #changedFrom = new WeakMap();
 
-    /** Writes the stored files. @param {FileSystem} files @param {Chunks} stored */
+    /** Writes the stored files. @param {FileSystem} files @param {Contents} stored */
     constructor(files, stored) {
         this.#files = files;
         files.mkdirTree(ROOT);
         this.#write(ROOT, stored);
         this.#known = new Map(this.#list(ROOT));
         this.#watch();
+        growByDoubling(files);
     }
 
-    /** Adds another bank's data folder as an earlier ledger. @param {string} name @param {Chunks} stored */
+    /** Adds another bank's data folder as an earlier ledger. @param {string} name @param {Contents} stored */
     mount(name, stored) {
         this.#write(MOUNTS + name, stored);
     }
 
-    /** @param {string} root @param {Chunks} stored */
+    /** @param {string} root @param {Contents} stored */
     #write(root, stored) {
         const files = this.#files;
-        for (const [key, bytes] of stored) {
-            const path = root + key.slice(key.indexOf(":") + 1 + ROOT.length);
+        for (const [name, { buffer, size }] of stored) {
+            const path = root + name.slice(ROOT.length);
             files.mkdirTree(path.slice(0, path.lastIndexOf("/")));
-            const stream = files.open(path, files.analyzePath(path).exists ? "r+" : "w");
-            files.write(stream, bytes, 0, bytes.length, parseInt(key, 10));
+            const stream = files.open(path, "w");
+            Object.assign(stream.node, { contents: buffer, usedBytes: size });
             files.close(stream);
         }
     }

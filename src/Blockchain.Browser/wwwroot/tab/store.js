@@ -1,18 +1,32 @@
 // Keeps a snapshot of the data folder in IndexedDB. Each commit is one transaction, so what is stored is always a state
-// that the folder once had, as after a killed process.
+// that the folder once had, as after a killed process. Only the ledger's snapshot is stored separately: it has its own
+// checksum, and the account must still work if there is no room for it.
 //
 // The last tab to open the store owns it, and every commit checks that. This fences a frozen tab, and needs no Web
 // Locks, which plain HTTP lacks.
 
-/** @typedef {import("./folder.js").Chunks} Chunks */
+import { assemble } from "./folder.js";
+
+/** @typedef {import("./folder.js").Contents} Contents */
 
 const VERSION = 1;
 const CHUNKS = "chunks";
 const META = "meta";
 const OWNER = "owner";
+const CHUNKS_PER_READ = 64;
 
 /** The pause before each new connection. */
 const RECONNECT_MS = [0, 500, 2000];
+
+/** See SnapshotFile.cs. @param {[string, unknown]} chunk */
+const isSnapshot = ([key]) => key.endsWith("/snapshot");
+
+/** @param {IDBTransaction} transaction @param {[string, Uint8Array | null][]} changes */
+function apply(transaction, changes) {
+    const chunks = transaction.objectStore(CHUNKS);
+    changes.forEach(([key, bytes]) => bytes ? chunks.put(bytes, key) : chunks.delete(key));
+    transaction.commit();
+}
 
 /** iOS closes the connections of a background tab. @param {unknown} error */
 const isDisconnection = error =>
@@ -41,12 +55,30 @@ const connect = name => new Promise((resolve, reject) => {
     request.onerror = () => reject(request.error);
 });
 
-/** @param {IDBDatabase} database @returns {Promise<Chunks>} */
+/** @param {IDBDatabase} database @returns {Promise<Contents>} */
 async function readAll(database) {
     const chunks = database.transaction(CHUNKS).objectStore(CHUNKS);
-    const [keys, values] = [chunks.getAllKeys(), chunks.getAll()];
+    const listing = chunks.getAllKeys();
+    let folder = assemble([]);
+
+    /** @param {string[]} keys @param {number} from */
+    function read(keys, from) {
+        if (from < keys.length) {
+            const batch = chunks.getAll(IDBKeyRange.lowerBound(keys[from]), CHUNKS_PER_READ);
+            batch.onsuccess = () => {
+                read(keys, from + CHUNKS_PER_READ);
+                batch.result.forEach((bytes, index) => folder.add(keys[from + index], bytes));
+            };
+        }
+    }
+
+    listing.onsuccess = () => {
+        const keys = listing.result.map(String);
+        folder = assemble(keys);
+        read(keys, 0);
+    };
     await completed(chunks.transaction);
-    return new Map(keys.result.map((key, index) => [String(key), values.result[index]]));
+    return folder.contents;
 }
 
 export class Store {
@@ -79,7 +111,7 @@ export class Store {
     }
 
     /** Becomes the owner, and then reads everything. A full store is still read, so that its keys can be saved.
-     * @returns {Promise<Chunks>} */
+     * @returns {Promise<Contents>} */
     async take() {
         await this.#transact(transaction => transaction.objectStore(META).put(this.#token, OWNER)).catch(() => {});
         this.#tabs.postMessage(OWNER);
@@ -87,7 +119,7 @@ export class Store {
     }
 
     /** Reads the stores of the other banks that have had this address, without changing them.
-     * @returns {AsyncGenerator<[string, Chunks]>} */
+     * @returns {AsyncGenerator<[string, Contents]>} */
     async *readOthers() {
         for (const { name = "", version } of await indexedDB.databases?.() ?? []) {
             if (/^bank-[0-9a-f]{64}$/.test(name) && name !== this.#name && version === VERSION) {
@@ -101,7 +133,32 @@ export class Store {
     }
 
     /** @param {Map<string, Uint8Array | null>} changes Null deletes a chunk. */
-    write(changes) {
+    async write(changes) {
+        await this.#writeDurably([...changes].filter(change => !isSnapshot(change)));
+        const snapshot = [...changes].filter(isSnapshot);
+        if (snapshot.length > 0) {
+            this.#writeIfRoom(snapshot).catch(console.warn);
+        }
+    }
+
+    /** @param {[string, Uint8Array | null][]} changes */
+    async #writeIfRoom(changes) {
+        const transaction = (await this.#connection)?.transaction([CHUNKS, META], "readwrite");
+        if (transaction) {
+            const owner = transaction.objectStore(META).get(OWNER);
+            owner.onsuccess = () => {
+                try {
+                    apply(transaction, owner.result === this.#token ? changes : []);
+                } catch {
+                    transaction.abort();
+                }
+            };
+            await completed(transaction);
+        }
+    }
+
+    /** @param {[string, Uint8Array | null][]} changes */
+    #writeDurably(changes) {
         return this.#transact(transaction => {
             const owner = transaction.objectStore(META).get(OWNER);
             owner.onsuccess = () => {
@@ -109,9 +166,7 @@ export class Store {
                     if (owner.result !== this.#token) {
                         throw new StoreError(owner.result ? "elsewhere" : "lost");
                     }
-                    const chunks = transaction.objectStore(CHUNKS);
-                    changes.forEach((bytes, key) => bytes ? chunks.put(bytes, key) : chunks.delete(key));
-                    transaction.commit();
+                    apply(transaction, changes);
                 } catch (error) {
                     transaction.abort();
                     this.#fail(error instanceof StoreError ? error : new StoreError("lost", error));

@@ -1,0 +1,163 @@
+using System.Diagnostics;
+using Blockchain.Benchmarks.Joining;
+using Blockchain.IntegrationTests.Support;
+using Blockchain.WebTests.Support;
+
+namespace Blockchain.IntegrationTests.Tabs;
+
+/// <summary>A tab on a ledger that is long enough for a snapshot.</summary>
+[Collection(TabCollection.Name)]
+public sealed class TabSnapshotTests(Chromium browser) : IAsyncLifetime
+{
+    // Declares `chunks`, the stored files, and `keys`, those of the snapshot.
+    private const string OpenStore = """
+        const result = request => new Promise(done => request.onsuccess = () => done(request.result));
+        const { pin } = await (await fetch("/client.json")).json();
+        const database = await result(indexedDB.open(`bank-${pin}`));
+        const chunks = database.transaction("chunks", "readwrite").objectStore("chunks");
+        const keys = (await result(chunks.getAllKeys())).filter(each => each.endsWith("/snapshot"));
+        """;
+
+    private readonly WebBank _bank = WebBank.Prepare();
+    private readonly Phone _bob = new(browser);
+    private string _link = null!;
+
+    public async Task InitializeAsync()
+    {
+        RealisticLedger.Write(_bank.Office.Path, blocks: 1_100, accounts: 3);
+        await _bank.StartAsync();
+        await _bank.RunAsync("client", "--bank", _bank.Address, "--name", "alice", "-c", "balance");
+        _link = (await _bank.RunAsync("invite", "--web")).Trim();
+        await _bob.OpenAsync(_link);
+        await _bob.TypeAsync("Choose an account name", "bob");
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _bob.DisposeAsync();
+        await _bank.DisposeAsync();
+    }
+
+    [TabFact]
+    public async Task A_return_visit_keeps_an_intact_snapshot_and_replaces_a_torn_one()
+    {
+        await JoinAsync();
+        string first = await AwaitSnapshotAsync();
+        await _bob.PayAliceAsync("before");
+
+        await ReturnAndPayAsync();
+        (await ReadSnapshotAsync()).Should().Be(first);
+
+        await _bob.Page.GotoAsync($"{_bob.Origin}/client.json");
+        await _bob.Page.EvaluateAsync($"async () => {{ {OpenStore} await result(chunks.delete(keys[1])); }}");
+        await ReturnAndPayAsync();
+        (await AwaitSnapshotAsync()).Should().NotBe(first);
+        (await _bank.MemosAsync()).Should().Equal("before", "returned", "returned");
+    }
+
+    [TabFact]
+    public async Task Damage_to_the_blocks_that_a_snapshot_covers_is_found()
+    {
+        await JoinAsync();
+        await AwaitSnapshotAsync();
+        await _bob.AwaitCheckpointAsync(_bank);
+        await _bob.Page.GotoAsync($"{_bob.Origin}/client.json");
+        await _bob.Page.EvaluateAsync($$"""
+            async () => {
+                {{OpenStore}}
+                const key = "32768:/data/clients/bob/chain.log", bytes = await result(chunks.get(key));
+                bytes[100] ^= 1;
+                await result(chunks.put(bytes, key));
+            }
+            """);
+
+        await _bob.Page.GotoAsync(_bob.Origin);
+
+        await _bob.SeeAsync("damaged");
+        (await _bob.Page.EvaluateAsync<string?>("localStorage.getItem('last-known')")).Should().BeNull();
+    }
+
+    [TabFact]
+    public Task A_tab_that_is_killed_while_it_stores_blocks_opens_correctly() => KillWhileStoringAsync("chain.log");
+
+    [TabFact]
+    public Task A_tab_that_is_killed_while_it_stores_a_snapshot_opens_correctly() => KillWhileStoringAsync("snapshot");
+
+    [TabFact]
+    public async Task An_account_works_without_room_for_its_snapshot()
+    {
+        Task refused = await InterruptAsync("snapshot", """throw new DOMException("full", "QuotaExceededError");""");
+        await JoinAsync();
+        await refused;
+
+        await _bob.PayAliceAsync("before");
+
+        (await ReadSnapshotAsync()).Should().BeEmpty();
+        await ReturnAndPayAsync();
+    }
+
+    private async Task KillWhileStoringAsync(string file)
+    {
+        Task hanging = await InterruptAsync(file, "for (;;);");
+        await _bob.PressAsync("Open my account");
+        await hanging;
+
+        Array.ForEach(await _bob.ProcessesAsync("renderer"), id => Process.GetProcessById(id).Kill());
+
+        await ReturnAndPayAsync();
+        await AwaitSnapshotAsync();
+        await ReturnAndPayAsync();
+        (await _bank.MemosAsync()).Should().Equal("returned", "returned");
+    }
+
+    /// <summary>Runs a statement in the worker when it stores the second chunk of a file.</summary>
+    /// <returns>A task that completes at that moment.</returns>
+    private async Task<Task> InterruptAsync(string file, string statement)
+    {
+        await _bob.Page.EvaluateAsync("void (new BroadcastChannel('test').onmessage = () => window.isHit = true)");
+        await _bob.Page.Workers.Single().EvaluateAsync<object>($$"""
+            () => {
+                const [put, page] = [IDBObjectStore.prototype.put, new BroadcastChannel("test")];
+                IDBObjectStore.prototype.put = function (value, key) {
+                    if (key === "32768:/data/clients/bob/{{file}}") {
+                        page.postMessage(key);
+                        {{statement}}
+                    }
+                    return put.call(this, value, key);
+                };
+            }
+            """);
+        return Conditions.UntilAsync(
+            () => _bob.Page.EvaluateAsync<bool>("window.isHit === true"), $"{file} is stored", ProcessRunner.Patience);
+    }
+
+    private async Task JoinAsync()
+    {
+        await _bob.PressAsync("Open my account");
+        await _bob.OnAsync("Your account is ready");
+    }
+
+    private async Task ReturnAndPayAsync()
+    {
+        await _bob.QuitAsync();
+        await _bob.OpenAsync(_link);
+        await _bob.SeeAsync("Up to date");
+        await _bob.PayAliceAsync("returned");
+        _bob.ExpectNoErrors();
+    }
+
+    /// <summary>Its first bytes, which name its head; empty if none is stored.</summary>
+    private Task<string> ReadSnapshotAsync() => _bob.Page.EvaluateAsync<string>($$"""
+        async () => {
+            {{OpenStore}}
+            return keys[0] ? (await result(chunks.get(keys[0]))).slice(0, 300).join() : "";
+        }
+        """);
+
+    private async Task<string> AwaitSnapshotAsync()
+    {
+        await Conditions.UntilAsync(
+            async () => await ReadSnapshotAsync() != string.Empty, "a snapshot is stored", ProcessRunner.Patience);
+        return await ReadSnapshotAsync();
+    }
+}
