@@ -1,5 +1,8 @@
 // Starts the client in a worker, and then the account page on top of it.
+import { h } from "../dom.js";
+import { endGlance, showGlance } from "../member/glance.js";
 import { host } from "../member/host.js";
+import { forget, recall } from "../member/last-known.js";
 import { isStorageBlocked, storeIfRoom } from "../member/storage.js";
 import { fetchFile } from "./download.js";
 import { haltedScreen } from "./halted.js";
@@ -19,6 +22,7 @@ let isHalted = false;
 let unsaved = new Set();
 /** @type {Worker} */
 let worker;
+const startScreen = document.body;
 
 /** Rejects once the worker has been silent since a request timed out. One that verifies a long chain only reports its
  * progress. @param {number} id @param {(error: Error) => void} reject */
@@ -51,6 +55,10 @@ async function call(path, { method = "GET", headers, body, signal } = {}) {
 function halt(cause) {
     isHalted = true;
     waiting.clear();
+    endGlance();
+    if (cause.reason === "lost") {
+        forget();
+    }
     unsaved = new Set(cause.reason === "lost" ? cause.accounts : []);
     addEventListener("beforeunload", event => unsaved.size > 0 && event.preventDefault());
     document.body.replaceChildren(haltedScreen(cause, name => unsaved.delete(name)));
@@ -60,6 +68,9 @@ function halt(cause) {
 async function request(path, options) {
     if (isHalted && !path.startsWith("/page/export?")) {
         return new Promise(() => {});
+    }
+    if (/^\/page\/(close|join|claim|recover|restore|restore-text|rejoin)$/.test(path)) {
+        forget();
     }
     if (path === "/page/close") {
         sessionStorage.setItem(CLOSED, "true");
@@ -100,12 +111,49 @@ function takeInvitation() {
     return true;
 }
 
-/** Opens the only or last account, unless the member has closed it or is claiming another. */
+/** Not if the member has closed the stored account, or is claiming another. */
+const mayOpenStored = () => !sessionStorage.getItem(CLOSED) && !host.invitation?.includes("#claim:");
+
+/** Opens the only or last account. */
 async function openStored() {
     const { accounts } = await (await request("/page/state", {})).json();
     const name = accounts.length === 1 ? accounts[0] : localStorage.getItem(LAST_ACCOUNT);
-    if (accounts.includes(name) && !sessionStorage.getItem(CLOSED) && !host.invitation?.includes("#claim:")) {
+    if (accounts.includes(name) && mayOpenStored()) {
         await request("/page/open", { method: "POST", body: JSON.stringify({ name }) });
+    }
+}
+
+/** The last known state of the account that is about to open; null for none. The bank is unknown at first. */
+function lastKnown() {
+    const known = recall();
+    const isSameBank = !host.pin || (host.pin === known?.pin && !host.isClass);
+    return isSameBank && known?.name === localStorage.getItem(LAST_ACCOUNT) && mayOpenStored() ? known : null;
+}
+
+/** Returns to the start screen. */
+function dropGlance() {
+    forget();
+    endGlance();
+    if (!isHalted && document.body !== startScreen) {
+        document.body = startScreen;
+        document.title = "My account";
+    }
+}
+
+/** @param {HTMLElement} body The account page's. */
+function glance(body) {
+    const known = lastKnown();
+    if (!known || isHalted) {
+        return;
+    }
+    try {
+        document.body = body;
+        showGlance(known, h("div", { id: "loading" }, h("progress", { "aria-label": "Starting" }),
+            h("p", { class: "soft" })));
+    } catch (error) {
+        // Another release may have stored it.
+        console.warn(error);
+        dropGlance();
     }
 }
 
@@ -133,7 +181,11 @@ async function start() {
             return halt(data.halt);
         }
         if (data.bank) {
-            return Object.assign(host, data.bank);
+            Object.assign(host, data.bank);
+
+            // The page's scripts arrive while the runtime starts. A failure is handled where they are needed.
+            import("../member/app.js").catch(() => {});
+            return lastKnown() || dropGlance();
         }
         if (data.progress) {
             return import("../member/opening.js").then(opening => opening.tellProgress(data.progress));
@@ -152,11 +204,17 @@ async function start() {
             "A private window forgets your key when you close it.",
         ],
     });
+    const markup = fetchFile("/member/index.html")
+        .then(async file => new DOMParser().parseFromString(await file.text(), "text/html").body);
+    markup.then(glance, () => {});
     await loadScripts(workerScripts);
-    const [markup] = await Promise.all([fetchFile("/member/index.html").then(file => file.text()), openStored()]);
+    const [body] = await Promise.all([markup, openStored()]);
+    const app = await loadScripts(import("../member/app.js"));
     if (!isHalted) {
-        document.body = new DOMParser().parseFromString(markup, "text/html").body;
-        await loadScripts(import("../member/app.js"));
+        if (document.body !== body) {
+            document.body = body;
+        }
+        app.start();
         history.replaceState(null, "");
     }
 }

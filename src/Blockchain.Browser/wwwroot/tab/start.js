@@ -16,7 +16,8 @@ export function tellLoading(text, fraction) {
 }
 
 /** Waits for scripts. A browser remembers a failed import until the page is reloaded, so a retry is a reload.
- * @param {Promise<unknown>} scripts Rejects with a TypeError if a download fails, as `import` does. */
+ * @template T @param {Promise<T>} scripts Rejects with a TypeError if a download fails, as `import` does.
+ * @returns {Promise<T>} */
 export async function loadScripts(scripts) {
     try {
         return await Promise.race([scripts, sleep(STALL_MS).then(() => Promise.reject(new TypeError("stalled")))]);
@@ -56,7 +57,7 @@ async function reloadIfOutdated() {
 reloadIfOutdated().catch(console.warn);
 
 // The start screen is gone if check.js has found that this browser cannot run the client.
-loadScripts(document.querySelector("#loading") ? import("./main.js") : Promise.resolve()).catch(error => {
+loadScripts(document.querySelector("#loading") ? import("./main.js") : Promise.resolve({})).catch(error => {
     document.querySelector("#loading progress")?.remove();
     tellLoading(error.name === "DownloadError"
         ? `${error.message} Reload the page to try again.`

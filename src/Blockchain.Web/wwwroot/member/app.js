@@ -9,8 +9,10 @@ import { classScreen } from "./class-screen.js";
 import { checkForEnd, followClass, lecture } from "./class.js";
 import { recoverDrafts } from "./drafts.js";
 import { entryScreen } from "./entry.js";
+import { endGlance, isGlanceShown } from "./glance.js";
 import { guardiansScreen } from "./guardians.js";
 import { host } from "./host.js";
+import { remember } from "./last-known.js";
 import { listsScreen } from "./lists.js";
 import { moreScreen, updateMenu, useClassMenu } from "./menu.js";
 import { newKeyScreen, replacingScreen } from "./newkey.js";
@@ -18,7 +20,7 @@ import { openingScreen, tellProgress } from "./opening.js";
 import { overviewScreen } from "./overview.js";
 import { owedScreen } from "./owed.js";
 import { action, actions, failure, link, note, page, replace } from "./parts.js";
-import { payScreen } from "./pay.js";
+import { payScreen, resumePayScreen } from "./pay.js";
 import { reviewScreen } from "./review.js";
 import { settingsScreen } from "./settings.js";
 import { startScreen, welcome } from "./setup.js";
@@ -110,9 +112,25 @@ async function choose(now) {
     }
 }
 
+/** Keeps the payment form that a tab showed while its client started. @returns {boolean} Whether there was one. */
+function resumePayment() {
+    const open = openAccount();
+    const payment = endGlance(open);
+    if (!open || !payment) {
+        return false;
+    }
+    updateMenu(true);
+    screen = resumePayScreen(open, payment);
+    screen.update?.(open);
+    return true;
+}
+
 /** @param {State} now */
 async function draw(now) {
     const own = ++drawings;
+    if (resumePayment()) {
+        return;
+    }
     screen = null;
     $("main").inert = true;
     const next = await choose(now);
@@ -141,10 +159,13 @@ async function refresh() {
     setTimeout(() => own === polls && refresh(), isStarting ? STARTING_POLL_MS : POLL_MS);
     if (answer instanceof Error) {
         document.body.classList.add("lost");
-        if (!state) {
+        if (!state && !isGlanceShown()) {
             show($("main"), page("My account"));
         }
         return tellLost(answer);
+    }
+    if (host.isTab) {
+        remember(answer);
     }
     if (answer.accounts && isBound()) {
         return leaveAccount();
@@ -172,20 +193,27 @@ async function refresh() {
 
 const navigate = () => signIn().then(refresh);
 
-if (host.isClass) {
-    useClassMenu();
-    $("header").append(h("p", { class: "insecure" }, "This is play money, for a class."));
-} else if (host.isInsecure) {
-    $("header").append(h("p", { class: "insecure" }, "Not encrypted (plain HTTP). Not for real money."));
+/** A tab imports this module while its client starts, and calls this afterward. */
+export function start() {
+    if (host.isClass) {
+        useClassMenu();
+        $("header").append(h("p", { class: "insecure" }, "This is play money, for a class."));
+    } else if (host.isInsecure) {
+        $("header").append(h("p", { class: "insecure" }, "Not encrypted (plain HTTP). Not for real money."));
+    }
+    if (isStorageBlocked()) {
+        replace($("main"), page("Allow site data for this page", note("plain", "Your browser blocks cookies and site "
+            + `data for ${location.hostname}. This page needs site data so that it never makes a payment twice. Allow `
+            + "it in the browser's settings, and then reload."), action("Reload", async () => location.reload())));
+    } else {
+        recoverDrafts().then(() => {
+            addEventListener("hashchange", navigate);
+            document.addEventListener("visibilitychange", refresh);
+            navigate();
+        });
+    }
 }
-if (isStorageBlocked()) {
-    replace($("main"), page("Allow site data for this page", note("plain", "Your browser blocks cookies and site data "
-        + `for ${location.hostname}. This page needs site data so that it never makes a payment twice. Allow it in the `
-        + "browser's settings, and then reload."), action("Reload", async () => location.reload())));
-} else {
-    recoverDrafts().then(() => {
-        addEventListener("hashchange", navigate);
-        document.addEventListener("visibilitychange", refresh);
-        navigate();
-    });
+
+if (!host.isTab) {
+    start();
 }

@@ -1,4 +1,4 @@
-// Where the page's client runs. The defaults suit `client --web`; a tab changes them before it imports app.js.
+// Where the page's client runs. The defaults suit `client --web`; a tab changes them before it starts app.js.
 
 export const host = {
     /** Whether the client runs in this tab, and not in an installed program. */

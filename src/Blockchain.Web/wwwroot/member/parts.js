@@ -159,6 +159,7 @@ export function picker(legend, type, parties, initial = []) {
     summarize();
     return {
         element: h("fieldset", { class: "field" }, h("legend", {}, legend), search, choices, summary),
+        search,
         selected,
         one() {
             const [party] = selected();
