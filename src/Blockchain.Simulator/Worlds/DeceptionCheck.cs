@@ -12,7 +12,9 @@ internal sealed class DeceptionCheck(World world)
     private readonly long _beginMs = world.Schedule.Now;
     private readonly HashSet<TransferId> _reported = [];
     private readonly Dictionary<SimulatedClient, Hash> _nonces = [];
-    private readonly HashSet<(int Witness, Hash Nonce, Hash Hash)> _attested = [];
+
+    // By key, because a witness may answer before it has downloaded its own account.
+    private readonly HashSet<(PublicKey Witness, Hash Nonce, Hash Hash)> _attested = [];
     private readonly Dictionary<SimulatedClient, Testimony?> _confirmations =
         world.Clients.ToDictionary(client => client, client => client.Process?.Confirmation);
 
@@ -36,8 +38,7 @@ internal sealed class DeceptionCheck(World world)
                         "settled a forged block");
                     break;
                 case ClientOutput.ToBank { Message: ToBank.Attest attest }:
-                    int witness = client.Ledger.FindOwner(host.Key)?.Id ?? 0;
-                    _attested.Add((witness, attest.Attestation.Nonce, attest.Attestation.Hash));
+                    _attested.Add((host.Key, attest.Attestation.Nonce, attest.Attestation.Hash));
                     break;
                 case ClientOutput.ToBank { Message: ToBank.Challenge challenge }:
                     _nonces[host] = challenge.Question.Nonce;
@@ -138,7 +139,7 @@ internal sealed class DeceptionCheck(World world)
 
         // The answer to a challenge from before the epilogue may still have been on its way.
         bool isFresh = !_nonces.TryGetValue(host, out Hash nonce)
-            || _attested.Contains((confirmation.Witness, nonce, confirmation.Hash));
+            || _attested.Contains((host.Process!.Ledger.Find(confirmation.Witness)!.PublicKey, nonce, confirmation.Hash));
         Require(
             isFresh && confirmation.Witness != host.Process!.Id
                 && host.Process.Ledger.HashAt(confirmation.Index) == confirmation.Hash,
