@@ -12,6 +12,10 @@ internal sealed class DownloadProgress(string title, TextWriter? output, TimePro
     public static DownloadProgress InTerminal(string title) =>
         new(title, Console.IsErrorRedirected ? null : Console.Error, TimeProvider.System);
 
+    /// <summary>Does so for the ledger that a claim or a rejoin downloads.</summary>
+    public static void ShowForAccount() =>
+        Client.Links.VerifiedLedger.Progress = Console.IsErrorRedirected ? null : InTerminal("the ledger").Report;
+
     /// <param name="expected">How many blocks the source has at least; 0 if that is unknown.</param>
     public void Report(long blocks, long expected)
     {

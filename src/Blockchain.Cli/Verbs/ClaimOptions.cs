@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Blockchain.Cli.Demo;
+using Blockchain.Cli.Ledgers;
 using Blockchain.Client;
 using Blockchain.Client.Application;
 using Blockchain.Client.Service;
@@ -69,6 +70,7 @@ internal sealed class ClaimOptions
     public static async Task<(ClientOptions, ClientManner)> RunAsync(
         Request request, ClientOptions options, ClientManner manner, CancellationToken cancel)
     {
+        DownloadProgress.ShowForAccount();
         using AccountClaim claim = new(request.Invitation, options.DataDirectory, options.Bank);
         options = options with { Name = request.Invitation.Name };
         if (!request.IsClaim)

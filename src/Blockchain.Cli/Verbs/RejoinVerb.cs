@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Blockchain.Cli.Demo;
+using Blockchain.Cli.Ledgers;
 using Blockchain.Client;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
@@ -36,6 +37,7 @@ internal static class RejoinVerb
 
                 context.Settings.ThrowIfFaulty();
                 NameNotice.WarnIfMistyped(root, client);
+                DownloadProgress.ShowForAccount();
                 using Rejoin rejoin = await Rejoin.InspectAsync(root, client!, address, context.Stopping);
                 Show(rejoin.Plan);
                 await (isConfirmed ? Task.CompletedTask : RequireConsentAsync(context.Stopping));

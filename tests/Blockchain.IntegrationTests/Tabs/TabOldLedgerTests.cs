@@ -34,7 +34,7 @@ public sealed class TabOldLedgerTests(Chromium browser)
         await using Phone bob = new(browser);
         IWorker worker = await JoinAsync(bob, bank, heldFrom: Limits.FetchBlocks);
         await bob.SeeAsync("Records checked: 4,096 of 4,598");
-        (await worker.EvaluateAsync<int>("verified")).Should().Be(1_362, "WebCrypto checks every payment of the page");
+        (await worker.EvaluateAsync<int>("verified")).Should().Be(1_363, "WebCrypto checks every payment of the page");
 
         // The answer to a request that changes something waits for the commit.
         await bob.Page.EvaluateAsync("import('/member/api.js').then(api => api.post('/page/close'))");

@@ -47,7 +47,8 @@ internal sealed class AccountQueries(IClientSession session)
             && total > process.Ledger.Count ? total : null);
 
     /// <summary>How many blocks the client has without a gap, verified or not.</summary>
-    public Task<long> DownloadedAsync() => session.ReadAsync(static process => process.Chain.ContiguousCount);
+    public Task<long> DownloadedAsync() =>
+        session.ReadAsync(process => Math.Max(process.Chain.ContiguousCount, session.Internals.PageReached));
 
     /// <returns>Null until the chain has the account.</returns>
     public Task<AccountOverview?> OverviewAsync() => session.ReadAsync(process =>

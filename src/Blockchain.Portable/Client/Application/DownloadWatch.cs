@@ -10,8 +10,8 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
     private static readonly TimeSpan MinLag = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(5);
 
-    // A high-water mark, so that fetching the same page again and again is no progress.
-    private (long Blocks, long Bytes) _furthest = (-1, 0);
+    // A high-water mark of blocks received plus blocks settled, so that fetching the same page again is no progress.
+    private long _furthest = -1;
     private long? _behindSince;
     private long? _reportedAt;
 
@@ -21,26 +21,24 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
     /// <summary>When the download last advanced; at first, when the wait began.</summary>
     public long AdvancedAt { get; private set; } = time.GetTimestamp();
 
-    public static string Describe(ClientProcess process) => process.KnownCount > process.Chain.ContiguousCount
-        ? $"catching up with the ledger: {process.Chain.ContiguousCount} of {process.KnownCount} blocks"
-        : $"catching up with the ledger: {process.Chain.ContiguousCount} blocks so far";
+    public static string Describe(ClientProcess process) => Describe(process, process.Chain.ContiguousCount);
 
     /// <param name="isDownloading">True for a download before the join, which the protocol does not know of.</param>
     public async Task PollAsync(bool isDownloading = false)
     {
-        (bool isBehind, long blocks) =
-            await session.ReadAsync(process => (process.IsBehind, process.Chain.ContiguousCount));
+        (bool isBehind, long blocks, long settled) = await session.ReadAsync(
+            process => (process.IsBehind, process.Chain.ContiguousCount, process.Chain.SettledCount));
         bool wasCatchingUp = IsCatchingUp;
         _behindSince = isBehind || isDownloading ? _behindSince ?? time.GetTimestamp() : null;
         IsCatchingUp = _behindSince is { } since && time.GetElapsedTime(since) >= MinLag;
 
-        (long Blocks, long Bytes) position = (blocks, session.Internals.PageBytesReceived);
-        if (position.CompareTo(_furthest) <= 0)
+        long position = Math.Max(blocks, session.Internals.PageReached);
+        if (position + settled <= _furthest)
         {
             return;
         }
 
-        _furthest = position;
+        _furthest = position + settled;
         if (IsCatchingUp || wasCatchingUp)
         {
             AdvancedAt = time.GetTimestamp();
@@ -49,7 +47,11 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
         if (IsCatchingUp && (_reportedAt is not { } last || time.GetElapsedTime(last) >= ReportEvery))
         {
             _reportedAt = AdvancedAt;
-            notice?.Invoke(await session.ReadAsync(Describe));
+            notice?.Invoke(await session.ReadAsync(process => Describe(process, position)));
         }
     }
+
+    private static string Describe(ClientProcess process, long blocks) => process.KnownCount > blocks
+        ? $"catching up with the ledger: {blocks} of {process.KnownCount} blocks"
+        : $"catching up with the ledger: {blocks} blocks so far";
 }

@@ -31,8 +31,8 @@ internal sealed class BankCalls : IDisposable
     /// <summary>What the bank serves.</summary>
     public IBankApi Bank => _connection.Api;
 
-    /// <summary>How much has arrived of the page that the bank is sending; 0 between pages.</summary>
-    public long PageBytesReceived => _connection.Download.Pages.BytesReceived;
+    /// <summary>How far into the ledger the page that the bank is sending has come; 0 between pages.</summary>
+    public long PageReached => _connection.Download.Pages.Reached;
 
     /// <summary>Whether a request to join was sent, with or without an answer.</summary>
     internal bool HasSentJoin { get; private set; }

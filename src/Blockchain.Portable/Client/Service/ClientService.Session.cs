@@ -50,7 +50,7 @@ internal sealed partial class ClientService
     public bool HasSeenFork => folder.Fork.IsSet;
 
     /// <inheritdoc/>
-    public long PageBytesReceived => calls.PageBytesReceived;
+    public long PageReached => calls.PageReached;
 
     /// <inheritdoc/>
     public Files.DownloadMark? UnfinishedDownload => downloads.Unfinished;

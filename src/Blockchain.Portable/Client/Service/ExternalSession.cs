@@ -18,7 +18,7 @@ internal sealed class ExternalSession(IClientSession session) : IClientInternals
 
     public bool HasSeenFork => false;
 
-    public long PageBytesReceived => 0;
+    public long PageReached => 0;
 
     public DownloadMark? UnfinishedDownload => null;
 

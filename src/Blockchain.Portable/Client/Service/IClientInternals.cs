@@ -21,8 +21,8 @@ internal interface IClientInternals
     /// <summary>Whether it has stopped on a fork, in this run or an earlier one, and has not joined since.</summary>
     bool HasSeenFork { get; }
 
-    /// <inheritdoc cref="BankCalls.PageBytesReceived"/>
-    long PageBytesReceived { get; }
+    /// <inheritdoc cref="BankCalls.PageReached"/>
+    long PageReached { get; }
 
     /// <inheritdoc cref="Downloads.Unfinished"/>
     DownloadMark? UnfinishedDownload { get; }

@@ -47,15 +47,17 @@ public static class BlockStream
         return blocks;
     }
 
-    /// <summary>The bytes of a truncated sequence, up to the end of its last whole block.</summary>
-    internal static ReadOnlySpan<byte> WholeBlocksOf(ReadOnlySpan<byte> bytes)
+    /// <summary>The whole blocks at the start of a truncated sequence, and their length.</summary>
+    internal static (int Blocks, int Bytes) MeasureWhole(ReadOnlySpan<byte> bytes)
     {
+        int blocks = 0;
         ReadOnlySpan<byte> rest = bytes;
         while (BinaryPrimitives.TryReadUInt32BigEndian(rest, out uint length) && length <= rest.Length - sizeof(uint))
         {
             rest = rest[(sizeof(uint) + (int)length)..];
+            blocks++;
         }
 
-        return bytes[..^rest.Length];
+        return (blocks, bytes.Length - rest.Length);
     }
 }

@@ -21,15 +21,15 @@ internal sealed class PageReader(HttpClient http, string route, TimeProvider tim
     private const int ProgressBytes = 4 << 10;
     private const int ReadBytes = 64 << 10;
 
-    private long _bytes;
+    private long _reached;
     private long _receivedAt;
 
-    /// <summary>How much has arrived of the current page, after decompression; 0 between pages.</summary>
-    public long BytesReceived => Volatile.Read(ref _bytes);
+    /// <summary>The index after the last block that has arrived of the current page; 0 between pages.</summary>
+    public long Reached => Volatile.Read(ref _reached);
 
     /// <summary>Whether a page is in progress, and some of it has arrived within the last second.</summary>
     public bool IsArriving =>
-        BytesReceived > 0 && time.GetElapsedTime(Volatile.Read(ref _receivedAt)) < TimeSpan.FromSeconds(1);
+        Reached > 0 && time.GetElapsedTime(Volatile.Read(ref _receivedAt)) < TimeSpan.FromSeconds(1);
 
     /// <summary>Reads the page that starts at an index. If the response breaks off, times out or is canceled, the
     /// result has its whole blocks.</summary>
@@ -51,7 +51,7 @@ internal sealed class PageReader(HttpClient http, string route, TimeProvider tim
                 throw await Rest.RefusedAsync(response);
             }
 
-            await ReceiveAsync(response.Content, body, silence, either.Token);
+            await ReceiveAsync(response.Content, from, body, silence, either.Token);
             return new BlockPage(Decode(body.WrittenSpan, path));
         }
         catch (InvalidDataException)
@@ -60,9 +60,9 @@ internal sealed class PageReader(HttpClient http, string route, TimeProvider tim
         }
         catch (Exception fault) when (fault is HttpRequestException or IOException or OperationCanceledException)
         {
-            if (BlockStream.WholeBlocksOf(body.WrittenSpan) is { IsEmpty: false } whole)
+            if (BlockStream.MeasureWhole(body.WrittenSpan) is { Blocks: > 0, Bytes: var length })
             {
-                return new BlockPage(Decode(whole, path), IsCut: true);
+                return new BlockPage(Decode(body.WrittenSpan[..length], path), IsCut: true);
             }
 
             if (fault is HttpRequestException || cancel.IsCancellationRequested)
@@ -76,7 +76,7 @@ internal sealed class PageReader(HttpClient http, string route, TimeProvider tim
         }
         finally
         {
-            Volatile.Write(ref _bytes, 0);
+            Volatile.Write(ref _reached, 0);
         }
     }
 
@@ -106,7 +106,8 @@ internal sealed class PageReader(HttpClient http, string route, TimeProvider tim
     }
 
     private async Task ReceiveAsync(
-        HttpContent content, ArrayBufferWriter<byte> body, CancellationTokenSource silence, CancellationToken cancel)
+        HttpContent content, long from, ArrayBufferWriter<byte> body, CancellationTokenSource silence,
+        CancellationToken cancel)
     {
         // A browser negotiates the encoding, and decompresses the body, by itself.
         await using Stream received = await content.ReadAsStreamAsync(cancel);
@@ -114,7 +115,7 @@ internal sealed class PageReader(HttpClient http, string route, TimeProvider tim
             !OperatingSystem.IsBrowser() && content.Headers.ContentEncoding.Contains(BlockStream.Encoding)
                 ? new GZipStream(received, CompressionMode.Decompress)
                 : received;
-        int progressAt = ProgressBytes;
+        (int progressAt, int counted) = (ProgressBytes, 0);
         while (await plain.ReadAsync(body.GetMemory(ReadBytes), cancel) is > 0 and var count)
         {
             body.Advance(count);
@@ -124,7 +125,9 @@ internal sealed class PageReader(HttpClient http, string route, TimeProvider tim
             }
 
             Volatile.Write(ref _receivedAt, time.GetTimestamp());
-            Volatile.Write(ref _bytes, body.WrittenCount);
+            (int blocks, int bytes) = BlockStream.MeasureWhole(body.WrittenSpan[counted..]);
+            counted += bytes;
+            Volatile.Write(ref _reached, from += blocks);
             if (body.WrittenCount >= progressAt)
             {
                 progressAt = body.WrittenCount + ProgressBytes;
