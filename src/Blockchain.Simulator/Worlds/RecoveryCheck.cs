@@ -169,10 +169,13 @@ internal sealed class RecoveryCheck(World world, Histories history)
     // A client whose account the ledger lacks is asked only for what its own checkpoint covers.
     private bool CanSupply(SimulatedClient client, BlockRef block) =>
         CanIdentify(client) && client.Disk.Hashes.Contains(block.Hash) && !WasFed(client, block.Index)
-        && (Bank.Ledger.HasName(client.Name) || client.Disk.Checkpoint?.Index >= block.Index);
+        && (Bank.Ledger.HasName(client.Name) || client.Disk.Checkpoint?.Index >= block.Index) && !HasDiverged(client);
 
-    private bool HoldsUnprovable(SimulatedClient client) =>
-        client.Disk.Hashes.Zip(Bank.Ledger.Hashes).Any(pair => pair.First != pair.Second)
+    // The backup may be from the other side of a fork, which this client's blocks cannot extend.
+    private bool HasDiverged(SimulatedClient client) =>
+        client.Disk.Hashes.Zip(Bank.Ledger.Hashes).Any(pair => pair.First != pair.Second);
+
+    private bool HoldsUnprovable(SimulatedClient client) => HasDiverged(client)
         || (client.Disk.Blocks > Bank.Ledger.Count && !CanProve(client, Bank.Ledger.Count, isExplicit: true));
 
     // A restore does not wait for an unused imported account, and a machine with an earlier key can report instead.
