@@ -35,7 +35,10 @@ internal sealed class EarlierStatements(string data, string name)
             return null;
         }
 
-        StatementBuilder statement = new(folder.Ledger, folder.Ledger.Count, account.Id, period);
+        StatementBuilder statement = new(folder.Ledger, folder.Ledger.Count, account.Id, period)
+        {
+            SourceCaveat = DownloadMark.Read(folder.Path)?.Describe(folder.Ledger.Count),
+        };
         foreach ((long from, int count) in statement.Ranges)
         {
             foreach ((int offset, Block block) in ChainSwap.Blocks(folder, from, from + count).Index())

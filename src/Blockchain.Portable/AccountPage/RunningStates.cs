@@ -26,10 +26,7 @@ internal static class RunningStates
 
         // The evidence comes first, so the balance is at least as new as it says.
         FreshnessReport freshness = await host.Session.ReadFreshnessAsync();
-
-        // Part of a first download shows the account as it may have been years ago.
-        bool isPartial = session.Internals.UnfinishedDownload is { From: 0 };
-        AccountOverview? account = isPartial ? null : await app.Accounts.OverviewAsync();
+        AccountOverview? account = await app.Accounts.OverviewAsync();
         OwedAnswer owed = await app.Owed.ReadNoticesAsync();
         bool isWaiting = account is { PendingCount: > 0 };
         string? reason = isWaiting || !status.IsReady ? refusal?.Reason : null;

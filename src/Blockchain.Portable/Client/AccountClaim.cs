@@ -69,6 +69,7 @@ internal sealed class AccountClaim : IDisposable
         KeyPair? own = stored?.PublicKey == _temporary.PublicKey ? null : stored;
         if (own is not null && hasJoined && await IsUnclaimedAsync(cancel).ConfigureAwait(false) != true)
         {
+            Chain.DeletePages();
             return null;
         }
 
@@ -189,7 +190,13 @@ internal sealed class AccountClaim : IDisposable
 
     private static CliException Refuse(string message) => new(ExitCode.Failed, message);
 
-    private CliException Claimed() => Refuse(
+    private CliException RefuseForGood(string message)
+    {
+        Chain.DeletePages();
+        return Refuse(message);
+    }
+
+    private CliException Claimed() => RefuseForGood(
         $"this invitation is no longer valid: {Name} has already been claimed, or has a newer invitation. If you "
             + "claimed it, use that machine, or restore its backup here. Otherwise, tell the treasurer."
             + (IsFolderTaken ? $" Before a restore, move {Folder} aside: it has your account in another ledger." : ""));
@@ -249,7 +256,8 @@ internal sealed class AccountClaim : IDisposable
 
         if (!Ledger.State.HasName(Name) || !Ledger.State.HasKey(_temporary.PublicKey))
         {
-            throw Refuse($"the bank has no account {Name} for this invitation. Ask the treasurer for a new one.");
+            throw RefuseForGood(
+                $"the bank has no account {Name} for this invitation. Ask the treasurer for a new one.");
         }
 
         if (!IsFolderTaken && ClientFolder.FindIdentity(Folder)?.Ledger is { } known && known != Ledger.State.LedgerId)
@@ -291,7 +299,7 @@ internal sealed class AccountClaim : IDisposable
 
         if (Account.IsClosed)
         {
-            throw Refuse($"the account of {Name} is closed.");
+            throw RefuseForGood($"the account of {Name} is closed.");
         }
     }
 

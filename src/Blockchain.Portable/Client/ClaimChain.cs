@@ -80,8 +80,15 @@ internal sealed class ClaimChain
 
     private void Add(long from, IReadOnlyList<Block> page)
     {
-        if (!_isResuming && page.Count > 0 && from + page.Count >= MinKeptBlocks && (from == 0 || _pages.Exist))
+        if (!_isResuming && page.Count > 0 && from + page.Count >= MinKeptBlocks
+            && Pin.Of(Ledger.State.BankKey) == _source.Pin)
         {
+            if (from is > 0 and < MinKeptBlocks)
+            {
+                // The pages so far were cut, and too short to keep.
+                _pages.Keep(0, [.. _blocks.Select(bytes => Block.Decode(bytes.Span))]);
+            }
+
             _pages.Keep(from, page);
         }
 

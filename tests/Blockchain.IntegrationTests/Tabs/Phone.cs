@@ -69,10 +69,10 @@ internal sealed class Phone(Chromium browser) : PageDriver, IAsyncDisposable
 
     /// <summary>Waits until the browser has stored the bank's signature for the ledger as it is now. Without that, no
     /// client can prove a fork, or give a restored bank a new account.</summary>
-    public async Task AwaitCheckpointAsync(WebBank bank)
+    public async Task AwaitCheckpointAsync(WebBank bank, long? index = null)
     {
         using IBankApi api = Rest.Bank(new Uri(bank.Address));
-        long last = (await api.GetLedgerAsync(0, 1, default)).Count - 1;
+        long last = index ?? (await api.GetLedgerAsync(0, 1, default)).Count - 1;
         await Conditions.UntilAsync(IsStoredAsync, "the checkpoint is stored", ProcessRunner.Patience);
 
         async Task<bool> IsStoredAsync()

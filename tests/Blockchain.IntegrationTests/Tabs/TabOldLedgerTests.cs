@@ -12,11 +12,12 @@ namespace Blockchain.IntegrationTests.Tabs;
 public sealed class TabOldLedgerTests(Chromium browser)
 {
     /// <summary>Holds the worker's requests for pages from an index on, and counts the signatures that WebCrypto
-    /// verifies.</summary>
+    /// and the managed code verify.</summary>
     private const string Watch = """
         heldFrom => {
-            globalThis.verified = 0;
-            const [send, verify] = [fetch, crypto.subtle?.verify];
+            globalThis.verified = globalThis.checkedAgain = 0;
+            const [send, post, verify] = [fetch, postMessage, crypto.subtle?.verify];
+            globalThis.postMessage = message => (checkedAgain += message.signatures ?? 0, post(message));
             globalThis.fetch = (url, options) => {
                 const from = Number(/from=(\d+)&limit=4096/.exec(url)?.[1] ?? -1);
                 return from < heldFrom ? send(url, options) : new Promise(() => {});
@@ -35,9 +36,9 @@ public sealed class TabOldLedgerTests(Chromium browser)
         IWorker worker = await JoinAsync(bob, bank, heldFrom: Limits.FetchBlocks);
         await bob.SeeAsync("Records checked: 4,096 of 4,598");
         (await worker.EvaluateAsync<int>("verified")).Should().Be(1_363, "WebCrypto checks every payment of the page");
+        (await worker.EvaluateAsync<int>("checkedAgain")).Should().Be(0);
 
-        // The answer to a request that changes something waits for the commit.
-        await bob.Page.EvaluateAsync("import('/member/api.js').then(api => api.post('/page/close'))");
+        await bob.AwaitCheckpointAsync(bank, Limits.FetchBlocks - 1);
         await bob.QuitAsync();
         long downloaded = bank.Network.BytesBack;
         await bob.OpenAsync(bank.Link.Replace("class.test", "127.0.0.1"));

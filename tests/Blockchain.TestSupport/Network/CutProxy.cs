@@ -60,6 +60,9 @@ public sealed class CutProxy : IAsyncDisposable
     /// <summary>Bytes that have gone to those who dialled.</summary>
     public long BytesBack => Interlocked.Read(ref _bytesBack);
 
+    /// <summary>Cuts every connection each time so many more bytes have gone to those who dialled.</summary>
+    public long CutEveryBytes { get; init; } = long.MaxValue;
+
     /// <summary>Connections that stand.</summary>
     public int Connections
     {
@@ -201,8 +204,13 @@ public sealed class CutProxy : IAsyncDisposable
                 Interlocked.Add(ref _waitingBytes, count);
                 await PassAsync(direction);
                 Interlocked.Add(ref _waitingBytes, -count);
-                Interlocked.Add(ref _bytesBack, direction == Direction.Back ? count : 0);
+                int added = direction == Direction.Back ? count : 0;
+                long total = Interlocked.Add(ref _bytesBack, added);
                 await to.SendAsync(buffer.AsMemory(0, count), _stop.Token);
+                if (total / CutEveryBytes > (total - added) / CutEveryBytes)
+                {
+                    Cut();
+                }
             }
         }
         catch (Exception fault) when (IsEnd(fault))

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Net;
 using System.Web;
 using Blockchain.Benchmarks.Joining;
 using Blockchain.Cli.Ledgers;
@@ -9,6 +10,7 @@ using Blockchain.Core;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.Host.Links;
+using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests.Listener;
 
 namespace Blockchain.Tests.Client;
@@ -53,6 +55,23 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
 
         _gate.Starts.Min().Should().Be(Page);
         DownloadMark.Read(folder).Should().BeNull();
+    }
+
+    [Fact]
+    public async Task A_download_finishes_although_all_connections_are_cut_long_before_a_page_ends()
+    {
+        await using CutProxy proxy = new(
+            new IPEndPoint(IPAddress.Loopback, 0), new IPEndPoint(IPAddress.Loopback, _network.Bank.Address.Port), 1)
+        {
+            CutEveryBytes = 60_000,
+        };
+        _gate.Open();
+
+        ClientHost ann = await ScopedTransport.RunAsync(
+            _gate, () => _network.ClientAsync(_network.Options("ann") with { Bank = new($"http://{proxy.EndPoint}") }));
+
+        await SmallNetwork.UntilAsync(ann, process => process.IsReady);
+        _gate.Starts.Should().Contain(start => start % Page != 0);
     }
 
     [Fact]

@@ -120,6 +120,17 @@ public sealed class OutageRetryTests : IAsyncLifetime
         (await PostAsync("/transfers", Rent)).Should().Match(Paid);
     }
 
+    [Fact]
+    public async Task A_client_that_has_seen_a_fork_joins_even_for_a_dry_run()
+    {
+        await _alice.DisposeAsync();
+        await File.WriteAllTextAsync(Path.Combine(Folder, "forked"), string.Empty);
+        _alice = await _network.ClientAsync(_network.Options("alice") with { JoinOnDemand = true });
+        await SmallNetwork.UntilAsync(_alice, process => process.IsReady);
+
+        (await RunAsync("t bob 2 --key rent --dry-run")).Should().StartWith("0");
+    }
+
     private static string Batch(params string[] keys) =>
         """{"transfers":[""" + string.Join(',', keys.Select(key => Rent.Replace("2", "1").Replace("rent", key))) + "]}";
 

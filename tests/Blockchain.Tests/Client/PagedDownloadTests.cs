@@ -18,11 +18,14 @@ public sealed class PagedDownloadTests : IDisposable
     private const int Accounts = 3;
 
     private readonly List<ClientOutput> _outputs = [];
-    private readonly VerifiedSignatures _signatures = new();
+    private readonly CountingScheme _single = new();
+    private readonly VerifiedSignatures _signatures;
     private RealisticLedger _ledger = null!;
     private Block[] _blocks = [];
     private Hash[] _hashes = [];
     private ClientProcess _client = null!;
+
+    public PagedDownloadTests() => _signatures = new VerifiedSignatures(_single);
 
     private long Settled => _client.Ledger.Count;
 
@@ -173,6 +176,17 @@ public sealed class PagedDownloadTests : IDisposable
     }
 
     [Fact]
+    public async Task A_signature_of_a_batch_is_not_checked_again()
+    {
+        Start();
+        await _signatures.VerifyAheadAsync(PageSignatures.Collect(_client.Ledger, [], _blocks));
+
+        SendPage(Length);
+
+        (Settled, _single.Checks).Should().Be((Length, 0));
+    }
+
+    [Fact]
     public void A_batch_predicts_every_signature_that_the_ledger_requires()
     {
         Start(forgery: LedgerForgery.ReplacedKey);
@@ -252,5 +266,18 @@ public sealed class PagedDownloadTests : IDisposable
         T output = _outputs.OfType<T>().Should().ContainSingle().Subject;
         _outputs.Remove(output);
         return output;
+    }
+
+    private sealed class CountingScheme : ISignatureScheme
+    {
+        private readonly EcdsaP256 _scheme = new();
+
+        public int Checks { get; private set; }
+
+        public bool Verify(PublicKey key, Hash digest, Signature signature)
+        {
+            Checks++;
+            return _scheme.Verify(key, digest, signature);
+        }
     }
 }

@@ -50,9 +50,11 @@ internal sealed class AccountQueries(IClientSession session)
     public Task<long> DownloadedAsync() =>
         session.ReadAsync(process => Math.Max(process.Chain.ContiguousCount, session.Internals.PageReached));
 
-    /// <returns>Null until the chain has the account.</returns>
+    /// <returns>Null until the chain has the account, and during a first download, which passes through its past.
+    /// </returns>
     public Task<AccountOverview?> OverviewAsync() => session.ReadAsync(process =>
         process.Ledger is var ledger && ledger.Find(process.Id) is { } own
+            && session.Internals.UnfinishedDownload is not { From: 0 }
             ? new AccountOverview(
                 $"{ledger.LedgerId}", Party.Of(own), $"{own.Balance}", $"{own.CreditLimit}", $"{own.Available}",
                 [.. process.Pending.Take(MaxPendingShown).Select(transfer =>

@@ -118,6 +118,10 @@ public sealed class CommandRunner
         {
             await _app.Wait(_notice).ReadyAsync(Needs.Chain, cancellationToken);
         }
+        else if (_app.Session.Internals.UnfinishedDownload?.Describe(status.Settled) is { } partial)
+        {
+            _notice?.Invoke($"warning: {partial}.");
+        }
         else if (status.Phase == Core.Protocol.ClientPhase.Following)
         {
             await _app.Session.SyncAsync();

@@ -42,7 +42,7 @@ internal sealed partial class ClientService(
     private readonly Freshness _freshness = new(time);
     private readonly OwnSignatures _signatures = new(folder.Keys.PublicKey, downloads.Signatures);
     private readonly DeferredJoin _join = new(
-        options.Value.JoinOnDemand && folder.OpenIntents.Count == 0
+        options.Value.JoinOnDemand && folder.OpenIntents.Count == 0 && !folder.Fork.IsSet
             && folder.Ledger.FindOwner(folder.Keys.PublicKey) is not null,
         inbox, calls);
 

@@ -40,7 +40,9 @@ internal sealed class Downloads(ClientFolder folder, Inbox inbox, ChainWriter ch
     {
         if (_unfinished is null)
         {
-            DownloadMark mark = new(folder.Chain.Count, process.KnownCount);
+            // A link that has just come up has not said yet how long the ledger is.
+            long target = process.IsBehind ? process.KnownCount : process.Chain.ContiguousCount + 1;
+            DownloadMark mark = new(folder.Chain.Count, target);
             mark.Write(folder.Path);
             _unfinished = mark;
         }

@@ -6,7 +6,8 @@ namespace Blockchain.Host.Audit;
 
 /// <summary>Checks signatures as <see cref="EcdsaP256"/> does, but can verify many of them ahead, which is faster.
 /// One thread at a time calls <see cref="Verify"/>.</summary>
-internal sealed class VerifiedSignatures : ISignatureScheme
+/// <param name="single">Checks whatever no batch has verified.</param>
+internal sealed class VerifiedSignatures(ISignatureScheme? single = null) : ISignatureScheme
 {
     /// <summary>A shorter page is not worth a batch.</summary>
     public const int MinPageBlocks = 32;
@@ -17,7 +18,7 @@ internal sealed class VerifiedSignatures : ISignatureScheme
     private static readonly ConcurrentBag<EcdsaP256> Schemes = [];
 
     private readonly ConcurrentDictionary<Hash, (PublicKey, Signature)> _valid = [];
-    private readonly EcdsaP256 _single = new();
+    private readonly ISignatureScheme _single = single ?? new EcdsaP256();
 
     /// <summary>Says which of the signatures are valid. A tab sets it to WebCrypto, or to null where it has none.
     /// </summary>
@@ -60,10 +61,23 @@ internal sealed class VerifiedSignatures : ISignatureScheme
             static () => Schemes.TryTake(out EcdsaP256? scheme) ? scheme : new EcdsaP256(),
             (i, _, scheme) =>
             {
-                isValid[i] = scheme.Verify(messages[i].Key, Hash.Of(messages[i].Bytes), messages[i].Signature);
+                isValid[i] = IsValid(messages[i], scheme);
                 return scheme;
             },
             Schemes.Add);
         return isValid;
+    }
+
+    private static bool IsValid(SignedMessage message, EcdsaP256 scheme)
+    {
+        try
+        {
+            return scheme.Verify(message.Key, Hash.Of(message.Bytes), message.Signature);
+        }
+        catch (PlatformNotSupportedException)
+        {
+            // The single check reports it.
+            return false;
+        }
     }
 }
