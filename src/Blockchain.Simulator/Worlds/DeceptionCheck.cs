@@ -138,10 +138,11 @@ internal sealed class DeceptionCheck(World world)
         world.Coverage.Count(Happening.Confirmation);
 
         // The answer to a challenge from before the epilogue may still have been on its way.
+        PublicKey witness = host.Process!.Ledger.Find(confirmation.Witness)!.PublicKey;
         bool isFresh = !_nonces.TryGetValue(host, out Hash nonce)
-            || _attested.Contains((host.Process!.Ledger.Find(confirmation.Witness)!.PublicKey, nonce, confirmation.Hash));
+            || _attested.Contains((witness, nonce, confirmation.Hash));
         Require(
-            isFresh && confirmation.Witness != host.Process!.Id
+            isFresh && confirmation.Witness != host.Process.Id
                 && host.Process.Ledger.HashAt(confirmation.Index) == confirmation.Hash,
             host, $"counts a confirmation that client {confirmation.Witness} did not give");
     }

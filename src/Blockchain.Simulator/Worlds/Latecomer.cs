@@ -97,7 +97,7 @@ internal sealed class Latecomer(World world, Prng random)
         int payee = bank.Ledger.Accounts.Last(account => !account.IsClosed).Id;
         world.RunFor(TimeoutMs, () => bank.IsComplete);
         world.Bank.BookDeposits([.. Enumerable.Range(1, blocks).Select(number => new OperatorOrder.Deposit(
-            payee, new Money(1), new TransferId(new UInt128(3, (ulong)(target - number))), string.Empty, string.Empty))]);
+            payee, new Money(1), new TransferId(new UInt128(3, (ulong)(target - number))), "", ""))]);
         world.RunFor(2 * world.LeaseMs, () => bank.DurableCount >= target && bank.Ledger.Members.All(
             id => world.FindClient(id)?.Process?.View?.Epoch == bank.Ledger.Epoch));
         Demand(bank.DurableCount >= target, "progress", "the bank does not book a list of deposits");

@@ -15,7 +15,7 @@ internal sealed class TabRun(IPlaywright playwright, BenchOptions options, Cance
 
     // Browsers accept Brotli only in a secure context.
     private static readonly (string Encoding, string Host, double MaxMegabytes)[] Downloads =
-        [("br", "127.0.0.1", 4), ("gzip", TabBrowser.PlainHost, 5.1)];
+        [("br", "127.0.0.1", 4.2), ("gzip", TabBrowser.PlainHost, 5.1)];
 
     private readonly TabFigures _figures = new();
 

@@ -120,8 +120,8 @@ public sealed class SlowDownloadTests
         }
     }
 
-    private sealed class Link(byte[] body, FakeTimeProvider time, int bitsPerSecond = int.MaxValue, int? cutAfter = null)
-        : MemoryStream(body)
+    private sealed class Link(
+        byte[] body, FakeTimeProvider time, int bitsPerSecond = int.MaxValue, int? cutAfter = null) : MemoryStream(body)
     {
         public int Left { get; private set; } = body.Length;
 
