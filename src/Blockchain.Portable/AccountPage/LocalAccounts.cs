@@ -68,11 +68,12 @@ internal static class LocalAccounts
             $"this device already has an account named {known.Name}, at another bank. If your group has moved to a "
                 + "new ledger, use your personal invitation."));
 
-    /// <summary>Moves a client's folder to DATA/replaced. Nothing in it is deleted.</summary>
+    /// <summary>Moves a client's folder to DATA/replaced. Only its snapshot, a cache, is deleted.</summary>
     public static void SetAside(string data, string name)
     {
         string folder = ClientFolder.PathOf(data, name);
         FolderLock.Take(folder).Dispose();
+        File.Delete(SnapshotFile.PathIn(folder));
         string replaced = Directory.CreateDirectory(Path.Combine(data, "replaced")).FullName;
         string target = Path.Combine(replaced, $"{name}-{TimeProvider.System.GetUtcNow():yyyyMMdd-HHmmss}");
         SharingRetry.Default.Run(() => Directory.Move(folder, target));

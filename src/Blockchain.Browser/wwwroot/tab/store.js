@@ -81,6 +81,14 @@ async function readAll(database) {
     return folder.contents;
 }
 
+/** @param {IDBDatabase} database */
+function deleteSnapshots(database) {
+    const chunks = database.transaction(CHUNKS, "readwrite").objectStore(CHUNKS);
+    const listing = chunks.getAllKeys();
+    listing.onsuccess = () => listing.result.forEach(key => isSnapshot([String(key), null]) && chunks.delete(key));
+    return completed(chunks.transaction);
+}
+
 export class Store {
     #token = crypto.getRandomValues(new Uint32Array(4)).join("-");
     #name;
@@ -88,6 +96,7 @@ export class Store {
     #connection;
     #onFailure;
     #tabs;
+    #hasRoom = true;
 
     /** @type {StoreError | null} */
     failure = null;
@@ -136,7 +145,7 @@ export class Store {
     async write(changes) {
         await this.#writeDurably([...changes].filter(change => !isSnapshot(change)));
         const snapshot = [...changes].filter(isSnapshot);
-        if (snapshot.length > 0) {
+        if (snapshot.length > 0 && this.#hasRoom) {
             this.#writeIfRoom(snapshot).catch(console.warn);
         }
     }
@@ -187,7 +196,13 @@ export class Store {
                 return completed(transaction);
             });
         } catch (error) {
-            throw this.#fail(new StoreError("lost", error));
+            const failure = new StoreError("lost", error);
+            if (failure.reason !== "full" || !this.#hasRoom) {
+                throw this.#fail(failure);
+            }
+            this.#hasRoom = false;
+            await this.#use(deleteSnapshots).catch(console.warn);
+            await this.#transact(work);
         }
     }
 

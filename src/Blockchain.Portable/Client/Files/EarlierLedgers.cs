@@ -30,6 +30,7 @@ internal static class EarlierLedgers
 
             // Windows cannot move a folder while its lock file is open.
             FolderLock.Take(folder).Dispose();
+            File.Delete(SnapshotFile.PathIn(folder));
             SharingRetry.Default.Run(() => Directory.Move(folder, target));
             Array.ForEach([clients.FullName, Path.GetDirectoryName(folder)!], DurableFile.FlushFolder);
         }

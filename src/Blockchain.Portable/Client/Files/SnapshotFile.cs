@@ -1,4 +1,3 @@
-using System.Numerics;
 using System.Runtime.InteropServices;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -86,7 +85,9 @@ internal sealed class SnapshotFile(string folder, string build)
             file.ReadExactly(MemoryMarshal.AsBytes(words.AsSpan())[..(int)Math.Min(left, BufferBytes)]);
             foreach (ulong word in words)
             {
-                sum = BitOperations.RotateLeft(unchecked((sum ^ word) * OddMultiplier), 29);
+                // After one multiplication, a flipped top bit is still one bit, which the next word could cancel.
+                sum = unchecked((sum ^ word) * OddMultiplier);
+                sum = unchecked((sum ^ (sum >> 32)) * OddMultiplier);
             }
         }
 

@@ -72,7 +72,7 @@ async function update({ name, verified, isCurrent }, account) {
         return void (earlier && keep({ ...earlier, pendingCount }));
     }
     const checkedMs = Math.floor(Date.now() / MINUTE_MS) * MINUTE_MS;
-    const latest = await readLatest(earlier, verified, balance);
+    const latest = await readLatest(earlier && earlier.verified <= verified ? earlier : null, verified, balance);
 
     // This request involves the bank, so it is made once per visit.
     const parties = earlier && hasFreshParties ? earlier.parties : await get("/page/parties");
