@@ -17,6 +17,7 @@ internal sealed class ClientLinks(World world, SimulatedClient host)
     private Connection? _bank;
     private SimulatedBank _at = world.Bank;
     private bool _diallingBank;
+    private JoinRequest? _heldJoin;
     private int _forged = -1;
 
     /// <summary>The end of a life: every connection is dead on this side, and soon on the other.</summary>
@@ -131,6 +132,10 @@ internal sealed class ClientLinks(World world, SimulatedClient host)
         host.Step(new ClientInput.FromBank(message));
     }
 
+    /// <summary>Whether a join of this life has reached the bank's machine, and is still waiting for its answer.
+    /// </summary>
+    public bool HasHeldJoin => _heldJoin?.Incarnation == host.Disk.Incarnation;
+
     /// <summary>Asks the bank to join.</summary>
     public void Join(JoinRequest request)
     {
@@ -138,8 +143,18 @@ internal sealed class ClientLinks(World world, SimulatedClient host)
         world.Network.Call(
             host.Place,
             0,
-            answer => world.Bank.Join(request, reply => answer(() => host.StepIn(life, reply))),
-            () => host.StepIn(life, new ClientInput.JoinFailed(null)));
+            answer =>
+            {
+                _heldJoin = request;
+                return world.Bank.Join(request, reply => answer(() => End(reply)));
+            },
+            () => End(new ClientInput.JoinFailed(null)));
+
+        void End(ClientInput result)
+        {
+            _heldJoin = ReferenceEquals(_heldJoin, request) ? null : _heldJoin;
+            host.StepIn(life, result);
+        }
     }
 
     /// <summary>Exchanges checkpoints with another client.</summary>

@@ -17,6 +17,7 @@ internal sealed class RecoveryCheck(World world, Histories history)
     private readonly Dictionary<(int Account, long Incarnation), long> _heard = [];
     private readonly HashSet<Hash> _resolved = [];
     private readonly HashSet<string> _suspended = [];
+    private SimulatedClient[] _stranded = [];
     private bool _wasClockBehind;
     private bool _hasWritten;
     private bool _isExplicit;
@@ -47,6 +48,9 @@ internal sealed class RecoveryCheck(World world, Histories history)
         _heard.Clear();
         _suspended.Clear();
         (_wasClockBehind, _hasWritten) = (false, false);
+
+        // With a lost key it gets no link, and it joins again only when its call to the dead bank has timed out.
+        _stranded = [.. world.Clients.Where(client => client.Links.HasHeldJoin && !Bank.Ledger.HasKey(client.Key))];
     }
 
     /// <summary>The bank has appended a block of its own.</summary>
@@ -187,7 +191,8 @@ internal sealed class RecoveryCheck(World world, Histories history)
 
     private bool WasAvailable(SimulatedClient client) => client is { Process.Phase: not ClientPhase.Stopped, Id: > 0 }
         && world.Bank.Disk.Open().FindOwner(client.Key) is { IsClosed: false } account && account.Id == client.Id
-        && (client.StartedMs <= _startedMs || _heard.ContainsKey((client.Id, client.Disk.Incarnation)))
+        && ((client.StartedMs <= _startedMs && !_stranded.Contains(client))
+            || _heard.ContainsKey((client.Id, client.Disk.Incarnation)))
         && client.StoppedMs <= _startedMs && world.Network.IsUndisturbedSince(client.Place, _startedMs - CallTimeoutMs);
 
     private bool CanProve(SimulatedClient client, long index, bool isExplicit)
