@@ -43,8 +43,12 @@ internal sealed class TransferIntake
     /// <summary>Drops the stored transfers that have settled, or that belong to an incomplete batch.</summary>
     public void Start()
     {
-        foreach (Transfer transfer in _context.State.Intents.Where(
-            intent => Ledger.TryFind(intent.Id, out _, out _) || !Intents.Contains(intent.Id)))
+        // If another member has copied the id of one row, the rest of its batch can never be sent.
+        IReadOnlyList<Transfer> stored = _context.State.Intents;
+        HashSet<TransferTerms?> ended =
+            [.. stored.Where(IsRecorded).Select(row => row.Terms).OfType<TransferTerms.Atomic>()];
+        foreach (Transfer transfer in stored.Where(
+            intent => IsRecorded(intent) || ended.Contains(intent.Terms) || !Intents.Contains(intent.Id)))
         {
             Intents.Settle(transfer.Id, out _);
             _context.Emit(new ClientOutput.ForgetIntent(transfer.Id));
@@ -185,6 +189,8 @@ internal sealed class TransferIntake
     private static TransferId[] BatchOf(Transfer row, IEnumerable<Transfer> all) => row.Terms is TransferTerms.Atomic
         ? [.. all.Where(each => each.Terms == row.Terms).Select(each => each.Id)]
         : [row.Id];
+
+    private bool IsRecorded(Transfer transfer) => Ledger.TryFind(transfer.Id, out _, out _);
 
     private bool LacksAnchor(Transfer transfer) => _context.State.IntentAnchors is { } anchors
         && anchors.TryGetValue(transfer.Id, out BlockRef anchor) && !Ledger.Holds(anchor);
