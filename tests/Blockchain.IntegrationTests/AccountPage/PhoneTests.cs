@@ -82,6 +82,9 @@ public sealed class PhoneTests(Chromium browser)
             "**/host.js", route => route.FulfillAsync(new() { Body = host, ContentType = "text/javascript" }));
         await cy.Page.ReloadAsync();
 
+        // A tab starts the page once its client runs.
+        await cy.Page.EvaluateAsync("import('/member/app.js').then(app => app.start())");
+
         await cy.OnAsync("Is this your account?");
         await CheckAsync("tab-claim", "could take your key");
         await cy.PressAsync("Accept and claim it");
