@@ -131,7 +131,7 @@ public sealed class TabAccountTests(Chromium browser)
         await maria.PressAsync("Continue");
 
         await maria.OnAsync("Is this your account?");
-        (await maria.Page.EvaluateAsync<string>("shown")).Should().Contain("checked: 100").And.Contain("checked: 200");
+        (await maria.Page.EvaluateAsync<string>("shown")).Should().MatchRegex(@"checked: 256 of \d{3}");
     }
 
     [TabFact]
