@@ -57,11 +57,14 @@ class Run {
 
     isPaid = key => this.blocks.some(block => block.key === key);
 
-    commit = () => this.store.write(new Map([["client", structuredClone(this.client)]]));
+    commit = () => this.store.write(new Map([["0:client", new TextEncoder().encode(JSON.stringify(this.client))]]));
 
     async start() {
         this.store = await Store.open(`bank-${this.seed}`, error => this.faults.push(`storage ${error.reason}`));
-        this.client = (await this.store.take()).get("client") ?? { intents: [], synced: 0 };
+        const file = (await this.store.take()).get("client");
+        this.client = file
+            ? JSON.parse(new TextDecoder().decode(file.buffer.subarray(0, file.size)))
+            : { intents: [], synced: 0 };
         await recoverDrafts();
         this.poll();
     }
