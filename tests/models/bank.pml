@@ -323,7 +323,7 @@ inline hear(i) {
 }
 
 inline release(i, about) {
-    say(i, RELEASE, about);
+    clock[i]++; say(i, RELEASE, about);
 #ifndef NODEDUP
     if :: KNOWN(carried[i]) -> ASKED(view[i], carried[i]) = 0 :: else fi;
 #endif

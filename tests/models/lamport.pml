@@ -162,7 +162,8 @@ end:
         inside--; ordered = true }
 
     :: atomic { ordered ->
-        broadcast(RELEASE, own); own = 0; forget(); entered = false; ordered = false; rounds++; served++ }
+        clock++; broadcast(RELEASE, own);
+        own = 0; forget(); entered = false; ordered = false; rounds++; served++ }
 
 #ifdef SETTLE
     :: atomic { me == SETTLE && settled < head -> settle() }

@@ -91,10 +91,12 @@ public sealed class LamportMutex
     /// <returns>What its request carried; null when the queue no longer had it.</returns>
     public IReadOnlyList<Transfer>? OnRelease(Token token) => Queue.Remove(token);
 
-    /// <summary>Lamport's rule 3: the own turn is over. The caller tells every other member.</summary>
+    /// <summary>Lamport's rule 3: advances the clock and ends the own turn. The caller tells every other member.
+    /// </summary>
     public void Release()
     {
         Invariant.Holds(Own.HasValue, "only an open request is released");
+        Clock.Tick();
         Queue.Remove(Own.Value);
         Own = null;
     }

@@ -56,7 +56,6 @@ internal sealed class ProductNode : INode
             case "leave":
                 Token own = _mutex.Own!.Value;
                 _mutex.Release();
-                _mutex.Clock.Tick();
                 JsonArray? block = _pay is null ? null : new JsonArray(
                     own.Clock, own.Client, (int)_pay["to"]!, (int)_pay["amount"]!, (string)happened["status"]!);
                 Keep(own, block);

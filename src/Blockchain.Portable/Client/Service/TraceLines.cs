@@ -52,11 +52,13 @@ internal sealed class TraceLines
             case ClientEvent.Requested requested:
                 AddSent("REQUEST", requested.Token);
                 break;
-            case ClientEvent.Entered:
-                _entries.Add(new Entry("enter the critical section", _step.Clock, _step.Clock));
+            case ClientEvent.Entered entered:
+                // A canceled request is released in the step in which it enters.
+                long inside = ClockBeforeRelease(entered.Token) ?? _step.Clock;
+                _entries.Add(new Entry("enter the critical section", inside, inside));
                 break;
             case ClientEvent.Left left:
-                long clock = Sent("RELEASE", left.Token).FirstOrDefault()?.Clock ?? _step.ClockBefore;
+                long clock = ClockBeforeRelease(left.Token) ?? _step.ClockBefore;
                 _entries.Add(new Entry("leave the critical section", clock, clock));
                 AddSent("RELEASE", left.Token);
                 break;
@@ -66,11 +68,13 @@ internal sealed class TraceLines
         }
     }
 
-    // A broadcast is one event, so the clock advances once for all copies of a REQUEST.
+    private long? ClockBeforeRelease(Token token) => Sent("RELEASE", token).FirstOrDefault()?.Clock - 1;
+
+    // A broadcast is one event, so the clock advances once for all copies of a REQUEST or RELEASE.
     private void AddSent(string name, Token token) => _entries.AddRange(Sent(name, token).Select((message, i) =>
         new Entry(
             $"{name,-7} {token} to {_names.Account(message.To)}",
-            name == "REQUEST" && i == 0 ? message.Clock - 1 : message.Clock, message.Clock)));
+            name != "REPLY" && i == 0 ? message.Clock - 1 : message.Clock, message.Clock)));
 
     private IEnumerable<TracedMessage> Sent(string name, Token token) =>
         _step.Out.Where(message => message.Name == name && message.Token == token);

@@ -1,0 +1,53 @@
+using Blockchain.Core.Protocol;
+using Blockchain.Core.Tracing;
+using Blockchain.Simulator.Soak;
+using Blockchain.Simulator.Worlds;
+
+namespace Blockchain.Tests.Simulation;
+
+/// <summary>Checks "Clock convention" in docs/protocol.md against simulated runs with faults.</summary>
+public sealed class ClockConventionTests
+{
+    [Fact]
+    public void Every_event_has_a_higher_clock_than_its_causes()
+    {
+        HashSet<Type> seen = [];
+        for (ulong seed = 1; seed <= 40; seed++)
+        {
+            List<TraceEvent> events = [];
+            SoakRunner.RunWatched(new SoakOptions { First = seed, Faults = Fault.All & ~Fault.Liar }, events.Add);
+            foreach (ClientStep step in events.OfType<ClientStep>())
+            {
+                Check(step, $"seed {seed} has these events at {step.TimeMs} ms");
+                seen.UnionWith(step.Told.Select(told => told.GetType()));
+            }
+        }
+
+        seen.Should().Contain([typeof(ClientEvent.Left), typeof(ClientEvent.Released)]);
+    }
+
+    private static void Check(ClientStep step, string because)
+    {
+        List<long> clocks = [];
+        foreach ((TracedMessage received, _, long clock) in step.Delivered)
+        {
+            clock.Should().BeGreaterThan(received.Clock, because);
+            step.Out.Should().NotContain(
+                sent => sent.Name == "REPLY" && sent.Token == received.Token && sent.Clock != clock, because);
+            clocks.Add(clock);
+        }
+
+        clocks.AddRange(step.Told.SelectMany(told => step.Out.Where(sent => IsBroadcastOf(told, sent))
+            .Select(sent => sent.Clock).Distinct()));
+        clocks.Should().OnlyHaveUniqueItems(because)
+            .And.NotContain(clock => clock <= step.ClockBefore || clock > step.Clock, because);
+    }
+
+    private static bool IsBroadcastOf(ClientEvent told, TracedMessage sent) => (told, sent.Name) switch
+    {
+        (ClientEvent.Requested own, "REQUEST") => own.Token == sent.Token,
+        (ClientEvent.Left own, "RELEASE") => own.Token == sent.Token,
+        (ClientEvent.Released own, "RELEASE") => own.Token == sent.Token,
+        _ => false,
+    };
+}
