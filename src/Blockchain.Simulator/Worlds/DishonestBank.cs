@@ -13,6 +13,7 @@ internal sealed class DishonestBank(World world, ulong seed)
     public const int DurationMs = 12_000;
 
     private const int MaxNewClients = 2;
+    private const int RareAnswerPerMille = 900;
 
     // A generator of its own leaves the draws of the run before the epilogue untouched.
     private readonly Prng _random = new(seed ^ 0x5EED_BAD_BA4C);
@@ -66,7 +67,7 @@ internal sealed class DishonestBank(World world, ulong seed)
         // With only some kinds in each run, clients live long enough to hear the rare ones.
         string kind = answer.GetType().Name;
         if (!(_liesIn.TryGetValue(kind, out bool lies) ? lies : _liesIn[kind] = _random.PerMille(400))
-            || !_random.PerMille(_perMille))
+            || !_random.PerMille(answer is FromBank.Admitted ? RareAnswerPerMille : _perMille))
         {
             return [input];
         }
@@ -140,9 +141,12 @@ internal sealed class DishonestBank(World world, ulong seed)
             client.Kill("restarted by its user");
             world.Schedule.After(20, client.Start);
         }
-        else if (client.Process is not null && !world.Followers.OnlyReads(client.Place))
+        else
         {
-            PayOrCollect(client);
+            // Followers send ahead only when several pay at once.
+            List<SimulatedClient> payers = _random.PerMille(200) ? [.. world.Clients] : [client];
+            payers.FindAll(payer => payer.Process is not null && !world.Followers.OnlyReads(payer.Place))
+                .ForEach(PayOrCollect);
         }
 
         UseClients();

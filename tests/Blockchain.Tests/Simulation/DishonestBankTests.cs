@@ -23,7 +23,7 @@ public sealed class DishonestBankTests
         WorldOptions options = new(3, Fault.Liar | Fault.Follow | Fault.Firewall, ProtocolRules.All);
         Coverage coverage = new();
 
-        for (ulong seed = 1; seed <= 1_000 && kinds.Count > 0; seed++)
+        for (ulong seed = 1; seed <= 3_000 && kinds.Count > 0; seed++)
         {
             World world = new(seed, options, null);
             world.Invoking(each => each.Run()).Should().NotThrow($"seed {seed}");
