@@ -89,6 +89,7 @@ using System.Runtime.CompilerServices;
 [assembly: TypeForwardedTo(typeof(Blockchain.Host.Http.SharedRoutes))]
 [assembly: TypeForwardedTo(typeof(Blockchain.Host.Http.Statement))]
 [assembly: TypeForwardedTo(typeof(Blockchain.Host.Http.StatementEntry))]
+[assembly: TypeForwardedTo(typeof(Blockchain.Host.Http.TraceJson))]
 [assembly: TypeForwardedTo(typeof(Blockchain.Host.Http.TransferAnswer))]
 [assembly: TypeForwardedTo(typeof(Blockchain.Host.Http.UnsettledAnswer))]
 [assembly: TypeForwardedTo(typeof(Blockchain.Host.Http.UpgradeBody))]

@@ -30,7 +30,7 @@ public sealed record ClientStep(
 
     /// <summary>The peers' messages that the algorithm processed, each with the clock before and after it. Unlike
     /// <see cref="ProcessStep.In"/>, this omits duplicates and includes messages that had to wait for a view or for an
-    /// earlier message. It is not part of the JSON form.</summary>
+    /// earlier message. The JSON form omits the clocks.</summary>
     public IReadOnlyList<(TracedMessage Message, long ClockBefore, long Clock)> Delivered { get; init; } = [];
 
     /// <summary>The vector clock after the step: how many events of each client, from the first on, this client can

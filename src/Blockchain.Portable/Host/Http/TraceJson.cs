@@ -121,6 +121,7 @@ public static class TraceJson
         if (step is ClientStep client)
         {
             WriteList(writer, "tell", client.Told, WriteTold);
+            WriteDelivered(writer, client);
             WriteExclusion(writer, client);
             WriteNode(writer, client.Node);
             WriteChain(writer, client.Chain);
@@ -132,6 +133,18 @@ public static class TraceJson
         else if (step is BankStep bank)
         {
             WriteList(writer, "tell", bank.Told, WriteTold);
+        }
+    }
+
+    // Usually a step delivers exactly the peer's message that it receives. A rejected one leaves the clock alone.
+    private static void WriteDelivered(Utf8JsonWriter writer, ClientStep step)
+    {
+        TracedMessage[] delivered =
+            [.. step.Delivered.Where(each => each.Clock > each.ClockBefore).Select(each => each.Message)];
+        TracedMessage[] received = step.In is { Seq: > 0 } message ? [message with { IsRelayed = false }] : [];
+        if (step.Node is null && !delivered.SequenceEqual(received))
+        {
+            WriteList(writer, "delivered", delivered, WriteMessage);
         }
     }
 
