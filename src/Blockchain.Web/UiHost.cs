@@ -266,9 +266,17 @@ public sealed class UiHost : IAsyncDisposable
         services.GetRequiredService<ChainEndpoints>().Map(app);
         services.GetRequiredService<NodeEndpoints>().Map(app);
         WorldEndpoints.Map(app);
-        app.MapGet("/api/about", () => TypedResults.Ok(about));
+        RequestGuard? guard = app.Services.GetService<RequestGuard>();
+        app.MapGet("/api/about", (HttpContext context) =>
+            TypedResults.Ok(guard?.HasKey(context) == true ? about with { Command = StartCommand() } : about));
         app.MapGet("/api/player", () => TypedResults.Text(StandalonePage.Template));
     }
+
+    // A projector may show it, so an invitation is left out. The demo also serves these pages.
+    private static string StartCommand() => string.Join(
+        ' ', (Environment.GetCommandLineArgs() is [_, "ui", .. var options] ? options : [])
+            .Select(word => word.Split('#') is [var url, _, ..] && url.Contains(':') ? $"{url}#..." : word)
+            .Select(word => ShellText.Quote(word, OperatingSystem.IsWindows())).Prepend($"{Invocation.Command()} ui"));
 
     private static AboutDto About(UiOptions options) => new(
         Path.GetFileName(options.File), options.Bank.GetLeftPart(UriPartial.Authority),

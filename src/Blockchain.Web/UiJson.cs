@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Blockchain.Host.Http;
 using Blockchain.Open.Node.Http;
 using Blockchain.Web.Chains;
 using Blockchain.Web.Lectures;
@@ -14,8 +15,10 @@ namespace Blockchain.Web;
 /// <param name="Node">Address of the node of the open network that is asked first.</param>
 /// <param name="HasOwn">Whether there are processes that the pages may steer.</param>
 /// <param name="Program">How the program is called in a terminal here.</param>
+/// <param name="Command">What started this server; null unless the caller has its access key.</param>
 internal sealed record AboutDto(
-    string? File, string Bank, string Node, bool HasOwn, string Program, bool CanJoin, bool HasClass);
+    string? File, string Bank, string Node, bool HasOwn, string Program, bool CanJoin, bool HasClass,
+    string? Command = null);
 
 /// <summary>The link with which a browser joins the bank, and its QR code.</summary>
 /// <param name="Classroom">The classroom URL, which leads to the link and is short enough to type.</param>
@@ -40,6 +43,7 @@ internal sealed record JoinCode(string Url, string Svg, Uri? Classroom = null);
 [JsonSerializable(typeof(OutcomeDto))]
 [JsonSerializable(typeof(OwnProcessesDto))]
 [JsonSerializable(typeof(PaymentDto))]
+[JsonSerializable(typeof(Question))]
 [JsonSerializable(typeof(TamperDto))]
 [JsonSerializable(typeof(TransactionPageDto))]
 internal sealed partial class UiJson : JsonSerializerContext;

@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Blockchain.Bank.Web;
 
-/// <summary>The web listener's routes for a class: what a phone polls, and the join code.</summary>
+/// <summary>The web listener's routes for a class: what a phone polls and reports, and the join code.</summary>
 /// <param name="classSize">How many people may type the code at once from one address.</param>
 internal sealed class ClassEndpoints(Classroom classroom, Invitation invitation, int classSize) : IDisposable
 {
@@ -19,10 +19,11 @@ internal sealed class ClassEndpoints(Classroom classroom, Invitation invitation,
 
     public void Map(IEndpointRouteBuilder app)
     {
-        app.MapGet(ClassRoutes.Board, IResult (HttpContext context, int delayMs = 0) =>
-            classroom.Attend(PartyGuard.KeyOf(context), delayMs) is { } board
+        app.MapGet(ClassRoutes.Board, IResult (HttpContext context, long? vote, int? choice, int delayMs = 0) =>
+            classroom.Attend(PartyGuard.KeyOf(context), delayMs, vote, choice) is { } board
                 ? TypedResults.Ok(board)
                 : TypedResults.NoContent());
+        app.MapPost(ClassRoutes.Steps, Report);
         app.MapPost(ClassRoutes.Code, Redeem);
     }
 
@@ -30,6 +31,26 @@ internal sealed class ClassEndpoints(Classroom classroom, Invitation invitation,
     {
         _each.Dispose();
         _all.Dispose();
+    }
+
+    private IResult Report(StepBatch batch, HttpContext context)
+    {
+        if (classroom.FindOnStage(PartyGuard.KeyOf(context)) is not { } student)
+        {
+            return Problems.Of(
+                StatusCodes.Status403Forbidden, ProblemTypes.Prefix + "forbidden", "Forbidden",
+                "only students on the stage report their steps.");
+        }
+
+        if (!batch.Fits())
+        {
+            return Problems.BadRequest(
+                $"a report has 1 to {StepBatch.MaxLines} steps, and at most {StepBatch.MaxLength} characters.");
+        }
+
+        return classroom.TryHold(student, batch) ? TypedResults.NoContent() : Problems.Of(
+            StatusCodes.Status429TooManyRequests, ProblemTypes.Prefix + "too-many-requests", "Too many requests",
+            "the projector has not collected your earlier steps yet.");
     }
 
     private IResult Redeem(TypedCode typed, HttpContext context)

@@ -5,10 +5,14 @@ using Blockchain.Host.Http;
 
 namespace Blockchain.Bank.Web;
 
-/// <summary>The bank's part in a lecture: it holds the web UI's latest plan for the phones, and notes who attends.
-/// Nothing here is stored, and the class ends when the web UI stops renewing the plan.</summary>
+/// <summary>The bank's part in a lecture: it holds the web UI's latest plan for the phones, and their attendance,
+/// answers and steps for the web UI. Nothing here is stored, and the class ends when the web UI stops renewing the
+/// plan.</summary>
 internal sealed class Classroom(BankService service, TimeProvider time)
 {
+    /// <summary>Per phone between two renewals, which limits both memory and rate.</summary>
+    public const int MaxHeldBatches = 4;
+
     public static readonly TimeSpan PlanLease = TimeSpan.FromSeconds(30);
 
     /// <summary>Several polls, because a phone that is verifying blocks polls late.</summary>
@@ -23,6 +27,8 @@ internal sealed class Classroom(BankService service, TimeProvider time)
     private readonly Lock _gate = new();
     private readonly Dictionary<PublicKey, (long At, int DelayMs)> _polled = [];
     private readonly Dictionary<PublicKey, long> _reserved = [];
+    private readonly List<(int Student, StepBatch Batch)> _held = [];
+    private readonly Ballots _ballots = new();
     private volatile Renewal? _latest;
 
     /// <summary>Null if no class is in progress.</summary>
@@ -40,13 +46,40 @@ internal sealed class Classroom(BankService service, TimeProvider time)
                 bank.DurableCount),
             cancel);
         bool isFirst = Current is null;
-        _latest = new Renewal(time.GetTimestamp(), plan, students, Removal.In(students.Values));
-        return new ClassRoster(service.Policy.IsAdmissionOpen, blocks, [.. students.Values], isFirst);
+        lock (_gate)
+        {
+            _latest = new Renewal(time.GetTimestamp(), plan, students, Removal.In(students.Values));
+            SeatReport[] stage = [.. students.Where(each => plan.Stage.Contains(each.Value.Id)).Select(DescribeSeat)];
+            _held.Clear();
+            return new ClassRoster(
+                service.Policy.IsAdmissionOpen, blocks, [.. students.Values], isFirst, stage,
+                _ballots.Renew(plan.Vote, _latest.Removed));
+        }
+    }
+
+    /// <returns>The account with this key, if it is on the stage.</returns>
+    public int? FindOnStage(PublicKey? key) => key is { } own && Current is { } current
+        && current.Students.GetValueOrDefault(own) is { IsRemoved: false, Id: var id }
+        && current.Plan.Stage.Contains(id) ? id : null;
+
+    /// <summary>Keeps steps until the next renewal, unless this student has sent too many.</summary>
+    public bool TryHold(int student, StepBatch batch)
+    {
+        lock (_gate)
+        {
+            if (_held.Count(each => each.Student == student) == MaxHeldBatches)
+            {
+                return false;
+            }
+
+            _held.Add((student, batch));
+            return true;
+        }
     }
 
     /// <param name="key">The account key that the caller has proved; null for none.</param>
     /// <returns>Null if no class is in progress.</returns>
-    public ClassBoard? Attend(PublicKey? key, int delayMs)
+    public ClassBoard? Attend(PublicKey? key, int delayMs, long? vote, int? choice)
     {
         if (Current is not { Plan: var plan } current)
         {
@@ -59,13 +92,16 @@ internal sealed class Classroom(BankService service, TimeProvider time)
             return new ClassBoard(nowMs);
         }
 
+        // An account is unknown here until the next renewal.
+        Student? student = current.Students.GetValueOrDefault(own);
+        int id = student?.Id ?? 0;
+        Ballot? ballot;
         lock (_gate)
         {
             _polled[own] = (time.GetTimestamp(), delayMs);
+            ballot = student is { IsRemoved: false } ? _ballots.Cast(id, vote, choice) : null;
         }
 
-        // An account is unknown here until the next renewal.
-        int id = current.Students.GetValueOrDefault(own)?.Id ?? 0;
         RaceNotice? notice = plan.Race is { } race
             ? new RaceNotice(
                 race.StartMs, race.Entrants?.Contains(id) != false, race.IsRunning,
@@ -73,7 +109,7 @@ internal sealed class Classroom(BankService service, TimeProvider time)
             : null;
         return new ClassBoard(
             nowMs, plan.Stage.Contains(id), plan.DelayResets, notice,
-            Array.FindAll(current.Removed, other => other.Id != id));
+            Array.FindAll(current.Removed, other => other.Id != id), ballot);
     }
 
     /// <summary>Reserves a seat for a new account. A student who has an account needs none.</summary>
@@ -112,6 +148,13 @@ internal sealed class Classroom(BankService service, TimeProvider time)
             _reserved.Remove(key);
         }
     }
+
+    private SeatReport DescribeSeat(KeyValuePair<PublicKey, Student> seat) => new(
+        seat.Value.Id,
+        _polled.TryGetValue(seat.Key, out (long At, int) last)
+            ? (long)time.GetElapsedTime(last.At).TotalMilliseconds
+            : null,
+        [.. _held.Where(each => each.Student == seat.Value.Id).Select(each => each.Batch)]);
 
     private Student Describe(Account account)
     {

@@ -30,7 +30,7 @@ internal static class WebEndpoints
     [
         .. WithoutProof, BankRoutes.Accounts, BankRoutes.Account, BankRoutes.Ledger, BankRoutes.Members,
         BankRoutes.Checkpoint, BankRoutes.Join, BankRoutes.Leave, BankRoutes.Keys, BankRoutes.Upgrade,
-        BankRoutes.ForkReport, ClassRoutes.Board,
+        BankRoutes.ForkReport, ClassRoutes.Board, ClassRoutes.Steps,
     ];
 
     /// <param name="hosts">Host names that it answers to, besides those of the machine.</param>
@@ -62,7 +62,11 @@ internal static class WebEndpoints
         app.Use(EmptyParameters.RejectAsync);
         app.UseWebSockets(new WebSocketOptions { KeepAliveInterval = TimeSpan.Zero });
 
-        app.MapGet(WebRoutes.Config, async () => await config with { IsClass = options.IsLecture || room.IsInUse });
+        app.MapGet(WebRoutes.Config, async () => await config with
+        {
+            IsClass = options.IsLecture || room.IsInUse,
+            IsLocked = room.IsInUse && !service.Policy.IsAdmissionOpen,
+        });
         app.MapGet(WebRoutes.Challenge, proofs.Issue);
         app.MapHealthChecks(SharedRoutes.Ready, ServiceDefaults.Readiness());
         app.MapLedger();

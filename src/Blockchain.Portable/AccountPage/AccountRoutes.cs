@@ -34,6 +34,7 @@ internal sealed class AccountRoutes(MemberClient client)
         ("GET", ["page", "class"]) => async (request, host) =>
             ApiResponse.Ok(await ClassView.Of(host).ReadAsync(request.Aborted)),
         ("POST", ["page", "class"]) => TapAsync,
+        ("POST", ["page", "answer"]) => AnswerAsync,
         _ when OwnerRoutes.Find(method, path) is var (route, id) =>
             (request, host) => route.Handle(request, host.Application, id),
         _ => null,
@@ -76,6 +77,12 @@ internal sealed class AccountRoutes(MemberClient client)
     {
         TypedLine line = await request.ReadAsync(AlgorithmJson.Default.TypedLine);
         await AlgorithmView.Of(host.Application).RunAsync(line, request.Aborted);
+        return ApiResponse.Ok();
+    }
+
+    private static async Task<ApiResponse> AnswerAsync(ApiRequest request, RunningClient host)
+    {
+        ClassView.Of(host).Answer(await request.ReadAsync(MemberJson.Default.ClassAnswer));
         return ApiResponse.Ok();
     }
 

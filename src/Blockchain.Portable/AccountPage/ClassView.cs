@@ -15,7 +15,12 @@ namespace Blockchain.Cli.Member;
 /// <param name="Result">What became of the last tap.</param>
 internal sealed record ClassState(
     bool IsOnStage, LockStatus Lock, int DelayMs, string? Payee, IReadOnlyList<string> WaitingFor, string? Result,
-    OwnRace? Race, Removal[] Removed);
+    OwnRace? Race, Removal[] Removed, OwnVote? Vote);
+
+/// <param name="IsCounted">Whether the bank has confirmed this choice.</param>
+internal sealed record OwnVote(long Id, Question Question, int? Choice, bool IsCounted);
+
+internal sealed record ClassAnswer(long Vote, int Choice);
 
 /// <param name="LocalStartMs">When the countdown ends, by this device's clock.</param>
 internal sealed record OwnRace(RaceNotice Notice, long LocalStartMs, bool HasEntered);
@@ -38,7 +43,11 @@ internal sealed class ClassView
 
     private readonly RunningClient _client;
     private readonly IClassApi _bank;
+    private readonly BankClock _bankClock = new(Time);
     private volatile ClassBoard _board = new(0);
+    private volatile ClassAnswer? _answer;
+    private ClassAnswer? _sentAnswer;
+    private StepReporter? _reporter;
     private volatile string? _result;
     private ClassBoard? _applied;
     private Task _poll = Task.CompletedTask;
@@ -51,6 +60,7 @@ internal sealed class ClassView
     {
         _client = client;
         _bank = client.Services.GetRequiredService<BankCalls>().Connect<IClassApi>(ClassJson.Default);
+        client.Disposing += () => SetReporting(false);
         client.Disposing += _bank.Dispose;
     }
 
@@ -63,7 +73,8 @@ internal sealed class ClassView
     /// <summary>Only the first call waits for the bank. Calls must not overlap.</summary>
     public async Task<ClassState> ReadAsync(CancellationToken cancellation)
     {
-        if (_poll.IsCompleted && Time.GetElapsedTime(_polledAt) > (_board.IsOnStage ? StageInterval : AudienceInterval))
+        TimeSpan interval = _board.IsOnStage ? StageInterval : AudienceInterval;
+        if (_poll.IsCompleted && (Time.GetElapsedTime(_polledAt) > interval || _answer != _sentAnswer))
         {
             await _poll;
             _poll = PollAsync();
@@ -80,8 +91,16 @@ internal sealed class ClassView
             : null;
         return new ClassState(
             board.IsOnStage, status, DelayMs, (await FindPayeeAsync())?.Name,
-            status.Pending > 0 ? await App.Queries.WaitingForAsync() : [], _result, race, board.Removed ?? []);
+            status.Pending > 0 ? await App.Queries.WaitingForAsync() : [], _result, race, board.Removed ?? [],
+            VoteOn(board));
     }
+
+    /// <summary>The next read sends it.</summary>
+    /// <exception cref="FormatException">It is not a choice of the open question.</exception>
+    public void Answer(ClassAnswer answer) => _answer =
+        VoteOn(_board) is { } vote && vote.Id == answer.Vote && (uint)answer.Choice < vote.Question.Choices.Length
+            ? answer
+            : throw new FormatException("that choice is no longer offered.");
 
     /// <summary>Pays, and waits only until the transfer is stored.</summary>
     /// <exception cref="FormatException">Nothing was paid.</exception>
@@ -100,6 +119,25 @@ internal sealed class ClassView
             case TransferResult.Rejected rejected:
                 throw new FormatException(rejected.Reason.Summary);
         }
+    }
+
+    private OwnVote? VoteOn(ClassBoard board)
+    {
+        if (board.Ballot is not (var id, { } question, var counted))
+        {
+            return null;
+        }
+
+        int? choice = _answer is { } own && own.Vote == id ? own.Choice : counted;
+        return new OwnVote(id, question, choice, choice is not null && choice == counted);
+    }
+
+    private void SetReporting(bool isOn)
+    {
+        _reporter?.Stop();
+        _reporter = isOn ? new StepReporter(_bank, _bankClock, Time) : null;
+        _client.Session.OnStep = _reporter is { } reporter ? reporter.Record : null;
+        _ = _reporter?.RunAsync();
     }
 
     // The account opened before this one, so that the money goes round and the button keeps its label.
@@ -121,6 +159,7 @@ internal sealed class ClassView
     {
         if (board.IsOnStage != _applied?.IsOnStage)
         {
+            SetReporting(board.IsOnStage);
             await _client.Session.ReplyAlwaysAsync(board.IsOnStage);
         }
 
@@ -137,19 +176,28 @@ internal sealed class ClassView
 
     private async Task PollAsync()
     {
-        _polledAt = Time.GetTimestamp();
+        (_polledAt, _sentAnswer) = (Time.GetTimestamp(), _answer);
+        OwnVote? vote = VoteOn(_board);
         using CancellationTokenSource timeout = new(PollTimeout, Time);
         try
         {
-            ClassBoard? board = await _bank.GetBoardAsync(DelayMs, timeout.Token);
+            if (await _bank.GetBoardAsync(DelayMs, vote?.Id, vote?.Choice, timeout.Token) is not { } board)
+            {
+                // A bank that has just restarted has no plan, and a removed name must not reappear meanwhile.
+                _board = new ClassBoard(0, Removed: _board.Removed);
+                return;
+            }
+
             TimeSpan roundTrip = Time.GetElapsedTime(_polledAt);
-            if (board is not null && roundTrip < _clock.RoundTrip)
+            _bankClock.Observe(board.NowMs, roundTrip);
+            if (roundTrip < _clock.RoundTrip)
             {
                 _clock = (board.NowMs - (Time.GetUtcNow() - (roundTrip / 2)).ToUnixTimeMilliseconds(), roundTrip);
             }
 
-            // A bank that has just restarted has no plan, and a removed name must not reappear meanwhile.
-            _board = board ?? new ClassBoard(0, Removed: _board.Removed);
+            _board = board.Ballot is { Question: null } known
+                ? board with { Ballot = known with { Question = vote?.Question } }
+                : board;
         }
         catch (Exception fault) when (BankCalls.IsExpected(fault))
         {

@@ -146,6 +146,7 @@ internal sealed record OwedNotices(int OwedCount, int ClaimCount, OwedRow[] Clai
 [JsonSerializable(typeof(PageState))]
 [JsonSerializable(typeof(ClassState))]
 [JsonSerializable(typeof(Tap))]
+[JsonSerializable(typeof(ClassAnswer))]
 [JsonSerializable(typeof(SetupRequest))]
 [JsonSerializable(typeof(TextRequest))]
 [JsonSerializable(typeof(RepairRequest))]

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text.Json;
 using Blockchain.Host.Http;
 using Blockchain.Web.Feed;
 
@@ -7,27 +8,29 @@ namespace Blockchain.Web.Lectures;
 /// <summary>What the projector shows of a class.</summary>
 /// <param name="CanRestart">Whether New class is available.</param>
 internal sealed record LectureDto(
-    long NowMs, string Code, int Size, bool IsOpen, bool CanRestart, Student[] Students, int[] Stage, RaceDto? Race)
+    long NowMs, string Code, int Size, bool IsOpen, bool CanRestart, Student[] Students, int[] Stage, RaceDto? Race,
+    VoteDto? Vote)
 {
     public Removal[] Removed => Removal.In(Students);
 }
 
-/// <summary>The state of one class: its code, the students, the stage and the race. It does no I/O, and any thread may
-/// call it. A request that cannot be met throws <see cref="FormatException"/>.</summary>
-internal sealed class Lecture(int size, TimeProvider time)
+/// <summary>The state of one class: its code, the students, the stage, the race and the votes. It does no I/O, and any
+/// thread may call it. A request that cannot be met throws <see cref="FormatException"/>.</summary>
+/// <param name="show">Takes the stage's lines of the trace.</param>
+internal sealed class Lecture(int size, Action<string> show, TimeProvider time)
 {
     public const int MaxStage = 5;
-    public const int RandomStage = 4;
-    public const int ReconnectMs = 10_000;
+    public const int RandomStage = 3;
 
     // Without the letters and digits that look alike on a projector.
     private const string CodeAlphabet = "ABCDEFGHJKMNPQRSTUVWXYZ23456789";
 
     private readonly Lock _gate = new();
     private readonly string _code = RandomNumberGenerator.GetString(CodeAlphabet, 6);
+    private readonly Dictionary<int, StageSeat> _seats = [];
+    private readonly Votes _votes = new();
     private ClassRoster _roster = new(IsOpen: true, 0, []);
     private int[] _stage = [];
-    private long _keepStageUntilMs;
     private bool _isBankAway;
     private int _delayResets;
     private Race? _race;
@@ -41,36 +44,45 @@ internal sealed class Lecture(int size, TimeProvider time)
     private int[] Awake => [.. _roster.Students.Where(student => student.IsAwake).Select(student => student.Id)];
 
     /// <summary>Strict turns and delays would slow the whole room, so its race suspends the stage.</summary>
-    public ClassPlan Plan() => Locked(() =>
-        new ClassPlan(_code, size, _race is { IsForEveryone: true } ? [] : _stage, _delayResets, _race?.ToPlan(NowMs)));
+    public ClassPlan Plan() => Locked(() => new ClassPlan(
+        _code, size, _race is { IsForEveryone: true } ? [] : _stage, _delayResets, _race?.ToPlan(NowMs), _votes.Open));
 
     public LectureDto Describe(bool canRestart) => Locked(() => new LectureDto(
-        NowMs, _code, size, _roster.IsOpen, canRestart, _roster.Students, _stage, _race?.Describe(NowMs)));
+        NowMs, _code, size, _roster.IsOpen, canRestart, _roster.Students, _stage, _race?.Describe(NowMs),
+        _votes.Describe()));
+
+    public string VotesAsCsv() => Locked(_votes.ToCsv);
+
+    public void ChangeVote(Action<Votes> change) => Change(() => change(_votes));
 
     public string[] RaceSteps() => Locked<string[]>(() => [.. _race?.Steps ?? []]);
 
     /// <returns>The race and its next block, if the ledger has blocks that it has not read.</returns>
     public (Race Race, long From)? Update(ClassRoster roster) => Locked<(Race, long)?>(() =>
     {
-        (_roster, _isBankAway) = (roster, false);
-
         // A bank can restart between two updates, without ever being found unreachable.
-        _keepStageUntilMs = roster.IsFirst && _stage.Length > 0 ? NowMs + ReconnectMs : _keepStageUntilMs;
-        _stage = NowMs < _keepStageUntilMs ? _stage : [.. _stage.Intersect(Awake)];
+        UpdateSeats(roster.Stage ?? [], wasBankAway: _isBankAway || roster.IsFirst);
+        (_roster, _isBankAway) = (roster, false);
+        _stage = [.. _stage.Intersect(roster.Students.Where(each => !each.IsRemoved).Select(each => each.Id))];
+        _votes.Count(roster.Tally);
+        _race?.TryEnd(_seats.Values, NowMs);
         return _race?.NextBlock < roster.Blocks ? (_race, _race.NextBlock) : null;
     });
 
-    /// <summary>A bank that was away takes every phone for asleep until it has polled again.</summary>
-    public void OnBankUnreachable() =>
-        Change(() => (_isBankAway, _keepStageUntilMs) = (true, NowMs + ReconnectMs));
+    public void OnBankUnreachable() => Change(() => _isBankAway = true);
 
-    public void Read(Race race, BlockDto[] blocks) => Change(() => race.Read(blocks, NowMs));
+    public void Read(Race race, BlockDto[] blocks) => Change(() => race.Read(blocks));
 
     /// <summary>Takes each line of the bank's trace.</summary>
     public void Record(StepLine line) => Change(() =>
     {
         _lastView = line.IsView || line.Event == "view" ? line.Text : _lastView;
         _race?.Record(line.Text, NowMs);
+        if (line.Event == "step" && _seats.Count > 0)
+        {
+            RelayStep step = JsonSerializer.Deserialize(line.Text, StepJson.Default.RelayStep)!;
+            _seats.Values.ToList().ForEach(seat => seat.Observe(step, line.TimeMs));
+        }
     });
 
     public void SetOnStage(int student, bool isOnStage) => Change(() =>
@@ -97,20 +109,53 @@ internal sealed class Lecture(int size, TimeProvider time)
         Require(_race is null, "dismiss the last race first");
         Require(Awake.Length > 0, "no student's phone is awake");
         Require(isForEveryone || _stage.Length > 0, "put some students on the stage first");
-        _race = new Race(NowMs + Race.CountdownMs, isForEveryone ? null : _stage, Awake.Length, _roster.Blocks);
-        if (_lastView is not null)
+        int[] entrants = [.. _stage.Intersect(Awake).Where(id => _seats.GetValueOrDefault(id)?.IsAsleep != true)];
+        Require(isForEveryone || entrants.Length > 0, "every phone on the stage is asleep");
+        _votes.Withdraw();
+        _race = new Race(NowMs + Race.CountdownMs, isForEveryone ? null : entrants, Awake.Length, _roster.Blocks);
+        foreach (string line in _seats.Values.Select(seat => seat.Introduce(NowMs)).Prepend(_lastView).OfType<string>())
         {
-            _race.Record(_lastView, NowMs);
+            _race.Record(line, NowMs);
         }
     });
 
-    public void DismissRace() => Change(() => _race = null);
+    public void DismissRace() => Change(() =>
+    {
+        _race = null;
+        _votes.Withdraw();
+    });
 
     private static void Require(bool condition, string otherwise)
     {
         if (!condition)
         {
             throw new FormatException(otherwise);
+        }
+    }
+
+    private void UpdateSeats(SeatReport[] reports, bool wasBankAway)
+    {
+        foreach (int id in _seats.Keys.Except(reports.Select(report => report.Id)))
+        {
+            _seats[id].Leave(NowMs);
+            _seats.Remove(id);
+        }
+
+        foreach (SeatReport report in reports)
+        {
+            _seats.TryAdd(report.Id, new StageSeat(report.Id, NowMs, Show));
+            if (wasBankAway)
+            {
+                _seats[report.Id].ExcuseUntil(NowMs);
+            }
+
+            _seats[report.Id].Update(report, NowMs);
+        }
+
+        void Show(string line)
+        {
+            show(line);
+            _race?.Record(line, NowMs);
         }
     }
 

@@ -1,3 +1,4 @@
+using Blockchain.Host.Http;
 using Blockchain.Web.Access;
 using Blockchain.Web.Processes;
 using Microsoft.AspNetCore.Builder;
@@ -33,6 +34,13 @@ internal sealed class LectureEndpoints(LectureService service, IHostApplicationL
         controls.MapPost("/race/stage", () => service.Lecture.StartRace(isForEveryone: false));
         controls.MapPost("/race/everyone", () => service.Lecture.StartRace(isForEveryone: true));
         controls.MapPost("/race/dismiss", () => service.Lecture.DismissRace());
+        controls.MapPost("/vote/show", (Question asked) => service.Lecture.ChangeVote(votes => votes.Show(asked)));
+        controls.MapPost("/vote/close", () => service.Lecture.ChangeVote(votes => votes.Close()));
+        controls.MapPost("/vote/again", () => service.Lecture.ChangeVote(votes => votes.AskAgain()));
+        controls.MapPost("/vote/withdraw", () => service.Lecture.ChangeVote(votes => votes.Withdraw()));
+
+        // Without a byte order mark, Excel would not read it as UTF-8.
+        controls.MapGet("/votes", () => TypedResults.Text($"\ufeff{service.Lecture.VotesAsCsv()}", "text/csv"));
         controls.MapPost("/remove/{id}", service.RemoveAsync);
         controls.MapPost("/lock", (CancellationToken cancel) => service.SetOpenAsync(isOpen: false, cancel));
         controls.MapPost("/unlock", (CancellationToken cancel) => service.SetOpenAsync(isOpen: true, cancel));
@@ -42,11 +50,11 @@ internal sealed class LectureEndpoints(LectureService service, IHostApplicationL
             new OutcomeDto($"The old ledger is in {await service.StartOverAsync(lifetime.ApplicationStopping)}.")));
     }
 
-    // The page reads the state as soon as it has the response.
+    // The page reads the state as soon as it has the response. If it leaves, the bank's reply must still be read.
     private async ValueTask<object?> SyncAfterAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {
         object? result = await next(call);
-        await service.SyncAsync(call.HttpContext.RequestAborted);
+        await service.SyncAsync(lifetime.ApplicationStopping);
         return result;
     }
 }

@@ -18,7 +18,7 @@ internal sealed class LectureService(LectureOptions options, StepCollector steps
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(5);
 
     private readonly SemaphoreSlim _syncing = new(1);
-    private volatile Lecture _lecture = new(options.Size, time);
+    private volatile Lecture _lecture = new(options.Size, log.Add, time);
 
     public Lecture Lecture => _lecture;
 
@@ -68,12 +68,12 @@ internal sealed class LectureService(LectureOptions options, StepCollector steps
 
         void Forget()
         {
-            _lecture = new Lecture(options.Size, time);
+            _lecture = new Lecture(options.Size, log.Add, time);
             log.Restart();
         }
     }
 
-    /// <summary>Posts the plan, and reads who attends and who has finished the race.</summary>
+    /// <summary>Posts the plan, and reads what the phones have sent and who has finished the race.</summary>
     public async Task SyncAsync(CancellationToken cancel)
     {
         await _syncing.WaitAsync(cancel);

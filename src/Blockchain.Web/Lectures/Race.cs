@@ -7,12 +7,12 @@ namespace Blockchain.Web.Lectures;
 internal sealed record Finisher(int Id, long Clock, int View, long Block, int? TappedMs, bool IsPaid);
 
 /// <param name="Entrants">Null if everyone may enter.</param>
-/// <param name="Lanes">The accounts that the diagram shows.</param>
+/// <param name="Lanes">The entrants, or the first to finish.</param>
 /// <param name="Steps">How many steps have been recorded.</param>
 internal sealed record RaceDto(
     long StartMs, int[]? Entrants, bool IsRunning, int[] Lanes, int Steps, Finisher[] Finishers);
 
-/// <summary>A race's finishing order, read from the ledger, and the bank's steps while its leaders were running. The
+/// <summary>A race's finishing order, read from the ledger, and the steps while its leaders were running. The
 /// live feed would sample those steps, and soon drop them. It is not thread-safe.</summary>
 /// <param name="entrants">Null for everyone.</param>
 /// <param name="expected">How many students can tap.</param>
@@ -22,7 +22,7 @@ internal sealed class Race(long startMs, int[]? entrants, int expected, long fir
     public const int CountdownMs = 5_000;
     public const int LongestRunMs = 20_000;
 
-    // Their RELEASE messages follow their blocks.
+    // The time for their blocks to become final.
     private const int AfterLeadersMs = 1_000;
     private const int Leaders = 5;
     private const int MaxSteps = 20_000;
@@ -48,7 +48,7 @@ internal sealed class Race(long startMs, int[]? entrants, int expected, long fir
 
     /// <summary>Takes the blocks from <see cref="NextBlock"/> on. Late entries count until the race is dismissed.
     /// </summary>
-    public void Read(IEnumerable<BlockDto> blocks, long nowMs)
+    public void Read(IEnumerable<BlockDto> blocks)
     {
         foreach (BlockDto block in blocks)
         {
@@ -61,8 +61,13 @@ internal sealed class Race(long startMs, int[]? entrants, int expected, long fir
                     block.Status == "SUCCESS"));
             }
         }
+    }
 
-        if (_finishers.Count >= (entrants?.Length ?? Math.Min(Leaders, expected)))
+    /// <summary>Ends the recording once the leaders have paid, and the stage has received all its messages.</summary>
+    public void TryEnd(IEnumerable<StageSeat> stage, long nowMs)
+    {
+        if (_finishers.Count >= (entrants?.Length ?? Math.Min(Leaders, expected))
+            && !stage.Any(seat => seat.AwaitsMessagesFrom(startMs)))
         {
             _endMs = Math.Min(_endMs, nowMs + AfterLeadersMs);
         }

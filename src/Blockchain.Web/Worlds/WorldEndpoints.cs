@@ -57,6 +57,7 @@ internal static class WorldEndpoints
             SimulateAsync(stop => Record(Read(seed, clients, faults, without), stop), cancel));
         worlds.MapGet("/search", (string? clients, string? faults, string? without, CancellationToken cancel) =>
             SimulateAsync(stop => Search(Read($"1..{SearchedSeeds}", clients, faults, without), stop), cancel));
+        worlds.MapGet("/lesson", (string text) => TypedResults.Ok(LessonDto.From(new Lesson(string.Empty, text))));
         worlds.MapGet("/script", (string text, CancellationToken cancel) =>
             SimulateAsync(stop => Write(Trace(Script.Read(text), stop)), cancel));
     }

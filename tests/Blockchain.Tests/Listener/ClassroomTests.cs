@@ -153,6 +153,57 @@ public sealed class ClassroomTests : IAsyncLifetime
         (await _bank.ReadAsync(_bank.Invited)).Select(each => each.Balance).Should().Equal("10.10", "9.90");
     }
 
+    [Fact]
+    public async Task Only_the_stage_reports_steps_and_only_so_many_between_two_renewals()
+    {
+        using KeyPair ann = KeyPair.Create(), ben = KeyPair.Create();
+        await JoinAsync("ann", ann);
+        await JoinAsync("ben", ben);
+        ClassPlan plan = Plan with { Stage = [1] };
+        await RenewAsync(plan);
+
+        (await ReportAsync(ben, "step")).Should().Be(403);
+        (await ReportAsync(null, "step")).Should().Be(403);
+        (await ReportAsync(ann, new string('a', StepBatch.MaxLength + 1))).Should().Be(400);
+        (await ReportAsync(ann, [.. Enumerable.Repeat("", StepBatch.MaxLines + 1)])).Should().Be(400);
+        (await ReportAsync(ann, "step", null!)).Should().Be(400);
+        for (int i = 0; i <= Classroom.MaxHeldBatches; i++)
+        {
+            (await ReportAsync(ann, "step")).Should().Be(i < Classroom.MaxHeldBatches ? 204 : 429);
+        }
+
+        (await RenewAsync(plan)).Stage!.Single().Batches.Should().HaveCount(Classroom.MaxHeldBatches);
+        (await ReportAsync(ann, "next")).Should().Be(204);
+        (await RenewAsync(plan)).Stage!.Single().Batches.Single().Lines.Should().Equal("next");
+    }
+
+    [Fact]
+    public async Task Each_account_has_one_answer_which_it_can_change_until_the_vote_closes()
+    {
+        using KeyPair ann = KeyPair.Create(), ben = KeyPair.Create(), rude = KeyPair.Create();
+        await JoinAsync("ann", ann);
+        await JoinAsync("ben", ben);
+        await JoinAsync("rude", rude);
+        OpenVote vote = new(7, new Question("Who?", ["a", "b"]));
+        await RenewAsync(Plan with { Vote = vote });
+
+        (KeyPair?, long, int)[] answers =
+            [(ann, 7, 0), (ann, 7, 1), (ann, 7, 1), (ann, 7, 2), (ann, 7, -1), (ben, 6, 0), (null, 7, 0), (rude, 7, 0)];
+        foreach ((KeyPair? keys, long id, int choice) in answers)
+        {
+            await PollAsync(keys, id, choice);
+        }
+
+        using IClassAdmin admin = ConnectAdmin();
+        await admin.SetSuspendedAsync(3, suspended: true, default);
+        (await PollAsync(ann))!.Ballot.Should().BeEquivalentTo(new Ballot(7, vote.Question, Counted: 1));
+        (await PollAsync(ben, 7))!.Ballot.Should().Be(new Ballot(7, Question: null, Counted: null));
+        (await RenewAsync(Plan)).Tally!.Totals.Should().Equal(0, 1);
+        (await PollAsync(ben, 7, 0))!.Ballot.Should().BeNull();
+        (await RenewAsync(Plan with { Vote = vote with { Id = 8 } })).Tally.Should().BeNull();
+        (await RenewAsync(Plan)).Tally!.Totals.Should().Equal(0, 0);
+    }
+
     private async Task<bool> IsClassAsync(WebBank? bank = null) => (await _http.GetFromJsonAsync(
         new Uri((bank ?? _bank).Listener, WebRoutes.Config), WebJson.Default.ClientConfig))!.IsClass;
 
@@ -171,10 +222,18 @@ public sealed class ClassroomTests : IAsyncLifetime
         return RenewAsync(Plan);
     }
 
-    private Task<ClassBoard?> PollAsync(KeyPair? keys) => _bank.RunAsync(async () =>
+    private Task<ClassBoard?> PollAsync(KeyPair? keys, long? vote = null, int? choice = null) =>
+        _bank.RunAsync(async () =>
+        {
+            using IClassApi api = Rest.Connect<IClassApi>(_bank.Invited, ClassJson.Default, keys);
+            return await api.GetBoardAsync(delayMs: 0, vote, choice, default);
+        });
+
+    private Task<int> ReportAsync(KeyPair? keys, params string[] lines) => _bank.RunAsync(async () =>
     {
         using IClassApi api = Rest.Connect<IClassApi>(_bank.Invited, ClassJson.Default, keys);
-        return await api.GetBoardAsync(delayMs: 0, default);
+        Exception? fault = await Record.ExceptionAsync(() => api.ReportAsync(new StepBatch(0, lines), default));
+        return ((ApiException?)fault)?.Status ?? 204;
     });
 
     private Task<JoinAnswerDto> JoinAsync(string name, KeyPair keys, long incarnation = 1) => _bank.CallAsync(

@@ -15,14 +15,14 @@ public sealed class LectureTests
 
     public LectureTests()
     {
-        _lecture = new Lecture(size: 300, _clock);
+        _lecture = new Lecture(size: 300, _ => { }, _clock);
         _lecture.Update(Roster(blocks: 10, asleep: 8));
     }
 
     private RaceDto Result => _lecture.Describe(canRestart: false).Race!;
 
     [Fact]
-    public void The_stage_has_a_few_phones_that_are_awake()
+    public void The_stage_has_a_few_phones_that_keep_their_seats_while_they_sleep()
     {
         _lecture.Invoking(each => each.SetOnStage(8, true)).Should().Throw<FormatException>().WithMessage("*asleep");
         foreach (int id in (int[])[1, 2, 3, 4, 5, 5])
@@ -33,42 +33,39 @@ public sealed class LectureTests
         _lecture.Invoking(each => each.SetOnStage(6, true)).Should().Throw<FormatException>().WithMessage("*holds 5*");
         _lecture.SetOnStage(1, isOnStage: false);
         _lecture.Update(Roster(blocks: 10, asleep: 3));
-        _lecture.Plan().Stage.Should().Equal(2, 4, 5);
+        _lecture.Plan().Stage.Should().Equal(2, 3, 4, 5);
         _lecture.NeedsBuiltInClients.Should().BeFalse();
 
-        _lecture.Update(Roster(blocks: 10, asleep: [1, 2, 3, 4]));
+        _lecture.Update(Roster(blocks: 10, asleep: [1, 2, 3, 4, 5]));
         _lecture.DrawStage();
-        _lecture.Plan().Stage.Should().BeEquivalentTo([5, 6, 7, 8]);
+        _lecture.Plan().Stage.Should().BeEquivalentTo([6, 7, 8]);
         _lecture.ClearStage();
         _lecture.NeedsBuiltInClients.Should().BeTrue();
     }
 
     [Fact]
-    public void The_stage_waits_for_its_phones_after_the_bank_was_away()
+    public void A_race_of_the_stage_needs_the_bank_and_leaves_out_those_who_sleep()
     {
         _lecture.SetOnStage(1, isOnStage: true);
+        _lecture.SetOnStage(2, isOnStage: true);
         _lecture.OnBankUnreachable();
         _lecture.Invoking(each => each.StartRace(false)).Should().Throw<FormatException>().WithMessage("the bank*");
+        _lecture.Update(Roster(blocks: 10, asleep: [1, 2]));
+        _lecture.Invoking(each => each.StartRace(false)).Should().Throw<FormatException>().WithMessage("*asleep");
 
         _lecture.Update(Roster(blocks: 10, asleep: 1));
-        _lecture.Plan().Stage.Should().Equal(1);
+        _lecture.StartRace(isForEveryone: false);
 
-        _clock.Advance(TimeSpan.FromMilliseconds(Lecture.ReconnectMs));
-        _lecture.Update(Roster(blocks: 10, asleep: 1));
-        _lecture.Plan().Stage.Should().BeEmpty();
+        Result.Entrants.Should().Equal(2);
     }
 
     [Fact]
-    public void The_stage_also_waits_if_the_bank_restarted_between_two_updates()
+    public void A_removed_student_leaves_the_stage()
     {
         _lecture.SetOnStage(1, isOnStage: true);
 
-        _lecture.Update(Roster(blocks: 10, asleep: 1) with { IsFirst = true });
-        _lecture.Update(Roster(blocks: 10, asleep: 1));
-        _lecture.Plan().Stage.Should().Equal(1);
+        _lecture.Update(new ClassRoster(IsOpen: true, 10, [new Student(1, "s1", false, IsRemoved: true, 0)]));
 
-        _clock.Advance(TimeSpan.FromMilliseconds(Lecture.ReconnectMs));
-        _lecture.Update(Roster(blocks: 10, asleep: 1));
         _lecture.Plan().Stage.Should().BeEmpty();
     }
 
@@ -154,14 +151,15 @@ public sealed class LectureTests
         string[] controls =
         [
             "stage/add/1", "stage/drop/1", "stage/random", "stage/clear", "delays/clear", "race/stage",
-            "race/everyone", "race/dismiss", "remove/1", "lock", "unlock", "new",
+            "race/everyone", "race/dismiss", "remove/1", "lock", "unlock", "new", "vote/show", "vote/close",
+            "vote/again", "vote/withdraw",
         ];
 
         foreach (string control in controls)
         {
             string remote = site.Classroom!.GetLeftPart(UriPartial.Authority);
-            (await site.PostAsync($"/api/class/{control}", "{}", key: "wrong")).StatusCode
-                .Should().Be(HttpStatusCode.Forbidden, control);
+            (await site.PostAsync($"/api/class/{control}", """{"text":"","choices":[]}""", key: "wrong"))
+                .StatusCode.Should().Be(HttpStatusCode.Forbidden, control);
             (await site.PostAsync($"{site.Classroom}api/class/{control}", "{}", remote)).StatusCode
                 .Should().Be(HttpStatusCode.NotFound, control);
         }
@@ -195,6 +193,7 @@ public sealed class LectureTests
         (Race race, long from) = _lecture.Update(Roster(blocks[^1].Index + 1))!.Value;
         from.Should().Be(blocks[0].Index);
         _lecture.Read(race, blocks);
+        _lecture.Update(Roster(blocks[^1].Index + 1));
     }
 
     private sealed class StoppedClients : ILectureProcesses

@@ -60,6 +60,9 @@ internal sealed partial class ClientService(
 
     public ProtocolTrace Trace { get; } = new(time) { IsOn = options.Value.Trace };
 
+    /// <summary>Receives each step of the algorithm on the loop, so it must not wait.</summary>
+    public Action<ClientStep>? OnStep { get; set; }
+
     public DelayLine Delays => delays;
 
     public WitnessLog Witnesses { get; } = new(folder.Path, folder.Ledger, time, logger);
@@ -205,9 +208,13 @@ internal sealed partial class ClientService(
         }
 
         steps?.Tell(_process, before, input, outputs);
-        if (Trace.IsOn && ClientStep.Of(_process, NowMs, before, input, outputs) is { } step)
+        if ((Trace.IsOn || OnStep is not null) && ClientStep.Of(_process, NowMs, before, input, outputs) is { } step)
         {
-            Trace.Record(step, _wording);
+            OnStep?.Invoke(step);
+            if (Trace.IsOn)
+            {
+                Trace.Record(step, _wording);
+            }
         }
 
         bool isDebug = logger.IsEnabled(LogLevel.Debug);

@@ -15,6 +15,9 @@ internal static class ClassRoutes
     /// <summary>POST on the web listener: exchanges a <see cref="TypedCode"/> for the invitation.</summary>
     public const string Code = "/class/code";
 
+    /// <summary>POST on the web listener, from the stage: a <see cref="StepBatch"/>.</summary>
+    public const string Steps = "/class/steps";
+
     /// <summary>POST with the admin token: renews the <see cref="ClassPlan"/>.</summary>
     public const string Plan = "/admin/class";
 }
@@ -24,7 +27,36 @@ internal static class ClassRoutes
 /// <param name="Size">How many students may attend at a time.</param>
 /// <param name="Stage">The accounts that take strict turns.</param>
 /// <param name="DelayResets">How often the lecturer has cleared the delays.</param>
-internal sealed record ClassPlan(string Code, int Size, int[] Stage, int DelayResets, RacePlan? Race);
+internal sealed record ClassPlan(
+    string Code, int Size, int[] Stage, int DelayResets, RacePlan? Race, OpenVote? Vote = null);
+
+internal sealed record Question(string Text, string[] Choices);
+
+/// <param name="Id">Changes when the question is asked again.</param>
+internal sealed record OpenVote(long Id, Question Question);
+
+/// <param name="Totals">The number of answers for each choice.</param>
+internal sealed record Tally(long Id, int[] Totals);
+
+/// <summary>One phone's part of the open vote.</summary>
+/// <param name="Question">Null if the phone has said that it knows this vote.</param>
+/// <param name="Counted">The choice that the bank holds for this account.</param>
+internal sealed record Ballot(long Id, Question? Question, int? Counted);
+
+/// <summary>Consecutive steps of a phone, in the trace format. The bank does not read them.</summary>
+/// <param name="First">The number of the first, from which the web UI detects gaps and retries.</param>
+internal sealed record StepBatch(long First, string[] Lines)
+{
+    public const int MaxLines = 24;
+    public const int MaxLength = 16 << 10;
+
+    public bool Fits() => Lines.Length is > 0 and <= MaxLines && !Lines.Contains(null)
+        && Lines.Sum(line => line.Length) <= MaxLength;
+}
+
+/// <summary>What a phone on the stage has sent since the last renewal.</summary>
+/// <param name="SilentMs">The time since its last poll; null if this bank has had none.</param>
+internal sealed record SeatReport(int Id, long? SilentMs, StepBatch[] Batches);
 
 /// <param name="StartMs">When the countdown ends, in Unix time. It also identifies the race.</param>
 /// <param name="Entrants">Null if everyone may enter.</param>
@@ -35,7 +67,9 @@ internal sealed record RacePlan(long StartMs, int[]? Entrants, bool IsRunning, i
 /// <param name="Blocks">How many are durable.</param>
 /// <param name="IsFirst">The bank had no plan until now, as after a restart, so no phone could tell it that it is
 /// awake.</param>
-internal sealed record ClassRoster(bool IsOpen, long Blocks, Student[] Students, bool IsFirst = false);
+internal sealed record ClassRoster(
+    bool IsOpen, long Blocks, Student[] Students, bool IsFirst = false, SeatReport[]? Stage = null,
+    Tally? Tally = null);
 
 /// <param name="DelayMs">Its longest artificial delay, as its phone reports it.</param>
 internal sealed record Student(int Id, string Name, bool IsAwake, bool IsRemoved, int DelayMs);
@@ -43,7 +77,8 @@ internal sealed record Student(int Id, string Name, bool IsAwake, bool IsRemoved
 /// <summary>One phone's part of the plan. A caller without an account gets only the time.</summary>
 /// <param name="Removed">The other accounts whose names must not be shown.</param>
 internal sealed record ClassBoard(
-    long NowMs, bool IsOnStage = false, int DelayResets = 0, RaceNotice? Race = null, Removal[]? Removed = null);
+    long NowMs, bool IsOnStage = false, int DelayResets = 0, RaceNotice? Race = null, Removal[]? Removed = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Ballot? Ballot = null);
 
 /// <summary>A name that pages must hide. Its field is not "name", which they would mask.</summary>
 internal sealed record Removal(int Id, string HiddenName)
@@ -81,9 +116,13 @@ internal static class RaceEntry
 
 internal interface IClassApi : IDisposable
 {
+    /// <summary>Every poll repeats the phone's answer, so neither a lost one nor a restarted bank loses it.</summary>
     /// <returns>Null if no class is in progress.</returns>
     [Get(ClassRoutes.Board)]
-    Task<ClassBoard?> GetBoardAsync(int delayMs, CancellationToken cancellationToken);
+    Task<ClassBoard?> GetBoardAsync(int delayMs, long? vote, int? choice, CancellationToken cancellationToken);
+
+    [Post(ClassRoutes.Steps)]
+    Task ReportAsync([Body] StepBatch batch, CancellationToken cancellationToken);
 }
 
 [JsonSourceGenerationOptions(
@@ -93,6 +132,7 @@ internal interface IClassApi : IDisposable
 [JsonSerializable(typeof(ClassPlan))]
 [JsonSerializable(typeof(ClassRoster))]
 [JsonSerializable(typeof(ClassBoard))]
+[JsonSerializable(typeof(StepBatch))]
 [JsonSerializable(typeof(TypedCode))]
 [JsonSerializable(typeof(CodeAnswer))]
 internal sealed partial class ClassJson : JsonSerializerContext;

@@ -24,6 +24,10 @@ internal sealed record ClientConfig(string Bank, string Pin, string? Api)
     /// <summary>Whether the bank is running a lecture, so that a tab opens on the class screen.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsClass { get; init; }
+
+    /// <summary>Whether the lecturer has locked joining.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsLocked { get; init; }
 }
 
 /// <summary>What a caller signs for a <see cref="KeyProof"/>, in hexadecimal.</summary>
