@@ -1,10 +1,11 @@
 // One document serves all pages; the address says which.
-import { followLecture, lecture, onLecture } from "./class.js";
+import { control, followLecture, lecture, onLecture } from "./class.js";
 import { $ } from "./dom.js";
 import { JOIN_KEY, offerJoining } from "./join.js";
 import { listenForKeys } from "./keys.js";
 import { LOBBY_KEY, offerLobby } from "./lobby.js";
 import { about, canAct, keepKey, learn } from "./server.js";
+import { VOTE_KEY } from "./vote.js";
 
 const PAGES = {
     "": ["Live", "./live.js"],
@@ -23,12 +24,16 @@ const name = location.pathname.split("/").at(-1);
 const [title, module] = PAGES[name] ?? PAGES[""];
 document.title = `${title} · Blockchain`;
 document.body.className = name || "live";
+document.body.classList.toggle("lecture", lecture !== null);
 document.querySelector(`nav a[href="${name || "./"}"]`)?.setAttribute("aria-current", "page");
 const { open, keys } = await import(module);
 const isLecturer = lecture !== null && canAct();
-listenForKeys([...keys ?? [], ...about.canJoin ? [JOIN_KEY] : [], ...isLecturer ? [LOBBY_KEY] : []]);
+listenForKeys([...keys ?? [], ...about.canJoin ? [JOIN_KEY] : [], ...isLecturer ? [LOBBY_KEY, VOTE_KEY] : []]);
 if (isLecturer) {
     offerLobby();
+    if (lecture.vote && name !== "worlds" && !lecture.race) {
+        control("vote/withdraw");
+    }
 }
 if (about.canJoin) {
     offerJoining(canAct());

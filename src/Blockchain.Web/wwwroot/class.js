@@ -3,13 +3,15 @@ import { hideNames, mask } from "./member/names.js";
 import { about, get, post } from "./server.js";
 
 /**
- * See Lecture.cs and Race.cs.
+ * See Lecture.cs, Race.cs and Votes.cs.
  * @typedef {{ id: number, name: string, isAwake: boolean, isRemoved: boolean, delayMs: number }} Student
  * @typedef {{ id: number, clock: number, view: number, block: number, tappedMs: number | null, isPaid: boolean }} Finisher
  * @typedef {{ startMs: number, entrants: number[] | null, isRunning: boolean, lanes: number[], steps: number,
  *     finishers: Finisher[] }} Race
+ * @typedef {{ text: string, choices: string[] }} Question
+ * @typedef {{ question: Question, isOpen: boolean, answers: number, results: number[][] }} Vote
  * @typedef {{ nowMs: number, code: string, size: number, isOpen: boolean, canRestart: boolean, students: Student[],
- *     removed: { id: number, hiddenName: string }[], stage: number[], race: Race | null }} Lecture
+ *     removed: { id: number, hiddenName: string }[], stage: number[], race: Race | null, vote: Vote | null }} Lecture
  */
 
 /** The event that is dispatched on the window once a new class has started. */
@@ -36,7 +38,7 @@ async function refresh() {
     const now = await get("api/class").catch(() => undefined);
     if (now && own === polls) {
         hideNames(now.removed.map(({ id, hiddenName }) => ({ id, name: hiddenName })));
-        lecture = mask(now);
+        lecture = { ...mask({ ...now, vote: null }), vote: now.vote };
         listeners.forEach(listener => listener());
     }
 }
@@ -49,9 +51,9 @@ export async function followLecture() {
     }
 }
 
-/** @param {string} control Its route. @returns {Promise<string>} What to tell the lecturer; empty for nothing. */
-export async function control(control) {
-    const text = await post(`api/class/${control}`).then(answer => answer?.text ?? "", error => error.message);
+/** @param {string} control Its route. @param {object} [body] @returns {Promise<string>} What to tell the lecturer; empty for nothing. */
+export async function control(control, body) {
+    const text = await post(`api/class/${control}`, body).then(answer => answer?.text ?? "", error => error.message);
     await refresh();
     return text;
 }

@@ -2,13 +2,12 @@
 // draws anew only what is still open or under way.
 import { s, tint } from "./dom.js";
 import { burstStart } from "./fit.js";
-import { countUntil } from "./history.js";
+import { absenceOf, countUntil } from "./history.js";
 import { placeLabels } from "./labels.js";
 import { stackOverlaps } from "./overlap.js";
-import { relayWeight } from "./relayed.js";
 import {
-    TOP_ROW, blockWidth, clockWidth, drawBlock, drawCut, drawGap, drawLabel, drawLost, drawMessage, drawNote, drawStep,
-    drawTurn, drawView, viewWidth,
+    TOP_ROW, blockWidth, clockWidth, drawBlock, drawCut, drawGap, drawHeld, drawLabel, drawLost, drawMessage, drawNote,
+    drawStep, drawTurn, drawView, viewWidth,
 } from "./shapes.js";
 
 const FIRST_LINE = 84;
@@ -23,9 +22,11 @@ const REDRAW_AFTER = 50;
 /** A world that is over goes on a little at the right, so that one sees who was inside at its last moment. */
 const AFTER_END = 52;
 const BEFORE_FIRST = 14;
-const LABEL_SIZE = 10;
-/** A slide has larger text (see `.slide` in style.css), and its lanes fill the height that it is given. */
-const SLIDE = { labelSize: 14, textScale: 1.25, beforeFirst: 34, belowLastLine: 22, minLane: 76, maxLane: 150 };
+/** Except on a small screen, text is large enough for a hall. See `.diagram text` in style.css. */
+const LARGE_TEXT = { labelSize: 14, textScale: 1.25 };
+const SMALL_TEXT = { labelSize: 10, textScale: 1 };
+/** A slide's lanes fill the height that it is given. */
+const SLIDE = { beforeFirst: 34, belowLastLine: 22, minLane: 76, maxLane: 150 };
 /** An arrow in flight is long enough for a label: it crosses this part of a lane, and may pass the cursor. */
 const IN_FLIGHT = { minLanes: 0.62, maxPart: 0.94, pastCursor: 40 };
 /** Messages are labeled when steps are at least this far apart. */
@@ -52,14 +53,14 @@ export class Diagram {
     #from = 0;
     #right = 0;
 
-    /** @param isSlide Whether it is drawn for a projector, with large text and a label on every arrow. */
+    /** @param isSlide Whether it is drawn for a projector, with a label on every arrow. */
     constructor(host, run, axis, isSlide = false) {
         this.host = host;
         this.run = run;
         this.axis = axis;
         this.grid = {
             x: t => this.axis.x(t), y: p => this.#y(p), height: 0, hasLabels: axis.least >= LABELED_STEP_WIDTH,
-            isSlide, textScale: isSlide ? SLIDE.textScale : 1,
+            isSlide, name: p => run.name(p), ...isSmall() ? SMALL_TEXT : LARGE_TEXT,
         };
         this.layers = Object.fromEntries(LAYERS.map(name => [name, s("g", { class: name })]));
         this.window = s("rect", { y: 0, height: 4000 });
@@ -144,7 +145,7 @@ export class Diagram {
         const words = isSmall() ? [] : [
             s("text", { class: "name", x: 32, y: y - 1 }, this.run.name(p).slice(0, 11)),
             s("text", { class: "soft clock", x: 32, y: y + 14 }),
-            s("text", { class: "soft balance", x: 32, y: y + 28 }),
+            s("text", { class: "soft balance", x: 32, y: y + 29 }),
         ];
         return s("g", { class: tint(p), "data-process": p },
             s("circle", { class: "fill", cx: 12, cy: y, r: 12 }),
@@ -166,6 +167,7 @@ export class Diagram {
             return;
         }
         this.#shown = shown;
+        this.svg.classList.toggle("revealed", !isLaterHidden);
         if (this.axis.update(this.run.times)) {
             this.#clear();
         }
@@ -190,8 +192,8 @@ export class Diagram {
         }
         this.#drawPresent(edge);
         this.#drawCursor(edge, at);
-        // A slide also labels messages in flight, which are drawn anew in every frame.
-        if (isStale || this.grid.isSlide) {
+        // Lost messages have labels, and on a slide so do those in flight. Both are drawn anew in every frame.
+        if (isStale || this.grid.isSlide || this.layers.flying.querySelector(".lost")) {
             this.#placeLabels();
         }
     }
@@ -203,8 +205,7 @@ export class Diagram {
         this.#wantTurns(wanted, first, last);
         this.#wantViewsAndBlocks(wanted, first, last);
         const { times } = this.run;
-        const steps = times.slice(countUntil(times, first, t => t), countUntil(times, last, t => t))
-            .reduce((sum, t) => sum + relayWeight(this.run, t), 0);
+        const steps = countUntil(times, last, t => t) - countUntil(times, first, t => t);
         this.svg.classList.toggle("crowded", steps > MOST_STEPS);
         if (steps <= MOST_STEPS) {
             this.#wantMessages(wanted, first, last);
@@ -215,7 +216,7 @@ export class Diagram {
 
     #placeLabels() {
         placeLabels([...this.moving.querySelectorAll(".message.lit, .lost")], {
-            size: this.grid.isSlide ? SLIDE.labelSize : LABEL_SIZE,
+            size: this.grid.labelSize,
             lanes: this.order.map(p => this.#y(p)),
             left: this.#from,
             right: this.#from + this.width - this.head,
@@ -247,7 +248,7 @@ export class Diagram {
     #wantGaps(wanted, first, last) {
         for (const { p, gaps } of this.run.processes.values()) {
             for (const gap of gaps.filter(one => one.from <= last && !(one.to < first) && one.to !== undefined)) {
-                wanted.set(`gap ${p} ${gap.from}`, ["gaps", () => drawGap(this.grid, p, gap)]);
+                wanted.set(`gap ${p} ${gap.from} ${gap.to}`, ["gaps", () => drawGap(this.grid, p, gap)]);
             }
         }
         for (const cut of this.run.cuts.filter(one => one.t <= last && one.to >= first)) {
@@ -273,6 +274,9 @@ export class Diagram {
             if (message.sent <= last && message.received >= first && this.#hasLanes(message)) {
                 const until = Math.min(message.received, this.#until);
                 wanted.set(`message ${message.key}|${until}`, ["messages", () => this.#drawUntil(message, until)]);
+            }
+            if (message.isHeld && message.delivered >= first && message.delivered <= this.#until && this.#hasLanes(message)) {
+                wanted.set(`held ${message.key}`, ["turns", () => drawHeld(this.grid, message)]);
             }
         }
     }
@@ -326,14 +330,14 @@ export class Diagram {
         const places = blocks.map(block => this.axis.x(block.t));
         blocks.forEach((block, i) => {
             const room = Math.min(places[i] - (places[i - 1] ?? -Infinity), (places[i + 1] ?? Infinity) - places[i]);
-            const hasNumber = room >= blockWidth(this.grid, block);
-            wanted.set(`block ${block.index} ${block.t} ${hasNumber}`, ["words", () => drawBlock(this.grid, block, hasNumber)]);
+            const words = [`block ${block.index}`, `#${block.index}`].find(one => room >= blockWidth(this.grid, one));
+            wanted.set(`block ${block.index} ${block.t} ${words}`, ["words", () => drawBlock(this.grid, block, words)]);
         });
     }
 
     /** Where the picture ends at the right. */
     #end(edge) {
-        return this.axis.x(edge) + (this.run.verdict ? AFTER_END : 0);
+        return this.axis.x(edge) + (this.run.verdict || this.grid.isSlide ? AFTER_END : 0);
     }
 
     #drawPresent(edge) {
@@ -353,7 +357,7 @@ export class Diagram {
         const { messages } = this.run;
         const open = messages.slice(countUntil(messages, this.axis.t(this.#from)))
             .filter(message => this.#hasLanes(message))
-            .filter(message => message.sent <= edge && message.received === undefined && !this.run.isCut(message.sent, edge));
+            .filter(message => this.run.isUndelivered(message, edge));
         return open.slice(-MOST_TURNS).map(message => {
             if (this.#isLost(message, edge)) {
                 return drawLost(this.grid, message);
@@ -373,11 +377,12 @@ export class Diagram {
         return last ? Math.max(1, last.received - last.sent) : 1000;
     }
 
-    /** Only when it is certain: its sender or receiver is gone, or the receiver has a later view. */
+    /** Only when it is certain: its sender or receiver is gone, or the receiver has a later view or has slept through this one. */
     #isLost(message, t) {
         const { run } = this;
         const { from, to, sent, epoch } = message;
-        return run.hasDied(from, sent, t) || run.hasDied(to, sent, t) || epoch < (run.processes.get(to)?.epoch ?? 0);
+        const isOutOfView = run.gapOf(to, t)?.isAsleep && epoch < run.viewAt(t)?.epoch;
+        return isOutOfView || run.hasDied(from, sent, t) || run.hasDied(to, sent, t) || epoch < (run.processes.get(to)?.epoch ?? 0);
     }
 
     #drawCursor(edge, at) {
@@ -406,7 +411,7 @@ export class Diagram {
     /** Makes the messages of the requests strong that the moment is about, and says what each process is now. */
     light(t) {
         const open = this.run.turns.filter(turn => turn.t <= t && !(turn.left <= t));
-        const done = this.run.turns.filter(turn => turn.left <= t && turn.entered).sort((a, b) => b.left - a.left);
+        const done = this.run.turns.filter(turn => turn.left <= t && (turn.entered || !this.run.verdict)).sort((a, b) => b.left - a.left);
         const isAnyoneInside = open.some(turn => turn.entered <= t);
         // When a real ledger is idle, the whole race that has just ended is highlighted.
         const since = open.length === 0 && !this.run.verdict ? burstStart(this.run, t) : Infinity;
@@ -427,8 +432,8 @@ export class Diagram {
         const gap = this.run.gapOf(p, t);
         head.classList.toggle("off", !this.run.isPresent(p, t));
         const known = this.run.snapshotOf(p, t)?.c ?? this.run.processes.get(p).clock;
-        const clock = this.run.isLab ? "" : `clock ${known && this.run.isRelayed(p) ? "≥ " : ""}${known ?? "–"}`;
-        const words = gap ? gap.isPaused ? "paused" : "not running" : p === 0 ? "ledger" : clock;
+        const clock = this.run.isLab || this.run.isUnobserved(p, t) ? "" : `clock ${known ?? "–"}`;
+        const words = gap ? absenceOf(gap) : p === 0 ? "ledger" : clock;
         const balance = this.run.balanceOf(p, t);
         for (const [name, text] of [["clock", words], ["balance", balance ? `has ${balance}` : ""]]) {
             const label = head.querySelector(`.${name}`);

@@ -1,11 +1,12 @@
 // Chooses the width of a step so that the latest activity fills the diagram.
 import { countUntil } from "./history.js";
-import { relayWeight } from "./relayed.js";
 import { spaceSteps } from "./spacing.js";
 
 /** A longer pause ends a burst of activity. */
 const IDLE_MS = 5000;
 const MIN_WIDTH = 16;
+/** Room for every clock value. The race of a large stage scrolls instead. */
+const MIN_RACE_WIDTH = 24;
 const MAX_WIDTH = 96;
 /** A request takes about one step per client for each of REQUEST, REPLY and RELEASE, and one for the commit. */
 const STEPS_PER_CLIENT = 3;
@@ -30,18 +31,7 @@ export function stepWidth(run, room, until) {
 export function fitScenario(run, room) {
     const distances = spaceSteps(run);
     const total = [...distances.values()].reduce((sum, distance) => sum + distance, 0);
-    return { width: limit(room / total), weightOf: t => distances.get(t) ?? 1 };
-}
-
-/**
- * Fits a whole run, however close that puts its steps.
- * @param {import("./history.js").History} run
- * @param {number} room The available width in pixels.
- * @returns {{ width: number, weightOf: (t: number) => number }}
- */
-export function squeeze(run, room) {
-    const each = room / Math.max(1, run.times.length);
-    return { width: limit(each), weightOf: () => Math.min(1, each / MIN_WIDTH) };
+    return { width: limit(Math.max(room / total, run.verdict ? 0 : MIN_RACE_WIDTH)), weightOf: t => distances.get(t) ?? 1 };
 }
 
 /** @param {number} width */
@@ -70,8 +60,8 @@ export function burstStart({ turns }, until) {
  */
 function latestBurst(run, until) {
     const start = burstStart(run, until);
-    const steps = run.times.filter(t => t >= start && t <= until).reduce((sum, t) => sum + relayWeight(run, t), 0);
+    const steps = run.times.filter(t => t >= start && t <= until).length;
     const requests = run.turns.filter(turn => turn.t >= start && turn.t <= until).length;
-    const followed = run.clients.filter(one => !one.isRelayed).length;
+    const followed = run.clients.filter(({ p }) => !run.isUnobserved(p, until) && run.isPresent(p, until)).length;
     return Math.max(steps, Math.max(1, requests) * (STEPS_PER_CLIENT * followed + 1));
 }

@@ -23,6 +23,9 @@ export function insert(items, item) {
 
 export const keyOf = token => `(${token.c},${token.p})`;
 
+/** Why a process takes no steps in a gap. */
+export const absenceOf = gap => gap.isAsleep && "asleep" || gap.isPaused && "paused" || "not running";
+
 const bySequence = (a, b) => a.token.c - b.token.c || a.p - b.p;
 
 /**
@@ -32,17 +35,18 @@ const bySequence = (a, b) => a.token.c - b.token.c || a.p - b.p;
  *     hash?: string, refused?: number, isBroken?: boolean, isSentAhead?: boolean }} Turn
  *     One request, from asking to leaving; `t` is when it was asked for.
  * @typedef {{ t: number, key: string, kind: string, from: number, to: number, token: Token, epoch?: number,
- *     clock: number, sent?: number, received?: number, isLate?: boolean }} Message
+ *     clock: number, sent?: number, received?: number, isLate?: boolean, isHeld?: boolean, delivered?: number }} Message
+ *     One that `isHeld` arrived out of order or in another view. The algorithm saw it only if and when it was `delivered`.
  */
 export class History {
     /** @type {Map<number, { p: number, name: string, epoch?: number, steps: any[], snapshots: any[], gaps: any[],
-     *     isRelayed?: boolean }>} */
+     *     isRelayed?: boolean, reports: { from: number, to: number }[] }>} `reports`: when it was reporting from the stage. */
     processes = new Map();
     /** @type {Turn[]} */
     turns = [];
     /** @type {Message[]} */
     messages = [];
-    /** Made by the bank: { t, epoch, members, index }. */
+    /** Made by the bank: { t, epoch, members, index, cause }. */
     views = [];
     /** Ordered by the bank: { t, index, count, token, aborted }. */
     blocks = [];
@@ -80,11 +84,30 @@ export class History {
     }
 
     /**
-     * Whether a client is known only from the bank's steps.
+     * Whether a client has no endpoint, so that the bank relays its messages.
      * @param {number} p
      */
     isRelayed(p) {
         return this.processes.get(p)?.isRelayed === true;
+    }
+
+    /**
+     * Whether a client's own steps are unknown at a moment, or at some time until a later one.
+     * @param {number} p
+     * @param {number} t
+     */
+    isUnobserved(p, t, until = t) {
+        return this.isRelayed(p) && !this.processes.get(p).reports.some(({ from, to }) => from <= t && until <= to);
+    }
+
+    /**
+     * Whether a message without an arrival is known not to have arrived by a moment.
+     * @param {Message} message
+     * @param {number} t
+     */
+    isUndelivered({ to, sent, received }, t) {
+        return sent <= t && received === undefined && !this.isCut(sent, t)
+            && !this.isUnobserved(to, sent, this.gapOf(to, sent)?.isAsleep ? sent : t);
     }
 
     /**
@@ -96,7 +119,7 @@ export class History {
         if (!this.isRelayed(p)) {
             return !this.gapOf(p, t);
         }
-        return this.balanceOf(p, t) !== undefined || this.viewAt(t)?.members.includes(p) === true;
+        return !this.gapOf(p, t) && (this.balanceOf(p, t) !== undefined || this.viewAt(t)?.members.includes(p) === true);
     }
 
     #turnsUntil(t) {

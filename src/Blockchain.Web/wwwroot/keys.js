@@ -22,9 +22,11 @@ export function listenForKeys(table) {
  */
 export const onKeys = (find, signal) => addEventListener("keydown", event => {
     const act = find(event);
-    const isForElement = event.target.type === "range" || event.target.closest?.("dialog")
+    // A clicker works whichever menu or slider was used last.
+    const isClicker = event.key?.startsWith("Page") && event.target.matches?.("select, [type=range]");
+    const isForElement = event.target.type === "range" || isTyping(event)
         || event.key === " " && event.target.matches?.("button, a, summary");
-    if (act && !isTyping(event) && !isForElement) {
+    if (act && !$("dialog[open]") && (isClicker || !isForElement)) {
         event.preventDefault();
         act();
     }

@@ -60,12 +60,13 @@ export class Lanes {
         const view = run.viewAt(t);
         const members = present.filter(({ p }) => view?.members.includes(p));
         // One member whose queue is known stays in sight.
-        const witness = members.filter(one => !one.isRelayed).slice(0, 1);
+        const witness = members.filter(one => !run.isUnobserved(one.p, t)).slice(0, 1);
         // So does the client that was stopped last, with the button that starts it again.
         const stopped = run.clients.filter(({ p }) => run.gapOf(p, t))
             .sort((a, b) => run.gapOf(b.p, t).from - run.gapOf(a.p, t).from).slice(0, 1);
-        const ranked =
-            [served.slice(0, 2), witness, stopped, run.waitingAt(t), served, members, present, run.clients].flat();
+        // An idle tab's line would be empty, and only take room from those with arrows.
+        const idle = [...present, ...run.clients].filter(one => witness.length === 0 || !one.isRelayed);
+        const ranked = [served.slice(0, 2), witness, stopped, run.waitingAt(t), served, members, idle].flat();
         const chosen = [...new Set([...this.#pinned, ...ranked.map(one => one.p)])]
             .slice(0, Math.max(this.#limit, this.#pinned.size + 1));
         return all.filter(p => p === 0 || chosen.includes(p));

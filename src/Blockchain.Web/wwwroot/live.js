@@ -17,6 +17,9 @@ export const keys = PLAYER_KEYS;
 
 /** Steps of different processes arrive a little out of order; the picture waits for them. */
 const LAG_MS = 250;
+/** Phones send theirs in batches, which the server collects from the bank twice a second. */
+const STAGE_LAG_MS = 1200;
+const NOTICE_MS = 10_000;
 const LATEST_BLOCKS = 7;
 
 const savedRun = async () => ({ title: "Recorded run", lines: await getLines("api/steps") });
@@ -25,8 +28,8 @@ export async function open(main) {
     main.replaceChildren(
         h("div", { class: "top" }, h("div", { id: "story", class: "hero", "aria-live": "polite" }),
             h("div", { class: "races" }, h("div", { id: "race" }), h("div", { id: "class-race" }))),
-        h("section", { id: "player", "aria-label": "Diagram" }),
         h("p", { id: "notice", role: "status" }),
+        h("section", { id: "player", "aria-label": "Diagram" }),
         h("section", { id: "blocks", "aria-label": "Latest blocks" }));
     if (about.file) {
         await replay();
@@ -48,13 +51,18 @@ function follow(processes) {
     let player;
     let race;
     let said = 0;
+    // A race takes the place of these.
+    const parts = [...$("main").children];
+    const [notice, ownRace, classRace] = [$("#notice"), $("#race"), $("#class-race")];
+    const lag = () => lecture?.stage.length ? STAGE_LAG_MS : LAG_MS;
     processes.addEventListener("change", () => {
         player?.rows.drawActions();
-        $("#race").replaceChildren(...raceButton(processes));
+        ownRace.replaceChildren(...raceButton(processes));
     });
     const say = ({ text, isBad }) => {
-        $("#notice").className = isBad ? "bad" : "";
-        $("#notice").textContent = text;
+        notice.className = isBad ? "bad" : "";
+        notice.textContent = text;
+        notice.hidden = false;
         said = feed.now;
     };
     processes.addEventListener("say", ({ detail }) => say(detail));
@@ -65,16 +73,16 @@ function follow(processes) {
             player?.close();
             player = undefined;
         }
-        if (now.race) {
-            race ??= new RaceView();
-            race.element.isConnected || $("main").append(race.element);
+        if (now.race?.startMs !== race?.startMs) {
+            race?.close();
+            race = now.race && new RaceView(now.race.startMs);
+            $("main").replaceChildren(...race ? [race.element] : parts);
+        }
+        if (race) {
             race.update(now, now.race);
             tellStatus(`${count(now.students.filter(one => one.isAwake).length, "student")} awake`);
-        } else {
-            race?.close();
-            race = undefined;
         }
-        show($("#class-race"), canAct() && raceButtons(now, say));
+        show(classRace, canAct() && raceButtons(now, say));
     });
     const feed = new Feed("api/feed", line => {
         if (line.event === "begin") {
@@ -90,14 +98,14 @@ function follow(processes) {
             return;
         } else if (!player && run.clients.length > 0) {
             player = new Player($("#player"), run, {
-                present: () => feed.now - LAG_MS,
+                present: () => feed.now - lag(),
                 content: savedRun,
                 lanes: () => lecture?.stage ?? [],
                 actions: p => controls(run, processes, p),
                 onMoment(t) {
                     tell(run, t);
                     tellMembers(run, t);
-                    $("#notice").hidden = t < said - LAG_MS;
+                    notice.hidden = t < said - lag() || t > said + NOTICE_MS;
                 },
             });
         } else if (!player) {

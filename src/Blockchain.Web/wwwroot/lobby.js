@@ -1,7 +1,9 @@
 // The lecturer's dialog: who is in the class, who is on the stage, and the controls.
 import { NEW_CLASS, control, lecture, onLecture } from "./class.js";
 import { $, count, h, show, who } from "./dom.js";
+import { download } from "./export.js";
 import { onKeys } from "./keys.js";
+import { getFile } from "./server.js";
 
 /** @typedef {import("./class.js").Student} Student */
 
@@ -17,7 +19,8 @@ export function offerLobby() {
     const restart = h("button", { onclick: startOver }, "New class");
     const dialog = h("dialog", { class: "lobby", "aria-label": "Class" },
         h("div", { class: "buttons" }, heading, h("button", { onclick: () => run("delays/clear") }, "Clear delays"), lock,
-            restart, h("button", { autofocus: true, onclick: () => dialog.close() }, "Close")),
+            h("button", { onclick: saveAnswers }, "Save answers"), restart,
+            h("button", { autofocus: true, onclick: () => dialog.close() }, "Close")),
         h("div", { class: "buttons" }, h("h3", {}, "Stage"),
             h("button", { onclick: () => run("stage/random") }, "Choose at random"),
             h("button", { onclick: () => run("stage/clear") }, "Empty the stage"), notice),
@@ -34,20 +37,24 @@ export function offerLobby() {
         show(notice, await control(route));
     }
 
+    function saveAnswers() {
+        getFile("api/class/votes").then(file => download("answers.csv", file), error => show(notice, error.message));
+    }
+
     async function startOver() {
-        if (confirm("Start a new class? Every student must scan again. The old ledger is kept.")) {
+        if (confirm("Start a new class? Every student must scan again. The old ledger is kept, but unsaved answers are not.")) {
             show(notice, "Starting a new class…");
             await run("new");
             dispatchEvent(new Event(NEW_CLASS));
         }
     }
 
-    /** @param {Student} student @param {boolean} isOnStage */
-    function rowOf({ id, name, isAwake, delayMs }, isOnStage) {
-        const key = `${id} ${name} ${isOnStage}`;
+    /** @param {Student} student */
+    function rowOf({ id, name, isAwake, delayMs }) {
+        const key = `${id} ${name}`;
         const remove = () => confirm(`Remove ${name} (account ${id}) from the class?`) && run(`remove/${id}`);
         const row = rows.get(key) ?? h("li", {},
-            h("button", { onclick: () => run(`stage/${isOnStage ? "drop" : "add"}/${id}`) }, who(id, name)), h("small"),
+            h("button", { onclick: () => run(`stage/${lecture?.stage.includes(id) ? "drop" : "add"}/${id}`) }, who(id, name)), h("small"),
             h("button", { class: "quiet", title: "Remove", "aria-label": `Remove ${name}`, onclick: remove }, "×"));
         rows.set(key, row);
         row.classList.toggle("off", !isAwake);
@@ -72,9 +79,15 @@ export function offerLobby() {
         show(heading, `${count(present.length, "student")}, ${awake} awake${isOpen ? "" : ". Joining is locked"}`);
         show(lock, isOpen ? "Lock joining" : "Unlock joining");
         restart.hidden = !canRestart;
-        fill(stage, present.filter(one => chosen.includes(one.id)).map(one => rowOf(one, true)));
+        const focused = /** @type {HTMLElement} */ (document.activeElement);
+        fill(stage, present.filter(one => chosen.includes(one.id)).map(rowOf));
         fill(audience, present.filter(one => !chosen.includes(one.id)
-            && one.name.toLowerCase().includes(search.value.trim().toLowerCase())).map(one => rowOf(one, false)));
+            && one.name.toLowerCase().includes(search.value.trim().toLowerCase())).map(rowOf));
+
+        // A row loses the focus when it moves.
+        if (focused !== document.activeElement) {
+            (focused.isConnected ? focused : search).focus();
+        }
     }
 
     function open() {

@@ -35,6 +35,7 @@ export class NodesPlayer {
         const { signal } = this.#leaving;
         onKeys(({ key }) => ({
             " ": () => this.toggle(), ArrowLeft: () => this.step(-1), ArrowRight: () => this.step(1),
+            PageUp: () => this.page(-1), PageDown: () => this.page(1),
             Escape: () => this.isLive && this.go(null),
         })[key], signal);
         addEventListener("resize", () => this.draw(), { signal });
@@ -57,6 +58,13 @@ export class NodesPlayer {
     follow() {
         this.#at === null && this.draw();
     }
+
+    get moment() {
+        return this.#at ?? this.last();
+    }
+
+    /** What a clicker does. A question replaces it. */
+    page = by => this.step(by);
 
     step(by) {
         this.go(this.network.eventFrom(this.#at ?? this.last(), by) ?? (by > 0 ? null : this.#at));

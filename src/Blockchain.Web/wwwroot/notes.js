@@ -13,8 +13,8 @@ export class Notes {
     }
 
     #tellRelayed() {
-        return this.run.relayed.length > 0 && h("p", {}, "Relayed clients, such as browser tabs, are drawn as the bank "
-            + "sees them: their arrows start and end when the bank passes the message on.");
+        return this.run.relayed.length > 0 && h("p", {}, "A browser tab has arrows and clocks only while it is on a "
+            + "class's stage. Otherwise, its requests are shown as the bank saw them.");
     }
 
     #tellCut({ turns, shown }) {

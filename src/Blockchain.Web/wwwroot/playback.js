@@ -1,10 +1,10 @@
-// Plays a finished run with its caption and, for a lesson, its question. Used by the Lessons page and exported files.
+// Plays a finished run with its caption and, for a lesson, its question. Used by the Lessons page, races and exported files.
 import { disabledRules } from "./delivery.js";
 import { $, h, list, show } from "./dom.js";
 import { Network } from "./network.js";
 import { NodesPlayer } from "./nodes.js";
 import { Player } from "./player.js";
-import { quiz } from "./quiz.js";
+import { Quiz } from "./quiz.js";
 import { Run } from "./run.js";
 import { saveMenu } from "./saving.js";
 import { story } from "./story.js";
@@ -15,7 +15,13 @@ import { story } from "./story.js";
  * @property {string} title
  * @property {any[]} lines The trace.
  * @property {string} [script] The scenario that produced it.
+ * @property {number[]} [lanes] For a race of the stage, its entrants.
  * @property {import("./quiz.js").Lesson} [lesson]
+ */
+
+/**
+ * @typedef {{ head: any[], rest: any[], isBad?: boolean }} Story
+ * @typedef {(told: Story) => void} OnStory
  */
 
 /** The elements that `play` fills. */
@@ -26,32 +32,90 @@ export const playbackLayout = () => h("div", { class: "playback" },
         h("p", { id: "sent", class: "soft" })),
     h("section", { id: "answer", "aria-label": "Explanation" }));
 
+/** @param {Story} story */
+const caption = ({ head, rest, isBad }) => show($("#story > p"), h("b", { class: isBad && "bad" }, head), " ", rest);
+
+/** @param {Content} content */
+const isSlide = ({ script, lanes }) => script !== undefined || lanes !== undefined;
+
 /**
  * @param {Content} content
+ * @param {import("./vote.js").VotingRoom} [room] The class that answers its question.
  * @param {(message: any) => void} [onMessage] Called when an arrow is clicked.
  * @returns {Player | NodesPlayer}
  */
-export function play(content, onMessage) {
-    $("#screen").classList.toggle("slide", content.script !== undefined);
+export function play(content, room, onMessage) {
+    $("#screen").classList.toggle("slide", isSlide(content));
+    $("#screen").classList.toggle("of-stage", content.lanes !== undefined);
     show($("#story h1"), content.title);
-    const player = /^\s*network\s+open\b/m.test(content.script ?? "") ? playNodes(content) : playClients(content, onMessage);
-    const parts = content.lesson && quiz(content.lesson, () => player instanceof Player && player.hideLater(false));
-    $("#quiz").replaceChildren(parts?.choices ?? "");
-    $("#answer").replaceChildren(parts?.explanation ?? "");
+    [$("#quiz"), $("#answer")].forEach(part => part.replaceChildren());
+    room?.ask(content.lesson);
+
+    /** @type {OnStory} */
+    let onStory = caption;
+    const playRun = /^\s*network\s+open\b/m.test(content.script ?? "") ? playNodes : playClients;
+    const player = playRun(content, told => onStory(told), onMessage);
+    if (content.lesson) {
+        onStory = askAtThisMoment(player, content.lesson, room);
+    }
     return player;
 }
 
-/** @param {{ head: any[], rest: any[], isBad?: boolean }} story */
-const caption = ({ head, rest, isBad }) => show($("#story > p"), h("b", { class: isBad && "bad" }, head), " ", rest);
+/**
+ * At the moment of a question, the caption might answer it, so a prompt, the votes or the explanation take its place.
+ * A clicker stops there, and goes through those before it steps on.
+ * @param {Player | NodesPlayer} player
+ * @param {import("./quiz.js").Lesson} lesson
+ * @param {import("./vote.js").VotingRoom} [room]
+ * @returns {OnStory}
+ */
+function askAtThisMoment(player, lesson, room) {
+    const start = player.moment;
+    const quiz = new Quiz(lesson, () => {
+        quiz.isRevealed && room?.close();
+        showQuestion();
+    });
 
-/** Replaces the caption at the moment of a question, which it might answer. */
-const PROMPT = { head: [], rest: ["Choose an answer, then press › to step through the run."] };
+    /** @param {Story} [told] */
+    function tell(told) {
+        const isElsewhere = told !== undefined && player.moment !== start;
+        const words = quiz.isRevealed ? lesson.answer : "Choose an answer, then press › to step through the run.";
+        caption(isElsewhere ? told : { head: [], rest: [words] });
+        room?.element.toggleAttribute("hidden", isElsewhere || quiz.isRevealed);
+    }
+
+    function showQuestion() {
+        player.go(start);
+        player instanceof Player && player.hideLater(!quiz.isRevealed);
+        tell();
+    }
+
+    player.page = (/** @type {number} */ by) => {
+        const from = player.moment;
+        if (by > 0 && from >= start && !quiz.isRevealed) {
+            showQuestion();
+            return room?.hasHiddenAnswers ? room.close() : quiz.reveal(true);
+        }
+        if (by < 0 && from === start && quiz.isRevealed) {
+            return quiz.reveal(false);
+        }
+        player.step(by);
+        if ((from - start) * (player.moment - start) < 0) {
+            showQuestion();
+        }
+    };
+    $("#quiz").append(quiz.choices, room?.element ?? "");
+    $("#answer").append(quiz.explanation);
+    showQuestion();
+    return tell;
+}
 
 /**
  * @param {Content} content
+ * @param {OnStory} onStory
  * @param {(message: any) => void} [onMessage]
  */
-function playClients(content, onMessage) {
+function playClients(content, onStory, onMessage) {
     const run = Run.of(content.lines);
     const start = startOf(run, content);
     const disabled = disabledRules(content.script ?? "");
@@ -60,25 +124,27 @@ function playClients(content, onMessage) {
         const totals = [...new Set(kinds)].map(kind => `${kinds.filter(one => one === kind).length} ${kind}`);
         show($("#sent"), disabled.length > 0 && h("b", {}, `Disabled: ${list(disabled)}. `),
             totals.length > 0 && `Messages so far: ${list(totals)}.`);
-        caption(content.lesson && t === start ? PROMPT : story(run, t));
+        onStory(story(run, t));
     };
     const player = new Player($("#player"), run,
-        { content: () => content, onMessage, onMoment, isScenario: content.script !== undefined });
+        { content: () => content, onMessage, onMoment, isScenario: isSlide(content), lanes: () => content.lanes ?? [] });
     if (start !== undefined) {
         player.go(start);
-        player.hideLater(content.lesson !== undefined);
     }
     return player;
 }
 
 /**
  * A scenario opens at its `stop` time, or just before the first finding or entry. A violation opens at the end, unless
- * it is the answer to a lesson.
+ * it is the answer to a lesson. A race opens before any message arrives.
  * @param {Run} run
  * @param {Content} content
  * @returns {number | undefined}
  */
-function startOf(run, { script, lesson, lines }) {
+function startOf(run, { script, lesson, lines, lanes }) {
+    if (lanes && lesson) {
+        return run.stepFrom(Math.min(...run.messages.map(one => one.received ?? Infinity)), -1);
+    }
     const first = run.notes[0]?.t ?? Math.min(...run.turns.map(turn => turn.entered ?? Infinity));
     if (script === undefined || first === Infinity || lines.at(-1).violation && script !== lesson?.text) {
         return undefined;
@@ -87,14 +153,13 @@ function startOf(run, { script, lesson, lines }) {
     return time ? Number(time) * (unit === "s" ? 1000 : 1) : run.stepFrom(first, -1);
 }
 
-/** @param {Content} content */
-function playNodes(content) {
+/** @param {Content} content @param {OnStory} onMoment */
+function playNodes(content, onMoment) {
     const network = new Network();
     network.hasPages = false;
     content.lines.forEach(line => network.add(line));
     const last = content.lines.at(-1).t;
     const start = network.eventFrom(network.events.find(event => event.event === "reorganization")?.t ?? last, -1) ?? 0;
-    const onMoment = (/** @type {any} */ told, /** @type {number} */ t) => caption(content.lesson && t === start ? PROMPT : told);
     const player = new NodesPlayer($("#player"), network, { last: () => last, isLive: false, onMoment, tools: saveMenu(() => content) });
     show($("#sent"));
     player.go(start);

@@ -3,13 +3,12 @@ import { Axis } from "./axis.js";
 import { explain } from "./breach.js";
 import { Diagram, isSmall } from "./diagram.js";
 import { h } from "./dom.js";
-import { fitScenario, squeeze, stepWidth } from "./fit.js";
+import { burstStart, fitScenario, stepWidth } from "./fit.js";
 import { countUntil } from "./history.js";
 import { onKeys } from "./keys.js";
 import { Lanes } from "./lanes.js";
 import { Notes } from "./notes.js";
 import { Overview } from "./overview.js";
-import { relayWeight } from "./relayed.js";
 import { Replicas, lateMessages } from "./replicas.js";
 import { Rows } from "./rows.js";
 import { saveMenu } from "./saving.js";
@@ -35,6 +34,7 @@ const CALM = matchMedia("(prefers-reduced-motion: reduce)");
 /** What the player does on a key, for the list of keys. */
 export const PLAYER_KEYS = [
     ["Space", "pause or play"], ["← →", "previous or next step"], ["Shift ← →", "previous or next request"],
+    ["PgUp PgDn", "step with a clicker, also through a question and its answer"],
     ["+ −", "zoom in or out"], ["G", "fit to activity, or real time"], ["1 – 9", "highlight this client's request"],
     ["Esc", "return to live"],
 ];
@@ -60,7 +60,7 @@ export class Player {
      * @param options `present`: gives the present moment of a live picture; without it the run is whole.
      *     `content`: gives the title and trace to save.
      *     `onMoment`: hears which moment is shown. `onMessage`: hears whose arrow is clicked. `actions`: gives buttons for a process.
-     *     `isScenario`: whether a wide window shows the run as a slide. `isSqueezed`: whether it must all fit.
+     *     `isScenario`: whether a wide window shows the run as a slide.
      *     `lanes`: gives the only clients that get a line; an empty list for the usual choice.
      */
     constructor(host, run, options) {
@@ -178,9 +178,6 @@ export class Player {
 
     get #fit() {
         const { run } = this;
-        if (this.options.isSqueezed) {
-            return squeeze(run, this.#room - 86);
-        }
         return this.#isSlide ? fitScenario(run, this.#room - 86)
             : { width: run.verdict ? stepWidth(run, this.#room - 60) : stepWidth(run, this.#room, this.edge) };
     }
@@ -205,8 +202,7 @@ export class Player {
         const fit = this.#fit;
         this.#stepWidth = fit.width;
         const width = this.#scale * this.#stepWidth;
-        const weightOf = fit.weightOf ?? (t => relayWeight(this.run, t));
-        const axis = this.gaps.value === "even" ? new Axis(perSecond, width, width, weightOf) : new Axis(perSecond);
+        const axis = this.gaps.value === "even" ? new Axis(perSecond, width, width, fit.weightOf) : new Axis(perSecond);
         this.diagram = new Diagram(this.picture, this.run, axis, this.#isSlide);
         this.#known = "";
         this.#drawn = 0;
@@ -277,6 +273,14 @@ export class Player {
         this.go(next);
     }
 
+    /** What a clicker does. A live picture replays its latest requests, and then goes live again. A question replaces it. */
+    page = by => {
+        if (this.isLive && by > 0 && this.#isRunning) {
+            return this.go(burstStart(this.run, this.edge));
+        }
+        return this.isLive && by > 0 && this.moment >= this.run.last ? this.toggle() : this.step(by);
+    };
+
     #stepRequest(by) {
         const moments = this.run.turns.flatMap(turn => [turn.t, turn.entered]).filter(t => t !== undefined).sort((a, b) => a - b);
         const t = by > 0 ? moments.find(one => one > this.moment) : moments.findLast(one => one < this.moment);
@@ -294,6 +298,8 @@ export class Player {
             " ": () => this.toggle(),
             ArrowLeft: () => event.shiftKey ? this.#stepRequest(-1) : this.step(-1),
             ArrowRight: () => event.shiftKey ? this.#stepRequest(1) : this.step(1),
+            PageUp: () => this.page(-1),
+            PageDown: () => this.page(1),
             Escape: () => this.isLive && !this.#isRunning && this.toggle(),
             "+": () => this.#zoom(1.4),
             "-": () => this.#zoom(1 / 1.4),
@@ -347,7 +353,7 @@ export class Player {
         const { run } = this;
         const stopped = [...run.processes.keys()].filter(p => run.gapOf(p, t));
         const known = [run.version, countUntil(run.times, t, time => time), countUntil(run.balances, t), run.lastBlockAt(t), stopped, t >= run.verdict?.t,
-            countUntil(run.relayed, t), this.diagram.order].join(" ");
+            countUntil(run.relayed, t), this.#at, this.diagram.order].join(" ");
         if (known !== this.#known) {
             this.#known = known;
             this.diagram.light(t);

@@ -1,39 +1,53 @@
-// A lesson's multiple-choice question.
+// A multiple-choice question about a run: a lesson's, or who has won a race.
 import { h } from "./dom.js";
 
 /**
- * @typedef {{ name: string, question: string, guesses: string[], correct: number | null, lookAt: string,
- *     answer: string, try: string, text: string }} Lesson
+ * @typedef {{ question: string, guesses: string[], correct: number | null, lookAt: string, answer: string, try: string,
+ *     text?: string }} Lesson
  */
 
-/**
- * @param {Lesson} lesson
- * @param {() => void} onReveal Called when the answer is shown.
- * @returns {{ choices: HTMLElement, explanation: HTMLElement }}
- */
-export function quiz(lesson, onReveal) {
-    const feedback = h("p", { role: "status" });
-    const answer = h("details", { ontoggle: reveal },
-        h("summary", {}, "Answer"), h("p", {}, lesson.answer), h("h2", {}, "Try this"), h("p", {}, lesson.try));
-    const buttons = lesson.guesses.map((guess, i) =>
-        h("button", { "aria-pressed": false, onclick: () => choose(i) }, h("b", {}, String.fromCharCode(65 + i)), guess));
-    return {
-        choices: h("div", { class: "guesses", role: "group", "aria-label": "Choose an answer" }, buttons, feedback),
-        explanation: h("div", { class: "why" }, h("details", {}, h("summary", {}, "Hint"), h("p", {}, lesson.lookAt)), answer),
-    };
+/** @param {number} choice */
+export const letterOf = choice => String.fromCharCode(65 + choice);
 
-    /** @param {number} chosen */
-    function choose(chosen) {
-        const isWrong = chosen !== (lesson.correct ?? chosen);
-        buttons.forEach((button, i) => button.setAttribute("aria-pressed", i === chosen));
-        buttons[chosen].classList.toggle("wrong", isWrong);
-        feedback.textContent = isWrong ? "Not quite. Try again."
-            : `${lesson.correct === null ? "" : "Correct. "}Explained below.`;
-        answer.open ||= !isWrong;
+export class Quiz {
+    isRevealed = false;
+    #feedback = h("p", { role: "status" });
+    #lesson;
+    #onChange;
+    #buttons;
+    #answer;
+
+    /** @param {Lesson} lesson @param {() => void} onChange Called when the answer is shown or hidden. */
+    constructor(lesson, onChange) {
+        this.#lesson = lesson;
+        this.#onChange = onChange;
+        this.#answer = h("details", { ontoggle: () => this.reveal(this.#answer.open) }, h("summary", {}, "Answer"),
+            h("p", {}, lesson.answer), lesson.try && [h("h2", {}, "Try this"), h("p", {}, lesson.try)]);
+        this.#buttons = lesson.guesses.map((guess, i) =>
+            h("button", { "aria-pressed": false, onclick: () => this.#choose(i) }, h("b", {}, letterOf(i)), guess));
+        this.choices = h("div", { class: "guesses", role: "group", "aria-label": "Choose an answer" }, this.#buttons, this.#feedback);
+        this.explanation = h("div", { class: "why" },
+            lesson.lookAt && h("details", {}, h("summary", {}, "Hint"), h("p", {}, lesson.lookAt)), this.#answer);
     }
 
-    function reveal() {
-        buttons[lesson.correct ?? -1]?.classList.add("correct");
-        onReveal();
+    /** @param {boolean} isRevealed */
+    reveal(isRevealed) {
+        if (isRevealed !== this.isRevealed) {
+            this.isRevealed = this.#answer.open = isRevealed;
+            this.#buttons[this.#lesson.correct ?? -1]?.classList.toggle("correct", isRevealed);
+            this.#feedback.textContent = "";
+            this.#onChange();
+        }
+    }
+
+    /** @param {number} chosen */
+    #choose(chosen) {
+        const isWrong = chosen !== (this.#lesson.correct ?? chosen);
+        this.#buttons.forEach((button, i) => button.setAttribute("aria-pressed", i === chosen));
+        this.#buttons[chosen].classList.toggle("wrong", isWrong);
+        this.reveal(this.isRevealed || !isWrong);
+        if (this.#lesson.correct !== null) {
+            this.#feedback.textContent = isWrong ? "Not quite. Try again." : "Correct.";
+        }
     }
 }

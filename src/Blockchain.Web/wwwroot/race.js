@@ -1,135 +1,146 @@
-// A race of students: the countdown, then the leaders' diagram beside the finishing order, until it is dismissed.
+// A race of students: the countdown, and then its result until it is dismissed. The stage's race is played like a
+// lesson, with a question about its winner. A race of everyone has no diagram, because only the stage reports its steps.
 import { control } from "./class.js";
-import { count, h, ordinal, show, tokenChip, who } from "./dom.js";
-import { Player } from "./player.js";
-import { Run } from "./run.js";
+import { count, h, list, ordinal, show, tokenChip, who } from "./dom.js";
+import { play, playbackLayout } from "./playback.js";
 import { canAct, getLines } from "./server.js";
+import { findRoom } from "./vote.js";
 
 /**
  * @typedef {import("./class.js").Lecture} Lecture
  * @typedef {import("./class.js").Race} Race
- * @typedef {import("./class.js").Finisher} Finisher
+ * @typedef {import("./class.js").Finisher & { name: string }} Finisher
  */
 
-/** More labels would cover the arrows. The legend still tells them apart. */
-const MAX_LABELS = 26;
+const PIPELINING = "The lock is not passed around: a phone that has heard from its whole round knows its place, "
+    + "so unless it is first in line, it pays without holding the lock, and the bank keeps the timestamp order.";
 
-/** @param {Finisher} a @param {Finisher | undefined} b */
-const isTie = (a, b) => a.clock === b?.clock;
+/** @param {Finisher} one */
+const timestampOf = one => `(${one.clock},${one.id})`;
 
-/** @param {Finisher[]} finishers @returns {Finisher | undefined} */
-const firstToTap = finishers => finishers.filter(one => one.tappedMs !== null)
-    .sort((a, b) => Number(a.tappedMs) - Number(b.tappedMs))[0];
+/** @param {Finisher} one */
+const tapOf = one => one.tappedMs === null ? "typed" : `tapped at ${one.tappedMs} ms`;
+
+/** @param {Finisher[]} finishers */
+const byTap = finishers => [...finishers].sort((a, b) => (a.tappedMs ?? Infinity) - (b.tappedMs ?? Infinity));
+
+/** @param {Finisher[]} finishers */
+function tellFirstTap(finishers) {
+    const [first] = byTap(finishers);
+    return first.tappedMs === null ? "" : `${first.name} tapped first, and finished ${ordinal(finishers.indexOf(first) + 1)}.`;
+}
+
+/** @param {Finisher[]} finishers Two or more. @returns {import("./quiz.js").Lesson} */
+function questionOn(finishers) {
+    const [winner, ...others] = finishers;
+    const choices = byTap(finishers);
+    const why = winner.clock === others[0].clock ? "The clocks tie, so the lower client ID goes first." : "It has the lowest clock.";
+    return {
+        question: "Who got the lock first? A timestamp is (clock, client).",
+        guesses: choices.map(one => `${one.name} ${timestampOf(one)}, ${tapOf(one)}`),
+        correct: choices.indexOf(winner),
+        answer: `${winner.name} wins with timestamp ${timestampOf(winner)}. ${why} Then came `
+            + `${list(others.map(one => `${one.name} ${timestampOf(one)}`))}. ${tellFirstTap(finishers)}`,
+        lookAt: "",
+        try: "",
+    };
+}
 
 /**
- * The part of the bank's trace that concerns the lanes, as a run of its own.
- * @param {any[]} steps @param {Race} race @param {(id: number) => string} nameOf
+ * @param {any[]} steps @param {number[]} lanes @param {string[]} names @param {Finisher[]} finishers
+ * @returns {import("./playback.js").Content}
  */
-function raceTrace(steps, { lanes, startMs }, nameOf) {
-    const isShown = (/** @type {{ from: number, to: number }} */ { from, to }) =>
-        [from, to].every(p => p === 0 || lanes.includes(p));
-    const isView = (/** @type {any} */ line) =>
-        line.event === "view" || line.tell?.some((/** @type {{ k: string }} */ told) => told.k === "view");
-    const own = steps.filter(line => line.event === "step" && line.t >= startMs && [line.in ?? [], line.out].flat().some(isShown))
-        .map(line => ({ ...line, in: line.in && isShown(line.in) ? line.in : null, out: line.out.filter(isShown) }));
-    const [from, to] = [own[0]?.t ?? Infinity, own.at(-1)?.t ?? Infinity];
-    const views = steps.filter(isView);
-    const earlier = views.filter(line => line.t < from).slice(-1);
-    const later = views.filter(line => line.t >= from && line.t <= to && !own.some(step => step.t === line.t));
-    const t = earlier[0]?.t ?? startMs;
-    return [
-        { event: "hello", t, p: 0, name: "bank", c: 0 },
-        { event: "relayed", t, accounts: lanes, names: lanes.map(nameOf), balances: lanes.map(() => "") },
-        ...[...earlier, ...later].map(line => line.event === "view" ? line : { ...line, in: null, out: [] }).concat(own)
-            .sort((a, b) => a.t - b.t),
+function stageRace(steps, lanes, names, finishers) {
+    // The recording opens with the bank's last view, whose step may be minutes old.
+    const view = steps[0]?.tell?.findLast((/** @type {{ k: string }} */ told) => told.k === "view");
+    if (view) {
+        steps[0] = { event: "view", t: steps[0].t, epoch: view.epoch, members: view.members };
+    }
+    steps.sort((a, b) => a.t - b.t);
+    const t = steps[0]?.t;
+
+    // A late entry is not in the diagram, and must not change the question.
+    const blocks = steps.filter(step => step.p === 0).flatMap(step => step.tell ?? []).filter(told => told.k === "ordered");
+    const drawn = finishers.filter(one => blocks.some(({ token }) => token.p === one.id && token.c === one.clock));
+    const lesson = drawn.length > 1 ? questionOn(drawn) : undefined;
+    const lines = [
+        { format: "blockchain-steps", version: 1, command: "ui" }, { event: "hello", t, p: 0, name: "bank", c: 0 },
+        { event: "relayed", t, accounts: lanes, names, balances: lanes.map(() => "") }, ...steps,
     ];
+    return { title: lesson?.question ?? `${finishers[0].name} wins with timestamp ${timestampOf(finishers[0])}.`, lines, lanes, lesson };
 }
 
-/** @param {Race} race @param {(id: number) => string} nameOf */
-function table({ finishers }, nameOf) {
-    const fastest = firstToTap(finishers);
-    const headings = ["", "Student", "Tapped", "Timestamp", "View"];
-    return h("table", {}, h("thead", {}, h("tr", {}, headings.map(each => h("th", {}, each)))),
-        h("tbody", {}, finishers.map((one, i) => h("tr", { class: one === fastest && "fastest" },
-            h("td", {}, i + 1), h("td", {}, who(one.id, nameOf(one.id))),
-            h("td", {}, one.tappedMs === null ? "typed" : `${one.tappedMs} ms`),
-            h("td", {}, tokenChip({ c: one.clock, p: one.id }),
-                (isTie(one, finishers[i - 1]) || isTie(one, finishers[i + 1])) && " tie", !one.isPaid && " ABORT"),
-            h("td", {}, one.view)))));
-}
+/** Each view in which students paid is a round. @param {Finisher[]} finishers */
+const drawRounds = finishers => [...new Set(finishers.map(one => one.view))].map((view, i) => {
+    const round = finishers.filter(one => one.view === view);
+    return h("section", {}, h("h2", {}, `Round ${i + 1}`), h("ol", {}, round.map(one =>
+        h("li", { title: `${one.name}, ${tapOf(one)}` }, h("span", { class: "soft" }, `${finishers.indexOf(one) + 1}.`),
+            h("bdi", {}, one.name), tokenChip({ c: one.clock, p: one.id }),
+            round.some(other => other !== one && other.clock === one.clock) && "tie", !one.isPaid && " ABORT"))));
+});
 
-/** @param {Lecture} lecture @param {Race} race @param {(id: number) => string} nameOf @returns {[unknown, unknown]} */
-function caption({ nowMs }, { startMs, entrants, finishers, isRunning }, nameOf) {
-    const [winner, fastest] = [finishers[0], firstToTap(finishers)];
-    if (nowMs < startMs) {
+/** @param {Race} race @param {Finisher[]} finishers @param {boolean} hasStarted @returns {[unknown, unknown]} */
+function caption({ entrants, isRunning }, finishers, hasStarted) {
+    const [winner] = finishers;
+    if (!hasStarted) {
         return [`${entrants ? "The stage races" : "Everyone races"}. Get ready…`, "Tap Pay when the countdown ends."];
     }
     if (!winner) {
         return [isRunning ? "Go!" : "Nobody has paid.", ""];
     }
-    const done = entrants ? `${finishers.length} of ${entrants.length} have paid.` : `${count(finishers.length, "student")} paid.`;
-    const first = fastest && (fastest === winner ? `${nameOf(winner.id)} also tapped first.`
-        : `${nameOf(fastest.id)} tapped first, at ${fastest.tappedMs} ms, and finished ${ordinal(finishers.indexOf(fastest) + 1)}`
-            + ` with timestamp (${fastest.clock},${fastest.id}) in view ${fastest.view}.`);
-    return [[who(winner.id, nameOf(winner.id)), ` wins with timestamp (${winner.clock},${winner.id}).`], [done, " ", first]];
+    if (entrants) {
+        return ["Go!", `${finishers.length} of ${entrants.length} have paid.`];
+    }
+    return [[who(winner.id, winner.name), ` wins with timestamp ${timestampOf(winner)}.`],
+        `${count(finishers.length, "student")} paid. ${tellFirstTap(finishers)} Phones enter rounds as they reach the bank. `
+        + `In a round, the lowest clock goes first, and the client ID breaks a tie. ${PIPELINING}`];
 }
 
 export class RaceView {
     #story = h("div", { class: "hero", "aria-live": "polite" });
-    #diagram = h("section", { class: "leaders", "aria-label": "Diagram of the race" });
     #countdown = h("p", { class: "countdown" });
-    #order = h("section", { class: "order", "aria-label": "Finishing order", tabindex: 0 });
-    /** @type {Player | undefined} */
+    #rounds = h("div", { class: "rounds" });
+    #screen = h("div", {}, h("div", { class: "slide" }, this.#story, this.#countdown, this.#rounds));
+    /** @type {{ close(): void } | undefined} */
     #player;
-    /** What the diagram was drawn from. */
+    /** The names in the diagram, which change when a student is removed. */
     #drawn = "";
-    #isLoading = false;
 
-    element = h("div", { class: "race slide" },
-        h("div", { class: "top" }, this.#story,
-            canAct() && h("button", { onclick: () => control("race/dismiss") }, "Dismiss")),
-        this.#countdown, this.#diagram, this.#order);
+    element = h("div", { class: "race" },
+        canAct() && h("button", { onclick: () => control("race/dismiss") }, "Dismiss"), this.#screen);
+
+    /** @param {number} startMs Identifies the race. */
+    constructor(startMs) {
+        this.startMs = startMs;
+    }
 
     /** @param {Lecture} lecture @param {Race} race */
-    update(lecture, race) {
-        const names = new Map(lecture.students.map(({ id, name }) => [id, name]));
-        const nameOf = (/** @type {number} */ id) => names.get(id) ?? `client ${id}`;
-        const [head, rest] = caption(lecture, race, nameOf);
+    update({ nowMs, students }, race) {
+        const nameOf = (/** @type {number} */ id) => students.find(one => one.id === id)?.name ?? `client ${id}`;
+        const finishers = race.finishers.map(one => ({ ...one, name: nameOf(one.id) }));
+        const [head, rest] = caption(race, finishers, nowMs >= race.startMs);
+        const progress = race.entrants && `${finishers.length}/${race.entrants.length}`;
         show(this.#story, h("h1", {}, head), h("p", {}, rest));
-        show(this.#order, race.finishers.length > 0 && [
-            table(race, nameOf),
-            race.entrants && h("p", { class: "soft" },
-                "Arrows show when the bank passed a message on. A phone with a delay receives it later."),
-        ]);
-        show(this.#countdown, lecture.nowMs < race.startMs && Math.ceil((race.startMs - lecture.nowMs) / 1000));
+        show(this.#countdown, nowMs < race.startMs ? Math.ceil((race.startMs - nowMs) / 1000) : progress);
+        show(this.#rounds, !race.entrants && drawRounds(finishers));
 
-        // The whole room's leaders are known only at the end.
-        const subject = [race.steps, race.lanes.map(nameOf)].join();
-        const isDue = race.entrants ? lecture.nowMs >= race.startMs : !race.isRunning && race.lanes.length > 0;
-        if (isDue && subject !== this.#drawn && !this.#isLoading) {
-            this.#isLoading = true;
-            getLines("api/class/race").then(steps => {
-                this.#draw(raceTrace(steps, race, nameOf), race.lanes);
-                this.#drawn = subject;
-            }, () => {}).finally(() => this.#isLoading = false);
+        const names = race.lanes.map(nameOf);
+        if (race.entrants && !race.isRunning && finishers.length > 0 && names.join() !== this.#drawn) {
+            this.#drawn = names.join();
+            getLines("api/class/race").then(steps => this.#play(stageRace(steps, race.lanes, names, finishers)), () => this.#drawn = "");
         }
     }
 
     close() {
         this.#player?.close();
-        this.element.remove();
     }
 
-    /** @param {any[]} lines @param {number[]} lanes */
-    #draw(lines, lanes) {
-        this.#player?.close();
+    /** @param {import("./playback.js").Content} content */
+    #play(content) {
+        this.close();
         if (this.element.isConnected) {
-            const trace = [{ format: "blockchain-steps", version: 1, command: "ui" }, ...lines];
-            const run = Run.of(lines);
-            this.#diagram.classList.toggle("unlabeled", run.messages.length > MAX_LABELS);
-            this.#player = new Player(this.#diagram, run, {
-                isScenario: true, isSqueezed: true, lanes: () => lanes, content: () => ({ title: "Race", lines: trace }),
-            });
+            this.#screen.replaceChildren(playbackLayout());
+            this.#player = play(content, findRoom());
         }
     }
 }

@@ -55,7 +55,7 @@ export class Replicas {
      */
     update(order, t) {
         const before = new Map(this.#cards().map(card => [card.dataset.block, card.offsetLeft]));
-        const rows = this.run.clients.filter(client => order.includes(client.p) && !client.isRelayed)
+        const rows = this.run.clients.filter(client => order.includes(client.p) && !this.run.isUnobserved(client.p, t))
             .filter(client => (client.snapshots[0] ?? client.steps[0])?.chain)
             .map(client => drawChain(this.run, client, t));
         show(this.element, rows.length > 0 && h("h2", {}, "Each client's chain (dashed blocks are provisional)"), rows);

@@ -58,8 +58,8 @@ export class Rows {
             const output = nodeOutput(this.run.stateOf(p, t)).join("\n");
             return h("samp", { title: output }, output);
         }
-        if (this.run.isRelayed(p)) {
-            return h("span", { class: "soft" }, "relayed; queue not visible");
+        if (this.run.isUnobserved(p, t)) {
+            return h("span", { class: "soft" }, "only its own screen shows its queue");
         }
         const queue = this.run.stateOf(p, t)?.queue ?? [];
         const inside = this.run.insideAt(t).map(turn => turn.key);

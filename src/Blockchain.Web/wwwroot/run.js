@@ -6,6 +6,9 @@ import { advanceRelayed } from "./relayed.js";
 
 const KEPT_STEPS = 12_000;
 const DROPPED_STEPS = 3_000;
+const KEPT_BANK_STEPS = 1_000;
+/** The longest time between two polls of a phone on the stage. */
+const POLL_MS = 1_500;
 /** Real steps are counted from 1970, those of a simulated world from its beginning. */
 const LONGEST_WORLD_MS = 1e11;
 
@@ -27,6 +30,8 @@ export class Run extends History {
     #messagesByKey = new Map();
     /** The "block" lines by index. One may arrive before the bank's step that ordered it. */
     #relayedBlocks = new Map();
+    /** The bank's latest steps, including those that only relay a message. */
+    #bankSteps = [];
     #isWhole;
     #latest = 0;
 
@@ -50,7 +55,7 @@ export class Run extends History {
         for (const items of [this.turns, this.messages, this.views, this.blocks, this.balances, this.followers, this.cuts, this.notes, this.times]) {
             items.length = 0;
         }
-        this.relayed.length = 0;
+        this.relayed.length = this.#bankSteps.length = 0;
         this.#relayedBlocks.clear();
         this.#turnsByKey.clear();
         this.#messagesByKey.clear();
@@ -62,7 +67,7 @@ export class Run extends History {
 
     process(p) {
         if (!this.processes.has(p)) {
-            this.processes.set(p, { p, name: this.name(p), steps: [], snapshots: [], gaps: [], told: -Infinity, setBack: 0, shift: 0 });
+            this.processes.set(p, { p, name: this.name(p), steps: [], snapshots: [], gaps: [], reports: [], told: -Infinity, setBack: 0, shift: 0 });
             const bankLast = ([a], [b]) => (a || Infinity) - (b || Infinity);
             this.processes = new Map([...this.processes].sort(bankLast));
         }
@@ -97,6 +102,8 @@ export class Run extends History {
                 return insert(this.balances, { t, of: balancesIn(line) });
             case "relayed":
                 return this.#listRelayed(line, t);
+            case "stage":
+                return this.#stage(line, t);
             case "block":
                 this.#relayedBlocks.set(line.index, line);
                 return this.#settleRelayed(line.index);
@@ -159,33 +166,54 @@ export class Run extends History {
         for (const p of added) {
             const one = this.process(p);
             const since = one.gaps.at(-1)?.from ?? -Infinity;
-            this.#begin({ p, name: line.names[line.accounts.indexOf(p)] }, t);
+            this.#begin({ p }, t);
             Object.assign(one, { isRelayed: true, shift: bank.shift });
-            bank.steps.filter(step => step.t > since).forEach(step => this.#observe(step, other => other === p));
+            this.#bankSteps.filter(step => step.t > since).forEach(step => this.#observe(step, other => other === p));
+        }
+        line.accounts.forEach((p, i) => this.process(p).name = line.names[i]);
+    }
+
+    /** A phone on the stage starts or stops reporting its steps, falls asleep or wakes up. See StageSeat.cs. */
+    #stage({ p, state, c }, t) {
+        const one = Object.assign(this.process(p), { isRelayed: true });
+        const [report, gap] = [one.reports.find(each => each.to === Infinity), one.gaps.find(each => each.to === undefined)];
+        if (state === "on" && !report) {
+            one.reports.push({ from: t, to: Infinity });
+            one.clock = c;
+            // Its report is later than the bank's steps, and replaces what they have shown since.
+            this.turns = this.turns.filter(turn => turn.p !== p || turn.t < t || !this.#turnsByKey.delete(turn.key));
+        } else if (state === "off" && report) {
+            report.to = t;
+            this.#breakOff(turn => turn.p === p, t);
+        } else if (state === "asleep" && !gap) {
+            one.gaps.push({ from: t, to: undefined, isPaused: true, isAsleep: true });
+            this.#mark(t);
+        } else if (state === "awake" && gap) {
+            gap.to = t;
+            this.#mark(t);
         }
     }
 
-    /** Takes from a step of the bank what it shows of the relayed clients that `isMeant` selects. */
+    /** Sleep is inferred from missing polls, so a step within it shows that it began later, or ended earlier. */
+    #acceptReport(step) {
+        this.#stage({ p: step.p, state: "on", c: step.c0 }, step.t);
+        step.out = step.out.filter(message => this.processes.has(message.to));
+        const gap = this.gapOf(step.p, step.t);
+        if (gap?.isAsleep) {
+            Object.assign(gap, step.t - gap.from < POLL_MS ? { from: step.t + 0.001 } : { to: step.t });
+        }
+    }
+
+    /** Takes from a step of the bank what it shows of the unobserved clients that `isMeant` selects. */
     #observe({ t, in: received, out, tell }, isMeant) {
         if (received && isMeant(received.from)) {
-            this.#send(received, t);
             this.#observeTurn(received.from, received, t);
-            const { snapshots } = this.process(received.from);
-            // A client that has restarted takes its clock from the new view.
-            const last = snapshots.at(-1);
-            if (received.c > (received.e > last?.epoch ? 0 : last?.c ?? 0)) {
-                insert(snapshots, { t, c: received.c, epoch: received.e });
-            }
         }
-        for (const message of out.filter(one => isMeant(one.to))) {
-            this.#receive(message, t);
-            this.#observeTurn(message.to, message, t);
-        }
-        for (const { k: kind, index, epoch } of tell) {
+        out.filter(message => isMeant(message.to)).forEach(message => this.#observeTurn(message.to, message, t));
+        for (const { k: kind, index } of tell) {
             if (kind === "ordered") {
                 this.#settleRelayed(index);
             } else if (kind === "view") {
-                this.clients.filter(one => isMeant(one.p)).forEach(one => Object.assign(one, { epoch }));
                 this.#breakOff(turn => isMeant(turn.p), t);
             }
         }
@@ -206,6 +234,9 @@ export class Run extends History {
         if (turn) {
             turn.isSentAhead ||= ahead;
             advanceRelayed(this, turn, kind, t);
+            if (turn.t === t || turn.left === t) {
+                this.#mark(t);
+            }
         }
     }
 
@@ -248,17 +279,31 @@ export class Run extends History {
 
     #step(step) {
         const one = this.process(step.p);
-        insert(one.steps, step);
-        this.#mark(step.t);
+        if (step.reported) {
+            this.#acceptReport(step);
+        }
+        // Relaying is part of a message's way, and not an event of the algorithm.
+        if (step.p > 0 || !step.in?.relayed || step.tell.length > 0 || step.out.some(message => !message.relayed)) {
+            insert(one.steps, step);
+            this.#mark(step.t);
+        }
         if (step.in?.to === step.p) {
-            this.#receive(step.in, step.t);
+            this.#receive(step.in, step.t, step.delivered !== undefined && step.in.from > 0);
+        }
+        for (const message of step.delivered ?? (step.in?.to === step.p ? [step.in] : [])) {
+            const found = this.#messagesByKey.get(this.#keyOf(message));
+            if (found?.isHeld) {
+                found.delivered ??= step.t;
+                found.isHeld = found.delivered > found.received;
+            }
         }
         step.out.filter(message => message.from === step.p && !isRepeated(message, step)).forEach(message => this.#send(message, step.t));
         step.tell.forEach(told => this.#tell(one, told, step));
         if (step.p > 0) {
             this.#compareQueue(step);
         } else {
-            this.#observe(step, p => this.isRelayed(p));
+            this.#bankSteps.push(step) > KEPT_BANK_STEPS && this.#bankSteps.shift();
+            this.#observe(step, p => this.isUnobserved(p, step.t));
         }
         if (this.times.length > KEPT_STEPS) {
             this.#forget();
@@ -289,26 +334,32 @@ export class Run extends History {
 
     /** Between members the place on the link names a message. Between a client and the bank the request does, and the
      * client asks again when it hears no answer. */
-    #keyOf({ m: kind, from, to, token, e: epoch, seq }) {
-        return `${from}>${to} ${seq ? `${epoch}#${seq}` : `${kind}${keyOf(token)}`}`;
+    #keyOf({ m: kind, from, to, token, e: epoch, seq, c: clock }) {
+        return `${from}>${to} ${seq ? `${kind}${epoch}#${seq}@${clock}` : `${kind}${keyOf(token)}`}`;
     }
 
     /** A question that is asked again is one message, unless whoever was asked has died since and is back. */
     #send(message, t) {
         const last = this.#messagesByKey.get(this.#keyOf(message));
         const isLost = last?.sent !== undefined && this.hasDied(message.to, last.sent, t) && !this.gapOf(message.to, t);
-        const found = last && !isLost ? last : this.#addMessage(message, t);
+        // A simulated Byzantine client sends messages outside its steps.
+        const isForged = this.#isWhole && last?.sent === undefined;
+        const found = last && !isLost && !isForged ? last : this.#addMessage(message, t);
         if (found.sent === undefined) {
             found.sent = t;
+            if (t < found.t) {
+                found.t = t;
+                this.messages.sort((a, b) => a.t - b.t);
+            }
             this.#compareClocks(found);
         }
     }
 
-    /** Of a message that comes twice, the first arrival counts. */
-    #receive(message, t) {
+    /** Of a message that comes twice, the first arrival counts. One that is held may be delivered later. */
+    #receive(message, t, isHeld) {
         const found = this.#messagesByKey.get(this.#keyOf(message)) ?? this.#addMessage(message, t);
         if (found.received === undefined) {
-            found.received = t;
+            Object.assign(found, { received: t, isHeld });
             this.#compareClocks(found);
         }
         if (message.m === "REFUSED") {
@@ -328,9 +379,8 @@ export class Run extends History {
     }
 
     #compareClocks(message) {
-        const { sent, received } = message;
-        const [from, to] = [this.#clockOf(message.from), this.#clockOf(message.to)];
-        if (!this.#isWhole && from !== to && sent !== undefined && received !== undefined) {
+        const { from, to, sent, received } = message;
+        if (!this.#isWhole && !this.isRelayed(from) && !this.isRelayed(to) && sent !== undefined && received !== undefined) {
             const [sender, receiver] = [this.process(from), this.process(to)];
             const took = received - receiver.shift - (sent - sender.shift);
             if (this.#clocks.see(from, to, took, sent)) {
@@ -381,7 +431,7 @@ export class Run extends History {
         this.turns.forEach(turn => turn.p === p ? move(turn, "t", "entered", "left", "settled") : p === 0 && move(turn, "ordered"));
         for (const message of this.messages) {
             message.from === p && move(message, "sent");
-            message.to === p && move(message, "received");
+            message.to === p && move(message, "received", "delivered");
             message.t = Math.min(message.sent ?? Infinity, message.received ?? Infinity);
         }
         if (p === 0) {
@@ -400,7 +450,9 @@ export class Run extends History {
         if (told.k === "view") {
             one.epoch = told.epoch;
             if (one.p === 0) {
-                insert(this.views, { t: step.t, epoch: told.epoch, members: told.members, index: told.index });
+                insert(this.views, { t: step.t, epoch: told.epoch, members: told.members, index: told.index, cause: told.cause });
+                // A phone that sleeps cannot report that the view has voided its request.
+                this.#breakOff(turn => this.isRelayed(turn.p) && !told.members.includes(turn.p), step.t);
             }
         } else if (told.k === "ordered") {
             this.#order(told, step.t);
@@ -487,6 +539,7 @@ export class Run extends History {
         for (const one of this.processes.values()) {
             one.steps = one.steps.filter(isKeptOrLast);
             one.snapshots = one.snapshots.filter(isKeptOrLast);
+            one.reports = one.reports.filter(report => report.to >= from);
             one.gaps = one.gaps.filter(gap => !(gap.to < from));
         }
     }

@@ -7,13 +7,23 @@ const KEY = "key";
 const LOOK_AGAIN_MS = 2000;
 const SILENCE_MS = 6000;
 
-/** What this server shows, and how its program is called: { file, bank, node, hasOwn, canJoin, hasClass, program }. */
+/** What this server shows, and how its program is called: { file, bank, node, hasOwn, canJoin, hasClass, program, command }. */
 export let about = {};
 
 /** Asks for it, and from then on whether the server is there: a page that stands still looks as if it were alive. */
 export async function learn() {
     about = await get("api/about");
-    setInterval(() => reach("api/about", { signal: AbortSignal.timeout(SILENCE_MS) }).catch(() => {}), LOOK_AGAIN_MS);
+    checkKey(about);
+    setInterval(() => reach("api/about", { headers: keyHeader(), signal: AbortSignal.timeout(SILENCE_MS) })
+        .then(answer => answer.json()).then(checkKey).catch(() => {}), LOOK_AGAIN_MS);
+}
+
+let isKeyStale = false;
+
+/** The server names its command only to a page that has its key, and the key changes at every start. */
+function checkKey({ command }) {
+    isKeyStale = !command && sessionStorage.getItem(KEY) !== null;
+    tellServer(true);
 }
 
 /** The address that the terminal prints has a key behind "#". It allows actions, and goes with each of them as a header,
@@ -26,13 +36,15 @@ export function keepKey() {
     }
 }
 
-export const canAct = () => sessionStorage.getItem(KEY) !== null;
+export const canAct = () => sessionStorage.getItem(KEY) !== null && !isKeyStale;
 
 /** Says on the whole page whether the server is there. */
 function tellServer(isHere) {
     document.body.classList.toggle("lost", !isHere);
-    show($("#lost"), !isHere && [h("b", {}, "Disconnected from the server."),
-        " Start ", h("code", {}, `${about.program} ui`), " again, and the page will reconnect."]);
+    const restarted = isKeyStale && [h("b", {}, "The server has restarted."),
+        " To use the controls, open the new URL after “Web UI:” in its terminal."];
+    show($("#lost"), isHere ? restarted : [h("b", {}, "Disconnected from the server."),
+        " Start ", h("code", {}, about.command ?? `${about.program} ui`), " again, and the page will reconnect."]);
 }
 
 async function read(answer) {

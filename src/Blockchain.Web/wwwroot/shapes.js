@@ -1,5 +1,5 @@
 // The parts of the space-time diagram as SVG. Each is drawn from a run and a grid that says where moments and processes
-// are, and by how much text is enlarged: { x(t), y(p), height, lastLine, textScale }.
+// are, and by how much text is enlarged: { x(t), y(p), name(p), height, lastLine, textScale }.
 import { s, tint } from "./dom.js";
 import { purpose } from "./story.js";
 
@@ -8,7 +8,7 @@ const BAND = 19;
 const BELOW_LINE = 7;
 const LETTER = 6.3;
 const LEAST_WIDTH = 3;
-const MOST_LISTED = 8;
+const MOST_LISTED = 5;
 /** Students name their own messages, and those names must not become CSS classes. */
 const STYLED_KINDS = ["REPLY", "RELEASE", "APPLY", "RECEIPT", "REFUSED"];
 
@@ -89,9 +89,16 @@ export function drawMessage(grid, message, x1, x2, part = 1) {
     return s("g", { class: classes.filter(Boolean).join(" "), "data-token": tokenKey(message) },
         s("line", { class: "touch", x1, y1, x2, y2 }),
         s("line", { class: "wire", x1, y1, x2: bx, y2: by }),
-        s("path", { d: head }),
+        !(message.isHeld && part === 1) && s("path", { d: head }),
         message.isLate && s("circle", { class: "fill", cx: x1, cy: y1, r: 8 }),
         grid.hasLabels && (part === 1 || grid.isSlide) && drawKind(grid, message));
+}
+
+/** A message that was held back: its arrow goes on along the receiver's line, to the step that delivered it. */
+export function drawHeld(grid, message) {
+    const [x1, x2, y] = [grid.x(message.received), grid.x(message.delivered) - 4, grid.y(message.to)];
+    return s("g", { class: `held ${styleOf(message)} ${tint(message.token.p)}`, "data-token": tokenKey(message) },
+        s("line", { class: "wire", x1, x2, y1: y, y2: y }), s("path", { class: "fill", d: `M${x2} ${y}l-9 -4v8Z` }));
 }
 
 const drawKind = (grid, { kind, from, isLate }) => s("text", {}, isLate && grid.isSlide
@@ -109,7 +116,7 @@ export function drawLost(grid, message) {
     return s("g", { class: `lost ${styleOf(message)} ${tint(message.token.p)}`, "data-token": tokenKey(message) },
         s("line", { class: "wire", x1: x, y1: y, x2: x + 16, y2: end }),
         s("path", { d: `M${x + 13} ${end + way * 6 - 5}l10 10m0 -10l-10 10` }),
-        grid.hasLabels && grid.isSlide && drawKind(grid, message));
+        grid.hasLabels && drawKind(grid, message));
 }
 
 /** A step, with the Lamport clock above it where there is room. It is small when it does not move the clock: a message
@@ -132,17 +139,17 @@ export function drawNote(grid, { t, p, text }) {
         s("text", { class: "number", x, y: y + 4.5 }, "!"), s("title", {}, text));
 }
 
-export const blockWidth = (grid, block) => Math.max(26, String(block.index).length * 7.2 * grid.textScale + 11);
+export const blockWidth = (grid, words) => words.length * 6.6 * grid.textScale + 14;
 
 /** The bank's order: a square, numbered where there is room, and struck out when the payment was aborted. */
-export function drawBlock(grid, block, hasNumber) {
+export function drawBlock(grid, block, words) {
     const x = grid.x(block.t);
     const y = grid.y(0);
-    const width = hasNumber ? blockWidth(grid, block) : 5;
+    const width = words ? blockWidth(grid, words) : 5;
     return s("g", { class: `square ${tint(block.token.p)}${block.aborted ? " aborted" : ""}${block.isCause ? " cause" : ""}`, "data-token": tokenKey(block) },
         s("rect", { x: x - width / 2, y: y - 10, width, height: 20, rx: Math.min(5, width / 2) }),
         block.aborted && s("path", { class: "struck", d: `M${x - width / 2 - 2} ${y + 11}l${width + 4} -22` }),
-        hasNumber && s("text", { x, y: y + 4 * grid.textScale }, String(block.index)),
+        words && s("text", { x, y: y + 4 * grid.textScale }, words),
         s("title", {}, `block ${block.index}: ${block.aborted ? "ABORT" : "SUCCESS"}`));
 }
 
@@ -151,12 +158,15 @@ export function drawView(grid, view, row) {
     const x = grid.x(view.t);
     return s("g", { class: "view" },
         s("line", { x1: x, x2: x, y1: 34, y2: grid.height - 12 }),
-        row >= 0 && s("text", { x: x + 5, y: 44 + row * 13 * grid.textScale }, viewWords(view)));
+        row >= 0 && s("text", { x: x + 5, y: 44 + row * 13 * grid.textScale }, viewWords(grid, view)));
 }
 
-const viewWords = ({ epoch, members }) =>
-    `view ${epoch}: ${members.length > MOST_LISTED ? `${members.length} members` : members.join(" ") || "empty"}`;
-export const viewWidth = (grid, view) => textWidth(grid, viewWords(view)) + 8;
+function viewWords(grid, { epoch, members }) {
+    const names = members.length > MOST_LISTED ? `${members.length} members` : members.map(grid.name).join(", ").replaceAll("client ", "");
+    return `lock group: ${names || "empty"} (view ${epoch})`;
+}
+
+export const viewWidth = (grid, view) => textWidth(grid, viewWords(grid, view)) + 8;
 
 /** The time in which a process does not run. */
 export function drawGap(grid, p, gap, edge) {

@@ -12,7 +12,11 @@ export function describe(run, step) {
         const sends = step.out.map(message => `sends ${message.m} to ${party(message.to)}`);
         return [step.node.input, ...sends, ...step.inside ? ["holds the lock"] : [], ...nodeOutput(step)].join("; ");
     }
-    const received = step.in ? [`receives ${step.in.m} ${keyOf(step.in.token)} from ${party(step.in.from)}`] : [];
+    const named = message => `${message.m} ${keyOf(message.token)} from ${party(message.from)}`;
+    const received = [
+        ...step.in ? [`receives ${named(step.in)}${step.delivered?.length === 0 ? " without delivering it" : ""}`] : [],
+        ...(step.delivered ?? []).map(message => `delivers ${named(message)}`),
+    ];
     const told = step.tell.map(({ k: kind, token, epoch, members, index }) => ({
         requested: () => `requests the lock with ${keyOf(token)}`,
         entered: () => `enters with ${keyOf(token)}`,
@@ -20,7 +24,7 @@ export function describe(run, step) {
         settled: () => `block ${index} is final`,
         reordered: () => `inserts late block ${index} and rehashes the blocks after it`,
         ordered: () => `appends block ${index} for ${keyOf(token)}`,
-        view: () => `view ${epoch} has ${members.length ? `members ${members.join(" ")}` : "no members"}`,
+        view: () => `view ${epoch} has ${members.length ? `members ${members.map(party).join(", ")}` : "no members"}`,
     }[kind]()));
     const sent = new Map();
     for (const message of step.out) {

@@ -1,9 +1,8 @@
 // The state at a moment in a sentence or two.
 import { explain } from "./breach.js";
 import { count, list, who } from "./dom.js";
-import { keyOf } from "./history.js";
+import { absenceOf, keyOf } from "./history.js";
 import { labStory } from "./lab.js";
-import { unheardByRelayed } from "./relayed.js";
 import { reorderStory } from "./replicas.js";
 
 const MANY = 2;
@@ -41,7 +40,30 @@ export function story(run, t) {
     if (note && !(run.stepFrom(note.t, 1) > note.t && run.stepFrom(note.t, 1) <= t)) {
         return { head: [named(run, note), ` ${note.text}`], rest: [] };
     }
-    return run.isLab ? labStory(run, t) : reorderStory(run, t) ?? lockStory(run, t);
+    return run.isLab ? labStory(run, t) : reorderStory(run, t) ?? sleepStory(run, t) ?? lockStory(run, t);
+}
+
+/** After the bank has given up on a sleeping phone. The repeated requests have their own captions while they are open. */
+function sleepStory(run, t) {
+    const view = run.viewAt(t);
+    // These phrases are in ViewCauses.cs.
+    const hasTimedOut = name => ["silent for a lease", "has no link"].some(why => view?.cause?.split("; ").includes(`${name} ${why}`));
+    const sleepers = run.clients.filter(({ p, name }) => run.gapOf(p, t)?.isAsleep && hasTimedOut(name));
+    if (sleepers.length === 0) {
+        return undefined;
+    }
+    const voided = run.turns.filter(turn => turn.t < view.t && !(turn.left < view.t) && !(turn.ordered < view.t) && view.members.includes(turn.p));
+    const since = run.turns.filter(turn => turn.t > view.t && turn.t <= t);
+    if (since.length > voided.length || since.some(turn => !(turn.left <= t))) {
+        return undefined;
+    }
+    const absent = list(sleepers.map(one => one.name));
+    const retries = list(voided.map(turn => `${run.name(turn.p)}'s ${turn.key}`));
+    return {
+        head: [`The bank has timed out ${absent}.`],
+        rest: [`Nobody can tell a sleeping phone from a crashed one, so the bank formed a new lock group without ${absent}.`,
+            retries && ` That voids every open request: ${retries} must be made again, with a new timestamp.`],
+    };
 }
 
 function lockStory(run, t) {
@@ -70,10 +92,10 @@ function lockStory(run, t) {
         return { head, rest: waiting.length || others.length ? rest : ["Only one client may be in the critical section at a time. No other request is pending."] };
     }
     if (waiting.length && run.gapOf(waiting[0].p, t)) {
-        return { isBad: true, head: [named(run, waiting[0]), " is next, but is paused."], rest: ["The others continue once the bank removes it from the view."] };
+        return { isBad: true, head: [named(run, waiting[0]), ` is next, but is ${run.gapOf(waiting[0].p, t).isAsleep ? "asleep" : "paused"}.`], rest: ["The others continue once the bank removes it from the view."] };
     }
     if (waiting.length) {
-        const isSure = !run.isRelayed(waiting[0].p) && missingFor(run, waiting[0], undefined, t).unheard.length === 0;
+        const isSure = !run.isUnobserved(waiting[0].p, t) && missingFor(run, waiting[0], undefined, t).unheard.length === 0;
         return { head: [named(run, waiting[0]), isSure ? " is next." : " is first in line."], rest };
     }
     return run.turns.length
@@ -136,7 +158,7 @@ function tellWaiting(run, [first, ...later], inside, t) {
         gone.length > 0 && ` ${name} is waiting for a RELEASE from ${names(run, gone, t)}.`,
         dead.length > 0 && ` ${names(run, dead, t)} ${dead.length > 1 ? "are" : "is"} not running: ${name} waits until the bank removes ${dead.length > 1 ? "them" : "it"} from the view.`,
         unheard.length > 0 && tellUnheard(run, first, unheard, inside, t),
-        !inside && !gone.length && !dead.length && !unheard.length && !run.isRelayed(first.p)
+        !inside && !gone.length && !dead.length && !unheard.length && !run.isUnobserved(first.p, t)
             && ` All others have replied, so ${name} enters now.`,
         ...order, more ? `, and then ${more} others` : "", later.length ? "." : "",
     ].filter(Boolean);
@@ -144,9 +166,12 @@ function tellWaiting(run, [first, ...later], inside, t) {
 
 /** Whom the first of those who wait waits for: { gone, dead, unheard }. Who is gone has left, and it has not heard of that. */
 function missingFor(run, first, inside, t) {
+    if (run.isUnobserved(first.p, t)) {
+        return { gone: [], dead: [], unheard: [] };
+    }
     const { gone, dead } = aheadOf(run, first.p, t);
     const known = [inside?.p, ...gone, ...dead];
-    const unheard = run.isRelayed(first.p) ? unheardByRelayed(run, first, t) : run.missingAt(first.p, t).unheard;
+    const { unheard } = run.missingAt(first.p, t);
     return { gone, dead, unheard: unheard.filter(p => !known.includes(p)) };
 }
 
@@ -181,7 +206,7 @@ function tellStale(run, others, holders) {
 export function state(run, p, t) {
     const gap = run.gapOf(p, t);
     if (gap) {
-        return { kind: "bad", text: gap.isPaused ? "paused" : "not running" };
+        return { kind: "bad", text: absenceOf(gap) };
     }
     if (!run.isPresent(p, t)) {
         return { kind: "idle", text: "not connected" };
@@ -200,7 +225,7 @@ export function state(run, p, t) {
     if (run.isLab) {
         return { kind: "wait", text: "waiting" };
     }
-    if (run.isRelayed(p)) {
+    if (run.isUnobserved(p, t)) {
         return { kind: "wait", text: "has requested the lock" };
     }
     const { there, gone, dead } = aheadOf(run, p, t);

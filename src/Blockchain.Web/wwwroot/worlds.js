@@ -6,6 +6,7 @@ import { onKeys } from "./keys.js";
 import { play, playbackLayout } from "./playback.js";
 import { PLAYER_KEYS } from "./player.js";
 import { about, get, getLines } from "./server.js";
+import { findRoom } from "./vote.js";
 
 export const keys = [...PLAYER_KEYS.filter(([key]) => key !== "Esc"), ["L", "next lesson"]];
 
@@ -78,6 +79,7 @@ async function showAddress() {
         network?.element.toggleAttribute("inert", false);
         show($("#story h1"), "This simulation cannot be run.");
         show($("#quiz"));
+        findRoom()?.ask();
         show($("#story > p"), h("span", { class: "bad" }, fault.message));
     }
 }
@@ -104,8 +106,10 @@ async function simulate(address) {
 /** Plays a script whose messages the reader can direct. */
 async function playScript(script, lesson) {
     const lines = await simulate(`api/worlds/script?${new URLSearchParams({ text: script })}`);
-    const title = lesson?.question ?? (lines.at(-1).violation ? "This scenario violates an invariant." : "Custom scenario");
-    player = play({ title, lines, script, lesson }, message => {
+    const own = script !== lesson?.text && await get(`api/worlds/lesson?${new URLSearchParams({ text: script })}`);
+    const question = own.question && own.guesses.length > 0 ? { ...own, text: lesson?.text ?? script } : lesson;
+    const title = question?.question ?? (lines.at(-1).violation ? "This scenario violates an invariant." : "Custom scenario");
+    player = play({ title, lines, script, lesson: question }, findRoom(), message => {
         $(".script")?.setAttribute("open", "");
         network.choose(message);
         network.element.scrollIntoView({ block: "nearest" });
@@ -137,7 +141,7 @@ async function playSeed(query) {
     const without = query.get("without");
     const world = `${without ? `Without ${list(without.split(","))}, s` : "S"}eed ${query.get("seed")}`;
     const lines = await simulate(address);
-    player = play({ title: `${world} ${lines.at(-1).violation ? "violates an invariant" : "passes"}.`, lines });
+    player = play({ title: `${world} ${lines.at(-1).violation ? "violates an invariant" : "passes"}.`, lines }, findRoom());
     const { run } = player;
     const entered = Math.max(...run.turns.map(turn => turn.entered ?? -Infinity));
     if (!run.verdict?.violation && entered > -Infinity) {

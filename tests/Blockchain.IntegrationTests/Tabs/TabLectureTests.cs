@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Blockchain.Benchmarks.Distance;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests;
 using Blockchain.WebTests.Support;
@@ -6,7 +7,8 @@ using Microsoft.Playwright;
 
 namespace Blockchain.IntegrationTests.Tabs;
 
-/// <summary>The lecture of docs/teaching.md, with its command, behind its nginx configuration.</summary>
+/// <summary>The lecture of docs/teaching.md, with its command, behind its nginx configuration. The phones are
+/// 100 ms away, and their clocks are minutes apart.</summary>
 [Collection(TabCollection.Name)]
 public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
 {
@@ -18,6 +20,8 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
     private readonly Phone _ann = new(browser), _ben = new(browser), _rude = new(browser), _late = new(browser);
     private readonly Phone _projector = new(browser);
     private readonly List<ProcessRunner> _processes = [];
+    private readonly DelayLine _line = new(TimeSpan.FromMilliseconds(100));
+    private DelayProxy? _network;
     private string _site = null!;
 
     private IPage Screen => _projector.Page;
@@ -31,6 +35,8 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
             await each.DisposeAsync();
         }
 
+        _network?.Dispose();
+        _line.Dispose();
         _data.Dispose();
     }
 
@@ -44,6 +50,8 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await ChooseStageAsync();
         await RaceStageAsync();
         await SleepAsync();
+        await CheckDiagramAsync("the lecture so far");
+        await AskLessonAsync();
         await RaceEveryoneAsync();
         await RemoveAndLockAsync();
         await StartNewClassAsync();
@@ -55,9 +63,12 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
     private static ILocator Button(IPage page, string name) =>
         page.GetByRole(AriaRole.Button, new() { NameRegex = new Regex($"^{name}") }).First;
 
-    private static async Task EnterAsync(Phone phone, string name)
+    private static async Task EnterAsync(Phone phone, string name, int minutesAhead = 0)
     {
+        const string SetClock = "minutes => { const { now } = Date; Date.now = () => now() + minutes * 60_000; }";
         await phone.TypeAsync("Your name", name);
+        await phone.Page.EvaluateAsync(SetClock, minutesAhead);
+        await phone.Page.Workers[^1].EvaluateAsync<object>(SetClock, minutesAhead);
         await phone.Page.Keyboard.PressAsync("Enter");
     }
 
@@ -71,7 +82,8 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
     private async Task StartAsync()
     {
         (int port, int webPort) = (Ports.Free(), Ports.Free());
-        _site = $"https://bank.test:{port}";
+        _network = new DelayProxy(_line, port);
+        _site = $"https://bank.test:{_network.Port}";
         string guide = await File.ReadAllTextAsync(Repository.PathOf("docs", "teaching.md"));
         string[] command = Regex.Match(guide, "scripts/blockchain (ui --join .*)").Groups[1].Value
             .Replace("https://class.example.org", _site).Replace("~/", "").Split(' ');
@@ -98,7 +110,13 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         foreach ((Phone phone, string name) in new[] { (_ben, "ben"), (_rude, Rude), (_late, "late") })
         {
             await phone.OpenAsync(link);
-            await EnterAsync(phone, name);
+            if (phone == _late)
+            {
+                await EnterAsync(phone, "ann");
+                await phone.SeeAsync("That name is taken. Choose another.");
+            }
+
+            await EnterAsync(phone, name, minutesAhead: phone == _ben ? 4 : -7);
             await phone.OnAsync(phone == _late ? "The class is full" : name);
         }
 
@@ -124,6 +142,10 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await _rude.GoAsync("Class", Rude);
         await _rude.SeeAsync("9.00");
 
+        await PressAsync("Class");
+        await Screen.Locator(".lobby").GetByText("ben").ClickAsync();
+        await Screen.Locator("[aria-label=Stage] button:focus").WaitForAsync();
+        await Screen.Keyboard.PressAsync("Escape");
         await ControlAsync("Choose at random");
         await Task.WhenAll(_ann.SeeAsync("On stage"), _ben.SeeAsync("On stage"), _rude.SeeAsync("On stage"));
         await _projector.SeeAsync("3 clients, bank up");
@@ -133,6 +155,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await _projector.SeeAsync("3 clients, bank up");
         await Button(_ben.Page, "Pay 0.10 to ann").ClickAsync();
         await _ben.SeeAsync("Paid 0.10 to ann");
+        await Assertions.Expect(_ben.Page.Locator("button.main")).ToBeFocusedAsync();
     }
 
     private async Task RaceStageAsync()
@@ -143,16 +166,18 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await Task.WhenAll(stage.Select(phone => Button(phone.Page, "Pay now!").ClickAsync()));
         await Assertions.Expect(_ann.Page.Locator(".requests li")).Not.ToHaveCountAsync(0, new() { Timeout = 30_000 });
         await ExpectNoScrollingAsync(_ann.Page, 390, 660);
-        await _projector.SeeAsync("3 of 3 have paid");
         await Task.WhenAll(stage.Select(phone => phone.SeeAsync("of 3.")));
 
+        await AnswerAsync(0, 1, 1);
         await Screen.ReloadAsync();
-        await Screen.Locator(".race .message.release").Nth(5)
-            .WaitForAsync(new() { State = WaitForSelectorState.Attached });
-        (await Screen.Locator(".race .message.reply").CountAsync()).Should().Be(6, "each entry takes 3(N-1) messages");
-        (await Screen.Locator(".order .token").AllInnerTextsAsync()).Select(text => text.Split(',').Select(int.Parse))
-            .Select(token => (token.First(), token.Last())).Should().HaveCount(3).And.BeInAscendingOrder();
-        await _projector.SeeAsync("A phone with a delay receives it later.");
+        await _projector.SeeAsync("3 answers");
+        (await Screen.InnerTextAsync("main")).Should().NotContainAny("wins", "%");
+        await ClickOnAsync("2 (67%)");
+        await ClickOnAsync("wins with timestamp");
+        Regex.Matches(await Screen.InnerTextAsync("#story > p"), @"\((\d+),(\d+)\)")
+            .Select(token => (int.Parse(token.Groups[1].Value), int.Parse(token.Groups[2].Value)))
+            .Should().HaveCount(3).And.BeInAscendingOrder();
+        (await CheckDiagramAsync("the race")).Should().Be(24, "each entry takes 3(N-1) messages and a bank call");
         await ExpectNoScrollingAsync(Screen, 1280, 720);
         await PressAsync("Dismiss");
         await ControlAsync("Clear delays");
@@ -161,17 +186,73 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
 
     private async Task SleepAsync()
     {
-        await SetHiddenAsync(true);
+        // The delay keeps ben from replying before his phone is locked, however busy the machine is.
+        await _ben.Page.GetByLabel("Delay").SelectOptionAsync("Delay 2 s");
+        await PressAsync("Class");
+        await Screen.Locator(".lobby li", new() { HasText = "ben" }).GetByText("delay 2 s").WaitForAsync();
+        await PressAsync("Close");
+        int[] renderers = await _ben.ProcessesAsync("renderer");
         await Button(_ann.Page, "Pay 0.10").ClickAsync();
-        await Screen.Locator(".heads .name").GetByText("ben")
-            .WaitForAsync(new() { State = WaitForSelectorState.Detached });
-        await _ann.SeeAsync("Paid 0.10 to carol");
-        await SetHiddenAsync(false);
-        await _ben.SeeAsync("Audience");
+        Array.ForEach(renderers, id => UnixSignals.Send(id, UnixSignal.Stop));
+        try
+        {
+            await _projector.SeeAsync("The bank has timed out ben.");
+            await _projector.SeeAsync("must be made again");
+            await Screen.Locator(".heads [data-process='5']").GetByText("asleep").WaitForAsync();
+            await Screen.Locator(".diagram .lost.request").WaitForAsync();
+            await _ann.SeeAsync("Paid 0.10 to carol");
+        }
+        finally
+        {
+            Array.ForEach(renderers, id => UnixSignals.Send(id, UnixSignal.Continue));
+        }
 
-        Task SetHiddenAsync(bool isHidden) => _ben.Page.EvaluateAsync(
-            "value => Object.defineProperty(document, 'hidden', { value, configurable: true }) && null", isHidden);
+        await _projector.SeeAsync("3 clients, bank up");
+        await _ben.SeeAsync("On stage");
     }
+
+    private async Task AskLessonAsync()
+    {
+        await Screen.Locator("nav").GetByText("Lessons").ClickAsync();
+        await _ann.Page.Locator(".ballot button").Nth(1).ClickAsync();
+        await AnswerAsync(0, 0, 2);
+        await _ann.CheckAsync("class-vote");
+        await ClickOnAsync("2 (67%)");
+        await Screen.Keyboard.PressAsync("a");
+        await Task.WhenAll(new[] { _ann, _ben, _rude }.Select(phone => phone.SeeAsync("shows only totals")));
+        await AnswerAsync(1, 1, 1);
+        await ClickOnAsync("3 (100%)");
+        await _projector.SeeAsync("2 (67%)");
+        await Screen.Locator("nav").GetByText("Live").ClickAsync();
+        await PressAsync("Class");
+        string csv = await SaveAsync(() => PressAsync("Save answers"));
+        string.Concat(csv.Trim().Split('\n')[1..].Select(row => row[^1])).Should().Be("120" + "201" + "030");
+        await PressAsync("Close");
+    }
+
+    private async Task AnswerAsync(params int[] choices)
+    {
+        await Task.WhenAll(new[] { _ann, _ben, _rude }.Zip(choices, async (phone, choice) =>
+        {
+            ILocator button = phone.Page.Locator(".ballot button").Nth(choice);
+            await button.ClickAsync();
+            await button.And(phone.Page.Locator("[aria-pressed=true]")).WaitForAsync();
+            await phone.SeeAsync("Counted.");
+        }));
+        await _projector.SeeAsync("3 answers");
+    }
+
+    private async Task ClickOnAsync(string expected)
+    {
+        await Screen.Keyboard.PressAsync("PageDown");
+        await _projector.SeeAsync(expected);
+    }
+
+    private async Task<int> CheckDiagramAsync(string name) => await ClockCondition.CheckAsync(
+        Screen, await SaveAsync(() => Screen.Locator(".save").SelectOptionAsync("jsonl")), name);
+
+    private async Task<string> SaveAsync(Func<Task> save) =>
+        await File.ReadAllTextAsync(await (await Screen.RunAndWaitForDownloadAsync(save)).PathAsync());
 
     private async Task RaceEveryoneAsync()
     {
@@ -182,7 +263,9 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await _ann.SeeAsync("of 2.");
         await Button(_ben.Page, "Pay now!").ClickAsync();
         await _ben.SeeAsync("You finished 3rd of 3");
-        await Screen.Locator(".race .heads .name").GetByText(Rude).WaitForAsync();
+        await Screen.Locator(".rounds").GetByText(Rude).WaitForAsync();
+        await _projector.SeeAsync("without holding the lock");
+        (await Screen.Locator(".diagram").CountAsync()).Should().Be(0);
     }
 
     private async Task RemoveAndLockAsync()
@@ -191,7 +274,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await ControlAsync($"Remove {Rude}");
         await ControlAsync("Lock joining");
         await _rude.OnAsync("You have been removed");
-        await Screen.Locator(".race .heads .name").GetByText("removed#6").WaitForAsync();
+        await Screen.Locator(".rounds").GetByText("removed#6").WaitForAsync();
         (await Screen.InnerTextAsync("main")).Should().NotContain(Rude);
         await PressAsync("Dismiss");
         await _ben.GoAsync("Account", "ben");
@@ -210,6 +293,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await ControlAsync("Unlock joining");
         await _late.PressAsync("Try again");
         await _late.SeeAsync("Pay 0.10 to ben");
+        await _rude.SeeAsync("Join with another name");
     }
 
     private async Task StartNewClassAsync()

@@ -68,9 +68,9 @@ public sealed class RelayedClientTests(Chromium browser)
         TellRequest(bank, from: 77, to: 90);
 
         await page.Locator("li[data-process='77']").GetByText("has requested the lock").WaitForAsync();
-        await Assertions.Expect(page.Locator(".diagram .message")).ToHaveCountAsync(1);
-        (await page.Locator("li[data-process='77']").InnerTextAsync()).Should().Contain("queue not visible");
-        (await page.Locator(".heads [data-process='77'] .clock").TextContentAsync()).Should().Be("clock ≥ 7");
+        (await page.Locator(".diagram .message").CountAsync()).Should().Be(0, "nobody has seen it arrive");
+        (await page.Locator("li[data-process='77']").InnerTextAsync()).Should().Contain("only its own screen");
+        (await page.Locator(".heads [data-process='77'] .clock").TextContentAsync()).Should().BeEmpty();
         (await page.Locator("#story").InnerTextAsync()).Should().Contain("first in line").And.NotContain("replied");
         (await page.Locator(".heads [data-process]").CountAsync()).Should().Be(6);
         (await page.Locator(".roster button").CountAsync()).Should().Be(100);
@@ -116,25 +116,6 @@ public sealed class RelayedClientTests(Chromium browser)
             """);
 
         masked.Should().Be("""{"status":"ABORT","trace":["removed#4 pays abort.2, then removed#5."]}""");
-    }
-
-    [BrowserFact]
-    public async Task The_caption_names_the_members_that_a_tab_has_no_later_timestamp_from()
-    {
-        await using FakeBank bank = await FakeBank.StartAsync();
-        bank.Followers = [.. Enumerable.Range(2, 4).Select(id => new MemberDto(id, ""))];
-        await using Site site = await Site.StartAsync(new UiOptions { Bank = bank.Address });
-        await using Tab tab = await browser.OpenAsync(site.PageOf("/"));
-        const string Reply = """{"m":"REPLY","from":3,"to":2,"e":2,"seq":1,"c":9,"token":{"c":7,"p":2}}""";
-        const string Earlier = """{"m":"RELEASE","from":5,"to":2,"e":2,"seq":1,"c":6,"token":{"c":1,"p":5}}""";
-
-        TellStep(bank, "null", sent: "", """{"k":"view","epoch":2,"members":[2,3,4,5]}""");
-        TellRequest(bank, from: 2, to: 3);
-        TellRequest(bank, from: 4, to: 2);
-        TellStep(bank, Earlier, Earlier, told: "");
-        TellStep(bank, Reply, Reply, told: "");
-
-        await tab.Page.Locator("#story").GetByText("must hear from client-5 to").WaitForAsync();
     }
 
     [BrowserFact]

@@ -20,7 +20,7 @@ public sealed class TeachingTests(Chromium browser)
     {
         await using Site site = await Site.StartAsync(new UiOptions());
         await using Tab tab = await browser.OpenAsync(site.PageOf("/worlds"));
-        ILocator answer = tab.Page.GetByText("no two are equal");
+        ILocator answer = tab.Page.Locator("#story").GetByText("no two are equal");
 
         await tab.Page.GetByText("Neither: they deadlock.").ClickAsync();
         (await tab.Page.Locator(".now .token + .token").CountAsync()).Should().Be(0, "a sorted queue is the answer");
@@ -28,6 +28,54 @@ public sealed class TeachingTests(Chromium browser)
         await tab.Page.GetByText("The one with the lower client ID.").ClickAsync();
 
         (await answer.IsVisibleAsync()).Should().BeTrue();
+    }
+
+    [BrowserFact]
+    public async Task A_clicker_stops_at_the_question_and_only_its_reveal_marks_the_guilty_messages()
+    {
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/worlds?lesson=overtaken"));
+        await tab.Page.GetByLabel("Time scale").FocusAsync();
+        (string Key, string Caption, bool IsMarked)[] clicks =
+        [
+            ("PageUp", "first in line", false), ("PageDown", "Choose an answer", false),
+            ("PageDown", "Both enter.", true), ("PageDown", "holds the lock", true), ("PageUp", "Both enter.", true),
+            ("PageUp", "Choose an answer", false),
+        ];
+
+        foreach ((string key, string caption, bool isMarked) in clicks)
+        {
+            await tab.Page.Keyboard.PressAsync(key);
+
+            (await tab.Page.InnerTextAsync("#story > p")).Should().Contain(caption);
+            (await tab.Page.Locator(".wire").EvaluateAllAsync<bool>(
+                "all => all.some(wire => getComputedStyle(wire).stroke === 'rgb(189, 31, 30)')")).Should().Be(isMarked);
+        }
+    }
+
+    [BrowserFact]
+    public async Task A_lecturers_own_scenario_asks_its_question()
+    {
+        const string Script = "question Is <b> text?\nguess No\ncorrect Yes\nanswer Always.\nat 0ms 1 pays 2 1.00";
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(site.PageOf($"/worlds?script={Uri.EscapeDataString(Script)}"));
+
+        await tab.Page.Locator(".guesses").GetByText("Yes").ClickAsync();
+
+        (await tab.Page.InnerTextAsync("#story")).Should().ContainAll("Is <b> text?", "Correct.", "Always.");
+    }
+
+    [BrowserFact]
+    public async Task A_page_with_the_key_of_an_earlier_start_says_so_at_the_top()
+    {
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(new Uri($"{site.Origin}/#key=0123"));
+        await Assertions.Expect(tab.Page.GetByText("open the new URL")).ToBeInViewportAsync(new() { Timeout = 30_000 });
+
+        await tab.Page.GotoAsync(site.PageOf("/worlds").ToString());
+
+        await tab.Page.Locator(".guesses").WaitForAsync();
+        (await tab.Page.InnerTextAsync("#lost")).Should().BeEmpty();
     }
 
     [BrowserFact]

@@ -27,7 +27,7 @@ public sealed class ProjectorTests(Chromium browser)
             const faults = new Set();
             const check = () => {
                 const report = (what, element) => faults.add(`${what}: ${element.textContent}`);
-                for (const part of all("#story h1, .guesses, .diagram, .tree, .now .queue, .replicas li")) {
+                for (const part of all("#story, .guesses, .diagram, .tree, .now .queue, .replicas li")) {
                     const { top, right, bottom } = boxOf(part);
                     if (top < 0 || right > innerWidth || bottom > innerHeight) report("off screen", part);
                 }
@@ -55,6 +55,14 @@ public sealed class ProjectorTests(Chromium browser)
             };
             const state = () => document.querySelector("#player").innerHTML;
             await new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve)));
+            if (isStepwise) {
+                // The explanation must fit too. It may make the diagram smaller.
+                for (const key of ["PageDown", "PageUp"]) {
+                    dispatchEvent(new KeyboardEvent("keydown", { key }));
+                    await new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve)));
+                    check();
+                }
+            }
             for (let before = "", steps = 0; before !== state() && steps < 100; steps++) {
                 check();
                 before = state();

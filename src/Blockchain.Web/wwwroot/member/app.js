@@ -182,7 +182,7 @@ async function refresh() {
     const open = openAccount();
     const subject = JSON.stringify(open ? [open.publicKey, open.account.publicKey, location.hash]
         : [state.running?.name, !state.running?.account, state.running?.isReplacingKey, state.recovery, state.stopped,
-            lecture.isOver]);
+            lecture.isOver, state.stopped && lecture.isLocked]);
     if (subject !== drawn) {
         drawn = subject;
         await draw(state);

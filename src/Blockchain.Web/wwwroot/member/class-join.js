@@ -1,7 +1,7 @@
 // A student's screens before the account is open, and after it has stopped.
 import { h } from "../dom.js";
 import { post } from "./api.js";
-import { checkForEnd } from "./class.js";
+import { checkForEnd, lecture } from "./class.js";
 import { host } from "./host.js";
 import { action, actions, field, form, hint, input, note, page, replace } from "./parts.js";
 
@@ -53,6 +53,10 @@ export function classWelcome(accounts) {
         const otherWay = h("button", { type: "button", hidden: true, onclick: () => replace(element, askCode()) },
             "Type the join code");
         const join = () => post("/page/join", { invitation, name: name.value }).catch(async error => {
+            if (/ is taken\./.test(error.message)) {
+                throw new Error("that name is taken. Choose another.");
+            }
+
             // The link may be from an earlier class.
             otherWay.hidden = false;
             await checkForEnd();
@@ -72,7 +76,8 @@ export function classStopped({ name, cause }) {
     const [title, advice, startOver] = CAUSES[cause] ?? [];
     const button = startOver ? action(startOver, () => post("/page/close"))
         : action("Try again", () => post("/page/open", { name }));
-    return title ? page(title, h("div", { role: "alert" }, note("plain", advice)), button) : undefined;
+    const rename = cause === "suspended" && !lecture.isLocked && action("Join with another name", () => post("/page/close"));
+    return title ? page(title, h("div", { role: "alert" }, note("plain", advice)), actions(button, rename)) : undefined;
 }
 
 export function classOver() {

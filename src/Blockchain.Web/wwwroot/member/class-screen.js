@@ -1,6 +1,7 @@
 // A student's screen: everything that a lecture needs, on a small phone and without scrolling.
 import { h, list, ordinal, show, tokenChip } from "../dom.js";
 import { post } from "./api.js";
+import { ballot } from "./class-vote.js";
 import { lecture } from "./class.js";
 import { newKey } from "./drafts.js";
 import { failure } from "./parts.js";
@@ -65,8 +66,9 @@ export function classScreen(open) {
     const button = h("button", { class: "main", onclick: tap });
     const delay = h("select", { "aria-label": "Delay of incoming messages", onchange: setDelay },
         DELAYS_MS.map(ms => h("option", { value: ms }, ms ? `Delay ${ms / 1000} s` : "No delay")));
+    const question = ballot(answer => send("/page/answer", answer));
     const element = h("div", { class: "screen class-screen" },
-        h("div", { class: "student" }, h("h1", { tabindex: -1, translate: "no" }, open.name), role, delay),
+        h("div", { class: "student" }, h("h1", { tabindex: -1, translate: "no" }, open.name), role, delay), question.element,
         h("div", { class: "card numbers" }, h("p", {}, "Balance", balance), h("p", {}, "Lamport clock", clock)),
         h("section", {}, h("h2", {}, "Request queue (clock, client)"), requests),
         h("p", { class: "awaited" }, "Waiting for: ", waiting), news, trouble, button);
@@ -84,8 +86,7 @@ export function classScreen(open) {
     }
 
     function tap() {
-        const body = lecture.state && offer(lecture.state).tap;
-        button.disabled = true;
+        const body = !isBusy && lecture.state !== outdated && lecture.state && offer(lecture.state).tap;
         return body && send("/page/class", body);
     }
 
@@ -103,7 +104,10 @@ export function classScreen(open) {
         show(waiting, names(state.waitingFor) || "nobody");
         show(news, race && h("b", {}, race, " "), (!race || state.race?.hasEntered) && state.result);
         show(button, label);
-        button.disabled = !body || !isSettled;
+        question.draw(state.vote);
+
+        // A disabled button would lose the focus.
+        body && isSettled ? button.removeAttribute("aria-disabled") : button.setAttribute("aria-disabled", "true");
         delay.hidden = !state.isOnStage;
         delay.value = isSettled ? state.delayMs : delay.value;
     }

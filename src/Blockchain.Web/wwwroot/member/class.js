@@ -1,4 +1,4 @@
-// What the lecturer wants of a tab in a class. Polling is what keeps a student on the stage.
+// What the lecturer wants of a tab in a class. Polling is what tells the projector that a phone is awake.
 import { get } from "./api.js";
 import { host } from "./host.js";
 import { hideNames, mask } from "./names.js";
@@ -11,6 +11,8 @@ const END_CHECK_MS = 5000;
 export const lecture = {
     /** Whether another ledger has replaced this page's. */
     isOver: false,
+    /** Whether new accounts were refused at the last check. */
+    isLocked: false,
     /** Null until the account is open. @type {ClassState | null} */
     state: null,
 };
@@ -23,8 +25,25 @@ export async function checkForEnd() {
         checkedMs = performance.now();
         const config = await fetch("/client.json").then(response => response.json()).catch(() => ({}));
         lecture.isOver ||= (config.pin ?? host.pin) !== host.pin;
+        lecture.isLocked = config.isLocked === true;
     }
 }
+
+/** @type {Promise<WakeLockSentinel | null> | undefined} */
+let wakeLock;
+
+/** Only HTTPS has wake locks, and a browser may refuse one. @param {boolean} isWanted */
+function keepScreenOn(isWanted) {
+    if (isWanted) {
+        wakeLock ??= navigator.wakeLock?.request("screen").catch(() => null);
+    } else {
+        wakeLock?.then(held => held?.release());
+        wakeLock = undefined;
+    }
+}
+
+// A hidden page loses its lock, so the next poll asks again.
+document.addEventListener("visibilitychange", () => keepScreenOn(false));
 
 /** @type {Promise<void> | undefined} */
 let first;
@@ -36,7 +55,8 @@ export function followClass(onNamesHidden) {
         const state = document.hidden ? null : await get("/page/class").catch(() => null);
         if (state) {
             const hasChanged = hideNames(state.removed.map(({ id, hiddenName }) => ({ id, name: hiddenName })));
-            lecture.state = mask(state);
+            lecture.state = { ...mask({ ...state, vote: null }), vote: state.vote };
+            keepScreenOn(state.isOnStage);
             if (hasChanged) {
                 onNamesHidden();
             }

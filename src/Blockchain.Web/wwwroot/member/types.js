@@ -52,8 +52,11 @@
  *     output: string[] }} AlgorithmState
  * @typedef {{ notice: { startMs: number, isEntrant: boolean, isRunning: boolean, place: number, finished: number },
  *     localStartMs: number, hasEntered: boolean }} OwnRace
+ * @typedef {{ id: number, question: { text: string, choices: string[] }, choice: number | null,
+ *     isCounted: boolean }} OwnVote
  * @typedef {{ isOnStage: boolean, lock: LockStatus, delayMs: number, payee: string | null, waitingFor: string[],
- *     result: string | null, race: OwnRace | null, removed: { id: number, hiddenName: string }[] }} ClassState
+ *     result: string | null, race: OwnRace | null, removed: { id: number, hiddenName: string }[],
+ *     vote: OwnVote | null }} ClassState
  */
 
 /**

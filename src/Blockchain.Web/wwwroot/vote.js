@@ -1,0 +1,82 @@
+// The room's answers to the question on the projector: first only their number, and then their distribution.
+import { control, lecture, onLecture } from "./class.js";
+import { count, h, show } from "./dom.js";
+import { onKeys } from "./keys.js";
+import { letterOf } from "./quiz.js";
+import { canAct } from "./server.js";
+
+export const VOTE_KEY = ["A", "ask the room again"];
+const SHOWN_ROUNDS = 2;
+
+/** @param {number[]} totals @param {number} round */
+function drawRound(totals, round) {
+    const all = totals.reduce((sum, each) => sum + each);
+    return h("div", { class: "round" }, h("span", {}, `Vote ${round + 1}`), totals.map((value, i) =>
+        h("label", {}, h("b", {}, letterOf(i)), h("progress", { value, max: all }),
+            `${value} (${Math.round(100 * value / all)}%)`)));
+}
+
+/** A lecturer's page has one, and other pages have none. */
+class Room {
+    #totals = h("div", { role: "status" });
+    #button = h("button", { onclick: () => this.#send(this.#vote?.isOpen ? "close" : "again") });
+    /** @type {import("./class.js").Question | undefined} */
+    #question;
+    #fault = "";
+    /** Requests go one by one, so that quick clicks keep their order. */
+    #sending = Promise.resolve();
+
+    element = h("div", { class: "votes" }, this.#totals, this.#button);
+
+    constructor() {
+        onLecture(() => this.#draw());
+        onKeys((/** @type {KeyboardEvent} */ { key }) =>
+            key.toLowerCase() === "a" && this.element.offsetParent && (() => this.#send("again")));
+    }
+
+    /** Another window may have asked something else since. */
+    get #vote() {
+        return JSON.stringify(lecture?.vote?.question) === JSON.stringify(this.#question) ? lecture?.vote : null;
+    }
+
+    /** Whether there is a distribution to show before the answer. */
+    get hasHiddenAnswers() {
+        return Number(this.#vote?.answers) > 0;
+    }
+
+    /** Puts a question on the phones, or takes the last one off. @param {import("./quiz.js").Lesson} [lesson] */
+    ask(lesson) {
+        this.#question = lesson && { text: lesson.question, choices: lesson.guesses };
+        this.#send(lesson ? "show" : "withdraw");
+    }
+
+    close() {
+        this.#send("close");
+    }
+
+    /** @param {string} action */
+    #send(action) {
+        const [route, question] = [`vote/${action === "again" && !this.#vote ? "show" : action}`, this.#question];
+        this.#sending = this.#sending.then(async () => {
+            this.#fault = await control(route, question);
+            this.#draw();
+        });
+    }
+
+    #draw() {
+        const { isOpen, answers = 0, results = [] } = this.#vote ?? {};
+        const awake = lecture?.students.filter(one => one.isAwake).length ?? 0;
+        const state = isOpen
+            ? h("p", {}, h("b", {}, count(answers, "answer")), ` so far. ${count(awake, "phone is", "phones are")} awake.`)
+            : results.map(drawRound).slice(-SHOWN_ROUNDS);
+        show(this.#totals, this.#fault ? h("p", { class: "bad" }, this.#fault) : state);
+        show(this.#button, isOpen ? "Show the votes" : "Ask again");
+    }
+}
+
+/** @typedef {Room} VotingRoom */
+
+/** @type {Room | undefined} */
+let room;
+
+export const findRoom = () => room ??= lecture && canAct() ? new Room() : undefined;
