@@ -43,12 +43,29 @@ internal sealed class HallLecture(string data, int webPort, int publicPort) : IA
     public Task WaitForLobbyAsync(int students, CancellationToken cancel) => WaitAsync(
         "in the lobby", students, now => now["students"]!.AsArray().Count(each => (bool)each!["isAwake"]!), cancel);
 
+    public async Task ControlAsync(string route, object? body, CancellationToken cancel)
+    {
+        using HttpResponseMessage answer =
+            await _http.PostAsJsonAsync(new Uri(Projector, $"/api/class/{route}"), body, cancel);
+        answer.EnsureSuccessStatusCode();
+    }
+
+    /// <summary>Closes the vote, and checks that it has counted each of these choices once.</summary>
+    public async Task CheckVoteAsync(IEnumerable<int> choices, CancellationToken cancel)
+    {
+        await ControlAsync("vote/close", null, cancel);
+        JsonArray totals = (await DescribeAsync(cancel))["vote"]!["results"]![0]!.AsArray();
+        if (!totals.SelectMany((total, choice) => Enumerable.Repeat(choice, (int)total!))
+            .SequenceEqual(choices.Order()))
+        {
+            throw new CliException(ExitCode.Integrity, $"the totals {totals.ToJsonString()} differ from the answers.");
+        }
+    }
+
     /// <returns>When the countdown ends.</returns>
     public async Task<long> StartRaceAsync(CancellationToken cancel)
     {
-        using HttpResponseMessage answer =
-            await _http.PostAsync(new Uri(Projector, "/api/class/race/everyone"), null, cancel);
-        answer.EnsureSuccessStatusCode();
+        await ControlAsync("race/everyone", null, cancel);
         return (long)(await DescribeAsync(cancel))["race"]!["startMs"]!;
     }
 

@@ -63,6 +63,14 @@ internal sealed class HallPhone : IFolderStore, IAsyncDisposable
         await WaitAsync("joined", () => _class is not null, cancel);
     }
 
+    /// <summary>Returns when the phone shows that its answer is counted.</summary>
+    public async Task AnswerAsync(int choice, CancellationToken cancel)
+    {
+        await WaitAsync("seen the question", () => _class!.Vote is not null, cancel);
+        await CallAsync("POST", "/page/answer", new { vote = _class!.Vote!.Id, choice }).WaitAsync(cancel);
+        await WaitAsync("answered", () => _class.Vote is { IsCounted: true } own && own.Choice == choice, cancel);
+    }
+
     /// <returns>When it tapped, and when it showed that it had paid.</returns>
     public async Task<(long TappedMs, long PaidMs)> RaceAsync(long startMs, HallScript script, CancellationToken cancel)
     {

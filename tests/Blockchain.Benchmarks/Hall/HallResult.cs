@@ -13,12 +13,13 @@ internal sealed record HallUsage(double Seconds, double BankCpu, double OwnCpu, 
 /// <param name="Paid">When the phone showed the result.</param>
 internal sealed record HallPayment(double Tapped, double Paid, bool HasSlept, bool IsTab);
 
+/// <param name="Asking">Idling with a stage and an open question.</param>
 /// <param name="Views">In how many views the students paid.</param>
 /// <param name="Download">The bytes that one tab fetched before joining.</param>
 /// <param name="MemoryBefore">The bank's resident bytes before anyone joined.</param>
 internal sealed record HallResult(
-    int Students, HallUsage Joining, HallUsage Idle, HallUsage Race, HallPayment[] Payments, int Views, long Download,
-    long MemoryBefore, long MemoryPeak)
+    int Students, HallUsage Joining, HallUsage Idle, HallUsage Asking, HallUsage Race, HallPayment[] Payments,
+    int Views, long Download, long MemoryBefore, long MemoryPeak)
 {
     public double GrowthPerStudent => (double)(MemoryPeak - MemoryBefore) / Students;
 
@@ -41,9 +42,12 @@ internal sealed record HallResult(
         ("join_mb", "Traffic for joining, MB", Joining.Bytes / 1e6),
         ("race_mb", "Traffic for the race, MB", Race.Bytes / 1e6),
         ("idle_kb_per_s", "Traffic while idle, kB/s", Idle.Bytes / 1e3 / Idle.Seconds),
+        ("asking_ratio", "The same with a stage and an open question, over that", AskingRatio),
         ("own_join_cpu_s", "Benchmark's CPU time for joining, s", Joining.OwnCpu),
         ("own_race_cpu_s", "Benchmark's CPU time for the race, s", Race.OwnCpu),
     ];
+
+    private double AskingRatio => Asking.Bytes / Asking.Seconds / (Idle.Bytes / Idle.Seconds);
 
     private IEnumerable<HallPayment> Awake => Payments.Where(each => !each.HasSlept);
 

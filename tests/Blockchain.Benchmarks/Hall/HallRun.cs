@@ -1,12 +1,14 @@
 using System.Diagnostics;
 using Blockchain.Benchmarks.Distance;
 using Blockchain.Benchmarks.Tabs;
+using Blockchain.Host.Http;
 using Blockchain.IntegrationTests.Support;
+using Blockchain.Simulator.Lessons;
 using Microsoft.Playwright;
 
 namespace Blockchain.Benchmarks.Hall;
 
-/// <summary>One lecture: everyone joins at once, idles, and races.</summary>
+/// <summary>One lecture: everyone joins at once, idles, votes and races.</summary>
 /// <param name="screenshots">The folder for pictures of the projector; null for none.</param>
 internal sealed class HallRun(IPlaywright playwright, int students, string data, string? screenshots) : IAsyncDisposable
 {
@@ -44,6 +46,7 @@ internal sealed class HallRun(IPlaywright playwright, int students, string data,
         await _projector.Keyboard.PressAsync("c");
         await PhotographAsync("lobby");
         await _projector.Keyboard.PressAsync("Escape");
+        HallUsage asking = await VoteAsync(cancel);
 
         long startMs = await _lecture.StartRaceAsync(cancel);
         HallScript[] scripts = HallScript.For(students);
@@ -61,7 +64,8 @@ internal sealed class HallRun(IPlaywright playwright, int students, string data,
         int views = await _lecture.CheckAsync(startMs, [.. Enumerable.Range(0, students).Select(NameOf)], cancel);
         await PhotographAsync("race");
         return new HallResult(
-            students, joining, idle, race, payments, views, download, memoryBefore, Refreshed().PeakWorkingSet64);
+            students, joining, idle, asking, race, payments, views, download, memoryBefore,
+            Refreshed().PeakWorkingSet64);
     }
 
     public async ValueTask DisposeAsync()
@@ -133,6 +137,33 @@ internal sealed class HallRun(IPlaywright playwright, int students, string data,
             .. _phones.Select(phone => Task.Run(() => phone.JoinAsync(_lecture.Link, cancel), cancel)),
         ]);
         await _lecture.WaitForLobbyAsync(students, cancel);
+    }
+
+    /// <summary>Everyone answers the first lesson's question, and most then change their answer.</summary>
+    /// <returns>The cost of idling afterward, with the question still open and a stage.</returns>
+    private async Task<HallUsage> VoteAsync(CancellationToken cancel)
+    {
+        Question question = new(Lesson.All[0].Script.Question, [.. Lesson.All[0].Script.Guesses]);
+        int[] choices = [.. Enumerable.Range(0, students).Select(i => Math.Min(i % 6, question.Choices.Length - 1))];
+        await _lecture.ControlAsync("stage/random", null, cancel);
+        await _lecture.ControlAsync("vote/show", question, cancel);
+        await Task.WhenAll(choices.Select((_, student) => AnswerAsync(student, 0)));
+        await Task.WhenAll(choices.Select((choice, student) => AnswerAsync(student, choice)));
+        await Task.Delay(Settling, cancel);
+        HallUsage usage = await MeasureAsync("idle with a question", () => Task.Delay(Idling, cancel));
+        await _lecture.CheckVoteAsync(choices, cancel);
+        return usage;
+
+        async Task AnswerAsync(int student, int choice)
+        {
+            if (student < _phones.Count)
+            {
+                await _phones[student].AnswerAsync(choice, cancel);
+                return;
+            }
+
+            await _tabs[student - _phones.Count].Locator(".ballot button").Nth(choice).ClickAsync().WaitAsync(cancel);
+        }
     }
 
     private async Task<HallUsage> MeasureAsync(string phase, Func<Task> run)
