@@ -49,6 +49,13 @@ internal static class LabGradeVerb
         "--plan", "Take names, IDs, programs and commands from a file that --write-plan wrote.", "FILE", null,
         Texts.Path);
 
+    private static readonly Setting<string> Export = new(
+        "--gradebook", "Also fill in a copy of this Canvas gradebook or Moodle grading worksheet, to import.", "FILE",
+        null, Texts.Path);
+
+    private static readonly Setting<string> Column = new(
+        "--grade-column", "The column of --gradebook to fill in.", "HEADING", null, Texts.Text);
+
     /// <summary>Creates the command.</summary>
     public static Command Create() => Verb.Create(
         "lab grade",
@@ -59,7 +66,7 @@ internal static class LabGradeVerb
             + "blockchain lab grade submissions.zip --seeds 70001..71000 --reports feedback",
         [
             Download, Node.Option, Build.Option, .. Search.Symbols, Csv.Option, Reports.Option, DryRun,
-            WritePlan.Option, Plan.Option,
+            WritePlan.Option, Plan.Option, Export.Option, Column.Option,
         ],
         context => Task.FromResult(Run(context)));
 
@@ -72,9 +79,17 @@ internal static class LabGradeVerb
         (string? node, string? build) = (settings.Read(Node), settings.Read(Build));
         string? reports = settings.Read(Reports);
         bool isDryRun = settings.Read(DryRun);
-        (string? plan, string? newPlan) = ReadPlanPaths(settings, csv, isDryRun);
+        (string? plan, string? newPlan) = ReadPlanPaths(settings, isDryRun);
+        (string? export, string? column) = (settings.Read(Export), settings.Read(Column));
+        if (column is not null && export is null)
+        {
+            settings.Fault("--grade-column requires --gradebook.");
+        }
+
         settings.ThrowIfFaulty();
-        using ClassDownload download = Open(path, node, build, csv, reports);
+        string[] outputs = export is null ? [csv] : [csv, ImportPath(csv)];
+        RefuseOverwriting([plan, export], outputs);
+        using ClassDownload download = Open(path, node, build, csv, [.. outputs, reports, export]);
         Submission[] all = plan is null ? Survey(download, context.Stopping) : Follow(plan, download, context.Stopping);
         string? obstacles = Obstacles(all);
         if (isDryRun)
@@ -86,7 +101,9 @@ internal static class LabGradeVerb
                 Console.Out.WriteLine($"The plan is in {newPlan}. Correct it, and pass it back with --plan.");
             }
         }
-        else if (obstacles is null || all.Any(WouldRun))
+
+        ExportedGradebook? sheet = export is null ? null : ReadExport(export, column, all, levels);
+        if (!isDryRun && (obstacles is null || all.Any(WouldRun)))
         {
             if (obstacles is not null)
             {
@@ -94,13 +111,13 @@ internal static class LabGradeVerb
             }
 
             Grader grader = new(options, LabSettings.Report, context.Stopping);
-            Grade(download, grader, levels, csv, reports, context.Stopping);
+            Grade(download, grader, levels, csv, reports, sheet, context.Stopping);
         }
 
         return obstacles is null ? ExitCode.Done : throw new CliException(ExitCode.Failed, obstacles);
     }
 
-    private static (string? Plan, string? NewPlan) ReadPlanPaths(SettingsReader settings, string? csv, bool isDryRun)
+    private static (string? Plan, string? NewPlan) ReadPlanPaths(SettingsReader settings, bool isDryRun)
     {
         (string? plan, string? newPlan) = (settings.Read(Plan), LabSettings.ReadOutput(settings, WritePlan));
         if (newPlan is not null && (!isDryRun || plan is not null))
@@ -115,13 +132,35 @@ internal static class LabGradeVerb
         {
             settings.Fault("--plan takes the commands from its columns node and build. Omit --node and --build.");
         }
-        else if (plan is not null && csv is not null
-            && Path.GetFullPath(plan).Equals(Path.GetFullPath(csv), StringComparison.OrdinalIgnoreCase))
-        {
-            settings.Fault($"the grades would overwrite {plan}. Name another file with --csv.");
-        }
 
         return (plan, newPlan);
+    }
+
+    private static string ImportPath(string csv) => $"{Path.ChangeExtension(csv, null)}-import.csv";
+
+    private static void RefuseOverwriting(string?[] inputs, string[] outputs)
+    {
+        if (inputs.OfType<string>().IntersectBy(
+            outputs.Select(Path.GetFullPath), Path.GetFullPath, StringComparer.OrdinalIgnoreCase).FirstOrDefault()
+            is { } file)
+        {
+            throw new CliException(ExitCode.Usage, $"the grades would overwrite {file}. Name another file with --csv.");
+        }
+    }
+
+    private static ExportedGradebook ReadExport(string path, string? column, Submission[] all, Level[] levels)
+    {
+        try
+        {
+            ExportedGradebook sheet =
+                new(LabPlanFile.ReadText(path, LabSettings.Report), column, all, levels.Sum(level => level.Points));
+            Console.Out.WriteLine($"{string.Join('\n', sheet.Describe().Select(line => Characters.Plain(line)))}\n");
+            return sheet;
+        }
+        catch (InvalidDataException fault)
+        {
+            throw new CliException(ExitCode.Usage, $"cannot use {path}: {Characters.Plain(fault.Message)}");
+        }
     }
 
     /// <summary>Surveys the download as a plan corrects it.</summary>
@@ -167,7 +206,7 @@ internal static class LabGradeVerb
                 + $"{string.Join("; ", reasons.Distinct())}.";
     }
 
-    private static ClassDownload Open(string path, string? node, string? build, string csv, string? reports)
+    private static ClassDownload Open(string path, string? node, string? build, string csv, string?[] ownFiles)
     {
         string problem = "it is not a folder or zip file with submissions in it.";
         try
@@ -178,7 +217,7 @@ internal static class LabGradeVerb
             }
             else if (Path.Exists(path))
             {
-                ClassDownload download = new(path, node, build, [csv, reports ?? csv]);
+                ClassDownload download = new(path, node, build, [.. ownFiles.OfType<string>()]);
                 if (download.Count > 0)
                 {
                     return download;
@@ -208,7 +247,8 @@ internal static class LabGradeVerb
     }
 
     private static void Grade(
-        ClassDownload download, Grader grader, Level[] levels, string csv, string? reports, CancellationToken cancel)
+        ClassDownload download, Grader grader, Level[] levels, string csv, string? reports, ExportedGradebook? sheet,
+        CancellationToken cancel)
     {
         DirectoryInfo? feedback = reports is null ? null : Directory.CreateDirectory(reports);
 
@@ -231,6 +271,7 @@ internal static class LabGradeVerb
             }
 
             gradebook.Add(submission, verdicts);
+            sheet?.Add(submission, verdicts.Sum(verdict => verdict.Score));
             table.Add([submission.Name, .. verdicts.Select(Cell), $"{verdicts.Sum(verdict => verdict.Score)}"]);
             hasFailures |= verdicts.Any(verdict => verdict.Broken is not null);
             if (feedback is not null)
@@ -244,6 +285,10 @@ internal static class LabGradeVerb
         Print(table, details, download);
         string pointer = hasFailures ? $"See {csv} for the reasons." : $"The grades are in {csv}.";
         Console.Out.WriteLine($"\nTotals are out of {levels.Sum(level => level.Points)}. {pointer}");
+        if (sheet?.Write(ImportPath(csv)) is { } count)
+        {
+            Console.Out.WriteLine($"Import {ImportPath(csv)}, with grades for {count} of {details.Count} submissions.");
+        }
 
         (Submission, IReadOnlyList<Verdict>) GradeOne(Submission one) =>
             (one, one.Obstacle is null ? grader.Grade(one, levels) : []);

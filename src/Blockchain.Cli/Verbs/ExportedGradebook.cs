@@ -1,0 +1,155 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
+using Blockchain.Lab.Exams;
+
+namespace Blockchain.Cli.Verbs;
+
+/// <summary>A Canvas gradebook or a Moodle grading worksheet, in which one column is filled in.</summary>
+internal sealed partial class ExportedGradebook
+{
+    private static readonly ListLayout Layout = new(
+        ["id"], ["maximum grade"],
+        "Export Canvas's gradebook with its row 'Points Possible', or the grading worksheet of a Moodle assignment.")
+    {
+        Canonical = static names => [.. names.Select(name => name == "identifier" ? "id" : name)],
+    };
+
+    private readonly Dictionary<string, CsvRecord> _rowBySubmission = [];
+    private readonly Dictionary<CsvRecord, string> _grades = [];
+    private readonly ListHeader _header;
+    private readonly CsvRecord[] _records;
+    private readonly CsvRecord? _canvasPoints;
+    private readonly int _column;
+    private readonly int _possible;
+
+    /// <summary>Finds the column, and a row for each submission.</summary>
+    /// <param name="possible">The most points that a submission can earn.</param>
+    /// <exception cref="InvalidDataException">Some grade would have no certain place or scale.</exception>
+    public ExportedGradebook(string text, string? heading, IEnumerable<Submission> submissions, int possible)
+    {
+        _header = HeaderSearch.FindLikeliest(text, Layout, ListOptions.None);
+        _records = [.. CsvRecords.Read(text, _header.Delimiter)];
+        _canvasPoints = Array.Find(_records, row =>
+            IdCell(row) == "" && row.Cells.Any(cell => ListHeader.Fold(cell) == "points possible"));
+        Require(Students.Any(), $"it lists no students by ID. {Layout.Rule}");
+        foreach (CsvRecord row in _records.Where(row => row.HasBadQuote).Concat(Students))
+        {
+            Require(
+                _header.CheckCells(row) is null && row.Cells.Length >= _header.Width,
+                $"line {row.Line} has a misplaced quote, or not one cell for each heading. Export the file again.");
+        }
+
+        (_column, _possible) = (FindColumn(heading), possible);
+        ILookup<string, CsvRecord> rows = Students.ToLookup(IdOf);
+        string[] faults = [.. submissions.Select(one => Assign(one, [.. rows[one.Id]])).OfType<string>()];
+        Require(faults is [], $"{string.Join("; ", faults)}. Use --plan to correct a submission's ID or to skip it.");
+    }
+
+    private IEnumerable<CsvRecord> Students => _records.Where(row => row.Line > _header.Line && IdOf(row) != "");
+
+    /// <summary>What the teacher should check before an import.</summary>
+    public IEnumerable<string> Describe() => _rowBySubmission.Values.Select(MaximumOf).Distinct()
+        .Select(maximum => $"Filling in {_header.Quoted(_column)}, where {_possible} points count as {maximum}.")
+        .Concat(_rowBySubmission.Where(each => each.Value[_column] != "").Select(each =>
+            $"{each.Key} has '{each.Value[_column]}', which {(IsOpen(each.Value) ? "a grade replaces" : "is kept")}."))
+        .Concat(Students.Except(_rowBySubmission.Values)
+            .Select(row => $"Line {row.Line} ({row[0]}, {row[1]}) has no submission, and stays as it is."));
+
+    public void Add(Submission submission, int points)
+    {
+        CsvRecord row = _rowBySubmission[submission.Name];
+        string maximum = MaximumOf(row);
+        string grade = (NumberOf(maximum) * points / _possible).ToString("0.##", CultureInfo.InvariantCulture);
+        bool usesComma = maximum.Contains(',') || (_header.Delimiter == ';' && !maximum.Contains('.'));
+        if (IsOpen(row))
+        {
+            _grades[row] = usesComma ? $"\"{grade.Replace('.', ',')}\"" : grade;
+        }
+    }
+
+    /// <returns>The number of grades in the file.</returns>
+    public int Write(string path)
+    {
+        File.WriteAllText(path, string.Concat(_records.Select(Filled)), Encoding.UTF8);
+        return _grades.Count;
+    }
+
+    private static void Require(bool holds, string fault)
+    {
+        if (!holds)
+        {
+            throw new InvalidDataException(fault);
+        }
+    }
+
+    private static decimal NumberOf(string cell) => decimal.Parse(cell.Replace(',', '.'), CultureInfo.InvariantCulture);
+
+    // Moodle translates its headings and the word in "Participant 17", but not the order of its columns.
+    private string IdCell(CsvRecord row) => row[Math.Max(0, _header.At("id"))].Trim();
+
+    private string IdOf(CsvRecord row) =>
+        _canvasPoints is null ? Participant().Match(IdCell(row)).Groups[1].Value : IdCell(row);
+
+    private string MaximumOf(CsvRecord row) =>
+        (_canvasPoints?[_column] ?? row[_header.At("maximum grade") is >= 0 and var at ? at : _column + 1]).Trim();
+
+    // Canvas marks an excused student with EX, and one without this assignment with N/A.
+    private bool IsOpen(CsvRecord row) => ListHeader.Fold(row[_column]) is not ("ex" or "n/a");
+
+    private int FindColumn(string? heading)
+    {
+        int[] known = [.. _header.Named.Where(at => _canvasPoints is null
+            ? ListHeader.Fold(_header.HeadingOf(at)) == "grade"
+            : _canvasPoints[at] is [>= '0' and <= '9', ..])];
+        int[] choices = known is [] ? [.. _header.Named] : known;
+        int[] found = heading is null ? known : Array.FindAll(choices, at =>
+            new[] { _header.ReferenceTo(at), AssignmentId().Replace(_header.HeadingOf(at), "") }
+                .Any(name => ListHeader.Fold(name) == ListHeader.Fold(heading)));
+        Require(found is [_], $"{(found is [] ? "no" : "more than one")} column fits. Name one of these with "
+            + $"--grade-column: {string.Join(", ", (found is [] ? choices : found).Select(_header.Quoted))}.");
+        return found[0];
+    }
+
+    private string? Assign(Submission one, CsvRecord[] rows)
+    {
+        if (rows is not [var row])
+        {
+            string places = rows is [] ? "no row" : $"lines {string.Join(" and ", rows.Select(each => each.Line))}";
+            return one.Id == "" ? $"{one.Name} has no ID" : $"ID {one.Id} of {one.Name} is in {places}";
+        }
+
+        Require(
+            Number().IsMatch(MaximumOf(row)) && NumberOf(MaximumOf(row)) > 0,
+            $"line {(_canvasPoints ?? row).Line} gives {_header.Quoted(_column)} the maximum '{MaximumOf(row)}'. "
+                + "The assignment needs a number of points, such as 100.00.");
+        string? other = _rowBySubmission.FirstOrDefault(each => each.Value == row).Key;
+        _rowBySubmission[one.Name] = row;
+        return other is null ? null : $"{other} and {one.Name} both have ID {one.Id}";
+    }
+
+    // Parsed cells have lost their spaces and quotes, so the grade goes into the row's original text.
+    private string Filled(CsvRecord row)
+    {
+        if (!_grades.TryGetValue(row, out string? grade))
+        {
+            return row.Raw;
+        }
+
+        Match cells = Regex.Match(row.Raw, $"^(?:((?:\"[^\"]*\"|[^\"\n{_header.Delimiter}])*).?)+");
+        Capture cell = cells.Groups[1].Captures[_column];
+        return row.Raw.Remove(cell.Index, cell.Length).Insert(cell.Index, grade);
+    }
+
+    [GeneratedRegex(@"^\p{L}[^0-9]*([0-9]+)\z")]
+    private static partial Regex Participant();
+
+    [GeneratedRegex(@" \([0-9]+\)\z")]
+    private static partial Regex AssignmentId();
+
+    // Three digits after a separator could be decimals or thousands.
+    [GeneratedRegex(@"^[0-9]{1,9}(?:[.,](?![0-9]{3}\z)[0-9]{1,5})?\z")]
+    private static partial Regex Number();
+}

@@ -1,0 +1,106 @@
+using Blockchain.Cli.Verbs;
+using Blockchain.IntegrationTests.Node;
+using Blockchain.IntegrationTests.Support;
+using Blockchain.Lab.Exams;
+using Blockchain.Tests;
+
+namespace Blockchain.IntegrationTests.Cli;
+
+/// <summary><c>lab grade --gradebook</c>. In the sheets, § marks the cell that gets a grade.</summary>
+public sealed class LabGradebookTests : IDisposable
+{
+    private const string Canvas = "Student,ID,Section,Quiz (7),Lab (8),Final Score\n,,,,Manual Posting,\n"
+        + "    Points Possible,,,0.00,10.00,(read only)\n";
+
+    private const string Moodle = "Identifier,\"Full name\",Grade,\"Maximum grade\",\"Feedback comments\"\n";
+
+    private readonly TempFolder _data = new();
+
+    public void Dispose() => _data.Dispose();
+
+    [Theory]
+    [InlineData(Canvas + "\"Ng, \"\"Al\"\"\",11, A ,-1,§,=1\nBo,111,A,,,\n", "lab", "7.5")]
+    [InlineData("LastName;FirstName;ID;Lab (8)\nPoints Possible;;;2,50\nNg;Äl;11;§", null, "\"1,88\"")]
+    [InlineData("Student,ID,Lab (7),Lab (8)\nPoints Possible,,5,40\nAl,11,,§\n", "Lab (8)", "30")]
+    [InlineData(Moodle + "\"Participant 11\",\"Al,\nNg\",§,100.00,\"a\n\nb\"\n", null, "75")]
+    [InlineData("ID,Name,Bewertung,Bestwertung\nTeilnehmer/in11,Al,§,\"10,00\"\n", "Bewertung", "\"7,5\"")]
+    [InlineData("Identifiant,Nom,Note,Note maximale\nParticipant11,Points Possible,§,20\n", "Note", "15")]
+    [InlineData(Canvas + "Al,11,A,,EX,\n", "Lab", "")]
+    public void Only_the_grade_changes_and_it_is_scaled_to_the_maximum(string sheet, string? column, string grade)
+    {
+        Submission student = new("al", "") { Id = "11" };
+        foreach (string earlier in (string[])["", "\"1\""])
+        {
+            ExportedGradebook gradebook = new(sheet.Replace("§", earlier), column, [student], possible: 40);
+
+            gradebook.Add(student, 30);
+            gradebook.Write(_data.Sub("filled.csv"));
+
+            File.ReadAllText(_data.Sub("filled.csv")).Should().Be(sheet.Replace("§", grade));
+        }
+    }
+
+    [Theory]
+    [InlineData(Canvas + "Al,11,A,,,\n", "", "--grade-column: 'Quiz (7)', 'Lab (8)'.")]
+    [InlineData(Canvas + "Al,11,A,,,\n", "Final Score", "no column fits")]
+    [InlineData(Canvas + "Al,11,A,,,\n", "Quiz", "line 3 gives 'Quiz (7)' the maximum '0.00'")]
+    [InlineData(Canvas + "Al,12,A,,,\n", "Lab", "ID 11 of al_11_1_node.py is in no row")]
+    [InlineData(Canvas + "Al,11,A,,,\nAl,11,B,,,\n", "Lab", "is in lines 4 and 5")]
+    [InlineData(Canvas + "Al,11,A,,,\n", "Lab", "both have ID 11")]
+    [InlineData(Canvas + "Al,11,A\n", "Lab", "line 4 has a misplaced quote, or not one cell")]
+    [InlineData(Moodle + "Participant 11,Al,,\"1,000\",\n", "", "the maximum '1,000'")]
+    [InlineData("First name,Last name,ID number,Grade\nAl,Ng,11,-\n", "", "grading worksheet")]
+    public async Task A_doubtful_sheet_stops_the_run_before_grading(string sheet, string column, string reason)
+    {
+        Write("class/al_11_1_node.py", "input()");
+        Write("class/bo_11_2_node.py", "input()");
+        Write("export.csv", sheet);
+
+        RunResult result = await GradeAsync("export.csv", column == "" ? [] : ["--grade-column", column]);
+
+        result.ExitCode.Should().Be(2, result.ToString());
+        result.Errors.Should().Contain(reason);
+        Directory.GetFiles(_data.Path, "grades*").Should().BeEmpty();
+    }
+
+    [Theory]
+    [InlineData("grades.csv")]
+    [InlineData("grades-import.csv")]
+    public async Task The_export_is_never_overwritten(string name) =>
+        (await GradeAsync(name)).Errors.Should().Contain("would overwrite");
+
+    [PythonFact]
+    public async Task A_failure_gets_a_zero_but_an_ungraded_or_absent_student_does_not()
+    {
+        const string Sheet = Canvas + "Al,11,A,,§,\nBo,12,A,,9.00,\nCy,13,A,,,\nDi,14,A,,,\n";
+        string correct = File.ReadAllText(Repository.PathOf("tests", "Blockchain.Tests", "Lab", "nodes", "lamport.py"));
+        Write("class/al/node.py", correct);
+        Write("class/bo/node.py", "input()");
+        Write("class/cy/node.py", correct);
+        Write("class/export.csv", Sheet.Replace("§", ""));
+        Write("plan.csv", "submission,id,node,name,program,build,skip\nal,11\nbo,12\ncy,13,no-such-tool node.py\n");
+
+        RunResult result =
+            await GradeAsync("class/export.csv", "--grade-column", "Lab", "--plan", _data.Sub("plan.csv"));
+
+        result.ExitCode.Should().Be(1, result.ToString());
+        result.Output.Should().ContainAll(
+            "15 points count as 10.00", "bo has '9.00', which a grade replaces", "(Di, 14) has no submission",
+            "2 of 3 submissions");
+        File.ReadAllText(_data.Sub("grades-import.csv")).Should().Be(Sheet.Replace("§", "10").Replace("9.00", "0"));
+        File.ReadAllLines(_data.Sub("grades.csv"))[1].Should().Be("al,15,15,15,,al,11");
+    }
+
+    private Task<RunResult> GradeAsync(string export, params string[] options) => InProcess.RunAsync(
+        null,
+        [
+            "lab", "grade", _data.Sub("class"), "--level", "crash", "--seeds", "1..2", "--csv", _data.Sub("grades.csv"),
+            "--gradebook", _data.Sub(export), .. options,
+        ]);
+
+    private void Write(string name, string text)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(_data.Sub(name))!);
+        File.WriteAllText(_data.Sub(name), text);
+    }
+}
