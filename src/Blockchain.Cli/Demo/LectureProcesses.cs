@@ -6,8 +6,10 @@ namespace Blockchain.Cli.Demo;
 /// for their delayed replies.</summary>
 /// <param name="names">The clients of a new ledger.</param>
 /// <param name="putAside">Moves the stopped network's data, and returns where it is.</param>
+/// <param name="announce">Called once a new class can be joined.</param>
 internal sealed class LectureProcesses(
-    DemoNetwork network, DemoControl control, IReadOnlyList<string> names, Func<string> putAside) : ILectureProcesses
+    DemoNetwork network, DemoControl control, IReadOnlyList<string> names, Func<string> putAside, Action announce)
+    : ILectureProcesses
 {
     // Only changes of the control touch it, and those do not overlap.
     private readonly Queue<string> _stopped = [];
@@ -23,6 +25,7 @@ internal sealed class LectureProcesses(
     {
         string place = string.Empty;
         await control.ChangeAsync(() => network.RestartAsync(Reset, names, cancel), cancel);
+        announce();
         return place;
 
         void Reset()

@@ -33,10 +33,10 @@ internal static class JoinCodes
             throw new CliException(
                 ExitCode.Failed,
                 $"{folders.Bank} has no browser link for the bank at {options.Bank.Authority}. Start that bank with "
-                    + "--web, and give its data directory with --data. Or stop it and omit --bank, so that 'ui' "
-                    + "starts its own.");
+                    + "--web, and give its data directory with --data. Or stop it and give --allow-remote "
+                    + "instead of --bank, so that 'ui' starts its own.");
         }
     }
 
-    private static Uri? FindLink(DataFolders folders) => new Invitation(new LedgerFolder(folders.Bank)).FindWebLink();
+    public static Uri? FindLink(DataFolders folders) => new Invitation(new LedgerFolder(folders.Bank)).FindWebLink();
 }

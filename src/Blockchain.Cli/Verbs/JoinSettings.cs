@@ -13,7 +13,7 @@ internal static class JoinSettings
 
     private static readonly Option<bool> Join = new("--join")
     {
-        Description = "With --allow-remote or --web-url, run a class that joins from its browsers.",
+        Description = "With --allow-remote, --web-url or --bank, run a class that joins from its browsers.",
     };
 
     private static readonly Setting<IPEndPoint> Listen = new(
@@ -41,8 +41,9 @@ internal static class JoinSettings
     public static int? ClassSizeOfRunningBank(SettingsReader reader) => reader.IsGiven(Size) ? reader.Read(Size) : null;
 
     /// <param name="classroom">Null without <c>--allow-remote</c>.</param>
+    /// <param name="hasBank">Whether <c>--bank</c> names a running bank, which has its own web listener.</param>
     /// <returns>The web listener for a bank that <c>ui</c> starts; null without <c>--join</c>.</returns>
-    public static WebListenerOptions? Read(SettingsReader reader, IPEndPoint? classroom)
+    public static WebListenerOptions? Read(SettingsReader reader, IPEndPoint? classroom, bool hasBank)
     {
         if (!reader.Read(Join))
         {
@@ -55,7 +56,7 @@ internal static class JoinSettings
         }
 
         IPEndPoint listen = reader.Read(Listen) ?? new(classroom?.Address ?? IPAddress.Loopback, DefaultPort);
-        if (classroom is null && !(reader.IsGiven(Url) && IPAddress.IsLoopback(listen.Address)))
+        if (!hasBank && classroom is null && !(reader.IsGiven(Url) && IPAddress.IsLoopback(listen.Address)))
         {
             reader.Fault("--join requires --allow-remote, or --web-url for a proxy on this machine.");
             return null;

@@ -92,7 +92,7 @@ public static class UiVerb
             Record = settings.Read(Record),
             Classroom = settings.Read(AllowRemote) ? settings.Read(Classroom) : null,
         };
-        WebListenerOptions? web = JoinSettings.Read(settings, options.Classroom);
+        WebListenerOptions? web = JoinSettings.Read(settings, options.Classroom, settings.IsGiven(Bank));
         CheckCombinations(settings, isJoining: web is not null);
         string? client = settings.Read(ExportClient);
         string? site = settings.Read(ExportLessons);
@@ -139,8 +139,11 @@ public static class UiVerb
     {
         DemoControl control = new(network);
         options = options with { Bank = network.Bank, Own = control };
-        LectureProcesses own = new(network, control, Names, () => FreshVerb.PutPictureAside(data));
-        return web is null ? options : JoinCodes.Offer(options, new DataFolders(data.Picture), web.ClassSize, own);
+        DataFolders folders = new(data.Picture);
+        LectureProcesses own = new(
+            network, control, Names, () => FreshVerb.PutPictureAside(data),
+            () => Console.Out.WriteLine($"New class. Link to join: {JoinCodes.FindLink(folders)?.AbsoluteUri}"));
+        return web is null ? options : JoinCodes.Offer(options, folders, web.ClassSize, own);
     }
 
     private static void CheckCombinations(SettingsReader settings, bool isJoining)
@@ -177,11 +180,14 @@ public static class UiVerb
     {
         if (!context.Settings.IsGiven(Bank))
         {
+            string omit = JoinSettings.ConfiguresBank(context.Settings)
+                ? " in place of --web, --web-url and --web-proxy"
+                : string.Empty;
             throw new CliException(
                 ExitCode.Failed,
                 $"a bank is already running at {options.Bank.Authority}. To invite the class to that ledger, add "
-                    + $"--bank {options.Bank.GetLeftPart(UriPartial.Authority)}. Otherwise stop it first, or give "
-                    + "--data for a ledger of the class's own.");
+                    + $"--bank {options.Bank.GetLeftPart(UriPartial.Authority)}{omit}. Otherwise stop it first, or "
+                    + "give --data for a ledger of the class's own.");
         }
 
         if (JoinSettings.ConfiguresBank(context.Settings))

@@ -79,8 +79,8 @@ public sealed class LectureTests
 
         await using ProcessRunner ui = Start(home,
         [
-            "ui", "--bank", url, "--node", url, "--listen", AnyPort, "--allow-remote", "--classroom", AnyPort,
-            "--join", "--data", data.Path, .. option.Split(' ', StringSplitOptions.RemoveEmptyEntries),
+            "ui", "--bank", url, "--node", url, "--listen", AnyPort, "--join", "--data", data.Path,
+            .. option.Split(' ', StringSplitOptions.RemoveEmptyEntries),
         ]);
         await ui.WaitForOutputAsync("Link to join: ");
 

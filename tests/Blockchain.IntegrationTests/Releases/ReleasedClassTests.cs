@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.IntegrationTests.Tabs;
@@ -9,7 +10,7 @@ namespace Blockchain.IntegrationTests.Releases;
 public sealed class ReleasedClassTests
 {
     [TabFact]
-    public async Task A_class_of_0_7_0_resumes_locked_and_without_its_removed_student()
+    public async Task A_class_of_0_7_0_resumes_as_it_was_left_and_a_new_class_prints_its_link()
     {
         Release release = new("0.7.0");
         JsonNode expected = release.Expected("class.tar.gz");
@@ -37,6 +38,13 @@ public sealed class ReleasedClassTests
         await Conditions.UntilAsync(HasStudentsAsync, "the class is listed", ProcessRunner.Patience);
         ((bool)lecture!["isOpen"]!).Should().BeFalse();
         lecture["removed"]!.AsArray().Select(each => $"{each!["hiddenName"]}").Should().Equal("sam");
+
+        string oldLink = (await ui.WaitForOutputAsync("Link to join: ")).Split(' ')[^1];
+        http.DefaultRequestHeaders.Add("X-Blockchain-Key", page.Fragment.Split('=')[1]);
+        (await http.PostAsJsonAsync(new Uri(page, "/api/class/new"), new JsonObject())).EnsureSuccessStatusCode();
+        JsonNode shown = JsonNode.Parse(await http.GetStringAsync(new Uri(page, "/api/join")))!;
+        (await ui.WaitForOutputAsync("New class. Link to join: ")).Split(' ')[^1]
+            .Should().Be($"{shown["url"]}").And.NotBe(oldLink);
 
         async Task<bool> HasStudentsAsync()
         {
