@@ -2,9 +2,17 @@ using Blockchain.WebTests.Support;
 
 namespace Blockchain.IntegrationTests.Tabs;
 
-/// <summary>The tests of the browser client run one at a time, but beside the other tests that use a browser.</summary>
+/// <summary>The tests of the browser client form two serial collections of similar length. This one has those that
+/// run many tabs at once or verify long ledgers, which would starve each other.</summary>
 [CollectionDefinition(Name)]
 public sealed class TabCollection : ICollectionFixture<Chromium>
 {
     public const string Name = "browser tabs";
+}
+
+/// <summary>Tests that open few tabs, or mostly wait for a retry or a timeout.</summary>
+[CollectionDefinition(Name)]
+public sealed class LightTabCollection : ICollectionFixture<Chromium>
+{
+    public const string Name = "light browser tabs";
 }

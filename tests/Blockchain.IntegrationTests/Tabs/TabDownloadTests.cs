@@ -5,7 +5,7 @@ using Fault = Blockchain.IntegrationTests.Tabs.FaultyNetwork.Fault;
 
 namespace Blockchain.IntegrationTests.Tabs;
 
-[Collection(TabCollection.Name)]
+[Collection(LightTabCollection.Name)]
 public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
 {
     private const string Runtime = "/_framework/System.Private.CoreLib.";

@@ -3,7 +3,7 @@ using Blockchain.WebTests.Support;
 
 namespace Blockchain.IntegrationTests.Tabs;
 
-[Collection(TabCollection.Name)]
+[Collection(LightTabCollection.Name)]
 public sealed class TabExportTests(Chromium browser)
 {
     private static readonly string[] Changed =

@@ -3,7 +3,7 @@ using Blockchain.WebTests.Support;
 namespace Blockchain.IntegrationTests.Tabs;
 
 /// <summary><c>tab/folder.js</c>, on the file system of the real runtime.</summary>
-[Collection(TabCollection.Name)]
+[Collection(LightTabCollection.Name)]
 public sealed class TabFolderTests(Chromium browser)
 {
     // The steps run without a pause, so many share a millisecond, and the tab's own commits do not see them.

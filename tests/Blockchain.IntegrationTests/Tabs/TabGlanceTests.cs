@@ -6,7 +6,7 @@ using Microsoft.Playwright;
 namespace Blockchain.IntegrationTests.Tabs;
 
 /// <summary>The last known balance, which a return visit shows before its client runs.</summary>
-[Collection(TabCollection.Name)]
+[Collection(LightTabCollection.Name)]
 public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
 {
     private const string Memo = "<img src=x onerror=alert(1)>";

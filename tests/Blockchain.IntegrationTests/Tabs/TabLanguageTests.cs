@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace Blockchain.IntegrationTests.Tabs;
 
 /// <summary>Members whose keypad or language is not English.</summary>
-[Collection(TabCollection.Name)]
+[Collection(LightTabCollection.Name)]
 public sealed class TabLanguageTests(Chromium browser)
 {
     private static readonly Dictionary<string, string> Readings = new()

@@ -5,7 +5,7 @@ using Blockchain.WebTests.Support;
 namespace Blockchain.IntegrationTests.Tabs;
 
 /// <summary>A key outlives its browser and the bank's address, and no stopped account is a dead end.</summary>
-[Collection(TabCollection.Name)]
+[Collection(LightTabCollection.Name)]
 public sealed class TabRecoveryTests(Chromium browser) : IAsyncLifetime
 {
     private readonly Phone _bob = new(browser);

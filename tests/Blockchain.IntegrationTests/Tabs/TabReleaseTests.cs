@@ -4,7 +4,7 @@ using Blockchain.WebTests.Support;
 
 namespace Blockchain.IntegrationTests.Tabs;
 
-[Collection(TabCollection.Name)]
+[Collection(LightTabCollection.Name)]
 public sealed class TabReleaseTests(Chromium browser)
 {
     private const string Load = """

@@ -4,7 +4,7 @@ using Blockchain.WebTests.Support;
 namespace Blockchain.IntegrationTests.Tabs;
 
 /// <summary>A page that cannot work names the cause.</summary>
-[Collection(TabCollection.Name)]
+[Collection(LightTabCollection.Name)]
 public sealed class TabStartTests(Chromium browser)
 {
     [TabFact("nginx")]

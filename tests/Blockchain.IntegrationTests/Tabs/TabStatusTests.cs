@@ -6,7 +6,7 @@ using Microsoft.Playwright;
 namespace Blockchain.IntegrationTests.Tabs;
 
 /// <summary>"Up to date" needs fresh evidence, and a message goes away with its cause.</summary>
-[Collection(TabCollection.Name)]
+[Collection(LightTabCollection.Name)]
 public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
 {
     private const string Blocks = "**/ledger?*";
