@@ -40,6 +40,9 @@ public abstract class LedgerSource(string title) : IDisposable, IBlockSource
     /// <summary>What readers of the last export will be told about it; null for nothing.</summary>
     internal string? ExportCaveat { get; set; }
 
+    /// <summary>Says that a client has not finished its download, once it was read; null otherwise.</summary>
+    internal string? PartialCopyNote => Kind == "client" ? Note : null;
+
     /// <summary>Whether it holds the blocks of a bank's ledger.</summary>
     internal bool IsBankLedger => Kind is "bank" or "client" or "file";
 

@@ -48,7 +48,7 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
         ];
         VerifiedLedger ledger = new(source, audit.Ledger.Ledger, counted.Report.Count)
         {
-            Caveat = (source as ClientFolderSource)?.Note ?? counted.Caveat,
+            Caveat = source.PartialCopyNote ?? counted.Caveat,
             Notes = [.. notes.OfType<string>()],
         };
 

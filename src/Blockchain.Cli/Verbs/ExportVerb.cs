@@ -63,7 +63,7 @@ public static class ExportVerb
             await Console.Error.WriteLineAsync(line);
         }
 
-        if (source is ClientFolderSource { Note: { } partial })
+        if (source.PartialCopyNote is { } partial)
         {
             await Console.Error.WriteLineAsync($"warning: {partial}.");
         }

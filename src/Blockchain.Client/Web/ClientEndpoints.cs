@@ -72,7 +72,10 @@ internal static class ClientEndpoints
             .. blocks.Select(
                 block => BlockJson.From(block.Block, block.Index, block.Previous, block.Hash, block.Settled)),
         ];
-        return TypedResults.Ok(new LedgerPageDto(page, status.Blocks, status.Head.ToString()));
+        return TypedResults.Ok(new LedgerPageDto(page, status.Blocks, status.Head.ToString())
+        {
+            ExpectedCount = app.Session.Internals.UnfinishedDownload?.Target,
+        });
     }
 
     private static async Task<QueueDto> QueueAsync(ClientApplication app)

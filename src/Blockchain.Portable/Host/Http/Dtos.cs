@@ -127,7 +127,12 @@ public sealed record ReceiptDto(
 /// <param name="Blocks">In order.</param>
 /// <param name="Count">How many blocks there are in all.</param>
 /// <param name="Head">Hash of the last of them.</param>
-public sealed record LedgerPageDto(BlockDto[] Blocks, long Count, string Head);
+public sealed record LedgerPageDto(BlockDto[] Blocks, long Count, string Head)
+{
+    /// <summary>Only from a client whose download is unfinished: how many blocks the bank has at least.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? ExpectedCount { get; init; }
+}
 
 /// <summary>
 /// A block. What its kind does not have is null. <c>index</c>, <c>previousHash</c>, <c>hash</c> and <c>settled</c> are
