@@ -252,6 +252,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     private async Task LookNowAndThenAsync(CancellationToken cancellationToken)
     {
         using PeriodicTimer timer = new(LookEvery, time);
+        DownloadWatch download = new(session, time, TellProgress);
         try
         {
             while (await timer.WaitForNextTickAsync(cancellationToken))
@@ -262,6 +263,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 LookAtBank();
                 LookAtWitnesses();
                 TellReceived();
+                await download.PollAsync();
                 await LookAtWaitAsync(cancellationToken);
                 foreach ((Block.Payment block, long index, _) in await _earlier.TakeAsync())
                 {
@@ -280,6 +282,15 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
         catch (OperationCanceledException)
         {
             // The prompt ends.
+        }
+    }
+
+    // On a busy ledger a client is often a few blocks behind, which is no news.
+    private void TellProgress(string text)
+    {
+        if (!IsCommandWaiting && session.Internals is { UnfinishedDownload: not null } or { PageReached: > 0 })
+        {
+            Notice(text);
         }
     }
 

@@ -3,7 +3,7 @@ using Blockchain.Core.Protocol;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>Follows the download of missing blocks for one waiting command, and reports its progress.</summary>
+/// <summary>Follows the download of missing blocks for a waiting command or a prompt, and reports its progress.</summary>
 internal sealed class DownloadWatch(IClientSession session, TimeProvider time, Action<string>? notice)
 {
     // Every client of a busy ledger is behind for a moment, again and again.
@@ -14,6 +14,7 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
     private long _furthest = -1;
     private long? _behindSince;
     private long? _reportedAt;
+    private bool _hasNews;
 
     /// <summary>Whether the client has been behind for more than a moment.</summary>
     public bool IsCatchingUp { get; private set; }
@@ -33,20 +34,15 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
         IsCatchingUp = _behindSince is { } since && time.GetElapsedTime(since) >= MinLag;
 
         long position = Math.Max(blocks, session.Internals.PageReached);
-        if (position + settled <= _furthest)
+        if (position + settled > _furthest)
         {
-            return;
+            (_furthest, _hasNews) = (position + settled, true);
+            AdvancedAt = IsCatchingUp || wasCatchingUp ? time.GetTimestamp() : AdvancedAt;
         }
 
-        _furthest = position + settled;
-        if (IsCatchingUp || wasCatchingUp)
+        if (_hasNews && IsCatchingUp && (_reportedAt is not { } last || time.GetElapsedTime(last) >= ReportEvery))
         {
-            AdvancedAt = time.GetTimestamp();
-        }
-
-        if (IsCatchingUp && (_reportedAt is not { } last || time.GetElapsedTime(last) >= ReportEvery))
-        {
-            _reportedAt = AdvancedAt;
+            (_reportedAt, _hasNews) = (time.GetTimestamp(), false);
             notice?.Invoke(await session.ReadAsync(process => Describe(process, position)));
         }
     }
