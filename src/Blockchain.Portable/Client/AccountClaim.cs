@@ -186,6 +186,9 @@ internal sealed class AccountClaim : IDisposable
         }
     }
 
+    /// <summary>Deletes what was downloaded, and returns what to tell the member.</summary>
+    public CliException Decline() => RefuseForGood("nothing was claimed. The invitation stays valid.");
+
     public void Dispose() => _temporary.Dispose();
 
     private static CliException Refuse(string message) => new(ExitCode.Failed, message);
@@ -202,7 +205,7 @@ internal sealed class AccountClaim : IDisposable
             + (IsFolderTaken ? $" Before a restore, move {Folder} aside: it has your account in another ledger." : ""));
 
     private CliException HasOwnKey() =>
-        Refuse($"{Folder} has its own key for {Name}. Use --name {Name} instead, or another --data.");
+        RefuseForGood($"{Folder} has its own key for {Name}. Use --name {Name} instead, or another --data.");
 
     /// <summary>Whether a stored key is one that <c>--manage</c> left here before a reinvitation, and so is void.
     /// </summary>
@@ -210,7 +213,7 @@ internal sealed class AccountClaim : IDisposable
         && Ledger.State.HasKey(stored.PublicKey) && Ledger.State.FindOwner(stored.PublicKey) is null;
 
     private CliException OtherLedger() =>
-        Refuse($"{Folder} belongs to an account in another ledger. Choose another folder with --data.");
+        RefuseForGood($"{Folder} belongs to an account in another ledger. Choose another folder with --data.");
 
     private bool HasJoined() => ClientFolder.FindIdentity(Folder) is { Id: > 0, BankKey: not null };
 

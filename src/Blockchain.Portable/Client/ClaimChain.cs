@@ -24,8 +24,7 @@ internal sealed class ClaimChain
         _source = SourceOf(invitation, bank);
         Succession = new Succession(dataDirectory, invitation.Name);
         Ledger = new VerifiedLedger(bank, invitation.BankPin) { Downloaded = Add };
-        _pages = new ClaimPages(
-            Path.Combine(dataDirectory, "downloads", $"{invitation.Name}-{invitation.BankPin.Short}"));
+        _pages = ClaimPages.Of(dataDirectory, invitation);
     }
 
     public VerifiedLedger Ledger { get; }

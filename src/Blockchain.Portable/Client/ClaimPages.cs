@@ -2,6 +2,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
+using Blockchain.Host.Keys;
 
 namespace Blockchain.Client;
 
@@ -9,7 +10,27 @@ namespace Blockchain.Client;
 /// resumes. They need no checksum, because the bank must sign the hash that they lead to.</summary>
 internal sealed class ClaimPages(string folder)
 {
+    private const string Root = "downloads";
+
     public bool Exist => Directory.Exists(folder);
+
+    public static ClaimPages Of(string data, PersonalInvitation invitation) =>
+        new(Path.Combine(data, Root, NameOf(invitation)));
+
+    /// <summary>Deletes the pages of abandoned claims.</summary>
+    /// <param name="current">The invitation whose pages stay; null for none.</param>
+    public static void DeleteOthers(string data, PersonalInvitation? current)
+    {
+        DirectoryInfo root = new(Path.Combine(data, Root));
+        foreach (DirectoryInfo claim in root.Exists ? root.GetDirectories() : [])
+        {
+            // The data folder may be one in which the user has other downloads.
+            if ((current is null || claim.Name != NameOf(current)) && claim.GetFiles("0.page").Length > 0)
+            {
+                claim.Delete(recursive: true);
+            }
+        }
+    }
 
     /// <exception cref="StoreFaultException">It cannot be written.</exception>
     public void Keep(long from, IReadOnlyList<Block> page)
@@ -34,6 +55,8 @@ internal sealed class ClaimPages(string folder)
             Directory.Delete(folder, recursive: true);
         }
     }
+
+    private static string NameOf(PersonalInvitation invitation) => $"{invitation.Name}-{invitation.BankPin.Short}";
 
     private IReadOnlyList<Block>? Find(long from)
     {
