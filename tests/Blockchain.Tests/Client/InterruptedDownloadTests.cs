@@ -5,13 +5,16 @@ using Blockchain.Benchmarks.Joining;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Client;
 using Blockchain.Client.Files;
+using Blockchain.Client.Prompt;
 using Blockchain.Commands.Settings;
 using Blockchain.Core;
+using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.Host.Links;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests.Listener;
+using Blockchain.Tests.Terminal;
 
 namespace Blockchain.Tests.Client;
 
@@ -39,9 +42,14 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
         string folder = ClientFolder.PathOf(_network.DataDirectory, "ann");
         ClientHost ann = await StartAsync(follows);
         await SmallNetwork.UntilAsync(ann, process => process.Ledger.Count == Page);
+        const string Incomplete = "this copy is incomplete: the client has downloaded 4096 of at least 4598 blocks";
+        using UrlSource running = new("ann", ann.Address);
+        await running.ExportAsync(Stream.Null, default);
+        running.PartialCopyNote.Should().Be(Incomplete);
+        VerifiedLedger served = await VerifiedLedger.AuditAsync(running, null, default);
+        (served.Caveat, served.Notes[^1]).Should().Be((Incomplete, Incomplete));
         await ann.DisposeAsync();
 
-        const string Incomplete = "this copy is incomplete: the client has downloaded 4096 of at least 4598 blocks";
         using ClientFolderSource source = new("ann", folder);
         VerifiedLedger stored = await VerifiedLedger.AuditAsync(source, null, default);
         (stored.Caveat, stored.Notes[^1]).Should().Be((Incomplete, Incomplete));
@@ -55,6 +63,53 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
 
         _gate.Starts.Min().Should().Be(Page);
         DownloadMark.Read(folder).Should().BeNull();
+    }
+
+    [Fact]
+    public async Task A_copy_stays_incomplete_when_it_passes_the_target_of_an_earlier_attempt()
+    {
+        ClientFolder.Open(_network.DataDirectory, "ann", $"{_network.Bank.Address}").Dispose();
+        string folder = ClientFolder.PathOf(_network.DataDirectory, "ann");
+        new DownloadMark(From: 0, Target: 100).Write(folder);
+
+        ClientHost ann = await StartAsync(follows: true);
+        await SmallNetwork.UntilAsync(ann, process => process.Ledger.Count == Page);
+
+        DownloadMark.Read(folder).Should().Match<DownloadMark>(mark => mark.From == 0 && mark.Target > Page);
+    }
+
+    [Fact]
+    public async Task An_idle_prompt_says_how_far_the_download_is()
+    {
+        ClientHost ann = await StartAsync(follows: true);
+        using FakeTerminal terminal = new(columns: 200);
+        using PromptSession session = new(ann.Session, terminal, null, TimeProvider.System);
+        Task<int> prompt = Task.Run(() => session.RunAsync(default));
+
+        await terminal.Screen.UntilRowAsync("catching up with the ledger: 4096 of 4598 blocks");
+
+        terminal.Type("q\r");
+        await prompt;
+    }
+
+    [Fact]
+    public async Task A_claim_that_is_declined_or_abandoned_leaves_no_pages()
+    {
+        using TemporaryFolder home = new();
+        PersonalInvitation invitation = await ImportAsync();
+        ClaimPages pages = ClaimPages.Of(home.Path, invitation);
+        string unrelated = Directory.CreateDirectory(Path.Combine(home.Path, "downloads", "photos")).FullName;
+        using AccountClaim claim = new(invitation, home.Path, _network.Bank.Address);
+        await claim.InspectAsync(default);
+        ClaimPages.DeleteOthers(home.Path, invitation);
+        IReadOnlyList<Block> first = pages.Read().First();
+
+        claim.Decline();
+        pages.Exist.Should().BeFalse();
+
+        pages.Keep(0, first);
+        ClaimPages.DeleteOthers(home.Path, current: null);
+        (pages.Exist, Directory.Exists(unrelated)).Should().Be((false, true));
     }
 
     [Fact]

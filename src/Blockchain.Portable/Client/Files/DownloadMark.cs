@@ -7,7 +7,7 @@ namespace Blockchain.Client.Files;
 /// <summary>A download that has stored only some of its pages. It is a file in the client's folder, so that a partial
 /// copy says so after a restart too.</summary>
 /// <param name="From">How many blocks the chain had when it began.</param>
-/// <param name="Target">How many blocks the bank had then.</param>
+/// <param name="Target">How many blocks the bank has at least.</param>
 internal sealed record DownloadMark(long From, long Target)
 {
     private const string FileName = "incomplete";

@@ -38,11 +38,14 @@ internal sealed class Downloads(ClientFolder folder, Inbox inbox, ChainWriter ch
     /// <summary>Call it on the loop, before part of a download is stored.</summary>
     public void Begin(ClientProcess process)
     {
-        if (_unfinished is null)
+        // A link that has just come up has not said yet how long the ledger is.
+        long received = process.Chain.ContiguousCount;
+        long target = process.IsBehind ? process.KnownCount : received + 1;
+
+        // An earlier target that these blocks reach would end the mark before the download.
+        if (_unfinished is null || (_unfinished.Target <= received && _unfinished.Target < target))
         {
-            // A link that has just come up has not said yet how long the ledger is.
-            long target = process.IsBehind ? process.KnownCount : process.Chain.ContiguousCount + 1;
-            DownloadMark mark = new(folder.Chain.Count, target);
+            DownloadMark mark = new(_unfinished?.From ?? folder.Chain.Count, target);
             mark.Write(folder.Path);
             _unfinished = mark;
         }
