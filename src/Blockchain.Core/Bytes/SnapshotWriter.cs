@@ -6,6 +6,8 @@ namespace Blockchain.Core.Bytes;
 /// build of the program can read them, with <see cref="SnapshotReader"/>.</summary>
 internal sealed class SnapshotWriter(Action<ReadOnlySpan<byte>> write)
 {
+    private readonly CanonicalWriter _encoded = new();
+
     public void Value<T>(T value)
         where T : unmanaged => write(MemoryMarshal.AsBytes(new ReadOnlySpan<T>(in value)));
 
@@ -37,8 +39,8 @@ internal sealed class SnapshotWriter(Action<ReadOnlySpan<byte>> write)
     /// <summary>Writes something that has a canonical form.</summary>
     public void Encoded(Action<CanonicalWriter> encode)
     {
-        CanonicalWriter writer = CanonicalWriter.Take();
-        encode(writer);
-        Values<byte>(writer.Finish());
+        _encoded.Clear();
+        encode(_encoded);
+        Values(_encoded.Written);
     }
 }

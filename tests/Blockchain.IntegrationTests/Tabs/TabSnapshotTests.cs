@@ -18,6 +18,23 @@ public sealed class TabSnapshotTests(Chromium browser) : IAsyncLifetime
         const keys = (await result(chunks.getAllKeys())).filter(each => each.endsWith("/snapshot"));
         """;
 
+    // Every commit exceeds the quota until the snapshot is deleted. Chromium would apply a real one at an unknown time.
+    private const string FillStorage = """
+        () => {
+            const [commit, remove] = [IDBTransaction.prototype.commit, IDBObjectStore.prototype.delete];
+            IDBTransaction.prototype.commit = function () {
+                Object.defineProperty(this, "error", { value: new DOMException("full", "QuotaExceededError") });
+                this.abort();
+            };
+            IDBObjectStore.prototype.delete = function (key) {
+                if (key.endsWith("/snapshot")) {
+                    IDBTransaction.prototype.commit = commit;
+                }
+                return remove.call(this, key);
+            };
+        }
+        """;
+
     private readonly WebBank _bank = WebBank.Prepare();
     private readonly Phone _bob = new(browser);
     private string _link = null!;
@@ -94,6 +111,13 @@ public sealed class TabSnapshotTests(Chromium browser) : IAsyncLifetime
 
         (await ReadSnapshotAsync()).Should().BeEmpty();
         await ReturnAndPayAsync();
+
+        await AwaitSnapshotAsync();
+        await _bob.Page.Workers.Single().EvaluateAsync<object>(FillStorage);
+        await _bob.PayAliceAsync("full");
+
+        (await ReadSnapshotAsync()).Should().BeEmpty();
+        (await _bank.MemosAsync()).Should().Equal("before", "returned", "full");
     }
 
     private async Task KillWhileStoringAsync(string file)

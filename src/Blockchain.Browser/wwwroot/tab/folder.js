@@ -4,7 +4,8 @@
 /**
  * @typedef {Map<string, { buffer: Uint8Array, size: number }>} Contents By path. After the file, a buffer has zeros.
  * @typedef {Record<string, (...parameters: any[]) => any>} FileSystem Emscripten's FS.
- * @typedef {{ node: object, size: number }} File A file that is replaced has another node, and a renamed one the same.
+ * @typedef {{ contents: Uint8Array | null }} Inode
+ * @typedef {{ node: Inode, size: number }} File A file that is replaced has another node, and a renamed one the same.
  */
 
 export const ROOT = "/data";
@@ -19,6 +20,12 @@ const countChunks = size => Math.max(1, Math.ceil(size / CHUNK_BYTES));
 
 /** @param {string} key */
 const locateChunk = key => ({ offset: parseInt(key, 10), path: key.slice(key.indexOf(":") + 1) });
+
+/** See SnapshotFile.cs. @param {string} name A path, or the key of a chunk. */
+export const isSnapshot = name => name.endsWith("/snapshot");
+
+/** Frees an array's buffer without waiting for the garbage collector, if the browser can. @param {Uint8Array} bytes */
+export const release = bytes => void (bytes.length > 0 && /** @type {any} */ (bytes.buffer).transfer?.(0));
 
 /** Puts the files together as their chunks arrive, so that a long chain is in memory only once.
  * @param {string[]} keys Of all chunks. */
@@ -48,11 +55,19 @@ export function assemble(keys) {
  * @param {any} files */
 function growByDoubling({ filesystems: { MEMFS } }) {
     const expand = MEMFS.expandFileStorage;
-    MEMFS.expandFileStorage = (/** @type {{ contents: Uint8Array | null }} */ node, /** @type {number} */ needed) => {
-        const capacity = node.contents?.length ?? 0;
-        expand(node, needed > capacity ? Math.max(needed, 2 * capacity) : needed);
+    MEMFS.expandFileStorage = (/** @type {Inode} */ node, /** @type {number} */ needed) => {
+        const old = node.contents ?? new Uint8Array();
+        if (needed > old.length) {
+            expand(node, Math.max(needed, 2 * old.length));
+            release(old);
+        }
     };
 }
+
+/** A file's contents may be signed bytes. @param {File} file @param {number} offset */
+const viewChunk = ({ node: { contents }, size }, offset) => contents
+    ? new Uint8Array(contents.buffer, contents.byteOffset + offset, Math.min(CHUNK_BYTES, size - offset))
+    : new Uint8Array();
 
 export class Folder {
     #files;
@@ -90,7 +105,8 @@ export class Folder {
         }
     }
 
-    /** The chunks that have changed since the last call, with null for those that are gone. */
+    /** The chunks that have changed since the last call, with null for those that are gone. Those of a snapshot are
+     * views of its file, and last only until that is written again. */
     takeChanges() {
         /** @type {Map<string, Uint8Array | null>} */
         const changes = new Map();
@@ -103,7 +119,9 @@ export class Folder {
         }
         for (const [path, file] of current) {
             for (let index = this.#firstChanged(path, file); index < countChunks(file.size); index++) {
-                changes.set(`${index * CHUNK_BYTES}:${path}`, this.#read(path, index * CHUNK_BYTES, file.size));
+                const offset = index * CHUNK_BYTES;
+                const bytes = isSnapshot(path) ? viewChunk(file, offset) : this.#read(path, offset, file.size);
+                changes.set(`${offset}:${path}`, bytes);
             }
         }
         [this.#known, this.#changedFrom] = [current, new WeakMap()];

@@ -1,12 +1,17 @@
 // Verifies batches of signatures with WebCrypto, for WebCrypto.cs.
 
+import { release } from "./folder.js";
+
 const KEY_BYTES = 65;
 const SIGNATURE_BYTES = 64;
 const LENGTH_BYTES = 4;
 const MAX_KEYS = 4096;
 const ECDSA = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
 
-/** Importing a key costs more than a verification. @type {Map<string, Promise<CryptoKey>>} */
+/** With a whole page in flight, its promises would live long enough to grow the JavaScript heap. */
+const MAX_IN_FLIGHT = 64;
+
+/** Importing a key costs more than a verification. @type {Map<string, Promise<CryptoKey | null>>} */
 const keys = new Map();
 
 /** Plain HTTP has no WebCrypto. */
@@ -14,8 +19,9 @@ export const isAvailable = () => Boolean(crypto.subtle);
 
 /** @param {Uint8Array<ArrayBuffer>} bytes */
 function importKey(bytes) {
-    const name = String.fromCharCode(...bytes);
-    const key = keys.get(name) ?? crypto.subtle.importKey("raw", bytes, ECDSA, false, ["verify"]);
+    // Spreading would allocate for every byte.
+    const name = String.fromCharCode.apply(null, /** @type {any} */ (bytes));
+    const key = keys.get(name) ?? crypto.subtle.importKey("raw", bytes, ECDSA, false, ["verify"]).catch(() => null);
     keys.set(name, key);
     return key;
 }
@@ -29,11 +35,16 @@ export async function verify(batch) {
     const view = new DataView(batch.buffer, batch.byteOffset);
     let offset = 0;
     const take = (/** @type {number} */ length) => batch.subarray(offset, offset += length);
-    const results = [];
+    let results = "";
     while (offset < batch.length) {
-        const [key, signature] = [importKey(take(KEY_BYTES)), take(SIGNATURE_BYTES)];
-        const message = take(LENGTH_BYTES + view.getUint32(offset)).subarray(LENGTH_BYTES);
-        results.push(key.then(imported => crypto.subtle.verify(ECDSA, imported, signature, message)).then(Number, () => 0));
+        const checks = [];
+        while (offset < batch.length && checks.length < MAX_IN_FLIGHT) {
+            const [key, signature] = [await importKey(take(KEY_BYTES)), take(SIGNATURE_BYTES)];
+            const message = take(LENGTH_BYTES + view.getUint32(offset)).subarray(LENGTH_BYTES);
+            checks.push(key && crypto.subtle.verify(ECDSA, key, signature, message).catch(() => false));
+        }
+        results += (await Promise.all(checks)).map(Number).join("");
     }
-    return (await Promise.all(results)).join("");
+    release(batch);
+    return results;
 }

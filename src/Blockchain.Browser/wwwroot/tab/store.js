@@ -5,7 +5,7 @@
 // The last tab to open the store owns it, and every commit checks that. This fences a frozen tab, and needs no Web
 // Locks, which plain HTTP lacks.
 
-import { assemble } from "./folder.js";
+import { assemble, isSnapshot, release } from "./folder.js";
 
 /** @typedef {import("./folder.js").Contents} Contents */
 
@@ -13,19 +13,36 @@ const VERSION = 1;
 const CHUNKS = "chunks";
 const META = "meta";
 const OWNER = "owner";
-const CHUNKS_PER_READ = 64;
+const CHUNKS_PER_BATCH = 64;
 
 /** The pause before each new connection. */
 const RECONNECT_MS = [0, 500, 2000];
-
-/** See SnapshotFile.cs. @param {[string, unknown]} chunk */
-const isSnapshot = ([key]) => key.endsWith("/snapshot");
 
 /** @param {IDBTransaction} transaction @param {[string, Uint8Array | null][]} changes */
 function apply(transaction, changes) {
     const chunks = transaction.objectStore(CHUNKS);
     changes.forEach(([key, bytes]) => bytes ? chunks.put(bytes, key) : chunks.delete(key));
     transaction.commit();
+}
+
+/** Stores views of a large file, with only one batch of copies in memory at a time.
+ * @param {IDBTransaction} transaction @param {[string, Uint8Array | null][]} changes */
+function applyInBatches(transaction, changes) {
+    try {
+        const chunks = transaction.objectStore(CHUNKS);
+        const requests = changes.slice(0, CHUNKS_PER_BATCH).map(([key, view]) => {
+            if (!view) {
+                return chunks.delete(key);
+            }
+            const copy = view.slice();
+            const request = chunks.put(copy, key);
+            release(copy);
+            return request;
+        });
+        requests.pop()?.addEventListener("success", () => applyInBatches(transaction, changes.slice(CHUNKS_PER_BATCH)));
+    } catch {
+        transaction.abort();
+    }
 }
 
 /** iOS closes the connections of a background tab. @param {unknown} error */
@@ -64,9 +81,9 @@ async function readAll(database) {
     /** @param {string[]} keys @param {number} from */
     function read(keys, from) {
         if (from < keys.length) {
-            const batch = chunks.getAll(IDBKeyRange.lowerBound(keys[from]), CHUNKS_PER_READ);
+            const batch = chunks.getAll(IDBKeyRange.lowerBound(keys[from]), CHUNKS_PER_BATCH);
             batch.onsuccess = () => {
-                read(keys, from + CHUNKS_PER_READ);
+                read(keys, from + CHUNKS_PER_BATCH);
                 batch.result.forEach((bytes, index) => folder.add(keys[from + index], bytes));
             };
         }
@@ -85,7 +102,7 @@ async function readAll(database) {
 function deleteSnapshots(database) {
     const chunks = database.transaction(CHUNKS, "readwrite").objectStore(CHUNKS);
     const listing = chunks.getAllKeys();
-    listing.onsuccess = () => listing.result.forEach(key => isSnapshot([String(key), null]) && chunks.delete(key));
+    listing.onsuccess = () => listing.result.forEach(key => isSnapshot(String(key)) && chunks.delete(key));
     return completed(chunks.transaction);
 }
 
@@ -143,8 +160,8 @@ export class Store {
 
     /** @param {Map<string, Uint8Array | null>} changes Null deletes a chunk. */
     async write(changes) {
-        await this.#writeDurably([...changes].filter(change => !isSnapshot(change)));
-        const snapshot = [...changes].filter(isSnapshot);
+        await this.#writeDurably([...changes].filter(([key]) => !isSnapshot(key)));
+        const snapshot = [...changes].filter(([key]) => isSnapshot(key));
         if (snapshot.length > 0 && this.#hasRoom) {
             this.#writeIfRoom(snapshot).catch(console.warn);
         }
@@ -155,13 +172,7 @@ export class Store {
         const transaction = (await this.#connection)?.transaction([CHUNKS, META], "readwrite");
         if (transaction) {
             const owner = transaction.objectStore(META).get(OWNER);
-            owner.onsuccess = () => {
-                try {
-                    apply(transaction, owner.result === this.#token ? changes : []);
-                } catch {
-                    transaction.abort();
-                }
-            };
+            owner.onsuccess = () => applyInBatches(transaction, owner.result === this.#token ? changes : []);
             await completed(transaction);
         }
     }

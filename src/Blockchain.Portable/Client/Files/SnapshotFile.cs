@@ -24,7 +24,7 @@ internal sealed class SnapshotFile(string folder, string build)
     /// <summary>The number of blocks in the snapshot that was last read or written.</summary>
     public long Count { get; private set; }
 
-    /// <summary>tab/store.js knows this name too.</summary>
+    /// <summary>tab/folder.js knows this name too.</summary>
     public static string PathIn(string folder) => Path.Combine(folder, "snapshot");
 
     /// <summary>Whether a chain of this length deserves a new snapshot. During a download it must have doubled.
