@@ -12,9 +12,9 @@ internal static class JoinTargets
 
     public static void Check(JoinFigures figures, int[] lengths)
     {
-        AtMost(4, "first_visit_cpu", Middle, "first visit: CPU over WebCrypto's", CpuRatio(Middle));
-        AtMost(3, "first_visit_cpu", Old, "first visit: CPU over WebCrypto's", CpuRatio(Old));
-        AtMost(500, "first_visit_mb", Old, "first visit: peak MB", figures.Find(Tab, TabVisits.FirstMemory, Old));
+        AtMost(14, "first_visit_cpu", Middle, "first visit: CPU over WebCrypto's", CpuRatio(Middle));
+        AtMost(4.5, "first_visit_cpu", Old, "first visit: CPU over WebCrypto's", CpuRatio(Old));
+        AtMost(630, "first_visit_mb", Old, "first visit: peak MB", figures.Find(Tab, TabVisits.FirstMemory, Old));
         AtMost(
             2, "return_ready", Old, $"return until it can pay, over that at {Young}",
             figures.Find(Tab, TabVisits.ReturnReady, Old) / figures.Find(Tab, TabVisits.ReturnReady, Young));

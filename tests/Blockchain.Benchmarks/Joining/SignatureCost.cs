@@ -12,6 +12,9 @@ internal static class SignatureCost
     // What the payer of a single transfer signs.
     private const int SignedBytes = 102;
 
+    // Fewer signatures take too little time to measure.
+    private const int MinSample = 30_000;
+
     private const string StartWorker = """
         async ([accounts, length]) => {
             const source = async (accounts, length) => {
@@ -66,10 +69,13 @@ internal static class SignatureCost
         await File.WriteAllTextAsync(page, "<!doctype html>");
         await tab.Page.GotoAsync(new Uri(page).AbsoluteUri);
         await tab.Page.EvaluateAsync(StartWorker, new[] { RealisticLedger.DefaultAccounts, SignedBytes });
-        BrowserUsage before = await tab.ReadUsageAsync();
+
+        // A browser that has just started is busy in its other renderers.
+        BrowserUsage before = await TabVisits.WaitUntilIdleAsync(tab);
+        int sample = Math.Max(count, MinSample);
         int valid = await tab.Page.EvaluateAsync<int>(
-            "work => { worker.postMessage(work); return answer(); }", new[] { count, Limits.FetchBlocks / 3 });
-        Invariant.Holds(valid == count, "the sample signatures are valid");
-        return (await tab.ReadUsageAsync()).RendererSecondsSince(before);
+            "work => { worker.postMessage(work); return answer(); }", new[] { sample, Limits.FetchBlocks / 3 });
+        Invariant.Holds(valid == sample, "the sample signatures are valid");
+        return (await tab.ReadUsageAsync()).RendererSecondsSince(before) * count / sample;
     }
 }

@@ -78,7 +78,7 @@ internal sealed class TabVisits(IPlaywright playwright, JoinBank bank, Uri link,
     }
 
     // A tab stores its state up to a second after it has opened the account.
-    private static async Task<BrowserUsage> WaitUntilIdleAsync(TabBrowser tab)
+    public static async Task<BrowserUsage> WaitUntilIdleAsync(TabBrowser tab)
     {
         BrowserUsage now = await tab.ReadUsageAsync();
         for (int second = 1; second <= MaxSettlingSeconds; second++)
