@@ -174,7 +174,8 @@ internal sealed class ClaimOptions
         if (replaces && !request.IsSuccessor)
         {
             output.WriteLine("If this is another group, answer no and choose another folder with --data.");
-            await AskAsync("Has your treasurer confirmed that this ledger replaces the old one?", claim, output, cancel);
+            await AskAsync(
+                "Has your treasurer confirmed that this ledger replaces the old one?", claim, output, cancel);
         }
 
         if (!request.Yes)

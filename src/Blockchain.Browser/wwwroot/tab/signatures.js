@@ -26,7 +26,7 @@ function importKey(bytes) {
     return key;
 }
 
-/** @param {Uint8Array<ArrayBuffer>} batch For each signature: its key, itself, and the signed bytes behind their length.
+/** @param {Uint8Array<ArrayBuffer>} batch For each signature: its key, itself, and the signed bytes after their length.
  * @returns {Promise<string>} For each, 1 if it is valid. The client checks the others again by itself. */
 export async function verify(batch) {
     if (keys.size > MAX_KEYS) {

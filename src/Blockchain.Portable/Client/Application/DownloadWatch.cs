@@ -3,7 +3,7 @@ using Blockchain.Core.Protocol;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>Follows the download of missing blocks for a waiting command or a prompt, and reports its progress.</summary>
+/// <summary>Follows the download of missing blocks for a command or a prompt, and reports its progress.</summary>
 internal sealed class DownloadWatch(IClientSession session, TimeProvider time, Action<string>? notice)
 {
     // Every client of a busy ledger is behind for a moment, again and again.
