@@ -5,7 +5,10 @@ namespace Blockchain.WebTests.Support;
 /// <summary>The browser that is installed, one for all tests.</summary>
 public sealed class Chromium : IAsyncLifetime
 {
-    private static readonly string[] Names = ["chromium", "chromium-browser", "google-chrome"];
+    // The headless shell has the same engine, but spends no processor time on a toolbar for each window.
+    private static readonly string[] Names =
+        ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"];
+
     private IPlaywright? _playwright;
     private IBrowser? _browser;
 
@@ -51,11 +54,11 @@ public sealed class Chromium : IAsyncLifetime
     }
 
     /// <summary>Starts another browser, with its profile on disk. It resolves only *.test, to loopback, and accepts
-    /// any certificate.</summary>
+    /// any certificate. A profile with preferences gets the full browser, because the shell ignores them.</summary>
     public Task<IBrowserContext> LaunchAsync(string profile) => _playwright!.Chromium.LaunchPersistentContextAsync(
         profile, new()
         {
-            ExecutablePath = Find(),
+            ExecutablePath = Find(needsFullBrowser: File.Exists(Path.Combine(profile, "Default", "Preferences"))),
             Locale = "en-US",
             TimezoneId = "Europe/Berlin",
             Args =
@@ -65,9 +68,9 @@ public sealed class Chromium : IAsyncLifetime
             ],
         });
 
-    private static string? Find() =>
-        (from folder in (Environment.GetEnvironmentVariable("PATH") ?? string.Empty).Split(Path.PathSeparator)
-         from name in Names
+    private static string? Find(bool needsFullBrowser = false) =>
+        (from name in Names.Skip(needsFullBrowser ? 1 : 0)
+         from folder in (Environment.GetEnvironmentVariable("PATH") ?? string.Empty).Split(Path.PathSeparator)
          let path = Path.Combine(folder, name)
          where File.Exists(path)
          select path).FirstOrDefault();
