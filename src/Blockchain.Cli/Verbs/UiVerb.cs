@@ -93,7 +93,7 @@ public static class UiVerb
             Classroom = settings.Read(AllowRemote) ? settings.Read(Classroom) : null,
         };
         WebListenerOptions? web = JoinSettings.Read(settings, options.Classroom, settings.IsGiven(Bank));
-        CheckCombinations(settings, isJoining: web is not null);
+        CheckCombinations(settings, isJoining: web is not null, isRecording);
         string? client = settings.Read(ExportClient);
         string? site = settings.Read(ExportLessons);
         DataFolders data = DataFolders.Find(settings.Read(Data));
@@ -116,7 +116,7 @@ public static class UiVerb
         string page = isRecording ? string.Empty
             : open is not null ? PageOf(open)
             : settings.IsGiven(Node) ? "work" : string.Empty;
-        bool isTold = open is not null || settings.IsGiven(Bank) || settings.IsGiven(Node);
+        bool isTold = (open is not null && web is null) || settings.IsGiven(Bank) || settings.IsGiven(Node);
         bool hasOwnLedger = web is not null && !isTold && settings.IsGiven(Data);
         if (!hasOwnLedger && await WatchedBank.FindAsync(options, isTold, data, context.Stopping) is { } watching)
         {
@@ -146,7 +146,7 @@ public static class UiVerb
         return web is null ? options : JoinCodes.Offer(options, folders, web.ClassSize, own);
     }
 
-    private static void CheckCombinations(SettingsReader settings, bool isJoining)
+    private static void CheckCombinations(SettingsReader settings, bool isJoining, bool isRecording)
     {
         if (settings.IsGiven(Classroom) && !settings.Read(AllowRemote))
         {
@@ -154,9 +154,9 @@ public static class UiVerb
         }
 
         bool hasOtherJob = settings.IsGiven(Open) || settings.IsGiven(ExportLessons);
-        if (isJoining && hasOtherJob)
+        if (isJoining && (isRecording || settings.IsGiven(ExportLessons)))
         {
-            settings.Fault("--join cannot be combined with --open or --export-lessons.");
+            settings.Fault("--join cannot be combined with a recorded trace or --export-lessons.");
         }
 
         if (isJoining && settings.IsGiven(Node) && !settings.IsGiven(Bank))

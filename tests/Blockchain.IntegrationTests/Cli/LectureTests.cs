@@ -15,6 +15,7 @@ public sealed class LectureTests
     [InlineData("--web-proxy 127.0.0.1", "require --join")]
     [InlineData("--web-class 30", "require --join")]
     [InlineData("--allow-remote --join --export-lessons site", "--join cannot be combined")]
+    [InlineData("--allow-remote --join --open steps.jsonl", "--join cannot be combined")]
     [InlineData("--export-client site", "--export-client requires --bank")]
     [InlineData("--export-client site --export-lessons site", "--export-client cannot be combined")]
     public async Task An_option_that_would_have_no_effect_is_refused(string options, string error)
@@ -32,7 +33,8 @@ public sealed class LectureTests
     {
         using NetworkSpaces machines = new("teacher", "student");
         using TempFolder teacher = new(), student = new();
-        await using ProcessRunner ui = machines.Start("teacher", teacher, "ui", "--allow-remote", "--join");
+        await using ProcessRunner ui =
+            machines.Start("teacher", teacher, "ui", "--allow-remote", "--join", "--open", "worlds?lesson=tie");
         string link = (await ui.WaitForOutputAsync("Link to join: ")).Split(' ')[^1];
 
         await using ProcessRunner visit =
