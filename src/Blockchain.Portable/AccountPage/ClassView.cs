@@ -177,6 +177,7 @@ internal sealed class ClassView
     private async Task PollAsync()
     {
         (_polledAt, _sentAnswer) = (Time.GetTimestamp(), _answer);
+        DateTimeOffset asked = Time.GetUtcNow();
         OwnVote? vote = VoteOn(_board);
         using CancellationTokenSource timeout = new(PollTimeout, Time);
         try
@@ -189,7 +190,7 @@ internal sealed class ClassView
             }
 
             TimeSpan roundTrip = Time.GetElapsedTime(_polledAt);
-            _bankClock.Observe(board.NowMs, roundTrip);
+            _bankClock.Observe(board.NowMs, asked, roundTrip);
             if (roundTrip < _clock.RoundTrip)
             {
                 _clock = (board.NowMs - (Time.GetUtcNow() - (roundTrip / 2)).ToUnixTimeMilliseconds(), roundTrip);

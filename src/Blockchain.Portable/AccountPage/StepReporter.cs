@@ -23,7 +23,14 @@ internal sealed class StepReporter(IClassApi bank, BankClock clock, TimeProvider
     private volatile bool _isStopped;
 
     /// <summary>Called on the client's loop.</summary>
-    public void Record(ClientStep step) => _steps.Writer.TryWrite((_next++, step with { TimeMs = clock.NowMs }));
+    public void Record(ClientStep step)
+    {
+        long number = _next++;
+        if (!clock.IsStale)
+        {
+            _steps.Writer.TryWrite((number, step with { TimeMs = clock.NowMs }));
+        }
+    }
 
     public void Stop()
     {

@@ -65,6 +65,11 @@ internal sealed class Lecture(int size, Action<string> show, TimeProvider time)
         (_roster, _isBankAway) = (roster, false);
         _stage = [.. _stage.Intersect(roster.Students.Where(each => !each.IsRemoved).Select(each => each.Id))];
         _votes.Count(roster.Tally);
+        if (roster is { IsFirst: true, Tally: null })
+        {
+            _votes.OnBankRestarted();
+        }
+
         _race?.TryEnd(_seats.Values, NowMs);
         return _race?.NextBlock < roster.Blocks ? (_race, _race.NextBlock) : null;
     });

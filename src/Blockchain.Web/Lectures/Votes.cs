@@ -24,7 +24,7 @@ internal sealed class Votes
     /// <summary>Opens a first round, unless this question is already shown, as after a reload of the page.</summary>
     public void Show(Question question)
     {
-        if (_shown?.Text == question.Text && _shown.Choices.SequenceEqual(question.Choices))
+        if (IsSame(_shown))
         {
             return;
         }
@@ -37,8 +37,10 @@ internal sealed class Votes
                 $"a question for the class needs 2 to {MaxChoices} choices, and at most {MaxLength} characters in all");
         }
 
-        _shown = question;
+        _shown = _rounds.Select(round => round.Vote.Question).FirstOrDefault(IsSame, question);
         AskAgain();
+
+        bool IsSame(Question? other) => other?.Text == question.Text && other.Choices.SequenceEqual(question.Choices);
     }
 
     public void AskAgain()
@@ -48,6 +50,18 @@ internal sealed class Votes
             // The bank may outlive this process, and the ID must fit a JavaScript number.
             Open = new(Random.Shared.NextInt64(1L << 48), _shown ?? throw new FormatException("no question is shown"));
             _rounds.Add(new Round(Open));
+        }
+    }
+
+    /// <summary>The bank has lost who answered, so the totals so far become a round of their own.</summary>
+    public void OnBankRestarted()
+    {
+        if (Open is not null && _rounds[^1].Totals.Sum() > 0)
+        {
+            // The new bank already has this round's ID, and must not overwrite its totals.
+            _rounds[^1] = _rounds[^1] with { Vote = Open with { Id = -1 } };
+            Close();
+            AskAgain();
         }
     }
 

@@ -73,7 +73,9 @@ function askAtThisMoment(player, lesson, room) {
     const start = player.moment;
     const quiz = new Quiz(lesson, () => {
         quiz.isRevealed && room?.close();
-        showQuestion();
+
+        // The room's votes come before the answer.
+        return quiz.isRevealed && room?.hasHiddenAnswers ? quiz.reveal(false) : showQuestion();
     });
 
     /** @param {Story} [told] */
@@ -93,8 +95,7 @@ function askAtThisMoment(player, lesson, room) {
     player.page = (/** @type {number} */ by) => {
         const from = player.moment;
         if (by > 0 && from >= start && !quiz.isRevealed) {
-            showQuestion();
-            return room?.hasHiddenAnswers ? room.close() : quiz.reveal(true);
+            return quiz.reveal(true);
         }
         if (by < 0 && from === start && quiz.isRevealed) {
             return quiz.reveal(false);

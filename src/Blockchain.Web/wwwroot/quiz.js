@@ -3,7 +3,7 @@ import { h } from "./dom.js";
 
 /**
  * @typedef {{ question: string, guesses: string[], correct: number | null, lookAt: string, answer: string, try: string,
- *     text?: string }} Lesson
+ *     text?: string, ballot?: string[] }} Lesson `ballot` replaces the guesses on phones and in saved answers.
  */
 
 /** @param {number} choice */
@@ -46,7 +46,7 @@ export class Quiz {
         this.#buttons.forEach((button, i) => button.setAttribute("aria-pressed", i === chosen));
         this.#buttons[chosen].classList.toggle("wrong", isWrong);
         this.reveal(this.isRevealed || !isWrong);
-        if (this.#lesson.correct !== null) {
+        if (this.#lesson.correct !== null && (isWrong || this.isRevealed)) {
             this.#feedback.textContent = isWrong ? "Not quite. Try again." : "Correct.";
         }
     }

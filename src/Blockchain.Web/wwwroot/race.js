@@ -38,6 +38,8 @@ function questionOn(finishers) {
     return {
         question: "Who got the lock first? A timestamp is (clock, client).",
         guesses: choices.map(one => `${one.name} ${timestampOf(one)}, ${tapOf(one)}`),
+        // Without names, which the lecturer may yet remove.
+        ballot: choices.map(one => `${timestampOf(one)}, ${tapOf(one)}`),
         correct: choices.indexOf(winner),
         answer: `${winner.name} wins with timestamp ${timestampOf(winner)}. ${why} Then came `
             + `${list(others.map(one => `${one.name} ${timestampOf(one)}`))}. ${tellFirstTap(finishers)}`,

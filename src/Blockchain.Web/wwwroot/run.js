@@ -187,6 +187,10 @@ export class Run extends History {
             this.#breakOff(turn => turn.p === p, t);
         } else if (state === "asleep" && !gap) {
             one.gaps.push({ from: t, to: undefined, isPaused: true, isAsleep: true });
+            // It may have released the lock, and fallen asleep before it could report that.
+            for (const turn of this.turns.filter(each => each.p === p && each.left === undefined)) {
+                turn.left = this.#bankSteps.find(step => step.in?.m === "RELEASE" && keyOf(step.in.token) === turn.key)?.t;
+            }
             this.#mark(t);
         } else if (state === "awake" && gap) {
             gap.to = t;

@@ -62,7 +62,7 @@ function sleepStory(run, t) {
     return {
         head: [`The bank has timed out ${absent}.`],
         rest: [`Nobody can tell a sleeping phone from a crashed one, so the bank formed a new lock group without ${absent}.`,
-            retries && ` That voids every open request: ${retries} must be made again, with a new timestamp.`],
+            retries && ` That voided every open request: ${retries} had to be made again, with a new timestamp.`],
     };
 }
 

@@ -46,7 +46,7 @@ class Room {
 
     /** Puts a question on the phones, or takes the last one off. @param {import("./quiz.js").Lesson} [lesson] */
     ask(lesson) {
-        this.#question = lesson && { text: lesson.question, choices: lesson.guesses };
+        this.#question = lesson && { text: lesson.question, choices: lesson.ballot ?? lesson.guesses };
         this.#send(lesson ? "show" : "withdraw");
     }
 

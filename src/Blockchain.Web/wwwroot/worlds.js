@@ -107,7 +107,7 @@ async function simulate(address) {
 async function playScript(script, lesson) {
     const lines = await simulate(`api/worlds/script?${new URLSearchParams({ text: script })}`);
     const own = script !== lesson?.text && await get(`api/worlds/lesson?${new URLSearchParams({ text: script })}`);
-    const question = own.question && own.guesses.length > 0 ? { ...own, text: lesson?.text ?? script } : lesson;
+    const question = own.question && own.guesses.length > 0 ? { ...own, text: own.question === lesson?.question ? lesson.text : script } : lesson;
     const title = question?.question ?? (lines.at(-1).violation ? "This scenario violates an invariant." : "Custom scenario");
     player = play({ title, lines, script, lesson: question }, findRoom(), message => {
         $(".script")?.setAttribute("open", "");

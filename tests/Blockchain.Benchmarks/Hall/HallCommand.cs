@@ -31,7 +31,7 @@ internal sealed record HallCommand(int[] Counts, string? Pictures)
         return settings.Read(Sizes) is { } sizes ? new([.. sizes.Distinct().Order()], pictures) : null;
     }
 
-    /// <returns>Failed if the bank's memory grows faster than the class.</returns>
+    /// <returns>Failed if the bank's memory grows faster than the class, or a vote costs too much.</returns>
     public async Task<int> RunAsync(string data, bool asJson, CancellationToken cancel)
     {
         Browsers.FindChromium("--hall");
@@ -53,6 +53,12 @@ internal sealed record HallCommand(int[] Counts, string? Pictures)
         foreach (string line in asJson ? results.Select(ToJson) : Tabulate(results))
         {
             Console.Out.WriteLine(line);
+        }
+
+        // In a small class, the stage's own polls and heartbeats would dominate.
+        if (results.Exists(each => each is { Students: >= 300, AskingRatio: > 1.1 }))
+        {
+            throw new CliException(ExitCode.Failed, "a stage and a question added over a tenth to the idle traffic.");
         }
 
         return results.TrueForAll(each => each.GrowthPerStudent <= results[0].GrowthPerStudent)

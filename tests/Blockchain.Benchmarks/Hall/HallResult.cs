@@ -47,7 +47,7 @@ internal sealed record HallResult(
         ("own_race_cpu_s", "Benchmark's CPU time for the race, s", Race.OwnCpu),
     ];
 
-    private double AskingRatio => Asking.Bytes / Asking.Seconds / (Idle.Bytes / Idle.Seconds);
+    public double AskingRatio => Asking.Bytes / Asking.Seconds / (Idle.Bytes / Idle.Seconds);
 
     private IEnumerable<HallPayment> Awake => Payments.Where(each => !each.HasSlept);
 

@@ -197,7 +197,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         try
         {
             await _projector.SeeAsync("The bank has timed out ben.");
-            await _projector.SeeAsync("must be made again");
+            await _projector.SeeAsync("had to be made again");
             await Screen.Locator(".heads [data-process='5']").GetByText("asleep").WaitForAsync();
             await Screen.Locator(".diagram .lost.request").WaitForAsync();
             await _ann.SeeAsync("Paid 0.10 to carol");

@@ -46,6 +46,22 @@ public sealed class VotesTests
             "\"Who, then?\",2,A,'=1+1,0", "\"Who, then?\",2,B,Zoë,4", "");
     }
 
+    [Fact]
+    public void Neither_a_restarted_bank_nor_a_visit_to_another_page_loses_totals()
+    {
+        _votes.Show(Question);
+        long first = _votes.Open!.Id;
+        _votes.Count(new Tally(first, [2, 1]));
+
+        _votes.OnBankRestarted();
+        _votes.Count(new Tally(first, [0, 0]));
+        _votes.Open.Id.Should().NotBe(first);
+        _votes.Withdraw();
+        _votes.Show(Question);
+
+        _votes.Describe()!.Results.Single().Should().Equal(2, 1);
+    }
+
     [Theory]
     [InlineData(1, 1)]
     [InlineData(27, 1)]

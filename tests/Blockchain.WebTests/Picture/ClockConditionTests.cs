@@ -98,7 +98,7 @@ public sealed class ClockConditionTests(Chromium browser)
             DateTimeOffset wallClock = time.Start.AddSeconds(random.Next(-600, 600));
             FakeTimeProvider own = new(wallClock);
             BankClock clock = new(own);
-            clock.Observe(startMs - random.Next(400), TimeSpan.FromMilliseconds(400));
+            clock.Observe(startMs - random.Next(400), wallClock, TimeSpan.FromMilliseconds(400));
             foreach (ProcessStep step in steps.Where(each => each.Process == id))
             {
                 own.SetUtcNow(wallClock.AddMilliseconds(step.TimeMs - startMs));

@@ -116,7 +116,7 @@ internal static class RaceEntry
 
 internal interface IClassApi : IDisposable
 {
-    /// <summary>Every poll repeats the phone's answer, so neither a lost one nor a restarted bank loses it.</summary>
+    /// <summary>Every poll repeats the phone's answer, so a failed one does not lose it.</summary>
     /// <returns>Null if no class is in progress.</returns>
     [Get(ClassRoutes.Board)]
     Task<ClassBoard?> GetBoardAsync(int delayMs, long? vote, int? choice, CancellationToken cancellationToken);
