@@ -74,7 +74,8 @@ internal static class ClientEndpoints
         ];
         return TypedResults.Ok(new LedgerPageDto(page, status.Blocks, status.Head.ToString())
         {
-            ExpectedCount = app.Session.Internals.UnfinishedDownload?.Target,
+            ExpectedCount =
+                await app.Session.ReadAsync(process => DownloadWatch.FindUnfinished(app.Session, process)?.Target),
         });
     }
 

@@ -22,13 +22,20 @@ internal sealed class ClaimPages(string folder)
     public static void DeleteOthers(string data, PersonalInvitation? current)
     {
         DirectoryInfo root = new(Path.Combine(data, Root));
-        foreach (DirectoryInfo claim in root.Exists ? root.GetDirectories() : [])
+        try
         {
-            // The data folder may be one in which the user has other downloads.
-            if ((current is null || claim.Name != NameOf(current)) && claim.GetFiles("0.page").Length > 0)
+            foreach (DirectoryInfo claim in root.Exists ? root.GetDirectories() : [])
             {
-                claim.Delete(recursive: true);
+                // The data folder may be one in which the user has other downloads.
+                if ((current is null || claim.Name != NameOf(current)) && claim.GetFiles("0.page").Length > 0)
+                {
+                    claim.Delete(recursive: true);
+                }
             }
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            // Leftover pages must not keep an account from opening.
         }
     }
 

@@ -66,6 +66,19 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_running_client_is_incomplete_before_its_first_page()
+    {
+        _gate.WithholdsFirst = true;
+        ClientHost ann = await StartAsync(follows: true);
+        await SmallNetwork.UntilAsync(ann, process => process.KnownCount > Page);
+        using UrlSource running = new("ann", ann.Address);
+
+        await running.ExportAsync(Stream.Null, default);
+
+        running.PartialCopyNote.Should().Contain("downloaded 0 of at least");
+    }
+
+    [Fact]
     public async Task A_copy_stays_incomplete_when_it_passes_the_target_of_an_earlier_attempt()
     {
         ClientFolder.Open(_network.DataDirectory, "ann", $"{_network.Bank.Address}").Dispose();
@@ -194,6 +207,8 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
 
         public ConcurrentQueue<long> Starts { get; } = [];
 
+        public bool WithholdsFirst { get; set; }
+
         public bool ReachesPeers => true;
 
         public void Open()
@@ -216,7 +231,7 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
                 if (query["limit"] == $"{Page}" && long.TryParse(query["from"], out long from))
                 {
                     gate.Starts.Enqueue(from);
-                    if (!gate._isOpen && from > 0)
+                    if (!gate._isOpen && (from > 0 || gate.WithholdsFirst))
                     {
                         throw new HttpRequestException("the page is withheld");
                     }

@@ -1,4 +1,6 @@
+using Blockchain.Client.Files;
 using Blockchain.Client.Service;
+using Blockchain.Core;
 using Blockchain.Core.Protocol;
 
 namespace Blockchain.Client.Application;
@@ -14,7 +16,7 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
     private long _furthest = -1;
     private long? _behindSince;
     private long? _reportedAt;
-    private bool _hasNews;
+    private long? _unreported;
 
     /// <summary>Whether the client has been behind for more than a moment.</summary>
     public bool IsCatchingUp { get; private set; }
@@ -23,6 +25,13 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
     public long AdvancedAt { get; private set; } = time.GetTimestamp();
 
     public static string Describe(ClientProcess process) => Describe(process, process.Chain.ContiguousCount);
+
+    /// <summary>The download that makes this copy partial, even before its first page has arrived.</summary>
+    public static DownloadMark? FindUnfinished(IClientSession session, ClientProcess process) =>
+        session.Internals.UnfinishedDownload
+        ?? (process.KnownCount - process.Chain.ContiguousCount > Limits.PushedBlocks
+            ? new DownloadMark(process.Ledger.Count, process.KnownCount)
+            : null);
 
     /// <param name="isDownloading">True for a download before the join, which the protocol does not know of.</param>
     public async Task PollAsync(bool isDownloading = false)
@@ -36,14 +45,15 @@ internal sealed class DownloadWatch(IClientSession session, TimeProvider time, A
         long position = Math.Max(blocks, session.Internals.PageReached);
         if (position + settled > _furthest)
         {
-            (_furthest, _hasNews) = (position + settled, true);
+            (_furthest, _unreported) = (position + settled, position);
             AdvancedAt = IsCatchingUp || wasCatchingUp ? time.GetTimestamp() : AdvancedAt;
         }
 
-        if (_hasNews && IsCatchingUp && (_reportedAt is not { } last || time.GetElapsedTime(last) >= ReportEvery))
+        if (_unreported is { } reached && IsCatchingUp
+            && (_reportedAt is not { } last || time.GetElapsedTime(last) >= ReportEvery))
         {
-            (_reportedAt, _hasNews) = (time.GetTimestamp(), false);
-            notice?.Invoke(await session.ReadAsync(process => Describe(process, position)));
+            (_reportedAt, _unreported) = (time.GetTimestamp(), null);
+            notice?.Invoke(await session.ReadAsync(process => Describe(process, reached)));
         }
     }
 

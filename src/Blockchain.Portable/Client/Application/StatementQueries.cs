@@ -1,5 +1,6 @@
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
 using Blockchain.Host.Statements;
 
 namespace Blockchain.Client.Application;
@@ -17,7 +18,7 @@ internal sealed class StatementQueries(IClientSession session)
             int id = account is null ? process.Id : TransferOrder.Resolve(account, ledger) ?? 0;
             return ledger.Find(id) is null
                 ? null
-                : new StatementBuilder(ledger, ledger.Count, id, period) { SourceCaveat = CaveatOf(ledger) };
+                : new StatementBuilder(ledger, ledger.Count, id, period) { SourceCaveat = CaveatOf(process) };
         });
         return statement is null ? null : await FillAsync(statement, cancellation);
     }
@@ -27,11 +28,12 @@ internal sealed class StatementQueries(IClientSession session)
         await session.ReadAsync(process => new StatementBuilder(
             process.Ledger, process.Ledger.Count, process.Ledger.Accounts.Select(account => account.Id), period)
         {
-            SourceCaveat = CaveatOf(process.Ledger),
+            SourceCaveat = CaveatOf(process),
         }),
         cancellation);
 
-    private string? CaveatOf(LedgerState ledger) => session.Internals.UnfinishedDownload?.Describe(ledger.Count);
+    private string? CaveatOf(ClientProcess process) =>
+        DownloadWatch.FindUnfinished(session, process)?.Describe(process.Ledger.Count);
 
     private async Task<StatementBuilder> FillAsync(StatementBuilder statement, CancellationToken cancellation)
     {

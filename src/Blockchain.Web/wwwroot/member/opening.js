@@ -29,5 +29,6 @@ export function tellProgress({ verified, total, downloaded = 0 }) {
         : ["Records checked", verified];
     const max = total ? Math.max(total, done) : null;
     show(progress, h("progress", { "aria-label": label, max, value: max && done }),
-        h("p", {}, `${label}: ${done.toLocaleString()}`, max && ` of ${max.toLocaleString()}`));
+        h("p", {}, `${label}: ${done.toLocaleString()}`, max && ` of ${max.toLocaleString()}`,
+            downloaded > done && `, with ${downloaded.toLocaleString()} downloaded`));
 }
