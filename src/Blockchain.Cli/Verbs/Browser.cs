@@ -18,7 +18,7 @@ internal static class Browser
     {
         try
         {
-            Process.Start(Opener(address.ToString()))?.Dispose();
+            Process.Start(Opener(address.AbsoluteUri))?.Dispose();
         }
         catch (Win32Exception)
         {

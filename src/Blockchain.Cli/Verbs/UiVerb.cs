@@ -221,11 +221,12 @@ public static class UiVerb
         await using UiHost host = await StartAsync(options, isFixed, context.Stopping);
         await WaitUntilSubscribedAsync(host, options, context.Stopping);
         Uri address = host.AddressOf(page);
-        Console.Out.WriteLine($"Web UI: {address}");
+        Console.Out.WriteLine($"Web UI: {address.AbsoluteUri}");
         if (host.ClassroomAddress is { } classroom)
         {
             string access = options.FindJoinCode is null ? "read-only" : "shows the link to join";
-            Console.Out.WriteParagraph($"Classroom URL ({access}, unencrypted): {new Uri(classroom, page)}");
+            Console.Out.WriteParagraph(
+                $"Classroom URL ({access}, unencrypted): {new Uri(classroom, page).AbsoluteUri}");
         }
 
         if (options.FindJoinCode?.Invoke() is { } code)

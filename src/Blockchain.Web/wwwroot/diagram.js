@@ -15,6 +15,7 @@ const FIRST_LINE = 84;
 const OUT_OF_SIGHT = -1000;
 const BELOW_LAST_LINE = 34;
 const HEAD_WIDTH = 116;
+const SQUEEZED_NAME = { textLength: 80, lengthAdjust: "spacingAndGlyphs" };
 const SMALL_HEAD_WIDTH = 36;
 const SMALL_SCREEN = 760;
 const BESIDE_CURSOR = 8;
@@ -142,8 +143,9 @@ export class Diagram {
 
     #drawHead(p) {
         const y = this.#y(p);
+        const name = this.run.name(p).slice(0, 11);
         const words = isSmall() ? [] : [
-            s("text", { class: "name", x: 32, y: y - 1 }, this.run.name(p).slice(0, 11)),
+            s("text", { class: "name", x: 32, y: y - 1, ...name.length > 8 && SQUEEZED_NAME }, name),
             s("text", { class: "soft clock", x: 32, y: y + 14 }),
             s("text", { class: "soft balance", x: 32, y: y + 29 }),
         ];

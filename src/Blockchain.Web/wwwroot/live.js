@@ -10,6 +10,7 @@ import { Processes } from "./processes.js";
 import { RaceView } from "./race.js";
 import { Run } from "./run.js";
 import { about, canAct, getLines } from "./server.js";
+import { stepCaption } from "./steps.js";
 import { story } from "./story.js";
 import { welcome } from "./welcome.js";
 
@@ -28,7 +29,7 @@ export async function open(main) {
     main.replaceChildren(
         h("div", { class: "top" }, h("div", { id: "story", class: "hero", "aria-live": "polite" }),
             h("div", { class: "races" }, h("div", { id: "race" }), h("div", { id: "class-race" }))),
-        h("p", { id: "notice", role: "status" }),
+        h("div", { class: "top" }, h("p", { id: "step" }), h("p", { id: "notice", role: "status" })),
         h("section", { id: "player", "aria-label": "Diagram" }),
         h("section", { id: "blocks", "aria-label": "Latest blocks" }));
     if (about.file) {
@@ -79,7 +80,7 @@ function follow(processes) {
             $("main").replaceChildren(...race ? [race.element] : parts);
         }
         if (race) {
-            race.update(now, now.race);
+            race.update(now, now.race, p => run.name(p));
             tellStatus(`${count(now.students.filter(one => one.isAwake).length, "student")} awake`);
         }
         show(classRace, canAct() && raceButtons(now, say));
@@ -126,6 +127,7 @@ function raceButtons({ stage, students }, say) {
 function tell(run, t) {
     const { head, rest, isBad } = story(run, t);
     show($("#story"), h("h1", { class: isBad && "bad" }, head), h("p", {}, rest));
+    show($("#step"), stepCaption(run, t));
     const settled = run.turns.filter(turn => turn.settled <= t).sort((a, b) => a.index - b.index);
     show($("#blocks"), ...settled.slice(-LATEST_BLOCKS).map(turn => drawBlock(run, turn)));
 }

@@ -7,6 +7,7 @@ import { Player } from "./player.js";
 import { Quiz } from "./quiz.js";
 import { Run } from "./run.js";
 import { saveMenu } from "./saving.js";
+import { stepCaption } from "./steps.js";
 import { story } from "./story.js";
 
 /**
@@ -123,8 +124,9 @@ function playClients(content, onStory, onMessage) {
     const onMoment = (/** @type {number} */ t) => {
         const kinds = run.messages.filter(one => (one.sent ?? Infinity) <= t).map(one => one.kind);
         const totals = [...new Set(kinds)].map(kind => `${kinds.filter(one => one === kind).length} ${kind}`);
+        const step = content.lanes && stepCaption(run, t);
         show($("#sent"), disabled.length > 0 && h("b", {}, `Disabled: ${list(disabled)}. `),
-            totals.length > 0 && `Messages so far: ${list(totals)}.`);
+            step ? h("span", { id: "step" }, step) : totals.length > 0 && `Messages so far: ${list(totals)}.`);
         onStory(story(run, t));
     };
     const player = new Player($("#player"), run,

@@ -49,10 +49,10 @@ function questionOn(finishers) {
 }
 
 /**
- * @param {any[]} steps @param {number[]} lanes @param {string[]} names @param {Finisher[]} finishers
+ * @param {any[]} steps @param {number[]} lanes @param {(id: number) => string} nameOf @param {Finisher[]} finishers
  * @returns {import("./playback.js").Content}
  */
-function stageRace(steps, lanes, names, finishers) {
+function stageRace(steps, lanes, nameOf, finishers) {
     // The recording opens with the bank's last view, whose step may be minutes old.
     const view = steps[0]?.tell?.findLast((/** @type {{ k: string }} */ told) => told.k === "view");
     if (view) {
@@ -65,9 +65,11 @@ function stageRace(steps, lanes, names, finishers) {
     const blocks = steps.filter(step => step.p === 0).flatMap(step => step.tell ?? []).filter(told => told.k === "ordered");
     const drawn = finishers.filter(one => blocks.some(({ token }) => token.p === one.id && token.c === one.clock));
     const lesson = drawn.length > 1 ? questionOn(drawn) : undefined;
+    const payees = steps.flatMap(step => step.tell ?? []).flatMap(told => told.pays?.[0]?.to ?? []);
+    const accounts = [...new Set([...lanes, ...payees])];
     const lines = [
         { format: "blockchain-steps", version: 1, command: "ui" }, { event: "hello", t, p: 0, name: "bank", c: 0 },
-        { event: "relayed", t, accounts: lanes, names, balances: lanes.map(() => "") }, ...steps,
+        { event: "relayed", t, accounts, names: accounts.map(nameOf), balances: accounts.map(() => "") }, ...steps,
     ];
     return { title: lesson?.question ?? `${finishers[0].name} wins with timestamp ${timestampOf(finishers[0])}.`, lines, lanes, lesson };
 }
@@ -105,8 +107,8 @@ export class RaceView {
     #screen = h("div", {}, h("div", { class: "slide" }, this.#story, this.#countdown, this.#rounds));
     /** @type {{ close(): void } | undefined} */
     #player;
-    /** The names in the diagram, which change when a student is removed. */
-    #drawn = "";
+    /** How many names were hidden when the diagram was drawn. */
+    #drawn = -1;
 
     element = h("div", { class: "race" },
         canAct() && h("button", { onclick: () => control("race/dismiss") }, "Dismiss"), this.#screen);
@@ -116,9 +118,9 @@ export class RaceView {
         this.startMs = startMs;
     }
 
-    /** @param {Lecture} lecture @param {Race} race */
-    update({ nowMs, students }, race) {
-        const nameOf = (/** @type {number} */ id) => students.find(one => one.id === id)?.name ?? `client ${id}`;
+    /** @param {Lecture} lecture @param {Race} race @param {(id: number) => string} nameOfOther Of a built-in client. */
+    update({ nowMs, students, removed }, race, nameOfOther) {
+        const nameOf = (/** @type {number} */ id) => students.find(one => one.id === id)?.name ?? nameOfOther(id);
         const finishers = race.finishers.map(one => ({ ...one, name: nameOf(one.id) }));
         const [head, rest] = caption(race, finishers, nowMs >= race.startMs);
         const progress = race.entrants && `${finishers.length}/${race.entrants.length}`;
@@ -126,10 +128,9 @@ export class RaceView {
         show(this.#countdown, nowMs < race.startMs ? Math.ceil((race.startMs - nowMs) / 1000) : progress);
         show(this.#rounds, !race.entrants && drawRounds(finishers));
 
-        const names = race.lanes.map(nameOf);
-        if (race.entrants && !race.isRunning && finishers.length > 0 && names.join() !== this.#drawn) {
-            this.#drawn = names.join();
-            getLines("api/class/race").then(steps => this.#play(stageRace(steps, race.lanes, names, finishers)), () => this.#drawn = "");
+        if (race.entrants && !race.isRunning && finishers.length > 0 && removed.length !== this.#drawn) {
+            this.#drawn = removed.length;
+            getLines("api/class/race").then(steps => this.#play(stageRace(steps, race.lanes, nameOf, finishers)), () => this.#drawn = -1);
         }
     }
 

@@ -5,6 +5,15 @@ import { nodeOutput } from "./lab.js";
 
 const SHOWN = 30;
 
+/** Only a REQUEST carries its own timestamp. The others name the request that they are about. */
+const nameOf = ({ m: kind, token }) => `${kind} ${kind === "REQUEST" ? "" : "for "}${keyOf(token)}`;
+
+/** The step at exactly this moment, as a sentence. A live picture is at one only while somebody steps through it. */
+export function stepCaption(run, t) {
+    const step = [...run.processes.keys()].map(p => run.stateOf(p, t)).find(one => one?.t === t);
+    return step && !run.isLab && `${run.name(step.p)}${step.p ? `, at clock ${step.c}` : ""}: ${describe(run, step)}.`;
+}
+
 /** What a process did in one step, in words. */
 export function describe(run, step) {
     const party = p => run.name(p);
@@ -12,7 +21,7 @@ export function describe(run, step) {
         const sends = step.out.map(message => `sends ${message.m} to ${party(message.to)}`);
         return [step.node.input, ...sends, ...step.inside ? ["holds the lock"] : [], ...nodeOutput(step)].join("; ");
     }
-    const named = message => `${message.m} ${keyOf(message.token)} from ${party(message.from)}`;
+    const named = message => `${nameOf(message)} from ${party(message.from)}`;
     const received = [
         ...step.in ? [`receives ${named(step.in)}${step.delivered?.length === 0 ? " without delivering it" : ""}`] : [],
         ...(step.delivered ?? []).map(message => `delivers ${named(message)}`),
@@ -28,7 +37,7 @@ export function describe(run, step) {
     }[kind]()));
     const sent = new Map();
     for (const message of step.out) {
-        const name = `${message.m} ${keyOf(message.token)}`;
+        const name = nameOf(message);
         sent.set(name, [...sent.get(name) ?? [], party(message.to)]);
     }
     return [...received, ...told, ...[...sent].map(([name, to]) => `sends ${name} to ${to.join(", ")}`)].join("; ") || (step.c === step.c0 ? "commits provisional blocks" : "local event");

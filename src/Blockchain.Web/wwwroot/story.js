@@ -159,7 +159,7 @@ function tellWaiting(run, [first, ...later], inside, t) {
         dead.length > 0 && ` ${names(run, dead, t)} ${dead.length > 1 ? "are" : "is"} not running: ${name} waits until the bank removes ${dead.length > 1 ? "them" : "it"} from the view.`,
         unheard.length > 0 && tellUnheard(run, first, unheard, inside, t),
         !inside && !gone.length && !dead.length && !unheard.length && !run.isUnobserved(first.p, t)
-            && ` All others have replied, so ${name} enters now.`,
+            && ` No reply is missing, so ${name} enters now.`,
         ...order, more ? `, and then ${more} others` : "", later.length ? "." : "",
     ].filter(Boolean);
 }
@@ -178,7 +178,7 @@ function missingFor(run, first, inside, t) {
 /** Why a request is the first of those that wait. */
 function tellRank(run, { p, token }, [second], inside) {
     if (!second) {
-        return inside ? "no other request is pending." : "No other request is pending.";
+        return inside ? "it is the only one waiting." : "No other request is pending.";
     }
     return second.token.c === token.c
         ? `${run.name(p)} and ${run.name(second.p)} have the same clock, ${token.c}, so the client ID breaks the tie: ${p} goes before ${second.p}.`
@@ -189,7 +189,7 @@ function tellRank(run, { p, token }, [second], inside) {
 function tellUnheard(run, { p }, unheard, inside, t) {
     const missing = names(run, unheard, t);
     if (inside) {
-        return ` ${run.name(p)} still needs a reply from ${missing}.`;
+        return ` ${run.name(p)} also needs a reply from ${missing}.`;
     }
     const queue = (run.stateOf(p, t)?.queue ?? []).map(other => other.p);
     const asked = queue.slice(queue.indexOf(p) + 1).filter(other => !unheard.includes(other));

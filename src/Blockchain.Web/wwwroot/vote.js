@@ -39,9 +39,9 @@ class Room {
         return JSON.stringify(lecture?.vote?.question) === JSON.stringify(this.#question) ? lecture?.vote : null;
     }
 
-    /** Whether there is a distribution to show before the answer. */
+    /** Whether there may be a distribution to show before the answer. The count lags, so even 0 may become one. */
     get hasHiddenAnswers() {
-        return Number(this.#vote?.answers) > 0;
+        return this.#vote?.isOpen === true && !this.#fault;
     }
 
     /** Puts a question on the phones, or takes the last one off. @param {import("./quiz.js").Lesson} [lesson] */
@@ -68,7 +68,7 @@ class Room {
         const awake = lecture?.students.filter(one => one.isAwake).length ?? 0;
         const state = isOpen
             ? h("p", {}, h("b", {}, count(answers, "answer")), ` so far. ${count(awake, "phone is", "phones are")} awake.`)
-            : results.map(drawRound).slice(-SHOWN_ROUNDS);
+            : [this.#vote && results.length === 0 && "Nobody has answered.", results.map(drawRound).slice(-SHOWN_ROUNDS)];
         show(this.#totals, this.#fault ? h("p", { class: "bad" }, this.#fault) : state);
         show(this.#button, isOpen ? "Show the votes" : "Ask again");
     }

@@ -177,6 +177,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         Regex.Matches(await Screen.InnerTextAsync("#story > p"), @"\((\d+),(\d+)\)")
             .Select(token => (int.Parse(token.Groups[1].Value), int.Parse(token.Groups[2].Value)))
             .Should().HaveCount(3).And.BeInAscendingOrder();
+        await ClickOnAsync("receives REQUEST");
         (await CheckDiagramAsync("the race")).Should().Be(24, "each entry takes 3(N-1) messages and a bank call");
         await ExpectNoScrollingAsync(Screen, 1280, 720);
         await PressAsync("Dismiss");
