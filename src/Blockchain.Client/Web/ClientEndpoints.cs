@@ -72,11 +72,8 @@ internal static class ClientEndpoints
             .. blocks.Select(
                 block => BlockJson.From(block.Block, block.Index, block.Previous, block.Hash, block.Settled)),
         ];
-        return TypedResults.Ok(new LedgerPageDto(page, status.Blocks, status.Head.ToString())
-        {
-            ExpectedCount =
-                await app.Session.ReadAsync(process => DownloadWatch.FindUnfinished(app.Session, process)?.Target),
-        });
+        return TypedResults.Ok(
+            new LedgerPageDto(page, status.Blocks, status.Head.ToString()) { ExpectedCount = status.ExpectedBlocks });
     }
 
     private static async Task<QueueDto> QueueAsync(ClientApplication app)

@@ -24,6 +24,9 @@ internal sealed record ClientStatus(
 
     /// <summary>Whether it must download blocks before it can take part.</summary>
     public bool IsCatchingUp { get; init; }
+
+    /// <summary>How many blocks the bank has at least, while this copy is partial; otherwise null.</summary>
+    public long? ExpectedBlocks { get; init; }
 }
 
 /// <summary>The request queue, earliest first.</summary>
@@ -57,6 +60,7 @@ internal sealed class ClientQueries(IClientSession session)
         IsReadyToPay = process.IsReadyToPay,
         IsInLine = process.Line is not null,
         IsCatchingUp = IsCatchingUp(process),
+        ExpectedBlocks = DownloadWatch.FindUnfinished(session, process)?.Target,
     });
 
     public Task<bool> IsDownloadingAsync() => session.ReadAsync(process => process.IsDownloading);
