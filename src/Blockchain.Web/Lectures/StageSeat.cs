@@ -102,6 +102,9 @@ internal sealed class StageSeat(int id, long sinceMs, Action<string> show)
         if (step is not null)
         {
             _timeMs = Math.Max(Math.Min(step.T, receivedMs), CauseMs(step) + TickMs);
+
+            // A hidden page stops polling, although its client may still run.
+            _seenMs = Math.Max(_seenMs, (long)_timeMs);
             show(JsonSerializer.Serialize(step with { T = _timeMs }, StepJson.Default.ReportedStep));
         }
         else if (_clock is not null)

@@ -31,7 +31,8 @@ const isLecturer = lecture !== null && canAct();
 listenForKeys([...keys ?? [], ...about.canJoin ? [JOIN_KEY] : [], ...isLecturer ? [LOBBY_KEY, VOTE_KEY] : []]);
 if (isLecturer) {
     offerLobby();
-    if (lecture.vote && name !== "worlds" && !lecture.race) {
+    const asksRoom = name === "worlds" || (name === "" && lecture.race?.entrants);
+    if (lecture.vote && !asksRoom) {
         control("vote/withdraw");
     }
 }

@@ -106,8 +106,9 @@ export class History {
      * @param {number} t
      */
     isUndelivered({ to, sent, received }, t) {
-        return sent <= t && received === undefined && !this.isCut(sent, t)
-            && !this.isUnobserved(to, sent, this.gapOf(to, sent)?.isAsleep ? sent : t);
+        // A phone loses steps as it wakes up, which must not erase what it missed in its sleep.
+        const wasAsleep = this.gapOf(to, sent)?.isAsleep && this.processes.get(to).reports.length > 0;
+        return sent <= t && received === undefined && !this.isCut(sent, t) && (wasAsleep || !this.isUnobserved(to, sent, t));
     }
 
     /**

@@ -12,6 +12,9 @@ import { findRoom } from "./vote.js";
  * @typedef {import("./class.js").Finisher & { name: string }} Finisher
  */
 
+/** Payees come from the phones' reports, so they can be any number of accounts. */
+const MAX_ACCOUNTS = 50;
+
 const PIPELINING = "The lock is not passed around: a phone that has heard from its whole round knows its place, "
     + "so unless it is first in line, it pays without holding the lock, and the bank keeps the timestamp order.";
 
@@ -66,7 +69,7 @@ function stageRace(steps, lanes, nameOf, finishers) {
     const drawn = finishers.filter(one => blocks.some(({ token }) => token.p === one.id && token.c === one.clock));
     const lesson = drawn.length > 1 ? questionOn(drawn) : undefined;
     const payees = steps.flatMap(step => step.tell ?? []).flatMap(told => told.pays?.[0]?.to ?? []);
-    const accounts = [...new Set([...lanes, ...payees])];
+    const accounts = [...new Set([...lanes, ...payees])].slice(0, MAX_ACCOUNTS);
     const lines = [
         { format: "blockchain-steps", version: 1, command: "ui" }, { event: "hello", t, p: 0, name: "bank", c: 0 },
         { event: "relayed", t, accounts, names: accounts.map(nameOf), balances: accounts.map(() => "") }, ...steps,

@@ -146,8 +146,11 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await Screen.Locator(".lobby").GetByText("ben").ClickAsync();
         await Screen.Locator("[aria-label=Stage] button:focus").WaitForAsync();
         await Screen.Keyboard.PressAsync("Escape");
+        await _ann.Page.EvaluateAsync(
+            "() => { navigator.wakeLock.request = async kind => void (window.kept = kind); }");
         await ControlAsync("Choose at random");
         await Task.WhenAll(_ann.SeeAsync("On stage"), _ben.SeeAsync("On stage"), _rude.SeeAsync("On stage"));
+        (await _ann.Page.EvaluateAsync<string>("window.kept")).Should().Be("screen");
         await _projector.SeeAsync("3 clients, bank up");
         await Assertions.Expect(Screen.Locator(".heads .name")).ToHaveTextAsync(["ann", "ben", Rude, "bank"]);
         await PressAsync("Kill");

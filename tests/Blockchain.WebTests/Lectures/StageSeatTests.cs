@@ -100,5 +100,15 @@ public sealed class StageSeatTests
         _lines.Select(line => (int)line["t"]!).Should().Equal(12_000, 30_000);
     }
 
+    [Fact]
+    public void A_hidden_page_that_reports_a_step_is_awake_until_it_falls_silent_again()
+    {
+        _seat.Update(new SeatReport(4, SilentMs: 5_000, []), 5_000);
+        _seat.Update(new SeatReport(4, SilentMs: 7_000, [new(0, [Request.Replace("100,", "6500,")])]), 7_000);
+        _seat.Update(new SeatReport(4, SilentMs: 12_000, []), 12_000);
+
+        Shown.Should().Be("asleep step awake asleep");
+    }
+
     private void Report(long nowMs, params StepBatch[] batches) => _seat.Update(new SeatReport(4, 0, batches), nowMs);
 }

@@ -56,6 +56,29 @@ public sealed class ClockConditionTests(Chromium browser)
         tab.Complaints.Should().BeEmpty();
     }
 
+    [BrowserFact]
+    public async Task A_request_to_a_sleeping_phone_stays_lost_when_it_wakes_up_without_its_steps()
+    {
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/"));
+
+        bool isLost = await tab.Page.EvaluateAsync<bool>("""
+            async () => {
+                const run = new (await import("./run.js")).Run(), t = Date.now(), token = { c: 2, p: 4 };
+                const step = { event: "step", reported: true, c0: 1, e: 1, in: null, out: [], tell: [], queue: [] };
+                const out = [{ m: "REQUEST", from: 4, to: 5, e: 1, seq: 1, c: 2, token }];
+                [
+                    { ...step, t, p: 5, c: 1 }, { event: "stage", t: t + 4000, p: 5, state: "asleep" },
+                    { ...step, t: t + 5000, p: 4, c: 2, out }, { event: "stage", t, p: 5, state: "off" },
+                    { event: "stage", t: t + 20000, p: 5, state: "awake" },
+                ].forEach(line => run.add(line));
+                return run.isUndelivered(run.messages[0], t + 21000);
+            }
+            """);
+
+        isLost.Should().BeTrue();
+    }
+
     private static string PathOf(string name) => Repository.PathOf("tests", "Blockchain.WebTests", "Picture", name);
 
     private static string Read(string name) => File.ReadAllText(PathOf(name));

@@ -50,7 +50,7 @@ internal sealed record StepBatch(long First, string[] Lines)
     public const int MaxLines = 24;
     public const int MaxLength = 16 << 10;
 
-    public bool Fits() => Lines.Length is > 0 and <= MaxLines && !Lines.Contains(null)
+    public bool Fits() => Lines is { Length: > 0 and <= MaxLines } && !Lines.Contains(null)
         && Lines.Sum(line => line.Length) <= MaxLength;
 }
 
