@@ -66,6 +66,27 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_restore_between_two_pages_raises_no_alarm_although_it_loses_the_account()
+    {
+        using TemporaryFolder elsewhere = new();
+        string[] backup = [elsewhere.File("backup"), "--data", _network.DataDirectory];
+        (await Cli.CommandLine.RunAsync(["backup", .. backup])).Should().Be(0);
+        ClientHost ann = await StartAsync(follows: true);
+        await SmallNetwork.UntilAsync(ann, process => process.Ledger.Count == Page);
+
+        await _network.StopBankAsync();
+        Directory.Delete(Path.Combine(_network.DataDirectory, "bank"), recursive: true);
+        (await Cli.CommandLine.RunAsync(["restore", .. backup])).Should().Be(0);
+        await _network.StartBankAsync();
+        _gate.Open();
+        (await Cli.CommandLine.RunAsync(["admin", "release", "--yes", .. backup[1..]])).Should().Be(0);
+
+        await SmallNetwork.UntilAsync(ann, process => process.IsReady);
+        await SmallNetwork.PayAsync(ann, to: 1, minor: 1);
+        _gate.Starts.Min().Should().Be(Page);
+    }
+
+    [Fact]
     public async Task A_running_client_is_incomplete_before_its_first_page()
     {
         _gate.WithholdsFirst = true;
