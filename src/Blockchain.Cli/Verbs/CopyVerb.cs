@@ -78,7 +78,7 @@ public static class CopyVerb
         {
             throw new CliException(
                 ExitCode.Usage,
-                $"copy takes a directory or a connection string (Host=...), not a URL. {BackupHint}");
+                $"copy takes a directory or a PostgreSQL connection string, not a bank's address. {BackupHint}");
         }
 
         if (!isTarget && FolderLock.IsHeld(text))
