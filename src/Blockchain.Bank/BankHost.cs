@@ -37,6 +37,9 @@ public sealed class BankHost : LoopHost
     /// <summary>What others need to join, once the bank listens; null when everybody can who reaches it.</summary>
     public Uri? Invitation { get; private set; }
 
+    /// <summary>Read it only while the loop is not running.</summary>
+    internal Core.Ledger.LedgerState Ledger => _app.Services.GetRequiredService<BankStart>().Ledger;
+
     /// <summary>Where the web listener listens; null if there is none.</summary>
     internal Uri? WebAddress => _web?.Address;
 

@@ -98,9 +98,9 @@ public static class BankServices
             provider.GetRequiredService<BankReplay>());
         BankKeys.EnsureFits(provider.GetRequiredService<LedgerFolder>(), keys, start.Ledger);
         provider.GetRequiredService<Invitation>().SkipRevoked(policy.RevokedInvitations, keys);
-        if (options.Restored && store.Count > 0 && !policy.AwaitsAllAccounts)
+        if (options.Restored)
         {
-            StoredPolicy.Save(store, policy.WithRestore(isAwaiting: true));
+            StoredPolicy.BeginRestore(store);
         }
 
         if (policy.Fork is not null)

@@ -25,7 +25,13 @@ public static class BankStandby
     /// <exception cref="StoreFaultException">PostgreSQL refuses this bank, or the key of the ledger is not here.
     /// </exception>
     /// <exception cref="IntegrityException">The stored ledger contradicts itself.</exception>
-    public static async Task<TakenLedger> TakeAsync(BankOptions options, Action<string> tell, CancellationToken cancel)
+    public static Task<TakenLedger> TakeAsync(BankOptions options, Action<string> tell, CancellationToken cancel) =>
+        TakeAsync(options, new SeenHistory(tell), tell, cancel);
+
+    /// <summary>The same, but it begins a restore if the ledger is shorter than one that this process has seen.
+    /// </summary>
+    internal static async Task<TakenLedger> TakeAsync(
+        BankOptions options, SeenHistory seen, Action<string> tell, CancellationToken cancel)
     {
         // Before it waits, and not when it is needed.
         OptionsValidator.Check(options);
@@ -33,16 +39,27 @@ public static class BankStandby
         LedgerFolder folder = new(options.Folder);
         folder.EnsureNoInterruptedRestore();
         Directory.CreateDirectory(folder.Path);
-        BankReplay replay = new();
         PostgresAddress address = options.Store!;
 
         // Not --advertise: the banks of one ledger may have one name for their clients.
         string self = $"{Environment.MachineName}:{options.Listen[(options.Listen.LastIndexOf(':') + 1)..]}";
-        PostgresStandby standby = new(address, self, Follow, tell);
+        PostgresStandby standby = new(address, self, Follow, tell) { HasLostBlocks = () => seen.NeedsRestore };
         ILedgerStore store = await Task.Run(() => standby.TakeAsync(options.Restored, cancel), cancel);
-        if (store.Count > 0 || options.NewLedger || !File.Exists(folder.Key))
+        if (seen.NeedsRestore || store.Count < seen.Count)
         {
-            return new TakenLedger(store, replay);
+            seen.Follow(store.Read, store.ReadPolicy);
+            if (seen.NeedsRestore)
+            {
+                StoredPolicy.BeginRestore(store);
+            }
+
+            // The last holder may still be answering reads.
+            await Task.Delay(PostgresLedgerStore.Lease, CancellationToken.None);
+        }
+
+        if (store.Count > 0 || (seen.Count == 0 && (options.NewLedger || !File.Exists(folder.Key))))
+        {
+            return new TakenLedger(store, seen.Replay);
         }
 
         store.Close();
@@ -53,12 +70,12 @@ public static class BankStandby
         // A bank that could not go on had better say so before it is needed.
         void Follow(ILedgerReader ledger)
         {
-            bool isFirst = replay.Ledger.Ledger.Count == 0;
-            replay.Ledger.Follow(ledger.Read);
-            if (isFirst && replay.Ledger.Ledger.Count > 0)
+            bool isFirst = seen.Replay.Ledger.Ledger.Count == 0;
+            seen.Follow(ledger.Read, ledger.ReadPolicy);
+            if (isFirst && seen.Replay.Ledger.Ledger.Count > 0)
             {
                 using KeyPair keys = BankKeys.LoadOrCreate(folder, isNew: false);
-                BankKeys.EnsureFits(folder, keys, replay.Ledger.Ledger);
+                BankKeys.EnsureFits(folder, keys, seen.Replay.Ledger.Ledger);
             }
         }
     }

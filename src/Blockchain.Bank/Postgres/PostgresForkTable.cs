@@ -23,6 +23,7 @@ internal sealed class PostgresForkTable(PostgresAddress address, NpgsqlDataSourc
     {
         using NpgsqlCommand write = primary.CreateCommand(
             $"""
+            {ReplicatedCommit.Pin};
             CREATE TABLE IF NOT EXISTS {_table} (name text PRIMARY KEY, document text NOT NULL);
             INSERT INTO {_table} VALUES (@name, @document) ON CONFLICT (name) DO UPDATE SET document = excluded.document
             """);

@@ -51,6 +51,7 @@ public sealed class PostgresLedgerStore : ILedgerStore
         NpgsqlDataSource primary = source.WithTargetSession(TargetSessionAttributes.Primary);
         _ledger = new PostgresLedger(address, primary.CreateCommand);
         Forks = new PostgresForkTable(address, primary, _ledger);
+        Readers = new SemaphoreSlim(Math.Max(1, address.MaxConnections / 2));
         _append = PostgresAppend.Prepare(address.QuotedSchema, writer);
         _beat = new Timer(_ => Beat(), null, BeatPeriod, BeatPeriod);
     }
@@ -71,6 +72,9 @@ public sealed class PostgresLedgerStore : ILedgerStore
         static row => row.GetInt32(0))[0];
 
     internal PostgresForkTable Forks { get; }
+
+    /// <summary>The share of the pool that HTTP requests may use at once.</summary>
+    internal SemaphoreSlim Readers { get; }
 
     /// <inheritdoc/>
     public bool IsHeld()

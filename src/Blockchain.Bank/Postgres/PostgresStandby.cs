@@ -26,6 +26,10 @@ public sealed class PostgresStandby(
     private string _told = string.Empty;
     private int _patience = ShortestPatience;
 
+    /// <summary>Whether the ledger lacks blocks that this bank has seen. It then takes the ledger at once, before a
+    /// bank that has not seen them can write, and its caller must let the last holder's lease expire.</summary>
+    internal Func<bool> HasLostBlocks { get; init; } = static () => false;
+
     /// <summary>Waits, and takes the ledger; makes one where there is none.</summary>
     /// <param name="isBackup">Whether the ledger was restored from a backup (rule 14).</param>
     /// <exception cref="StoreFaultException">PostgreSQL refuses this bank, and would again.</exception>
@@ -55,7 +59,8 @@ public sealed class PostgresStandby(
             catch (Exception fault) when (MayPass(fault))
             {
                 _patience = Math.Min(2 * _patience, LongestPatience);
-                Tell($"waits for {address}: {fault.GetBaseException().Message.TrimEnd('.')}");
+                string? remedy = PostgresFaults.RemedyFor(fault, address.Schema);
+                Tell($"waits for {address}: {PostgresFaults.CauseOf(fault)}{(remedy is null ? "" : $". {remedy}")}");
             }
             catch (NpgsqlException fault)
             {
@@ -80,6 +85,13 @@ public sealed class PostgresStandby(
         while (row.Beat is not null && still.Elapsed < PostgresLedgerStore.Lease)
         {
             follow(ledger);
+
+            // The mark of a backup shows that another bank is already recovering.
+            if (HasLostBlocks() && !row.IsBackup)
+            {
+                return row with { Preempts = true };
+            }
+
             await Task.Delay(Pause, cancel);
             Row next = Read();
 
@@ -97,8 +109,9 @@ public sealed class PostgresStandby(
         return row;
 
         Row Read() => ledger.Query(
-            $"SELECT epoch, beat, holder FROM {address.QuotedSchema}.writer",
-            static row => new Row(row.GetInt64(0), row.IsDBNull(1) ? null : row.GetInt64(1), row.GetString(2)))[0];
+            $"SELECT epoch, beat, holder, backup FROM {address.QuotedSchema}.writer",
+            static row => new Row(
+                row.GetInt64(0), row.IsDBNull(1) ? null : row.GetInt64(1), row.GetString(2), row.GetBoolean(3)))[0];
     }
 
     /// <returns>Null when another bank was faster, or the holder is back.</returns>
@@ -109,13 +122,13 @@ public sealed class PostgresStandby(
         try
         {
             writer = source.OpenConnection(TargetSessionAttributes.Primary);
-            MakeDurable(writer);
+            bool isAsynchronous = MakeDurable(writer);
             string beat = seen.Beat?.ToString(CultureInfo.InvariantCulture) ?? "NULL";
             using NpgsqlCommand take = new(
                 $"""
                 UPDATE {address.QuotedSchema}.writer
-                SET epoch = epoch + 1, beat = 0, holder = $1, backup = backup OR {isBackup}
-                WHERE epoch = {seen.Epoch} AND beat IS NOT DISTINCT FROM {beat}
+                SET epoch = epoch + 1, beat = 0, holder = $1, backup = backup OR {isBackup || HasLostBlocks()}
+                WHERE epoch = {seen.Epoch} AND (beat IS NOT DISTINCT FROM {beat} OR {seen.Preempts})
                 RETURNING epoch, blocks, checkpoint, backup
                 """,
                 writer);
@@ -123,6 +136,12 @@ public sealed class PostgresStandby(
             long sent = Stopwatch.GetTimestamp();
             if (ReplicatedCommit.Run(take, Read) is { } taken)
             {
+                if (isAsynchronous)
+                {
+                    Tell("may lose settled transfers on failover, because PostgreSQL does not wait for its replicas. "
+                        + "Set synchronous_standby_names");
+                }
+
                 return new PostgresLedgerStore(address, source, writer, taken, sent);
             }
         }
@@ -140,25 +159,20 @@ public sealed class PostgresStandby(
 
     // Commits are flushed whatever the server's default is. Its copies are the business of who looks after it.
     // ReplicatedCommit needs to receive warnings.
-    private void MakeDurable(NpgsqlConnection writer)
+    // Returns whether the server has replicas for which it does not wait.
+    private static bool MakeDurable(NpgsqlConnection writer)
     {
         using NpgsqlCommand command = new(
-            """
+            $"""
             SET client_min_messages = warning;
-            SELECT set_config('synchronous_commit', 'on', false)
-            WHERE current_setting('synchronous_commit') IN ('off', 'local', 'remote_write');
+            {ReplicatedCommit.Pin};
             SELECT count(*) > 0 AND current_setting('synchronous_standby_names') = '' FROM pg_stat_replication
             """,
             writer);
         using NpgsqlDataReader answers = command.ExecuteReader();
         answers.NextResult();
         answers.Read();
-        if (answers.GetBoolean(0))
-        {
-            Tell(
-                "may lose settled transfers on failover, because PostgreSQL does not wait for its replicas. Set "
-                    + "synchronous_standby_names");
-        }
+        return answers.GetBoolean(0);
     }
 
     private static TakenRow? Read(NpgsqlCommand take)
@@ -179,5 +193,5 @@ public sealed class PostgresStandby(
         }
     }
 
-    private sealed record Row(long Epoch, long? Beat, string Holder);
+    private sealed record Row(long Epoch, long? Beat, string Holder, bool IsBackup, bool Preempts = false);
 }

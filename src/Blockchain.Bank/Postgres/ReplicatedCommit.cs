@@ -6,6 +6,13 @@ namespace Blockchain.Bank.Postgres;
 /// a warning. A failover can lose such a commit, so it must not count as durable.</summary>
 internal static class ReplicatedCommit
 {
+    /// <summary>Makes the session's commits wait for the disk and the synchronous replicas. A session's own value
+    /// also outlasts a reload of the server's configuration.</summary>
+    public const string Pin = """
+        SELECT set_config('synchronous_commit',
+            CASE current_setting('synchronous_commit') WHEN 'remote_apply' THEN 'remote_apply' ELSE 'on' END, false)
+        """;
+
     // The warning has no SQLSTATE of its own, and its text depends on the server's language.
     private const string WaitRoutine = "SyncRepWaitForLSN";
 

@@ -8,6 +8,24 @@ namespace Blockchain.Bank.Service;
 /// <summary>The bank's log events. Operators alert on their ids and names, so those never change.</summary>
 internal sealed partial class BankLog(ILogger logger)
 {
+    private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(1);
+
+    private readonly Lock _gate = new();
+    private (string? Reason, long At) _lastFailure;
+
+    /// <summary>Logs why a request failed, unless an earlier one has just failed in the same way.</summary>
+    public void WriteFailure(string reason, TimeProvider time)
+    {
+        lock (_gate)
+        {
+            if (reason != _lastFailure.Reason || time.GetElapsedTime(_lastFailure.At) > RepeatAfter)
+            {
+                _lastFailure = (reason, time.GetTimestamp());
+                StoreFailed(reason);
+            }
+        }
+    }
+
     /// <summary>Logs an event of the protocol.</summary>
     public void Write(BankEvent happened, Wording names)
     {
@@ -102,4 +120,7 @@ internal sealed partial class BankLog(ILogger logger)
 
     [LoggerMessage(1016, LogLevel.Warning, "refused block {Index} from {Client}: {Reason}")]
     private partial void BlocksRefused(long index, string client, string reason);
+
+    [LoggerMessage(1020, LogLevel.Error, "cannot answer a request: {Reason}")]
+    private partial void StoreFailed(string reason);
 }

@@ -80,6 +80,3 @@ public sealed class BankReplay
 
 /// <summary>The outcome of a join: one of the two.</summary>
 public sealed record JoinResult(JoinAccepted? Accepted, JoinRefusal? Refusal);
-
-/// <summary>The bank stops, or has more to do than it can take: ask again later.</summary>
-public sealed class BankBusyException() : Exception("the bank is stopping or overloaded; try again later");

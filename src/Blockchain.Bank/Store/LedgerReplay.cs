@@ -35,8 +35,10 @@ public sealed class LedgerReplay(Action<long, Block>? visit = null)
     }
 
     /// <summary>Whether the blocks so far are the store's.</summary>
-    public bool Fits(ILedgerStore store) => _audit.Hashes.Count == 0
-        || (store.Read(_audit.Hashes.Count - 1, 1) is [var last] && last.Hash == _audit.Hashes[^1]);
+    public bool Fits(ILedgerStore store) => Fits(store.Read);
+
+    internal bool Fits(Func<long, int, IReadOnlyList<StoredRow>> read) => _audit.Hashes.Count == 0
+        || (read(_audit.Hashes.Count - 1, 1) is [var last] && last.Hash == _audit.Hashes[^1]);
 
     /// <summary>Replays the rest of a store that nobody else writes to, and compares what is stored beside the
     /// blocks.</summary>

@@ -74,6 +74,15 @@ internal sealed record StoredPolicy(
     public static bool IsExtended(string text) =>
         text.StartsWith($$"""{"version":{{ExtendedFormat}},""", StringComparison.Ordinal);
 
+    /// <summary>Makes the bank wait for every account, unless it already does.</summary>
+    public static void BeginRestore(ILedgerStore store)
+    {
+        if (store.Count > 0 && Parse(store.ReadPolicy()) is { AwaitsAllAccounts: false } policy)
+        {
+            Save(store, policy.WithRestore(isAwaiting: true));
+        }
+    }
+
     /// <summary>Stores a policy unless the store already has it.</summary>
     public static void Save(ILedgerStore store, BankPolicy policy)
     {

@@ -25,9 +25,9 @@ internal sealed class BankHealth(BankService service, ILedgerStore store, TlsPol
             _ when holders.Length > 0 && !tls.IsRequired => BankStatus.DescribeMissing(holders),
             _ => "'blockchain admin status' shows whom it is waiting for.",
         };
+        int standbys = reason is null ? await store.InTurnAsync(() => ValueTask.FromResult(store.Standbys), cancel) : 0;
         return reason is { } cause
             ? HealthCheckResult.Unhealthy($"{cause}. {remedy}", data: data)
-            : HealthCheckResult.Healthy(
-                store.Standbys is > 0 and int others ? $"this bank is active; standing by: {others}" : null, data);
+            : HealthCheckResult.Healthy(standbys > 0 ? $"this bank is active; standing by: {standbys}" : null, data);
     }
 }

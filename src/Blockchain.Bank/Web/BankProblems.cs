@@ -34,13 +34,12 @@ internal static class BankProblems
     }
 
     /// <summary>The page for an exception of the bank's; null for those of others.</summary>
-    public static IResult? Of(Exception? fault) => fault switch
+    public static IResult? Of(Exception? fault, BankService service) => fault switch
     {
         BankBusyException => Problems.Unavailable(fault.Message + "."),
 
-        // The store is closed before the listener is, and after a fault of the disk the bank stops.
-        ObjectDisposedException or StoreFaultException =>
-            Problems.Unavailable("the bank is stopping. Try again after it restarts."),
+        // The store is closed before the listener is.
+        ObjectDisposedException or StoreFaultException => Of(service.Failed(fault), service),
         _ => null,
     };
 

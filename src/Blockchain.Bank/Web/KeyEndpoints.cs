@@ -111,7 +111,7 @@ internal static class KeyEndpoints
             return Busy();
         }
 
-        static ProblemHttpResult Busy() => Problems.Unavailable("the bank is stopping or overloaded. Try again later.");
+        static ProblemHttpResult Busy() => Problems.Unavailable("the bank has not recorded the key. Try again later.");
     }
 
     private static async Task<NoContent> ConfirmAsync(

@@ -26,18 +26,18 @@ internal static class LedgerEndpoints
         app.MapGet(BankRoutes.Account, AccountAsync).WithName("getAccount")
             .WithSummary("One account with its balance.")
             .ProducesProblem(404).ProducesProblem(503);
-        app.MapGet(BankRoutes.History, HistoryAsync).WithName("getHistory")
+        app.MapGet(BankRoutes.History, HistoryAsync).WithName("getHistory").QueueForStore()
             .WithSummary("An account's entries, in ledger order.")
             .ProducesProblem(400).ProducesProblem(404).ProducesProblem(503);
-        app.MapGet(BankRoutes.Ledger, Ledger).WithName("getLedger")
+        app.MapGet(BankRoutes.Ledger, Ledger).WithName("getLedger").QueueForStore()
             .WithSummary($"Blocks of the ledger: JSON, or canonical bytes when {BlockStream.ContentType} is accepted.")
             .ProducesBlocks();
         app.MapGet(BankRoutes.Members, MembersAsync).WithName("getMembers")
             .WithSummary("The current view.").ProducesProblem(503);
-        app.MapGet(BankRoutes.Checkpoint, CheckpointAsync).WithName("getCheckpoint")
+        app.MapGet(BankRoutes.Checkpoint, CheckpointAsync).WithName("getCheckpoint").QueueForStore()
             .WithSummary("The latest checkpoint that the bank has signed, or with 'index' one for that block.")
             .ProducesProblem(404).ProducesProblem(503);
-        app.MapGet(BankRoutes.Transfer, TransferAsync).WithName("getTransfer")
+        app.MapGet(BankRoutes.Transfer, TransferAsync).WithName("getTransfer").QueueForStore()
             .WithSummary("The block of a transfer.")
             .ProducesProblem(400).ProducesProblem(404);
     }
@@ -97,7 +97,7 @@ internal static class LedgerEndpoints
         IResult answer = wantsBytes
             ? new BinaryPage([.. store.Read(from, limit).Select(row => Block.Decode(row.Bytes.Span))])
             : TypedResults.Ok(Page(store, from, limit));
-        return store.IsHeld() ? answer : throw new BankBusyException();
+        return store.IsHeld() ? answer : throw BankBusyException.WaitingForStore();
     }
 
     private static LedgerPageDto Page(ILedgerStore store, long from, int limit)

@@ -44,7 +44,7 @@ internal static class WebEndpoints
         Classroom room = app.Services.GetRequiredService<Classroom>();
         LinkEndpoint links = app.Services.GetRequiredService<LinkEndpoint>();
 
-        ErrorPages.Use(app, app.Logger, BankProblems.Of, BankProblems.Expected);
+        ErrorPages.Use(app, app.Logger, fault => BankProblems.Of(fault, service), BankProblems.Expected);
         app.Use(async (context, next) =>
         {
             AddHeaders(context.Response.Headers);

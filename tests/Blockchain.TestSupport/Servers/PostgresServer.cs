@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using Blockchain.Host;
 using Blockchain.IntegrationTests.Support;
+using Npgsql;
 
 namespace Blockchain.Benchmarks.Peers;
 
@@ -72,8 +73,9 @@ internal sealed class PostgresServer : IAsyncDisposable
     /// <param name="folder">A folder for it, which must not exist.</param>
     /// <param name="port">Where the copy listens.</param>
     /// <param name="source">The port by which it reaches this one.</param>
+    /// <param name="isSynchronous">False if no commit is to wait for it.</param>
     public async Task<PostgresServer> CopyAsync(
-        string folder, int port, int source, CancellationToken cancellation)
+        string folder, int port, int source, CancellationToken cancellation, bool isSynchronous = true)
     {
         PostgresServer copy = await StartAsync(folder, port, server => server.RunAsync(
             server.Tool("pg_basebackup"),
@@ -82,10 +84,24 @@ internal sealed class PostgresServer : IAsyncDisposable
                 "-p", source.ToString(CultureInfo.InvariantCulture),
             ],
             cancellation), cancellation);
-        await File.AppendAllTextAsync(
-            Path.Combine(Data, "postgresql.auto.conf"), "synchronous_standby_names = '*'\n", cancellation);
-        await RunAsync(Tool("pg_ctl"), ["-D", Data, "-s", "reload"], cancellation);
+        await ConfigureAsync($"synchronous_standby_names = '{(isSynchronous ? "*" : "")}'", cancellation);
         return copy;
+    }
+
+    /// <summary>Adds lines to the configuration, and has the server reload it.</summary>
+    public async Task ConfigureAsync(string settings, CancellationToken cancellation)
+    {
+        await File.AppendAllTextAsync(Path.Combine(Data, "postgresql.auto.conf"), $"{settings}\n", cancellation);
+        await RunAsync(Tool("pg_ctl"), ["-D", Data, "-s", "reload"], cancellation);
+    }
+
+    /// <summary>The first value that a statement returns to the server's owner.</summary>
+    public object? Query(string text)
+    {
+        using NpgsqlConnection connection = new($"{ConnectionString};Pooling=false");
+        connection.Open();
+        using NpgsqlCommand command = new(text, connection);
+        return command.ExecuteScalar();
     }
 
     /// <summary>Makes a copy take writes.</summary>

@@ -173,10 +173,11 @@ public sealed class BankHttpTests(HostedBankWithTransfers bank) : IClassFixture<
             [new ObjectDisposedException("store"), new StoreFaultException("full"), new BankBusyException()];
         foreach (Exception fault in faults)
         {
-            BankProblems.Of(fault).Should().BeAssignableTo<IStatusCodeHttpResult>().Which.StatusCode.Should().Be(503);
+            BankProblems.Of(fault, Bank.Host.Service).Should().BeAssignableTo<IStatusCodeHttpResult>()
+                .Which.StatusCode.Should().Be(503);
         }
 
-        BankProblems.Of(new InvalidOperationException()).Should().BeNull("this is a bug");
+        BankProblems.Of(new InvalidOperationException(), Bank.Host.Service).Should().BeNull("this is a bug");
     }
 
     [Theory]

@@ -1,0 +1,24 @@
+namespace Blockchain.Bank.Service;
+
+/// <summary>The bank cannot answer now, and the caller may try again later.</summary>
+public sealed class BankBusyException : Exception
+{
+    /// <summary>The bank is stopping or overloaded.</summary>
+    public BankBusyException()
+        : base("the bank is stopping or overloaded; try again later")
+    {
+    }
+
+    private BankBusyException(string message)
+        : base(message)
+    {
+    }
+
+    /// <summary>The bank cannot show that it still holds the ledger.</summary>
+    internal static BankBusyException WaitingForStore() =>
+        new("the bank is waiting for its database; try again later");
+
+    /// <summary>The cause is left to the log, because it may name the database or a path.</summary>
+    internal static BankBusyException StoreFailed() =>
+        new("the bank cannot access its data; its log has the cause");
+}
