@@ -11,6 +11,7 @@ using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace Blockchain.Bank;
@@ -31,7 +32,10 @@ public static class BankServices
         services.AddSingleton(taken?.Replay ?? new BankReplay());
         services.AddSingleton(static provider => BankKeys.LoadOrCreate(
             provider.GetRequiredService<LedgerFolder>(), provider.GetRequiredService<ILedgerStore>().Count == 0));
-        services.AddSingleton<Invitation>();
+        services.AddSingleton(static provider => new Invitation(provider.GetRequiredService<LedgerFolder>())
+        {
+            OnUnreadable = new BankLog(provider.GetRequiredService<ILogger<Invitation>>()).InvitationUnreadable,
+        });
         services.AddSingleton<PersonalInvitations>();
         services.AddSingleton<AdminCredential>();
         services.AddSingleton<BranchStore>();

@@ -26,6 +26,7 @@ public static class CommandLine
                 $"'{damaged}' is not UTF-8, so characters were lost. Convert it to UTF-8.");
         }
 
+        EnsureHome();
         RootCommand root = Create(arguments.FirstOrDefault());
         arguments = arguments is ["help", .. string[] verb] ? [.. verb, "--help"] : arguments;
         ParseResult parsed = root.Parse(arguments, Parser);
@@ -89,6 +90,16 @@ public static class CommandLine
         }
 
         return exitCode;
+    }
+
+    // TLS in .NET throws if the user has no home folder, although it needs nothing there. The fallback is "/".
+    private static void EnsureHome()
+    {
+        if (!OperatingSystem.IsWindows() && Environment.GetEnvironmentVariable("HOME") is null or "")
+        {
+            Environment.SetEnvironmentVariable("HOME", Environment.GetFolderPath(
+                Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify));
+        }
     }
 
     private static string KindOf(int exitCode) => exitCode switch

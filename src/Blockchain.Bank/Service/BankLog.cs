@@ -115,6 +115,9 @@ internal sealed partial class BankLog(ILogger logger)
     [LoggerMessage(1012, LogLevel.Warning, "refused an admin request from {Caller}: wrong or missing token")]
     public partial void AdminDenied(string? caller);
 
+    [LoggerMessage(1030, LogLevel.Error, "no invitation is accepted: {Cause}")]
+    public partial void InvitationUnreadable(string cause);
+
     [LoggerMessage(1015, LogLevel.Warning, "{Explanation}")]
     private partial void ClockInDoubt(string explanation);
 

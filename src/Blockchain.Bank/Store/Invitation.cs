@@ -14,9 +14,28 @@ namespace Blockchain.Bank.Store;
 /// </summary>
 public sealed class Invitation(LedgerFolder folder)
 {
+    private volatile bool _isUnreadable;
+
+    /// <summary>Called with the cause when the file stops being readable.</summary>
+    internal Action<string>? OnUnreadable { get; init; }
+
     /// <summary>The line; null when no bank has written one here.</summary>
     /// <exception cref="StoreFaultException">The file cannot be read.</exception>
-    public Uri? Find() => Read(folder.Invitation) is { } line && Pin.RightOf(line) is not null ? line : null;
+    public Uri? Find()
+    {
+        try
+        {
+            Uri? line = Read(folder.Invitation);
+            _isUnreadable = false;
+            return line is not null && Pin.RightOf(line) is not null ? line : null;
+        }
+        catch (StoreFaultException fault) when (!_isUnreadable)
+        {
+            _isUnreadable = true;
+            OnUnreadable?.Invoke(fault.Message);
+            throw;
+        }
+    }
 
     /// <summary>The invitation as a link for a browser; null if the bank last ran without a web listener.</summary>
     /// <exception cref="StoreFaultException">A file cannot be read.</exception>
@@ -83,7 +102,12 @@ public sealed class Invitation(LedgerFolder folder)
                 ? line
                 : null;
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        catch (UnauthorizedAccessException fault)
+        {
+            throw new StoreFaultException(
+                $"{path} cannot be read: access is denied. It must belong to the user that runs the bank.", fault);
+        }
+        catch (IOException fault)
         {
             throw StoreFaults.From(fault, path);
         }

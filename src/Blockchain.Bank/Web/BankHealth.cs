@@ -2,13 +2,15 @@ using Blockchain.Bank.Admin;
 using Blockchain.Bank.Prompt;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Blockchain.Bank.Web;
 
 /// <summary>Whether the bank takes requests, and if not, why.</summary>
-internal sealed class BankHealth(BankService service, ILedgerStore store, TlsPolicy tls) : IHealthCheck
+internal sealed class BankHealth(BankService service, ILedgerStore store, TlsPolicy tls, Invitation invitation)
+    : IHealthCheck
 {
     /// <inheritdoc/>
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancel)
@@ -26,8 +28,21 @@ internal sealed class BankHealth(BankService service, ILedgerStore store, TlsPol
             _ => "'blockchain admin status' shows whom it is waiting for.",
         };
         int standbys = reason is null ? await store.InTurnAsync(() => ValueTask.FromResult(store.Standbys), cancel) : 0;
-        return reason is { } cause
-            ? HealthCheckResult.Unhealthy($"{cause}. {remedy}", data: data)
+        return (reason is null ? CheckInvitation() : $"{reason}. {remedy}") is { } problem
+            ? HealthCheckResult.Unhealthy(problem, data: data)
             : HealthCheckResult.Healthy(standbys > 0 ? $"this bank is active; standing by: {standbys}" : null, data);
+    }
+
+    private string? CheckInvitation()
+    {
+        try
+        {
+            invitation.Find();
+            return null;
+        }
+        catch (StoreFaultException)
+        {
+            return "the bank cannot read its invitation file. Its log has the cause.";
+        }
     }
 }

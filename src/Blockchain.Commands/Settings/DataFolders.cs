@@ -1,3 +1,5 @@
+using Blockchain.Host.Files;
+
 namespace Blockchain.Commands.Settings;
 
 /// <summary>Where data lives: one folder per bank and per client name, below the user's data folder.</summary>
@@ -35,7 +37,14 @@ public sealed record DataFolders(string Root)
     public static DataFolders Find(string? option)
     {
         string? named = option ?? Environment.GetEnvironmentVariable(Variable);
-        return new DataFolders(string.IsNullOrWhiteSpace(named) ? Default() : Path.GetFullPath(named));
+        DataFolders found = new(string.IsNullOrWhiteSpace(named) ? Default() : Path.GetFullPath(named));
+        if (!FolderOwner.Keep(found.Root))
+        {
+            // Root may own the data folder, and a service only its part.
+            Array.ForEach([found.Bank, found.Clients, found.Nodes], static part => FolderOwner.Keep(part));
+        }
+
+        return found;
     }
 
     private static string Default()

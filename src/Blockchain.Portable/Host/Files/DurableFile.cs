@@ -70,6 +70,8 @@ public sealed class DurableFile : IDisposable
                 Flush(stream.SafeFileHandle, temporary);
             }
 
+            // Before the rename, because a running service may read the file at once.
+            FolderOwner.HandOver();
             retry.Run(() => File.Move(temporary, path, overwrite: true));
             FlushRename(path, retry);
         }
