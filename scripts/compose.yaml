@@ -1,9 +1,7 @@
-# Two banks on one ledger in PostgreSQL, which has a synchronous copy, and three clients. The first time:
+# Two banks on one ledger in PostgreSQL, which has a synchronous copy, and three clients. To start them:
 #   export PGPASSWORD=...                       # a password that you choose; keep it
-#   docker compose -f scripts/compose.yaml up --build -d database-1 database-2 bank-1 bank-2
-#   export BLOCKCHAIN__CLIENT__BANK=$(docker compose -f scripts/compose.yaml exec -T bank-1 cat /data/bank/invitation)
-#   docker compose -f scripts/compose.yaml up -d
-# Later start order does not matter, so nothing depends on anything. The prompt of a client:
+#   docker compose -f scripts/compose.yaml up --build -d
+# The prompt of a client:
 #   docker compose -f scripts/compose.yaml run --rm --use-aliases client-4
 # When database-1 is gone for good, its copy takes its place by hand; Patroni does it by itself:
 #   docker compose -f scripts/compose.yaml exec -u postgres database-2 pg_ctl promote
@@ -56,30 +54,58 @@ services:
     <<: *bank
     build: { context: .., dockerfile: scripts/Dockerfile }
 
+  # Waits for the invitation and copies it to a volume for the clients, which must not see the bank's key.
+  invitation:
+    image: blockchain
+    pull_policy: never
+    depends_on: [bank-1]
+    entrypoint:
+      - sh
+      - -c
+      - |
+        for second in $$(seq 120); do
+          [ -s /bank/bank/invitation ] && exec cp /bank/bank/invitation /data/invitation
+          sleep 1
+        done
+        echo "No bank has started within two minutes. See the logs of bank-1 and database-1." >&2
+        exit 1
+    volumes: ["bank:/bank:ro", invitation:/data]
+
   client-1: &client
     image: blockchain
     pull_policy: never
     command: client --name client-1 --listen 0.0.0.0:8100 --advertise client-1 --allow-remote --stay
-    environment: [BLOCKCHAIN__CLIENT__BANK]
-    volumes: [client-1:/data]
+    environment: [BLOCKCHAIN__CLIENT__INVITATION=/shared/invitation]
+    depends_on: { invitation: { condition: service_completed_successfully } }
+    volumes: [client-1:/data, "invitation:/shared:ro"]
     stop_grace_period: 30s
+    restart: on-failure
 
   client-2:
     <<: *client
     command: client --name client-2 --listen 0.0.0.0:8100 --advertise client-2 --allow-remote --stay
-    volumes: [client-2:/data]
+    volumes: [client-2:/data, "invitation:/shared:ro"]
 
   client-3:
     <<: *client
     command: client --name client-3 --listen 0.0.0.0:8100 --advertise client-3 --allow-remote --stay
-    volumes: [client-3:/data]
+    volumes: [client-3:/data, "invitation:/shared:ro"]
 
   client-4:
     <<: *client
     profiles: [prompt]
     command: client --name client-4 --listen 0.0.0.0:8100 --advertise client-4 --allow-remote
-    volumes: [client-4:/data]
+    volumes: [client-4:/data, "invitation:/shared:ro"]
+    restart: "no"
     stdin_open: true
     tty: true
 
-volumes: { database-1: {}, database-2: {}, bank: {}, client-1: {}, client-2: {}, client-3: {}, client-4: {} }
+volumes:
+  database-1: {}
+  database-2: {}
+  bank: {}
+  invitation: {}
+  client-1: {}
+  client-2: {}
+  client-3: {}
+  client-4: {}
