@@ -20,7 +20,8 @@ internal sealed class StatementSettings
 
     private readonly Setting<string> _to = new("--to", "Last day, month or year, inclusive.", "DATE", null, t => t);
     private readonly ZoneSetting _zone = new();
-    private readonly Setting<string> _format = new("--format", "text, csv, json or hledger.", "FORMAT", "text", t => t);
+    private readonly Setting<string> _format =
+        new("--format", "text, csv, json, hledger or hledger-strict.", "FORMAT", "text", t => t);
 
     private readonly Option<bool> _bom = new("--bom")
     {

@@ -6,7 +6,7 @@ namespace Blockchain.Host.Statements;
 
 /// <summary>The query of an HTTP request for a statement.</summary>
 /// <param name="Account">A name or number.</param>
-/// <param name="Format">text, csv, json (the default) or hledger.</param>
+/// <param name="Format">text, csv, json (the default), hledger or hledger-strict.</param>
 public sealed record StatementRequest(
     [FromQuery(Name = "account")] string? Account, [FromQuery(Name = "from")] string? From,
     [FromQuery(Name = "to")] string? To, [FromQuery(Name = "format")] string? Format)

@@ -57,6 +57,24 @@ internal static class Journal
         writer.WriteLine($"\n{report.ClosingDay:O} * reconciliation\n    {Clearing}  0.00 = 0.00");
     }
 
+    /// <summary>Adds the declarations that <c>hledger check --strict</c> requires. They are optional because they also
+    /// apply to any books that include the journal: they reorder accounts, and make a later "12,50" mean 1250.
+    /// </summary>
+    public static void WriteStrict<T>(T document, TextWriter writer, Action<T, TextWriter> write)
+    {
+        using StringWriter journal = new(writer.FormatProvider) { NewLine = "\n" };
+        write(document, journal);
+        IEnumerable<string> accounts = journal.ToString().Split('\n')
+            .Where(line => line.StartsWith(' ')).Select(posting => posting.TrimStart().Split("  ")[0]);
+        writer.WriteLine($"{journal}\ncommodity 1000.00");
+
+        // hledger orders each level by its declarations, so these must be sorted to keep the alphabetical order.
+        foreach (string account in accounts.Distinct().Order(StringComparer.Ordinal))
+        {
+            writer.WriteLine($"account {account}");
+        }
+    }
+
     // Without the decimal mark, books that use a decimal comma read the point as a thousands separator.
     private static void WriteHeader(TextWriter writer, string title, string ledger) =>
         writer.WriteLine($"; {title}\n; ledger {ledger}\ndecimal-mark .");

@@ -13,6 +13,9 @@ public sealed class StatementFormat
         new("csv", "csv", "text/csv", StatementTable.WriteCsv, ReportTable.WriteCsv),
         new("json", "json", "application/json", WriteJson, WriteJson),
         new("hledger", "journal", "text/plain", Journal.Write, Journal.Write),
+        new("hledger-strict", "journal", "text/plain",
+            static (statement, writer) => Journal.WriteStrict(statement, writer, Journal.Write),
+            static (report, writer) => Journal.WriteStrict(report, writer, Journal.Write)),
     ];
 
     private readonly string _name;
@@ -37,7 +40,7 @@ public sealed class StatementFormat
     /// <exception cref="FormatException">There is none.</exception>
     public static StatementFormat Parse(string name) =>
         Array.Find(All, format => format._name.Equals(name, StringComparison.OrdinalIgnoreCase))
-            ?? throw new FormatException("the format must be text, csv, json or hledger.");
+            ?? throw new FormatException("the format must be text, csv, json, hledger or hledger-strict.");
 
     /// <summary>The statement as lines that end with LF.</summary>
     public string Render(Statement statement) => Render(statement, _statement);

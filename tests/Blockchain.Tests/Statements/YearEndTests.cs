@@ -161,6 +161,42 @@ public sealed class YearEndTests
             .Contain("balance assertion");
     }
 
+    [HledgerFact]
+    public async Task Strict_journals_pass_the_strict_check_and_give_the_same_reports()
+    {
+        foreach ((string plain, string strict) in Journals("hledger").Zip(Journals("hledger-strict")))
+        {
+            (await HledgerAsync(strict, "check --strict")).Should().BeEmpty();
+            (await HledgerAsync(strict, "balance --empty")).Split('\n').Should()
+                .BeEquivalentTo((await HledgerAsync(plain, "balance --empty")).Split('\n'));
+            (await HledgerAsync(strict, "register")).Should().Be(await HledgerAsync(plain, "register"));
+        }
+
+        (await HledgerAsync(Journals("hledger-strict")[0], "balance --tree")).Should()
+            .Be(await HledgerAsync(Journals("hledger")[0], "balance --tree"), "one journal keeps its account order");
+
+        string[] Journals(string name)
+        {
+            StatementFormat format = StatementFormat.Parse(name);
+            return
+            [
+                format.Render(_ledger.Report(default)),
+                string.Concat(Enumerable.Range(2023, 3).Select(year => format.Render(_ledger.Report(Year(year))))),
+                string.Concat(Enumerable.Range(1, 3).Select(each => format.Render(_ledger.Statement(each, default)))),
+            ];
+        }
+    }
+
+    [HledgerFact]
+    public async Task An_included_journal_does_not_change_how_the_books_are_read()
+    {
+        using TemporaryFolder folder = new();
+        File.WriteAllText(folder.File("club.journal"), Render("hledger", 1));
+        string books = $"include {folder.File("club.journal")}\n2025-01-01 lunch\n    food  12,50\n    cash\n";
+
+        (await HledgerAsync(books, "balance food -N")).Should().MatchRegex(@"^ *12[.,]50 +food");
+    }
+
     private static Period Year(int year, string? zone = LosAngeles) => Period.Parse($"{year}", $"{year}", zone);
 
     private static async Task<string> HledgerAsync(string journal, string arguments)

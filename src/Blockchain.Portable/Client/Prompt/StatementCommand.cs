@@ -16,7 +16,8 @@ internal sealed class StatementCommand(ClientApplication app, Action<string>? no
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "statement", [], "[CLIENT] [--from DATE] [--to DATE]",
         "show a dated statement", new(["--from", "--to", "--tz", "--format"]), Read,
-        "DATE is a day, month or year, in UTC or in --tz ZONE. --format is text, csv, json or hledger.");
+        "DATE is a day, month or year, in UTC or in --tz ZONE. --format is text, csv, json, hledger or "
+            + "hledger-strict.");
 
     /// <summary>Reads the words of <c>balance</c> with its options.</summary>
     /// <param name="readCurrent">Reads the words that remain without the options.</param>
