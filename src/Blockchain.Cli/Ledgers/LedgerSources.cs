@@ -34,6 +34,7 @@ public static partial class LedgerSources
 
         if (FromFolder(text, text) is { Count: > 0 } named)
         {
+            WarnIfHiding(text, folders);
             return named;
         }
 
@@ -107,6 +108,19 @@ public static partial class LedgerSources
             $"{text} holds {several.Count} ledgers. Specify one: "
                 + $"{string.Join(", ", several.Select(each => each.Title))}."),
     };
+
+    // A folder in the working directory takes precedence over a name in the data folder, even with --data.
+    private static void WarnIfHiding(string text, DataFolders folders)
+    {
+        string[] places = [Path.Combine(folders.Clients, text), Path.Combine(folders.Nodes, text)];
+        string read = Path.GetFullPath(text);
+        if (ClientName.IsValid(text)
+            && Array.Find(text == "bank" ? [.. places, folders.Bank] : places, Directory.Exists) is { } hidden
+            && hidden != read)
+        {
+            Console.Error.WriteLine($"warning: reading the folder {read}. To read {hidden}, give its full path.");
+        }
+    }
 
     private static LedgerSource FromFile(string path)
     {

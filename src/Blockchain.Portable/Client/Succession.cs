@@ -84,10 +84,16 @@ internal sealed class Succession(string data, string name)
         }
 
         HashSet<string> guardians = [.. before.Guardians.Select(each => each.Name)];
-        if (before.Threshold != now.Threshold || !guardians.SetEquals(now.Guardians.Select(each => each.Name)))
+        string[] closed = [.. before.Guardians.Where(each => each.IsClosed).Select(each => each.Name)];
+        string[] kept = [.. now.Guardians.Select(each => each.Name)];
+        if (before.Threshold != now.Threshold || !guardians.SetEquals(kept.Union(closed)))
         {
             yield return "Your choice of guardians, which was "
                 + (before.Threshold == 0 ? "none." : $"any {before.Threshold} of {string.Join(", ", guardians)}.");
+        }
+        else if (closed.Except(kept).ToArray() is [_, ..] dropped)
+        {
+            yield return $"Guardians whose accounts are closed: {string.Join(", ", dropped)}. The others carry over.";
         }
 
         if (before.CreditLimit != now.CreditLimit)

@@ -40,7 +40,9 @@ public sealed class SuccessorTests(Chromium browser)
         (await BalancesAsync(home)).Should().HaveCountGreaterThanOrEqualTo(30).And.Equal(closing);
         await RunAsync(0, home, "client", "--name", "maria", "-c", "t bob 1 afterward");
         (await club.MemosOfAsync("bob")).Should().Equal("afterward");
-        (await RunAsync(0, home, Documented("statement maria maria --data DATA/earlier/1", "DATA", home.Path)))
+        (await RunAsync(0, home, Documented("statement maria DATA/earlier/1/clients/maria", "DATA", home.Path)))
+            .Output.Should().Contain("seeds");
+        (await RunAsync(0, home, Documented("statement maria DATA/old-bank", "DATA", club.Office.Path)))
             .Output.Should().Contain("seeds");
     }
 

@@ -28,6 +28,19 @@ public sealed class VerifyTests(LedgerFixture fixture) : IClassFixture<LedgerFix
     }
 
     [Fact]
+    public async Task A_folder_that_hides_a_name_in_the_data_folder_is_named()
+    {
+        using TempFolder other = fixture.Copy();
+
+        RunResult hiding = await ProcessRunner.RunAsync(_data, "verify", "bank", "--data", other.Path);
+        RunResult same = await ProcessRunner.RunAsync(_data, "verify", "bank");
+
+        hiding.ExitCode.Should().Be(0, hiding.ToString());
+        hiding.Errors.Should().Match($"warning: reading the folder *{_data.Sub("bank")}. To read {other.Sub("bank")}*");
+        same.Errors.Should().NotContain("reading the folder");
+    }
+
+    [Fact]
     public async Task The_report_is_one_json_object_when_asked_for()
     {
         RunResult result = await InProcess.RunAsync(_data, "verify", "bank", "client-2", "--json");

@@ -46,6 +46,25 @@ public sealed class SuccessionTests
         notice.Lost.Should().ContainMatch("Account numbers*");
     }
 
+    [Theory]
+    [InlineData("1 of club", "Guardians whose accounts are closed: gone. The others carry over.")]
+    [InlineData("", "Your choice of guardians, which was any 1 of club, gone.")]
+    [InlineData("1 of bob", "Your choice of guardians, which was any 1 of club, gone.")]
+    public async Task Dropping_a_closed_guardian_is_not_reported_as_losing_all(string guardians, string expected)
+    {
+        await using Site old = await Site.StartAsync(), next = await Site.StartAsync();
+        await old.ImportAsync("name,balance,guardians\nclub,0,\ngone,0,\nmaria,0,1 of club gone\n");
+        await old.AdminAsync("close", "gone");
+        await Club.ClaimAsync(old.InvitationOf("maria"), old.Data);
+        await Site.QuitAsync(await Club.JoinAsync("maria", old.Data));
+        await next.ImportAsync($"name,balance,guardians\nclub,0,\nbob,0,\nmaria,0,{guardians}\n");
+        using AccountClaim claim = new(next.InvitationOf("maria"), old.Data);
+
+        SuccessionNotice notice = (await claim.InspectAsync(default))!.Succession!;
+
+        notice.Lost.Where(line => line.Contains("uardians")).Should().Equal(expected);
+    }
+
     [Fact]
     public async Task A_running_client_or_a_spent_invitation_leaves_the_old_account_in_place()
     {
