@@ -23,7 +23,7 @@ internal static class AdminEndpoints
     public static void MapAdmin(
         this IEndpointRouteBuilder app, BankService service, AdminCredential credential, BankAdmin admin)
     {
-        RouteGroupBuilder routes = app.MapGroup(string.Empty).ProducesProblem(403).ProducesProblem(503);
+        RouteGroupBuilder routes = app.MapGroup(string.Empty).ProducesProblem(404).ProducesProblem(409);
         routes.AddEndpointFilter(RunAsync);
 
         // A filter would run only after the body has been parsed.

@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 
@@ -16,15 +15,7 @@ public static class BearerSchemes
 
     /// <summary>Declares the response with which <see cref="PartyGuard"/> refuses a caller.</summary>
     public static void DeclareForbidden(OpenApiOperation operation, OpenApiOperationTransformerContext context) =>
-        operation.Responses!["403"] = new OpenApiResponse
-        {
-            Description = "Forbidden",
-            Content = new Dictionary<string, OpenApiMediaType>
-            {
-                ["application/problem+json"] =
-                    new() { Schema = new OpenApiSchemaReference(nameof(ProblemDetails), context.Document) },
-            },
-        };
+        CommonProblems.Declare(operation, 403, context.Document);
 
     /// <summary>Adds a scheme to the document, and returns a requirement that refers to it.</summary>
     public static OpenApiSecurityRequirement Require(

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Blockchain.OpenApi;
 
 namespace Blockchain.IntegrationTests.Reference;
 
@@ -32,6 +33,34 @@ public sealed class OpenApiTests(Servers servers) : IClassFixture<Servers>
         (await servers.OperationsAsync(role)).Where(operation => operation.Details["security"]?[0]?[scheme] is not null)
             .Should().NotBeEmpty().And.AllSatisfy(operation =>
                 $"{operation.Details["responses"]![status]}".Should().Contain("/ProblemDetails"));
+
+    [Fact]
+    public async Task The_responses_of_every_kind_of_server_are_watched()
+    {
+        foreach ((string role, string route) in (ValueTuple<string, string>[])
+            [("bank", "/members"), ("client", "/clock"), ("node", "/info"), ("tracker", "/nodes")])
+        {
+            int before = ResponseWatch.Instance.Counts.GetValueOrDefault(role);
+            await servers.GetAsync(role, route);
+            await Support.Conditions.UntilAsync(
+                () => Task.FromResult(ResponseWatch.Instance.Counts.GetValueOrDefault(role) > before),
+                $"the {role}'s response is recorded", Support.ProcessRunner.Patience);
+        }
+    }
+
+    [Theory]
+    [InlineData(400, "application/problem+json", """{"title":"No","advice":"retry"}""", null)]
+    [InlineData(418, "application/problem+json", "{}", "*the status is not declared")]
+    [InlineData(400, "text/html", null, "*text/html is not declared")]
+    [InlineData(400, "application/problem+json", """{"extra":1}""", "*/extra: the field is not declared")]
+    [InlineData(400, "application/problem+json", """{"title":1}""", "*/title: *")]
+    [InlineData(200, "application/json", "{}", "*nodes*")]
+    public async Task A_response_that_does_not_fit_is_found(int status, string type, string? body, string? fault)
+    {
+        OpenApiContract contract = new((await servers.GetAsync("tracker", "/openapi/v1.json")).Body);
+
+        (contract.Check(new("GET", "/nodes", status, type, body)) ?? "fits").Should().Match(fault ?? "fits");
+    }
 
     [Theory]
     [InlineData("bank", "/ledger", "application/json application/octet-stream")]

@@ -15,6 +15,7 @@ public sealed class ServerReferenceTests(Servers servers) : IClassFixture<Server
     public async Task Routes_are_current()
     {
         ReferencePage page = new("http");
+        string[] commonErrors = ["400", "403", "413", "415", "421", "429", "500", "503"];
         foreach (string role in servers.Addresses.Keys)
         {
             page.Set(
@@ -27,7 +28,8 @@ public sealed class ServerReferenceTests(Servers servers) : IClassFixture<Server
                         .Select(each => $"{each["name"]}={each["schema"]?["default"]}".TrimEnd('='))),
                     string.Join(" or ", Items(operation.Details["security"])
                         .Select(each => each.AsObject().FirstOrDefault().Key?.Replace("Token", "") ?? "none")),
-                    string.Join(", ", operation.Details["responses"]!.AsObject().Select(each => each.Key).Order()),
+                    string.Join(", ", operation.Details["responses"]!.AsObject().Select(each => each.Key)
+                        .Except(commonErrors).Order()),
                     $"{operation.Details["summary"]}",
                 }));
         }

@@ -454,7 +454,8 @@ public sealed class NodeHostTests : IDisposable
         }
 
         paths.GetProperty(NodeRoutes.Transactions).GetProperty("post").GetProperty("responses").EnumerateObject()
-            .Select(static answer => answer.Name).Should().BeEquivalentTo("200", "400", "413", "415", "503");
+            .Select(static answer => answer.Name).Should()
+            .BeEquivalentTo("200", "400", "403", "413", "415", "421", "429", "500", "503");
         foreach (string paged in (string[])[NodeRoutes.Blocks, NodeRoutes.Headers, NodeRoutes.Utxo, NodeRoutes.Address])
         {
             paths.GetProperty(paged).GetProperty("get").GetProperty("parameters").EnumerateArray()
