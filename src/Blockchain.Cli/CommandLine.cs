@@ -15,6 +15,8 @@ public static class CommandLine
     // '@FILE' is for the verb. The parser would put the words of the file in its place.
     internal static readonly ParserConfiguration Parser = new() { ResponseFileTokenReplacer = null };
 
+    private static readonly string[] SecretVariables = ["BLOCKCHAIN_PASSPHRASE", "PGPASSWORD"];
+
     /// <summary>Runs one command line to its end.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public static async Task<int> RunAsync(string[] arguments)
@@ -75,7 +77,8 @@ public static class CommandLine
     /// output, too. Who starts a service as a part of itself reads the first.</summary>
     private static int End(string[] arguments, int exitCode, string line)
     {
-        line = Invocation.Here(line);
+        line = PassphrasesIn(arguments).Aggregate(line, (text, secret) => text.Replace(secret, Secrets.Mask));
+        line = Invocation.Here(Secrets.Hide(line, [.. arguments, .. Configuration.Values()]));
         Console.Error.WriteLine($"{CliException.Prefix}{line}");
         try
         {
@@ -101,6 +104,14 @@ public static class CommandLine
                 Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify));
         }
     }
+
+    // A passphrase has no form. It is known by the option before it, or by being the value of its variable. A short one
+    // may as well be an ordinary word of the message, such as "postgres".
+    private static IEnumerable<string> PassphrasesIn(string[] arguments) => arguments
+        .Where((_, at) => at > 0 && arguments[at - 1] is "--password" or "--passphrase" or "--token")
+        .Concat(arguments.Intersect(SecretVariables.Select(Environment.GetEnvironmentVariable).OfType<string>())
+            .Where(value => value.Length > "blockchain".Length))
+        .Where(value => value.Length > 0);
 
     private static string KindOf(int exitCode) => exitCode switch
     {

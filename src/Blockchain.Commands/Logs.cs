@@ -9,8 +9,9 @@ using Serilog.Core;
 using Serilog.Events;
 using Serilog.Extensions.Logging;
 using Serilog.Filters;
+using Serilog.Formatting;
+using Serilog.Formatting.Display;
 using Serilog.Formatting.Json;
-using Serilog.Sinks.SystemConsole.Themes;
 
 namespace Blockchain.Commands;
 
@@ -79,7 +80,7 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
             .Filter.ByExcluding(IsPortInUse)
             .Filter.ByExcluding(IsUnhealthyProbe)
             .WriteTo.File(
-                AsJson ? new JsonFormatter(renderMessage: true) : new LogLine(),
+                new WithoutSecrets(AsJson ? new JsonFormatter(renderMessage: true) : new LogLine()),
                 file,
                 fileSizeLimitBytes: MaxFileBytes,
                 rollOnFileSizeLimit: true,
@@ -89,10 +90,8 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
             configuration.WriteTo.Conditional(
                 IsForPeople,
                 errors => errors.Console(
-                    outputTemplate: ErrorLine,
-                    formatProvider: CultureInfo.InvariantCulture,
-                    standardErrorFromLevel: LogEventLevel.Verbose,
-                    theme: ConsoleTheme.None));
+                    new WithoutSecrets(new MessageTemplateTextFormatter(ErrorLine, CultureInfo.InvariantCulture)),
+                    standardErrorFromLevel: LogEventLevel.Verbose));
         }
 
         return configuration.CreateLogger();
@@ -118,6 +117,16 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
     private bool IsForPeople(LogEvent entry) =>
         entry.Level >= Convert(Spoken) && entry.Exception is null && !Matching.FromSource(Platform)(entry)
         && !IsClientEvent(entry);
+
+    private sealed class WithoutSecrets(ITextFormatter inner) : ITextFormatter
+    {
+        public void Format(LogEvent logEvent, TextWriter output)
+        {
+            using StringWriter text = new(CultureInfo.InvariantCulture);
+            inner.Format(logEvent, text);
+            output.Write(Secrets.Hide(text.ToString()));
+        }
+    }
 
     // Windows cannot delete or move a folder while a log in it is open. This is a provider only because a host creates
     // its providers first, and so disposes of them after everything that logs.

@@ -272,10 +272,10 @@ public sealed class UiHost : IAsyncDisposable
         app.MapGet("/api/player", () => TypedResults.Text(StandalonePage.Template));
     }
 
-    // A projector may show it, so an invitation is left out. The demo also serves these pages.
+    // A projector may show it, so secrets are masked. The demo also serves these pages.
     private static string StartCommand() => string.Join(
         ' ', (Environment.GetCommandLineArgs() is [_, "ui", .. var options] ? options : [])
-            .Select(word => word.Split('#') is [var url, _, ..] && url.Contains(':') ? $"{url}#..." : word)
+            .Select(Secrets.HideInValue)
             .Select(word => ShellText.Quote(word, OperatingSystem.IsWindows())).Prepend($"{Invocation.Command()} ui"));
 
     private static AboutDto About(UiOptions options) => new(

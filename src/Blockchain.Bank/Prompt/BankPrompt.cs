@@ -165,7 +165,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
         }
         catch (Exception fault) when (fault is BankBusyException or ApiException or CliException)
         {
-            await output.WriteLineAsync(fault.Message);
+            await output.WriteLineAsync(Secrets.Hide(fault.Message, words));
         }
 
         return true;
@@ -252,5 +252,5 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
     }
 
     private static string Printable(string text) =>
-        string.Concat(text.Select(static letter => char.IsControl(letter) ? '?' : letter));
+        string.Concat(Secrets.HideInValue(text).Select(static letter => char.IsControl(letter) ? '?' : letter));
 }

@@ -133,7 +133,7 @@ public static partial class LedgerSources
 
     private static UrlSource Address(string text, DataFolders folders)
     {
-        string shown = text.Split('#')[0];
+        string shown = Secrets.HideInValue(text.Split('#')[0]);
         try
         {
             return new UrlSource(shown, Texts.Url(text), folders);

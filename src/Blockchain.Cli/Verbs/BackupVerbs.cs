@@ -90,7 +90,7 @@ internal static class BackupVerbs
             async context =>
             {
                 SettingsReader settings = context.Settings;
-                string folder = context.Parsed.GetRequiredValue(path);
+                string folder = Secrets.CheckPath(context.Parsed.GetRequiredValue(path));
                 if (string.IsNullOrWhiteSpace(folder) || folder.StartsWith('-'))
                 {
                     throw new CliException(ExitCode.Usage, $"'{folder}' is not a valid {path.Name}. Name a folder.");

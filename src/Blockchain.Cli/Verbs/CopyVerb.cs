@@ -86,7 +86,7 @@ public static class CopyVerb
             throw new CliException(ExitCode.Failed, $"{text} is in use by a running bank. Stop it first. {BackupHint}");
         }
 
-        LedgerFolder folder = new(Path.GetFullPath(text));
+        LedgerFolder folder = new(Path.GetFullPath(Secrets.CheckPath(text)));
 
         // There is no --data here. A folder named "bank" is part of a data folder, even if it does not exist yet.
         DirectoryInfo place = new(folder.Path);

@@ -23,7 +23,7 @@ internal static class LabNewVerb
             context =>
             {
                 string name = context.Parsed.GetValue(language)!;
-                string path = context.Parsed.GetValue(folder)!;
+                string path = Secrets.CheckPath(context.Parsed.GetValue(folder)!);
                 Starter starter = Starter.All.FirstOrDefault(starter => starter.Language == name)
                     ?? throw new CliException(
                         ExitCode.Usage, $"there is no starter template for '{name}'. Choose from {languages}.");

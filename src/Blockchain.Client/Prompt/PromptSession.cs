@@ -208,7 +208,7 @@ public sealed class PromptSession : IDisposable
                     _editor.Clear();
                     break;
                 case Command.Transfer { Wait: false } transfer:
-                    await SubmitAsync(transfer);
+                    await SubmitAsync(transfer, read.Source);
                     break;
                 default:
                     Reply reply = await (read.Command switch
@@ -222,7 +222,7 @@ public sealed class PromptSession : IDisposable
                     _watch.Listed = reply.IsError ? [] : _watch.Listed;
                     if (reply.Json is not TransferAnswer { Replayed: false })
                     {
-                        Show(reply);
+                        Show(reply.WithoutSecretsOf(read.Source));
                     }
                     else if (reply.Json is TransferAnswer { Note: { } note })
                     {
@@ -237,11 +237,11 @@ public sealed class PromptSession : IDisposable
     }
 
     // What comes of it is told as it happens.
-    private async Task SubmitAsync(Command.Transfer transfer)
+    private async Task SubmitAsync(Command.Transfer transfer, string? source)
     {
         if (await _runner.SubmitAsync(transfer) is (null, { } refused))
         {
-            Show(refused);
+            Show(refused.WithoutSecretsOf(source));
         }
     }
 

@@ -48,7 +48,7 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
                 var command => await target.RunAsync(command, read.Source!, cancellation),
             };
             _unrun.Dequeue();
-            await PrintAsync(reply);
+            await PrintAsync(reply.WithoutSecretsOf(read.Source));
             target.Printed(reply);
             _exit = _exit == ExitCode.Done && options.Prompt is null ? reply.Exit : _exit;
             if (_exit != ExitCode.Done && !options.KeepGoing)

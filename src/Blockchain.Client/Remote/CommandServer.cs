@@ -116,7 +116,7 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
             await WriteAsync(new CommandOutput(notice), http);
         }
 
-        Reply reply = await running;
+        Reply reply = (await running).WithoutSecretsOf(request.Source);
         JsonElement? answer = request.Json
             ? JsonSerializer.SerializeToElement(reply.Json, reply.Json.GetType(), WireJson.Default)
             : null;

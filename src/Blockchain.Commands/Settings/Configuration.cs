@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text.Json;
 using Blockchain.Host;
 using Microsoft.Extensions.Configuration;
 
@@ -35,6 +36,21 @@ public static class Configuration
         return all.GetSection($"{Root}:{verb}");
     }
 
+    /// <summary>The value of every setting and of the program's other variables; none if they cannot be read.</summary>
+    internal static string[] Values()
+    {
+        try
+        {
+            return [.. Load().AsEnumerable()
+                .Where(entry => entry.Key.StartsWith(Root, StringComparison.OrdinalIgnoreCase))
+                .Select(entry => entry.Value).OfType<string>()];
+        }
+        catch (CliException)
+        {
+            return [];
+        }
+    }
+
     private static IConfigurationRoot Load()
     {
         try
@@ -59,7 +75,10 @@ public static class Configuration
         catch (Exception fault) when (fault is InvalidDataException or FormatException or IOException
             or UnauthorizedAccessException)
         {
-            string cause = fault.GetBaseException().Message;
+            // The parser's own message can quote the rest of the file.
+            string cause = fault.GetBaseException() is JsonException { LineNumber: { } line }
+                ? $"line {line + 1} is not valid JSON."
+                : fault.GetBaseException().Message;
             throw new CliException(
                 ExitCode.Usage,
                 $"{FileName} in the working directory cannot be read: {cause} Fix or remove it.",

@@ -1,3 +1,4 @@
+using Blockchain.Host;
 using Blockchain.Host.Files;
 
 namespace Blockchain.Commands.Settings;
@@ -37,7 +38,8 @@ public sealed record DataFolders(string Root)
     public static DataFolders Find(string? option)
     {
         string? named = option ?? Environment.GetEnvironmentVariable(Variable);
-        DataFolders found = new(string.IsNullOrWhiteSpace(named) ? Default() : Path.GetFullPath(named));
+        DataFolders found =
+            new(string.IsNullOrWhiteSpace(named) ? Default() : Path.GetFullPath(Secrets.CheckPath(named)));
         if (!FolderOwner.Keep(found.Root))
         {
             // Root may own the data folder, and a service only its part.

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Blockchain.Host;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Options;
 
@@ -28,9 +29,7 @@ public sealed class SettingsReader(ParseResult parsed, IConfigurationSection sec
         }
         catch (FormatException fault)
         {
-            // What an invitation says behind its address is a secret.
-            string shown = text.Contains("://", StringComparison.Ordinal) ? text.Split('#')[0] : text;
-            Fault($"{origin} '{shown}': {fault.Message}");
+            Fault(Secrets.Hide($"{origin} '{text}': {fault.Message}", [text]));
             return default;
         }
     }

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Host;
 using Blockchain.Host.Keys;
 
 namespace Blockchain.Commands.Settings;
@@ -86,10 +87,14 @@ public static class Texts
     public static string Text(string text) => text.Length > 0 ? text : throw new FormatException("it is empty");
 
     /// <summary>A file or folder, which need not exist.</summary>
-    /// <exception cref="FormatException">No file system takes such a name.</exception>
-    public static string Path(string text) => Text(text).Contains('\0', StringComparison.Ordinal)
-        ? throw new FormatException("a path cannot contain a NUL character")
-        : text;
+    /// <exception cref="FormatException">No file system takes such a name, or it would publish a secret.</exception>
+    public static string Path(string text) => Text(text) switch
+    {
+        _ when text.Contains('\0', StringComparison.Ordinal) =>
+            throw new FormatException("a path cannot contain a NUL character"),
+        _ when Secrets.WouldName(text) => throw new FormatException(Secrets.NotAPath),
+        _ => text,
+    };
 
     private static string ReadInvitation(string path)
     {

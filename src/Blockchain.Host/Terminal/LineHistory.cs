@@ -109,9 +109,10 @@ public sealed class LineHistory
     }
 
     // Appended, because several prompts of one user share the file. What a user paid is nobody else's business.
+    // A line that may hold a secret stays in memory.
     private void Store(string line)
     {
-        if (_path is null)
+        if (_path is null || Secrets.HideInValue(line) != line)
         {
             return;
         }

@@ -40,7 +40,8 @@ public readonly record struct Period(DateOnly? From, DateOnly? To)
             : Is(out day, "yyyy-M") ? (day, day.AddDays(DateTime.DaysInMonth(day.Year, day.Month) - 1))
             : Is(out day, "yyyy") ? (day, new DateOnly(day.Year, 12, 31))
             : throw new FormatException(
-                $"'{text[..Math.Min(text.Length, 40)]}' is not a valid date. Write YYYY-MM-DD, YYYY-MM or YYYY.");
+                $"'{string.Concat(Secrets.HideInValue(text).Take(40))}' is not a valid date. "
+                    + "Write YYYY-MM-DD, YYYY-MM or YYYY.");
 
         bool Is(out DateOnly date, params string[] formats) =>
             DateOnly.TryParseExact(text.Trim(), formats, CultureInfo.InvariantCulture, DateTimeStyles.None, out date);

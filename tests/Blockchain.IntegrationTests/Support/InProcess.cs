@@ -32,6 +32,13 @@ public static class InProcess
             return await ProcessRunner.RunAsync(home, all);
         }
 
+        return await RunHereAsync(all);
+    }
+
+    /// <summary>Runs a command line in this process even if there is a native program, for tests of thousands.
+    /// </summary>
+    public static async Task<RunResult> RunHereAsync(string[] all)
+    {
         using StringWriter output = new();
         using StringWriter errors = new();
         Current.Value = (output, errors);

@@ -1,3 +1,4 @@
+using Blockchain.Host;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
@@ -20,7 +21,8 @@ public static class CommandParser
             CommandWords words = commands[i];
             string source = string.Join(' ', words.Raw);
             ReadResult read = words.Fault is { } fault ? fault : Read(words, cutOff);
-            results[i] = read with { Source = source };
+            ParseFault? shown = read.Fault is null ? null : new(Secrets.Hide(read.Fault.Message, words.Words));
+            results[i] = read with { Source = source, Fault = shown };
             if (read.Command is null && CommandTable.Find(words.Raw[0])?.ReadWritten is null)
             {
                 cutOff.Add($"; {source} {words.Comment}");
@@ -38,11 +40,9 @@ public static class CommandParser
     /// <summary>"No such command", with the nearest one that there is.</summary>
     internal static ParseFault NoSuchCommand(string name)
     {
-        const int Shown = 40;
-        string shown = name.Length <= Shown ? name : $"{name[..Shown]}...";
         string? nearest = Suggestion.Nearest(name, CommandTable.Names.Where(known => known.Length > 1));
         string remedy = nearest is null ? "'help' lists the commands." : $"Did you mean {nearest}?";
-        return new ParseFault($"no such command: {shown}. {remedy}");
+        return new ParseFault($"no such command: {FieldText.Excerpt(name)}. {remedy}");
     }
 
     // "#12" in a memo is a reference and the value of an option is a value; "# 12" and "#note" begin comments.

@@ -1,3 +1,4 @@
+using Blockchain.Host;
 using Blockchain.Host.Keys;
 
 namespace Blockchain.Commands.Settings;
@@ -21,7 +22,7 @@ internal static class BankUrl
         }
 
         return url.Fragment.Length == 0 || Pin.Of(url) is not null
-            ? url
+            ? Secrets.WithoutUser(url)
             : throw new FormatException("the invitation is incomplete. Copy the whole line");
     }
 }

@@ -61,7 +61,7 @@ public sealed class PersonalInvitation
         }
 
         return address is { Scheme: "https" } or { Scheme: "http", IsLoopback: true }
-            ? new(address, new Hash(bytes.AsSpan(0, Hash.Size)), name, bytes[Hash.Size..])
+            ? new(Secrets.WithoutUser(address), new Hash(bytes.AsSpan(0, Hash.Size)), name, bytes[Hash.Size..])
             : throw new FormatException("the invitation needs https for a bank on another machine");
     }
 

@@ -53,11 +53,12 @@ public static partial class FieldText
             ? "the idempotency key is empty. Use a unique value, such as an invoice number."
             : CheckText("idempotency key", key, Limits.PaymentKeyCharacters);
 
-    /// <summary>User input as a message shows it: shortened, on one line, and with directional marks spelled out.
-    /// </summary>
+    /// <summary>User input as a message shows it: without secrets, shortened, on one line, and with directional marks
+    /// spelled out.</summary>
     public static string Excerpt(string text)
     {
         const int Shown = 40;
+        text = Secrets.HideInValue(text);
         string shortened = text.Length <= Shown ? text : $"{text[..Shown]}...";
         return text.Length == 0
             ? "\"\""

@@ -23,4 +23,21 @@ public sealed record Reply(int Exit, IReadOnlyList<string> Lines, object Json)
     /// <summary>An error of one sentence.</summary>
     public static Reply Error(int exit, string kind, string sentence) => new(
         exit, [sentence], new ProblemDto(ProblemTypes.Prefix + kind, kind.Replace('-', ' '), null, sentence));
+
+    /// <summary>The reply to this command. An error does not repeat the command's secrets.</summary>
+    internal Reply WithoutSecretsOf(string? command)
+    {
+        if (Json is not ProblemDto problem)
+        {
+            return this;
+        }
+
+        string[] words = [.. CommandTokenizer.Split($"{command}").SelectMany(each => each.Words)];
+        string? Hide(string? text) => text is null ? null : Secrets.Hide(text, words);
+        return this with
+        {
+            Lines = [.. Lines.Select(line => Hide(line)!)],
+            Json = problem with { Detail = Hide(problem.Detail), Summary = Hide(problem.Summary) },
+        };
+    }
 }

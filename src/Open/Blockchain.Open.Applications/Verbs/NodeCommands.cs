@@ -44,7 +44,8 @@ internal sealed class NodeCommands(LocalNode node, TextWriter output, TextWriter
             case "quit" or "exit" or "q":
                 return false;
             default:
-                errors.WriteLine($"no such command: {PlainText.Of(command)}. The commands are cut, join and quit.");
+                errors.WriteLine(
+                    $"no such command: {FieldText.Excerpt(command)}. The commands are cut, join and quit.");
                 errors.Flush();
                 break;
         }

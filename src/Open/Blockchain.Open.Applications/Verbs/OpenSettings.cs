@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Bytes;
+using Blockchain.Host;
 using Blockchain.Open.Applications.Nodes;
 using Blockchain.Open.Core;
 
@@ -73,7 +74,7 @@ public static class OpenSettings
         return Uri.TryCreate(full, UriKind.Absolute, out Uri? url)
             && url.Scheme is "http" or "https"
             && url.PathAndQuery == "/"
-            ? url
+            ? Secrets.WithoutUser(url)
             : throw new FormatException(
                 $"expected a node address as http://HOST:PORT, for example http://{RunningNodes.Usual.Authority}");
     }

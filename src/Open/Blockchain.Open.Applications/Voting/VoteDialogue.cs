@@ -69,7 +69,8 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
             case "q" or "quit" or "exit" when words.Count == 1:
                 return false;
             default:
-                Fail(ExitCode.Usage, $"no such option: {PlainText.Of(string.Join(' ', words))}. Enter a, d or q.");
+                string shown = PlainText.Of(Secrets.HideInValue(string.Join(' ', words)));
+                Fail(ExitCode.Usage, $"no such option: {shown}. Enter a, d or q.");
                 return true;
         }
     }
@@ -153,6 +154,7 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
 
     private void Fail(int code, string message)
     {
+        message = Secrets.Hide(message);
         if (asJson)
         {
             console.Tell(Reply.Error(code, "command", message).JsonText);

@@ -81,6 +81,13 @@ internal sealed class PassphraseSource(string? file, Func<string, string>? typed
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or DecoderFallbackException)
         {
+            if (!Path.Exists(path))
+            {
+                // Its name is not repeated, because it may be the passphrase itself.
+                throw new CliException(
+                    ExitCode.Failed, "the passphrase file cannot be read: it does not exist. Specify another.");
+            }
+
             string cause = fault is DecoderFallbackException ? "it is not UTF-8" : fault.Message.TrimEnd('.');
             throw new CliException(
                 ExitCode.Failed, $"the passphrase file {path} cannot be read: {cause}. Specify another.", fault);
