@@ -55,6 +55,29 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    public async Task The_balance_stays_marked_while_the_running_client_catches_up()
+    {
+        string site = await LeaveAsync();
+        await _bank.AsAliceAsync(string.Join("; ", Enumerable.Repeat("t bob 0.01", 300)));
+        TaskCompletionSource download = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        await _bob.Page.Context.RouteAsync("**/ledger?*", async route =>
+        {
+            await download.Task;
+            await route.ContinueAsync();
+        });
+
+        await _bob.Page.GotoAsync(site);
+
+        await _bob.SeeAsync("Available to spend");
+        await _bob.SeeAsync("Records downloaded: ");
+        (await _bob.Page.InnerTextAsync("body")).Should().ContainAll("Your balance is not checked yet.", "9.00");
+        await _bob.CheckAsync("tab-catching-up");
+        download.SetResult();
+        await _bob.SeeAsync("Up to date");
+        (await _bob.Page.InnerTextAsync("body")).Should().Contain("12.00").And.NotContain("not checked");
+    }
+
+    [TabFact]
     public async Task A_payment_that_is_filled_in_early_keeps_its_text_and_focus_and_sees_new_members()
     {
         string site = await LeaveAsync();

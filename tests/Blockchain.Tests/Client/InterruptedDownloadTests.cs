@@ -87,6 +87,46 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_audit_that_a_restore_interrupts_says_so_and_blames_nobody()
+    {
+        using TemporaryFolder elsewhere = new();
+        string[] backup = [elsewhere.File("backup"), "--data", _network.DataDirectory];
+        (await Cli.CommandLine.RunAsync(["backup", .. backup])).Should().Be(0);
+        await (await _network.MemberAsync("ann")).DisposeAsync();
+        await _network.StopBankAsync();
+        await _network.StartBankAsync();
+        _gate.Open();
+        _gate.BeforeSecondPage = async () =>
+        {
+            await _network.StopBankAsync();
+            Directory.Delete(Path.Combine(_network.DataDirectory, "bank"), recursive: true);
+            await Cli.CommandLine.RunAsync(["restore", .. backup]);
+            await _network.StartBankAsync();
+        };
+        using UrlSource bank = new("bank", _network.Bank.Address);
+
+        Func<Task> audit = () => ScopedTransport.RunAsync(_gate, () => VerifiedLedger.AuditAsync(bank, null, default));
+
+        await audit.Should().ThrowAsync<Host.CliException>().WithMessage("*became shorter*restored*");
+    }
+
+    [Fact]
+    public async Task A_query_whose_response_is_cut_is_repeated()
+    {
+        using HttpClient http = new() { BaseAddress = _network.Bank.Address };
+        int length = (await http.GetByteArrayAsync(new Uri("/ledger?limit=1000", UriKind.Relative))).Length;
+        await using CutProxy proxy = new(
+            new IPEndPoint(IPAddress.Loopback, 0), new IPEndPoint(IPAddress.Loopback, _network.Bank.Address.Port), 1)
+        {
+            CutEveryBytes = length * 3 / 2,
+        };
+        using IBankApi bank = Rest.Bank(new Uri($"http://{proxy.EndPoint}"));
+        await bank.GetLedgerAsync(0, 1000, default);
+
+        (await bank.GetLedgerAsync(0, 1000, default)).Blocks.Should().HaveCount(1000);
+    }
+
+    [Fact]
     public async Task A_running_client_is_incomplete_before_its_first_page()
     {
         _gate.WithholdsFirst = true;
@@ -230,6 +270,8 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
 
         public bool WithholdsFirst { get; set; }
 
+        public Func<Task> BeforeSecondPage { get; set; } = () => Task.CompletedTask;
+
         public bool ReachesPeers => true;
 
         public void Open()
@@ -246,7 +288,8 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
 
         private sealed class Handler(PageGate gate) : DelegatingHandler
         {
-            protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancel)
+            protected override async Task<HttpResponseMessage> SendAsync(
+                HttpRequestMessage request, CancellationToken cancel)
             {
                 var query = HttpUtility.ParseQueryString(request.RequestUri!.Query);
                 if (query["limit"] == $"{Page}" && long.TryParse(query["from"], out long from))
@@ -256,9 +299,11 @@ public sealed class InterruptedDownloadTests : IAsyncLifetime
                     {
                         throw new HttpRequestException("the page is withheld");
                     }
+
+                    await (from == Page ? gate.BeforeSecondPage() : Task.CompletedTask);
                 }
 
-                return base.SendAsync(request, cancel);
+                return await base.SendAsync(request, cancel);
             }
         }
     }

@@ -62,9 +62,10 @@ public static class Rest
 
     internal static HttpClient Connect(Uri address, KeyPair? self, Func<CancellationToken, Task<Uri>>? next = null)
     {
-        HttpMessageHandler handler = new WholeAnswerHandler(MaxAnswerBytes)
+        // In this order, a query is also repeated if its body is cut.
+        HttpMessageHandler handler = new RetryHandler
         {
-            InnerHandler = new RetryHandler { InnerHandler = CreateHandler(address, self) },
+            InnerHandler = new WholeAnswerHandler(MaxAnswerBytes) { InnerHandler = CreateHandler(address, self) },
         };
         return new HttpClient(next is null ? handler : new FollowHandler(next) { InnerHandler = handler })
         {

@@ -17,7 +17,17 @@ internal sealed class WholeAnswerHandler(long maxBytes) : DelegatingHandler
         bool isStreamed = answer.IsSuccessStatusCode && request.Options.TryGetValue(IsStreamed, out _);
         if (!isStreamed && answer.Content.Headers.ContentType?.MediaType != "text/event-stream")
         {
-            await answer.Content.LoadIntoBufferAsync(maxBytes, cancellationToken);
+            try
+            {
+                await answer.Content.LoadIntoBufferAsync(maxBytes, cancellationToken);
+            }
+            catch (HttpRequestException cut) when (cut.InnerException is IOException)
+            {
+                answer.Dispose();
+                throw new HttpRequestException(
+                    cut.HttpRequestError, "the connection was lost during the response", cut.InnerException);
+            }
+
             answer.Content = answer.Content.Headers.ContentLength == 0 ? new EmptyContent() : answer.Content;
         }
 

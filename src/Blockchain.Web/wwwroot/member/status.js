@@ -13,12 +13,15 @@ import { bankOf, onHere, runner, sentence, when } from "./words.js";
 
 const MINUTE_MS = 60_000;
 const RECHECK_MS = 500;
+/** A client of a busy ledger is often a few blocks behind, which is no news. */
+const FAR_BEHIND = 256;
 
 /** @type {import("./health.js").Evidence | null} */
 let evidence = null;
 /** Why the client did not answer. @type {unknown} */
 let silence = null;
 let hasOutage = false;
+let hasBeenCurrent = false;
 
 /** @param {Running} running */
 const contactSlot = running => `reached:${running.account?.ledger}`;
@@ -65,6 +68,18 @@ function onlineBanner({ hasInvalidBlocks, downloadFault, isBankReachable, troubl
         `Pending ones are kept. If this lasts, tell your treasurer.${details(trouble)}`] : undefined;
 }
 
+/** A tab opens the account from its own records, which may be months old.
+ * @param {Running} running @returns {Banner | undefined} */
+function uncheckedBanner({ account, verified, total, downloaded = 0 }) {
+    const isFarBehind = (total ?? 0) - verified > FAR_BEHIND;
+    if (!account || host.isClass || !(isFarBehind || (host.isTab && !hasBeenCurrent))) {
+        return undefined;
+    }
+    const progress = isFarBehind
+        ? ` Records downloaded: ${Math.max(verified, downloaded).toLocaleString()} of ${total?.toLocaleString()}.` : "";
+    return ["Your balance is not checked yet.", `Newer payments may be missing, including your own.${progress}`];
+}
+
 /** @returns {Banner} */
 function silenceBanner() {
     const safe = "Payments that you have confirmed are never made twice.";
@@ -94,7 +109,7 @@ function describe(health, running) {
         case "current":
             return [`Up to date. All ${verified}`, "good", onlineBanner(running)];
         default:
-            return [`Catching up. ${verified}`, "", onlineBanner(running)];
+            return [`Catching up. ${verified}`, "", onlineBanner(running) ?? uncheckedBanner(running)];
     }
 }
 
@@ -105,6 +120,7 @@ function render() {
     }
     const running = evidence.state?.running;
     const health = healthOf(evidence, Date.now());
+    hasBeenCurrent ||= health === "current" || health === "waiting";
     const [text, tone, banner] = describe(health, running);
     tellStatus(text, tone);
     $("#lost").classList.toggle("urgent", Boolean(running?.isBankAlarmed));
