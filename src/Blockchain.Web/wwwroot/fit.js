@@ -26,10 +26,11 @@ export function stepWidth(run, room, until) {
  * Fits a whole scenario.
  * @param {import("./history.js").History} run
  * @param {number} room The available width in pixels.
+ * @param {number[]} order The processes that have a line.
  * @returns {{ width: number, weightOf: (t: number) => number }} Pixels per step, and each step's share of that.
  */
-export function fitScenario(run, room) {
-    const distances = spaceSteps(run);
+export function fitScenario(run, room, order) {
+    const distances = spaceSteps(run, order);
     const total = [...distances.values()].reduce((sum, distance) => sum + distance, 0);
     return { width: limit(Math.max(room / total, run.verdict ? 0 : MIN_RACE_WIDTH)), weightOf: t => distances.get(t) ?? 1 };
 }

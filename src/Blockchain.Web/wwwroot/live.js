@@ -52,6 +52,7 @@ function follow(processes) {
     let player;
     let race;
     let said = 0;
+    let stage = "";
     // A race takes the place of these.
     const parts = [...$("main").children];
     const [notice, ownRace, classRace] = [$("#notice"), $("#race"), $("#class-race")];
@@ -70,7 +71,9 @@ function follow(processes) {
     onLecture(now => {
         const renamed = run.clients.filter(one => one.name !== maskText(one.name));
         renamed.forEach(one => one.name = maskText(one.name));
-        if (renamed.length > 0 || now.race) {
+        // A replay would stay on the lines that a new stage has replaced.
+        if (renamed.length > 0 || now.race || stage !== now.stage.join()) {
+            stage = now.stage.join();
             player?.close();
             player = undefined;
         }

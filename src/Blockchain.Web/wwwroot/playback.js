@@ -124,7 +124,8 @@ function playClients(content, onStory, onMessage) {
     const onMoment = (/** @type {number} */ t) => {
         const kinds = run.messages.filter(one => (one.sent ?? Infinity) <= t).map(one => one.kind);
         const totals = [...new Set(kinds)].map(kind => `${kinds.filter(one => one === kind).length} ${kind}`);
-        const step = content.lanes && stepCaption(run, t);
+        const isUnderWay = t !== start && t < run.times.at(-1);
+        const step = (content.lanes || isUnderWay) && stepCaption(run, t);
         show($("#sent"), disabled.length > 0 && h("b", {}, `Disabled: ${list(disabled)}. `),
             step ? h("span", { id: "step" }, step) : totals.length > 0 && `Messages so far: ${list(totals)}.`);
         onStory(story(run, t));

@@ -12,6 +12,7 @@ import { Overview } from "./overview.js";
 import { Replicas, lateMessages } from "./replicas.js";
 import { Rows } from "./rows.js";
 import { saveMenu } from "./saving.js";
+import { spaceLiveStep } from "./spacing.js";
 import { stepTable } from "./steps.js";
 
 /** Fifteen pictures a second look smooth at the pace of this one, and leave the processor to others. */
@@ -178,7 +179,7 @@ export class Player {
 
     get #fit() {
         const { run } = this;
-        return this.#isSlide ? fitScenario(run, this.#room - 86)
+        return this.#isSlide ? fitScenario(run, this.#room - 86, this.lanes.at(run.last))
             : { width: run.verdict ? stepWidth(run, this.#room - 60) : stepWidth(run, this.#room, this.edge) };
     }
 
@@ -202,7 +203,9 @@ export class Player {
         const fit = this.#fit;
         this.#stepWidth = fit.width;
         const width = this.#scale * this.#stepWidth;
-        const axis = this.gaps.value === "even" ? new Axis(perSecond, width, width, fit.weightOf) : new Axis(perSecond);
+        const onStage = t => spaceLiveStep(this.run, this.lanes.at(t), t, earlier => axis.x(earlier) / width);
+        const weightOf = this.isLive && this.options.lanes?.().length ? onStage : fit.weightOf;
+        const axis = this.gaps.value === "even" ? new Axis(perSecond, width, width, weightOf) : new Axis(perSecond);
         this.diagram = new Diagram(this.picture, this.run, axis, this.#isSlide);
         this.#known = "";
         this.#drawn = 0;

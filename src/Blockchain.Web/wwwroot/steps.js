@@ -1,6 +1,6 @@
 // The steps up to a moment as a table: the picture for those who cannot see it, and the details for all others.
 import { h, show, who } from "./dom.js";
-import { countUntil, keyOf } from "./history.js";
+import { absenceOf, countUntil, keyOf } from "./history.js";
 import { nodeOutput } from "./lab.js";
 
 const SHOWN = 30;
@@ -11,7 +11,11 @@ const nameOf = ({ m: kind, token }) => `${kind} ${kind === "REQUEST" ? "" : "for
 /** The step at exactly this moment, as a sentence. A live picture is at one only while somebody steps through it. */
 export function stepCaption(run, t) {
     const step = [...run.processes.keys()].map(p => run.stateOf(p, t)).find(one => one?.t === t);
-    return step && !run.isLab && `${run.name(step.p)}${step.p ? `, at clock ${step.c}` : ""}: ${describe(run, step)}.`;
+    if (step) {
+        return !run.isLab && `${run.name(step.p)}${step.p ? `, at clock ${step.c}` : ""}: ${describe(run, step)}.`;
+    }
+    return [...run.processes.values()].flatMap(({ p, gaps }) => gaps.filter(gap => gap.from === t || gap.to === t)
+        .map(gap => `${run.name(p)} is ${gap.from === t ? absenceOf(gap) : "back"}.`))[0];
 }
 
 /** What a process did in one step, in words. */
@@ -40,7 +44,14 @@ export function describe(run, step) {
         const name = nameOf(message);
         sent.set(name, [...sent.get(name) ?? [], party(message.to)]);
     }
-    return [...received, ...told, ...[...sent].map(([name, to]) => `sends ${name} to ${to.join(", ")}`)].join("; ") || (step.c === step.c0 ? "commits provisional blocks" : "local event");
+    const kinds = step.tell.map(one => one.k);
+    const isRaised = kinds.includes("view") && !step.in && step.c > step.c0 + Number(kinds.includes("requested"));
+    told.splice(kinds.indexOf("view") + 1, 0, ...isRaised ? ["raises its clock to the view's"] : []);
+
+    // A step that nothing has caused and that leaves the clock alone can only be a retry.
+    const verb = step.p > 0 && !step.in && told.length === 0 && step.c === step.c0 ? "resends" : "sends";
+    return [...received, ...told, ...[...sent].map(([name, to]) => `${verb} ${name} to ${to.join(", ")}`)].join("; ")
+        || (step.c === step.c0 ? "learns that its latest blocks are final" : "advances its clock without a message");
 }
 
 /** A part of the page that opens to the table. */

@@ -40,7 +40,16 @@ export function story(run, t) {
     if (note && !(run.stepFrom(note.t, 1) > note.t && run.stepFrom(note.t, 1) <= t)) {
         return { head: [named(run, note), ` ${note.text}`], rest: [] };
     }
-    return run.isLab ? labStory(run, t) : reorderStory(run, t) ?? sleepStory(run, t) ?? lockStory(run, t);
+    return run.isLab ? labStory(run, t) : reorderStory(run, t) ?? refusalStory(run, t) ?? sleepStory(run, t) ?? lockStory(run, t);
+}
+
+/** At the step in which a client learns that its view is over. */
+function refusalStory(run, t) {
+    const turn = run.turns.findLast(one => one.refused === t && isOutdated(run, one, t));
+    return turn && {
+        head: ["The bank has rejected the transfer of ", named(run, turn), "."],
+        rest: [`Its request ${turn.key} belongs to an earlier view, so it must request the lock again.`],
+    };
 }
 
 /** After the bank has given up on a sleeping phone. The repeated requests have their own captions while they are open. */

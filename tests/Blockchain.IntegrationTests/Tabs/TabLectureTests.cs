@@ -47,6 +47,9 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await JoinAsync();
         await PressAsync("All pay at once");
         await _projector.SeeAsync("holds the lock");
+
+        // A replay that is left halfway must not hide the stage.
+        await ClickOnAsync("Go live");
         await ChooseStageAsync();
         await RaceStageAsync();
         await SleepAsync();
@@ -217,7 +220,9 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
 
     private async Task AskLessonAsync()
     {
+        await _ann.GoAsync("Algorithm", "Algorithm");
         await Screen.Locator("nav").GetByText("Lessons").ClickAsync();
+        await _ann.Page.GetByText("Answer the lecturer's question").ClickAsync();
         await _ann.Page.Locator(".ballot button").Nth(1).ClickAsync();
         await AnswerAsync(0, 0, 2);
         await _ann.CheckAsync("class-vote");

@@ -63,7 +63,7 @@ public sealed class ExportTests(Chromium browser) : IDisposable
         await tab.Page.GetByText("Next lesson").ClickAsync();
         await tab.Page.GetByLabel("Next step").ClickAsync();
 
-        (await tab.Page.Locator("#sent").InnerTextAsync()).Should().Contain("1 REPLY");
+        (await tab.Page.Locator("#sent").InnerTextAsync()).Should().Contain(", at clock ");
         _folder.GetFiles().Should().HaveCount(Lesson.All.Count + 1).And.OnlyContain(file => file.Length < 1_000_000);
         tab.Complaints.Should().BeEmpty();
     }

@@ -54,6 +54,25 @@ public sealed class TeachingTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task A_lesson_captions_its_steps_and_the_banks_refusal()
+    {
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/worlds?lesson=asleep"));
+        await tab.Page.Locator(".guesses").WaitForAsync();
+
+        List<string> captions = [];
+        for (int click = 0; click < 30; click++)
+        {
+            await tab.Page.Keyboard.PressAsync("PageDown");
+            captions.Add($"{await tab.Page.InnerTextAsync("#story > p")} {await tab.Page.InnerTextAsync("#sent")}");
+        }
+
+        captions.Should().OnlyHaveUniqueItems()
+            .And.ContainMatch("The bank has rejected the transfer of*client 1*receives REFUSED*")
+            .And.ContainMatch("*raises its clock to the view's*");
+    }
+
+    [BrowserFact]
     public async Task A_lecturers_own_scenario_asks_its_question()
     {
         const string Script = "question Is <b> text?\nguess No\ncorrect Yes\nanswer Always.\nat 0ms 1 pays 2 1.00";

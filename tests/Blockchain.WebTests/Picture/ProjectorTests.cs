@@ -27,7 +27,7 @@ public sealed class ProjectorTests(Chromium browser)
             const faults = new Set();
             const check = () => {
                 const report = (what, element) => faults.add(`${what}: ${element.textContent}`);
-                for (const part of all("#story, .guesses, .diagram, .tree, .now .queue, .replicas li")) {
+                for (const part of all("#story, #step, .guesses, .diagram, .tree, .now .queue, .replicas li")) {
                     const { top, right, bottom } = boxOf(part);
                     if (top < 0 || right > innerWidth || bottom > innerHeight) report("off screen", part);
                 }

@@ -197,7 +197,8 @@ const navigate = () => signIn().then(refresh);
 export function start() {
     if (host.isClass) {
         useClassMenu();
-        $("header").append(h("p", { class: "insecure" }, "This is play money, for a class."));
+        $("header").append(h("p", { class: "insecure" }, "This is play money, for a class."),
+            h("a", { class: "question", href: "#/" }, "Answer the lecturer's question"));
     } else if (host.isInsecure) {
         $("header").append(h("p", { class: "insecure" }, "Not encrypted (plain HTTP). Not for real money."));
     }

@@ -57,6 +57,7 @@ export function followClass(onNamesHidden) {
             const hasChanged = hideNames(state.removed.map(({ id, hiddenName }) => ({ id, name: hiddenName })));
             lecture.state = { ...mask({ ...state, vote: null }), vote: state.vote };
             keepScreenOn(state.isOnStage);
+            document.body.classList.toggle("asked", Boolean(state.vote));
             if (hasChanged) {
                 onNamesHidden();
             }
