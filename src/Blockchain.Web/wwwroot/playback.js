@@ -140,14 +140,16 @@ function playClients(content, onStory, onMessage) {
 
 /**
  * A scenario opens at its `stop` time, or just before the first finding or entry. A violation opens at the end, unless
- * it is the answer to a lesson. A race opens before any message arrives.
+ * it is the answer to a lesson. A race opens before any REQUEST arrives.
  * @param {Run} run
  * @param {Content} content
  * @returns {number | undefined}
  */
 function startOf(run, { script, lesson, lines, lanes }) {
     if (lanes && lesson) {
-        return run.stepFrom(Math.min(...run.messages.map(one => one.received ?? Infinity)), -1);
+        // The recording may begin with the last messages of an earlier payment.
+        const requests = run.messages.filter(one => one.kind === "REQUEST" && one.sent !== undefined);
+        return run.stepFrom(Math.min(...requests.map(one => one.received ?? Infinity)), -1);
     }
     const first = run.notes[0]?.t ?? Math.min(...run.turns.map(turn => turn.entered ?? Infinity));
     if (script === undefined || first === Infinity || lines.at(-1).violation && script !== lesson?.text) {
