@@ -28,9 +28,47 @@ public static class BankStandby
     public static Task<TakenLedger> TakeAsync(BankOptions options, Action<string> tell, CancellationToken cancel) =>
         TakeAsync(options, new SeenHistory(tell), tell, cancel);
 
-    /// <summary>The same, but it begins a restore if the ledger is shorter than one that this process has seen.
+    /// <summary>Takes the ledger and builds a bank on it. If the ledger is lost in between, it stands by again.
     /// </summary>
-    internal static async Task<TakenLedger> TakeAsync(
+    internal static async Task<(BankHost Host, ILedgerStore Store)> BuildAsync(
+        BankOptions options, SeenHistory seen, Action<string> tell, Func<TakenLedger, BankHost> build,
+        CancellationToken cancel)
+    {
+        while (true)
+        {
+            TakenLedger taken = await TakeAsync(options, seen, tell, cancel);
+            try
+            {
+                await RecoverIfShorterAsync(taken.Store, seen);
+                return (build(taken with { Replay = seen.Replay }), taken.Store);
+            }
+            catch (StoreFaultException lost) when (PostgresStandby.IsTransient(lost))
+            {
+                taken.Store.Dispose();
+                tell($"has lost the ledger: {lost.Message}");
+                seen.Remember(seen.Replay.Ledger.Ledger, seen.Replay.Ledger.Ledger.Count, isRestoring: true);
+            }
+        }
+    }
+
+    private static async Task RecoverIfShorterAsync(ILedgerStore store, SeenHistory seen)
+    {
+        if (!seen.NeedsRestore && store.Count >= seen.Count)
+        {
+            return;
+        }
+
+        seen.Follow(store.Read, store.ReadPolicy);
+        if (seen.NeedsRestore)
+        {
+            StoredPolicy.BeginRestore(store);
+        }
+
+        // The last holder may still be answering reads.
+        await Task.Delay(PostgresLedgerStore.Lease);
+    }
+
+    private static async Task<TakenLedger> TakeAsync(
         BankOptions options, SeenHistory seen, Action<string> tell, CancellationToken cancel)
     {
         // Before it waits, and not when it is needed.
@@ -45,18 +83,6 @@ public static class BankStandby
         string self = $"{Environment.MachineName}:{options.Listen[(options.Listen.LastIndexOf(':') + 1)..]}";
         PostgresStandby standby = new(address, self, Follow, tell) { HasLostBlocks = () => seen.NeedsRestore };
         ILedgerStore store = await Task.Run(() => standby.TakeAsync(options.Restored, cancel), cancel);
-        if (seen.NeedsRestore || store.Count < seen.Count)
-        {
-            seen.Follow(store.Read, store.ReadPolicy);
-            if (seen.NeedsRestore)
-            {
-                StoredPolicy.BeginRestore(store);
-            }
-
-            // The last holder may still be answering reads.
-            await Task.Delay(PostgresLedgerStore.Lease, CancellationToken.None);
-        }
-
         if (store.Count > 0 || (seen.Count == 0 && (options.NewLedger || !File.Exists(folder.Key))))
         {
             return new TakenLedger(store, seen.Replay);

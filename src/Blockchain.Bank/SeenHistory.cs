@@ -35,13 +35,35 @@ internal sealed class SeenHistory(Action<string> tell)
         (Replay, _isAhead, _sawRestore) = (new(), false, false);
     }
 
-    /// <summary>Replays new blocks, or all of them if the ledger has changed, and compares the result.</summary>
+    /// <summary>Compares the stored ledger with this history, and replays what is new of it.</summary>
     /// <param name="readPolicy">Reads the stored policy.</param>
     public void Follow(Func<long, int, IReadOnlyList<StoredRow>> read, Func<string?> readPolicy)
     {
         if (!Replay.Ledger.Fits(read))
         {
             (Replay, _sawRestore) = (new(), false);
+        }
+
+        bool isAhead = Replay.Ledger.Ledger.Count < Count && read(Count - 1, 1) is [];
+        bool isRestoring = isAhead && StoredPolicy.Parse(readPolicy()).AwaitsAllAccounts;
+        if (isAhead && !_isAhead)
+        {
+            tell($"has seen {Count} blocks, but the database has fewer, as after a failover to a lagging replica. "
+                + "Payments resume once the clients have supplied the rest. 'blockchain admin status' shows whom the "
+                + "bank is waiting for");
+        }
+
+        // Blocks that a restore has not recovered were held by nobody, or were given up by the operator.
+        if (isAhead && _sawRestore && !isRestoring)
+        {
+            (Count, isAhead) = (0, false);
+        }
+
+        (_isAhead, _sawRestore) = (isAhead, isRestoring);
+        if (NeedsRestore)
+        {
+            // During a long replay, a bank that has not seen the blocks could take over.
+            return;
         }
 
         try
@@ -53,24 +75,6 @@ internal sealed class SeenHistory(Action<string> tell)
             // The server may fail between two pages, and those already read have been seen.
             Extend();
         }
-
-        long stored = Replay.Ledger.Ledger.Count;
-        bool wasRestoring = _sawRestore;
-        _sawRestore = stored < Count && StoredPolicy.Parse(readPolicy()).AwaitsAllAccounts;
-        if (wasRestoring && !_sawRestore)
-        {
-            // Blocks that the restore did not recover were held by nobody, or were given up by the operator.
-            (Count, _head) = (stored, Replay.Ledger.Ledger.Head);
-        }
-
-        if (stored < Count && !_isAhead)
-        {
-            tell($"has seen {Count} blocks, but the database has only {stored}, as after a failover to a lagging "
-                + "replica. Payments resume once the clients have supplied the rest. 'blockchain admin status' "
-                + "shows whom the bank is waiting for");
-        }
-
-        _isAhead = stored < Count;
     }
 
     private void Extend()

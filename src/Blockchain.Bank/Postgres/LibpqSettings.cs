@@ -57,6 +57,12 @@ internal static partial class LibpqSettings
             Set(settings, name, value);
         }
 
+        // Npgsql checks the binding only if the server happens to ask for SCRAM.
+        if (settings.ChannelBinding == ChannelBinding.Require)
+        {
+            settings.RequireAuth = "ScramSHA256";
+        }
+
         // libpq has no parameter for the schema.
         settings.SearchPath = SearchPath().Matches(settings.Options ?? "").LastOrDefault()?.Groups[1].Value;
         return settings;
@@ -101,6 +107,9 @@ internal static partial class LibpqSettings
             : $"{environment("HOME")}/.postgresql/root.crt";
         return (given["sslmode"], given["sslrootcert"]) switch
         {
+            // Npgsql would take it for the name of a file.
+            (_, "system") when environment("PGSSLROOTCERT") == "system" =>
+                throw new FormatException("PGSSLROOTCERT=system is not supported. Use sslrootcert=system"),
             ("" or "verify-full", "system") => "verify-full",
             (_, "system") => throw new FormatException("sslrootcert=system requires sslmode=verify-full"),
             ("require" or "verify-ca", var root) when root != "" || File.Exists(usualRoot) => "verify-ca",

@@ -242,7 +242,8 @@ public sealed class PostgresLedgerStore : ILedgerStore
         {
             if (ReplicatedCommit.Run(command, static commit => commit.ExecuteScalar()) is not 1L)
             {
-                throw new StoreFaultException($"{_address}: another bank has taken the ledger over");
+                const string Deposed = "another bank has taken the ledger over";
+                throw new StoreFaultException($"{_address}: {Deposed}", new NpgsqlException(Deposed));
             }
 
             Volatile.Write(ref _heldSince, sent);

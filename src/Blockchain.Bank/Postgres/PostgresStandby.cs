@@ -71,6 +71,10 @@ public sealed class PostgresStandby(
         }
     }
 
+    /// <summary>Whether the database has failed in a way that a later attempt can survive.</summary>
+    internal static bool IsTransient(Exception fault) =>
+        fault.InnerException is { } cause && (cause is NpgsqlException ? MayPass(cause) : IsTransient(cause));
+
     private static bool MayPass(Exception fault) => fault is NpgsqlException or StoreFaultException
         && fault.GetBaseException() is not StoreFaultException && !PostgresAddress.IsPoolerFault(fault)
         && (fault is not NoPrimaryException all || all.Faults.Any(MayPass))

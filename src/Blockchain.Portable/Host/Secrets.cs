@@ -19,10 +19,11 @@ internal static partial class Secrets
     private const string Anywhere = $$"""
         (?::/|//) [^\s/@:"]{0,128} : (?<s>[^\s"]{1,1024}) @
         | (?i:password|passphrase) (?:=|\ =\ ?) (?<s>'(?:\\.|[^'"\\\n]){0,1024}'|[^\s;'"]*[^\s;'"\\])
-        | (?:\#|%23) (?<s>claim:[^\s'"\\]+|[\w%-]{46,})
-        | (?<!{{Word}}) (?={{Word}}*?(?:\w{5}\p{Pd}){6}) (?<s>{{Word}}+)
+        | (?:\#|%23) (?<s>claim:[^\s'"\\]+)
+        | (?<=/|:\d{1,5}) (?:\#|%23) (?<s>[\w%-]{46,})
+        | (?:(?<![\w\p{Pd}\\])|(?<=\\n)) (?={{Word}}*?(?:\w{5}\p{Pd}){10}) (?<s>{{Word}}+)
         | (?i:BANKKEY) (?<s>(?:[\s\p{Pd}>]{1,4}\w{5}\b){4,}{{Word}}*)
-        | PRIVATE\ KEY----- (?<s>[\w\s+/=\\]+)
+        | PRIVATE\ KEY----- (?<s>[\w\s+/=\\]*[\w=])
         """;
 
     // A value that the user gave has a known end, and masking too much of it does little harm. So this also takes
@@ -31,14 +32,15 @@ internal static partial class Secrets
         (?i:\b(?:pass?w\w*|pass|passphrase|pwd|psw|token)) \s*=\s* (?<s>[\s\S]+)
         | (?:^-*|=) (?: https?:// | (?:\w+:?/+)? [^\s/:@]{1,128} : (?![/\\]) ) (?<s>[\s\S]{1,1024}) @
         | (?::\d{1,5}/?|//[^\s/]{1,256}/?) \# (?<s>\S+)
-        | (?<![^\s='"]) (?=(?:[-_a-z\d]*[A-Z]){2}) (?=(?:[-_A-Z\d]*[a-z]){2}) (?!(?:[A-Z][a-z]+[-_]?)+\d*\b)
-          (?<s>-{0,2}[-\w]{21,23}|[-\w]{60,}) (?![^\s'";])
+        | (?<![^\s='"]) (?=(?:[-_a-z\d]*[A-Z]){2}) (?=(?:[-_A-Z\d]*[a-z]){2})
+          (?![a-z]*(?:[A-Z][a-z]+[-_]?)+\d*\b) (?<s>-{0,2}[-\w]{21,23}|[-\w]{60,}) (?![^\s'";])
         | (?<![^\s='"]) (?<s>-{0,2}[0-9a-f]{62,65}) (?![^\s'";])
         | {{Anywhere}}
         """;
 
     /// <summary>Whether creating this path would put an unmistakable secret in the name of a file or folder.</summary>
-    public static bool WouldName(string path) => AnywherePattern().IsMatch(path) && !Path.Exists(path);
+    public static bool WouldName(string path) => AnywherePattern().IsMatch(path) && !Path.Exists(path)
+        && (Path.GetDirectoryName(path) is not { } parent || !AnywherePattern().IsMatch(parent) || WouldName(parent));
 
     /// <summary>The path, unless <see cref="WouldName"/>.</summary>
     /// <exception cref="CliException">It holds a secret.</exception>
@@ -55,10 +57,14 @@ internal static partial class Secrets
     /// <summary>Masks whatever may be a secret in one value or line that the user gave.</summary>
     public static string HideInValue(string value) => ValuePattern().Replace(value, Masked);
 
-    /// <summary>Masks the secrets in a message that may repeat these values, or parts of them.</summary>
-    public static string Hide(string message, IEnumerable<string> values) => Hide(values
+    /// <summary>Masks the secrets in a message that may repeat these values, or parts of them. An idempotency key
+    /// may look like a token, and so may the name of a file.</summary>
+    public static string Hide(string message, IReadOnlyList<string> values) => Hide(values
+        .Where((value, at) => !(at > 0 && values[at - 1] == "--key" && value.All(IsWordPart)) && !Path.Exists(value))
         .SelectMany(value => ValuePattern().Matches(value))
         .Aggregate(message, HideMatch));
+
+    private static bool IsWordPart(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '_' or '-';
 
     // A message may have made a path of the value, which drops a slash after the scheme.
     private static string HideMatch(string message, Match found) => message

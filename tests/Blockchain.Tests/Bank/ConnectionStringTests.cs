@@ -17,7 +17,7 @@ public sealed class ConnectionStringTests
     [InlineData("postgresql://db1/a?host=db2&dbname=b&user=me@there", "Host=db2;Database=b;Username=me@there")]
     [InlineData(
         "postgresql://db1?ssl=true&channel_binding=require",
-        "Host=db1;SSL Mode=Require;Channel Binding=Require")]
+        "Host=db1;SSL Mode=Require;Channel Binding=Require;Require Auth=ScramSHA256")]
     [InlineData(
         "postgresql://db1?options=-c%20search_path%3Dclub",
         "Host=db1;Options=-c search_path=club;Search Path=club")]

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Blockchain.Bank;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Benchmarks.Peers;
@@ -90,6 +91,39 @@ public sealed class PostgresHostingTests : IAsyncLifetime
     }
 
     [PostgresFact]
+    public async Task A_bank_that_loses_the_ledger_while_it_starts_stands_by_and_still_restores()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false, Url);
+        await site.MemberAsync("alice");
+        await site.StopBankAsync();
+
+        // Another bank takes the ledger just as this one first writes its policy.
+        _server.Query(
+            """
+            CREATE SEQUENCE attempts; GRANT ALL ON attempts TO bank;
+            CREATE FUNCTION depose() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                RETURN CASE WHEN nextval('public.attempts') = 1 THEN NULL ELSE NEW END;
+            END $$;
+            CREATE TRIGGER depose BEFORE UPDATE ON blockchain.writer
+            FOR EACH ROW WHEN (NEW.epoch = OLD.epoch) EXECUTE FUNCTION depose()
+            """);
+        BankOptions options = new()
+        {
+            Listen = "127.0.0.1:0", DataDirectory = site.Data, Store = site.Store, Restored = true,
+        };
+        List<string> told = [];
+
+        (BankHost host, _) = await BankStandby.BuildAsync(
+            options, new SeenHistory(told.Add), told.Add, taken => BankHost.Build(options, taken: taken), default);
+
+        await using (host)
+        {
+            told.Should().ContainMatch("has lost the ledger*");
+            host.Service.Policy.AwaitsAllAccounts.Should().BeTrue();
+        }
+    }
+
+    [PostgresFact]
     public async Task A_certificate_is_checked_against_the_root_and_the_name()
     {
         string root = Certify("server"), other = Certify("other");
@@ -104,6 +138,7 @@ public sealed class PostgresHostingTests : IAsyncLifetime
 
         Refusal($"{Url}?sslmode=verify-full&sslrootcert={root}").Should().Match("*was rejected*host name*");
         Refusal($"{named}?sslmode=require&sslrootcert={other}").Should().Match("*was rejected*sslrootcert*");
+        Refusal($"{named}?sslmode=require&channel_binding=require").Should().Contain("authentication method");
     }
 
     [PostgresFact]

@@ -24,12 +24,12 @@ public sealed class SeenHistoryTests
     {
         Follow(5);
         Follow(7);
-        (_seen.NeedsRestore, _seen.Replay.Ledger.Ledger.Count).Should().Be((true, 7L));
+        (_seen.NeedsRestore, _seen.Replay.Ledger.Ledger.Count).Should().Be((true, 0L), "no replay delays a takeover");
 
         Follow(8);
 
-        _seen.NeedsRestore.Should().BeFalse();
-        _told.Should().ContainSingle().Which.Should().StartWith("has seen 8 blocks, but the database has only 5");
+        (_seen.NeedsRestore, _seen.Replay.Ledger.Ledger.Count).Should().Be((false, 8L));
+        _told.Should().ContainSingle().Which.Should().StartWith("has seen 8 blocks, but the database has fewer");
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class SeenHistoryTests
     [InlineData(false)]
     public void A_bank_that_loses_the_ledger_during_its_restore_still_knows_what_is_missing(bool isRestoring)
     {
-        Follow(5);
+        Follow(5, isRestoring: true);
         _seen.Remember(_seen.Replay.Ledger.Ledger, 5, isRestoring);
 
         Follow(5);

@@ -90,6 +90,9 @@ public sealed class LogTests
             bank.ForEach(happened => log.Write(happened, Wording.Numbers));
             log.RecoveryFetchFailed("alice", "timeout");
             log.AdminDenied("127.0.0.1");
+            log.WriteFailure("too many connections", TimeProvider.System);
+            log.WriteFailure("too many connections", TimeProvider.System);
+            log.InvitationUnreadable("access is denied");
         }
 
         return File.ReadAllLines(folder.File("log"));

@@ -18,6 +18,9 @@ public sealed class SecretsTests
 
     [Theory]
     [InlineData("MariaDelCarmenGonzalez")]
+    [InlineData("creditorAccountNumberId")]
+    [InlineData("sync/notes#2026-12-30_annual-general-meeting-treasurer-report")]
+    [InlineData("daily-north-store-audit-final-draft-2")]
     [InlineData("t bob 5 invoice #12 --key 3f2504e0-4f89-41d3-9a0c-0305e82c3301")]
     [InlineData("block 01a2aa58ff007502941e26d0c2e50cd9")]
     [InlineData("n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg")]
@@ -38,6 +41,16 @@ public sealed class SecretsTests
         FluentActions.Invoking(() => Secrets.CheckPath(path)).Should().Throw<CliException>();
         Directory.CreateDirectory(path);
         Secrets.CheckPath(path).Should().Be(path);
+        Secrets.WouldName(Path.Combine(path, "new")).Should().BeFalse();
+    }
+
+    [Fact]
+    public void A_key_or_a_heading_that_looks_like_a_token_is_shown()
+    {
+        const string Key = "pi_3MtwBwLkdIwHu7ix28a";
+
+        Secrets.Hide($"{Key} is taken", ["t", "bob", "5", "--key", Key]).Should().Be($"{Key} is taken");
+        FieldText.Excerpt(Key).Should().Be(Key);
     }
 
     [Fact]

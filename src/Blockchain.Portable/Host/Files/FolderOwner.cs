@@ -28,7 +28,9 @@ internal static class FolderOwner
     /// <returns>Whether that is the case.</returns>
     public static bool Keep(string folder)
     {
-        if (!OperatingSystem.IsLinux() || !Environment.IsPrivilegedProcess)
+        // Older C libraries lack statx.
+        if (!OperatingSystem.IsLinux() || !Environment.IsPrivilegedProcess
+            || !NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), nameof(statx), out _))
         {
             return false;
         }

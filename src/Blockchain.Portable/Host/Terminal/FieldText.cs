@@ -58,7 +58,9 @@ public static partial class FieldText
     public static string Excerpt(string text)
     {
         const int Shown = 40;
-        text = Secrets.HideInValue(text);
+
+        // The text may be a file's heading. A command's own words are masked later, unless they are shortened here.
+        text = text.Length <= Shown ? Secrets.Hide(text) : Secrets.HideInValue(text);
         string shortened = text.Length <= Shown ? text : $"{text[..Shown]}...";
         return text.Length == 0
             ? "\"\""
