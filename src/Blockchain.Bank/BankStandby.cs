@@ -61,7 +61,9 @@ public static class BankStandby
         seen.Follow(store.Read, store.ReadPolicy);
         if (seen.NeedsRestore)
         {
+            // Clients may hold even later blocks than this bank has seen.
             StoredPolicy.BeginRestore(store);
+            seen.Supply(store);
         }
 
         // The last holder may still be answering reads.
@@ -82,7 +84,8 @@ public static class BankStandby
         // Not --advertise: the banks of one ledger may have one name for their clients.
         string self = $"{Environment.MachineName}:{options.Listen[(options.Listen.LastIndexOf(':') + 1)..]}";
         PostgresStandby standby = new(address, self, Follow, tell) { HasLostBlocks = () => seen.NeedsRestore };
-        ILedgerStore store = await Task.Run(() => standby.TakeAsync(options.Restored, cancel), cancel);
+        PostgresLedgerStore store = await Task.Run(() => standby.TakeAsync(options.Restored, cancel), cancel);
+        store.Appended = seen.OnAppended;
         if (store.Count > 0 || (seen.Count == 0 && (options.NewLedger || !File.Exists(folder.Key))))
         {
             return new TakenLedger(store, seen.Replay);

@@ -10,18 +10,43 @@ namespace Blockchain.Bank;
 /// <param name="tell">Takes a message for the operator.</param>
 internal sealed class SeenHistory(Action<string> tell)
 {
+    private readonly RecentBlocks _recent = new();
     private Hash _head;
     private bool _isAhead;
     private bool _sawRestore;
+    private bool _canSupply;
 
     public long Count { get; private set; }
 
     /// <summary>The replay of the ledger that the database has now.</summary>
     public BankReplay Replay { get; private set; } = new();
 
-    /// <summary>Whether the database had fewer blocks at the last comparison, and no bank was recovering them.
-    /// </summary>
-    public bool NeedsRestore => _isAhead && !_sawRestore;
+    /// <summary>Whether the database had fewer blocks at the last comparison, and either no bank was recovering them,
+    /// or this one can supply them.</summary>
+    public bool NeedsRestore => _isAhead && (!_sawRestore || _canSupply);
+
+    /// <summary>Takes each batch that the active bank has made durable.</summary>
+    public void OnAppended(LedgerBatch batch)
+    {
+        for (int i = 0; i < batch.Blocks.Count; i++)
+        {
+            Keep(batch.From + i, batch.Blocks[i].Canonical);
+        }
+    }
+
+    /// <summary>Writes the missing blocks to a store that this bank holds, if it still has them.</summary>
+    public void Supply(ILedgerStore store)
+    {
+        if (_recent.FindBetween((store.Count, store.Read(store.Count - 1, 1)[0].Hash), (Count, _head)) is { } lost)
+        {
+            store.Append(lost);
+            tell($"has written the lost blocks {lost.From} to {Count - 1} again");
+            return;
+        }
+
+        tell($"cannot write the lost blocks {store.Count} to {Count - 1} again. Clients will supply those that they "
+            + "hold. Afterward, repeat deposits, limits and closings (docs/restore.md)");
+    }
 
     /// <summary>Takes over what the active bank made durable, once it has stopped.</summary>
     /// <param name="isRestoring">Whether it was still waiting for lost blocks.</param>
@@ -49,8 +74,8 @@ internal sealed class SeenHistory(Action<string> tell)
         if (isAhead && !_isAhead)
         {
             tell($"has seen {Count} blocks, but the database has fewer, as after a failover to a lagging replica. "
-                + "Payments resume once the clients have supplied the rest. 'blockchain admin status' shows whom the "
-                + "bank is waiting for");
+                + "As after a restore, payments resume once every account has connected. At the active bank, "
+                + "'blockchain admin status' shows whom it is waiting for");
         }
 
         // Blocks that a restore has not recovered were held by nobody, or were given up by the operator.
@@ -59,7 +84,7 @@ internal sealed class SeenHistory(Action<string> tell)
             (Count, isAhead) = (0, false);
         }
 
-        (_isAhead, _sawRestore) = (isAhead, isRestoring);
+        (_isAhead, _sawRestore, _canSupply) = (isAhead, isRestoring, false);
         if (NeedsRestore)
         {
             // During a long replay, a bank that has not seen the blocks could take over.
@@ -68,12 +93,32 @@ internal sealed class SeenHistory(Action<string> tell)
 
         try
         {
-            Replay.Ledger.Follow(read);
+            Replay.Ledger.Follow(ReadAndKeep);
         }
         finally
         {
             // The server may fail between two pages, and those already read have been seen.
             Extend();
+        }
+
+        LedgerState stored = Replay.Ledger.Ledger;
+        _canSupply = _isAhead && stored.Count < Count
+            && _recent.FindBetween((stored.Count, stored.Head), (Count, _head)) is not null;
+
+        IReadOnlyList<StoredRow> ReadAndKeep(long from, int count)
+        {
+            IReadOnlyList<StoredRow> rows = read(from, count);
+            rows.ToList().ForEach(row => Keep(row.Index, row.Bytes));
+            return rows;
+        }
+    }
+
+    // Reading a shorter ledger again must not displace the blocks that it lacks.
+    private void Keep(long index, ReadOnlyMemory<byte> canonical)
+    {
+        if (index >= Count)
+        {
+            _recent.Add(index, canonical);
         }
     }
 

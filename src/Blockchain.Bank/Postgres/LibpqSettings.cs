@@ -131,7 +131,8 @@ internal static partial class LibpqSettings
         }
         catch (ArgumentException)
         {
-            throw new FormatException($"'{name}' has an invalid value");
+            string modes = name == "sslmode" ? ". Use disable, allow, prefer, require, verify-ca or verify-full" : "";
+            throw new FormatException($"'{name}' has an invalid value{modes}");
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Security.Authentication;
+using System.Security.Cryptography;
 using Npgsql;
 
 namespace Blockchain.Bank.Postgres;
@@ -20,7 +21,11 @@ internal static class PostgresFaults
         ReplicaException => "Add the primary to the hosts, or promote a replica",
         AuthenticationException =>
             "Use a host name that the certificate lists, and name its CA with sslrootcert or Root Certificate",
-        PostgresException { SqlState: PostgresErrorCodes.InvalidPassword } =>
+        CryptographicException or FileNotFoundException or DirectoryNotFoundException =>
+            "Check the certificate, key and password files that the connection string or the environment names",
+        PostgresException { SqlState: PostgresErrorCodes.InvalidCatalogName } => "Create it, or correct its name",
+        NpgsqlException cause when cause.SqlState == PostgresErrorCodes.InvalidPassword
+            || cause.Message.StartsWith("No password", StringComparison.Ordinal) =>
             "Check the user name, and the password in PGPASSWORD, PGPASSFILE or the connection string",
         PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege } =>
             $"The role must own the database, or the schema and its tables: CREATE SCHEMA {schema} AUTHORIZATION ROLE",

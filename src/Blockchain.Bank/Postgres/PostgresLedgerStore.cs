@@ -73,6 +73,9 @@ public sealed class PostgresLedgerStore : ILedgerStore
 
     internal PostgresForkTable Forks { get; }
 
+    /// <summary>Told of each durable batch, on the thread that has written it.</summary>
+    internal Action<LedgerBatch>? Appended { get; set; }
+
     /// <summary>The share of the pool that HTTP requests may use at once.</summary>
     internal SemaphoreSlim Readers { get; }
 
@@ -111,6 +114,7 @@ public sealed class PostgresLedgerStore : ILedgerStore
             Invariant.Holds(batch.Blocks.Count == batch.Hashes.Count, "every block of a batch has a hash");
             PostgresAppend.Fill(_append, _epoch, batch);
             Commit(_append);
+            Appended?.Invoke(batch);
             Count += batch.Blocks.Count;
             Checkpoint = batch.Checkpoint ?? Checkpoint;
         }

@@ -89,9 +89,7 @@ public sealed class PostgresStandby(
         while (row.Beat is not null && still.Elapsed < PostgresLedgerStore.Lease)
         {
             follow(ledger);
-
-            // The mark of a backup shows that another bank is already recovering.
-            if (HasLostBlocks() && !row.IsBackup)
+            if (HasLostBlocks())
             {
                 return row with { Preempts = true };
             }
@@ -113,9 +111,8 @@ public sealed class PostgresStandby(
         return row;
 
         Row Read() => ledger.Query(
-            $"SELECT epoch, beat, holder, backup FROM {address.QuotedSchema}.writer",
-            static row => new Row(
-                row.GetInt64(0), row.IsDBNull(1) ? null : row.GetInt64(1), row.GetString(2), row.GetBoolean(3)))[0];
+            $"SELECT epoch, beat, holder FROM {address.QuotedSchema}.writer",
+            static row => new Row(row.GetInt64(0), row.IsDBNull(1) ? null : row.GetInt64(1), row.GetString(2)))[0];
     }
 
     /// <returns>Null when another bank was faster, or the holder is back.</returns>
@@ -197,5 +194,5 @@ public sealed class PostgresStandby(
         }
     }
 
-    private sealed record Row(long Epoch, long? Beat, string Holder, bool IsBackup, bool Preempts = false);
+    private sealed record Row(long Epoch, long? Beat, string Holder, bool Preempts = false);
 }

@@ -38,7 +38,7 @@ public sealed class PromotionTests : IAsyncLifetime
     }
 
     [PostgresFact]
-    public async Task After_a_lagging_promotion_both_banks_wait_for_the_payment_that_they_have_seen()
+    public async Task A_payment_that_both_banks_have_seen_survives_a_lagging_promotion()
     {
         await StartAsync(isSynchronous: false);
         _replication.Hold(Direction.Both);
@@ -47,7 +47,10 @@ public sealed class PromotionTests : IAsyncLifetime
 
         await PromoteAsync();
 
-        await Task.WhenAll(_banks.Select(bank => bank.WaitForOutputAsync("has seen")));
+        await Conditions.UntilAsync(
+            () => _banks.Exists(bank => bank.Output.Text.Contains("has written the lost blocks")),
+            "a bank says what it has done",
+            ProcessRunner.Patience);
         await RecoverAsync();
     }
 
@@ -69,6 +72,24 @@ public sealed class PromotionTests : IAsyncLifetime
         await _banks[0].WaitForOutputAsync("has seen");
         await _banks[1].WaitForOutputAsync("has lost the ledger");
         await RecoverAsync();
+    }
+
+    [PostgresFact]
+    public async Task A_deposit_and_an_account_that_no_running_client_has_seen_survive_a_lagging_promotion()
+    {
+        await StartAsync(isSynchronous: false);
+        _replication.Hold(Direction.Both);
+        await PayAsync("dave", "bob 3");
+        (await ProcessRunner.RunAsync(_office, "admin", "deposit", "carol", "7")).ExitCode.Should().Be(0);
+
+        await PromoteAsync();
+
+        await Conditions.UntilAsync(
+            async () => await StatusAsync() is { State: BankStates.Awaiting, Awaited: [_, _, _, "dave"] },
+            "the bank waits for dave too",
+            ProcessRunner.Patience);
+        await Conditions.UntilAsync(
+            () => Balances() is "alice 1000, bob 1100, carol 1900, dave 700", "all is back", ProcessRunner.Patience);
     }
 
     public Task InitializeAsync() => Task.CompletedTask;
@@ -149,10 +170,12 @@ public sealed class PromotionTests : IAsyncLifetime
         await PayAsync("carol", "bob 1");
         await RunAsync(Client("carol", "-c", "t alice 0.50"));
 
-        _replica.Query("SELECT string_agg(name || ' ' || balance, ', ' ORDER BY id) FROM blockchain.accounts")
-            .Should().Be("alice 550, bob 1400, carol 1050");
+        Balances().Should().Be("alice 550, bob 1400, carol 1050");
         await RunAsync(["verify", Store, "alice", "bob", "carol"]);
     }
+
+    private object? Balances() =>
+        _replica.Query("SELECT string_agg(name || ' ' || balance, ', ' ORDER BY id) FROM blockchain.accounts");
 
     private async Task<BankStatusDto?> StatusAsync() =>
         await ProcessRunner.RunAsync(_office, "admin", "status", "--json") is { ExitCode: 0 } status

@@ -33,8 +33,31 @@ public sealed class SeenHistoryTests
     }
 
     [Fact]
+    public void A_bank_that_still_has_the_blocks_does_not_leave_them_to_another_banks_restore()
+    {
+        Follow(5, isRestoring: true);
+
+        _seen.NeedsRestore.Should().BeTrue();
+    }
+
+    [Fact]
+    public void Only_blocks_that_lead_from_the_stored_head_to_the_seen_one_are_supplied()
+    {
+        RecentBlocks recent = new();
+        Array.ForEach(_rows[4..8], row => recent.Add(row.Index, row.Bytes));
+
+        recent.FindBetween((5, _rows[4].Hash), (8, _rows[7].Hash))!.Hashes.Should().Equal(Sample.Hashes()[5..8]);
+        recent.FindBetween((5, _rows[3].Hash), (8, _rows[7].Hash)).Should().BeNull("the ledger has diverged");
+        recent.FindBetween((3, _rows[2].Hash), (8, _rows[7].Hash)).Should().BeNull("block 3 was not kept");
+    }
+
+    [Fact]
     public void Blocks_that_a_restore_has_given_up_start_no_other()
     {
+        // This bank has seen a ninth block, but has not kept it.
+        LedgerReplay longer = new();
+        longer.Follow((from, count) => [.. _rows.Take(9).Skip((int)from).Take(count)]);
+        _seen.Remember(longer.Ledger, 9, isRestoring: false);
         Follow(5, isRestoring: true);
         _seen.NeedsRestore.Should().BeFalse("another bank is waiting for them");
 
