@@ -179,10 +179,11 @@ internal sealed class ClassView
         (_polledAt, _sentAnswer) = (Time.GetTimestamp(), _answer);
         DateTimeOffset asked = Time.GetUtcNow();
         OwnVote? vote = VoteOn(_board);
+        int? uncounted = vote is { IsCounted: false } ? vote.Choice : null;
         using CancellationTokenSource timeout = new(PollTimeout, Time);
         try
         {
-            if (await _bank.GetBoardAsync(DelayMs, vote?.Id, vote?.Choice, timeout.Token) is not { } board)
+            if (await _bank.GetBoardAsync(DelayMs, vote?.Id, uncounted, timeout.Token) is not { } board)
             {
                 // A bank that has just restarted has no plan, and a removed name must not reappear meanwhile.
                 _board = new ClassBoard(0, Removed: _board.Removed);

@@ -15,6 +15,9 @@ internal sealed class Votes
     private const int MaxLength = 4_000;
 
     private readonly List<Round> _rounds = [];
+
+    // Random, because the bank may outlive this process. Short, because every poll carries it twice.
+    private readonly int _firstId = Random.Shared.Next(1_000_000);
     private Question? _shown;
 
     public OpenVote? Open { get; private set; }
@@ -47,8 +50,7 @@ internal sealed class Votes
     {
         if (Open is null)
         {
-            // The bank may outlive this process, and the ID must fit a JavaScript number.
-            Open = new(Random.Shared.NextInt64(1L << 48), _shown ?? throw new FormatException("no question is shown"));
+            Open = new(_firstId + _rounds.Count, _shown ?? throw new FormatException("no question is shown"));
             _rounds.Add(new Round(Open));
         }
     }

@@ -41,7 +41,9 @@ internal sealed record Tally(long Id, int[] Totals);
 /// <summary>One phone's part of the open vote.</summary>
 /// <param name="Question">Null if the phone has said that it knows this vote.</param>
 /// <param name="Counted">The choice that the bank holds for this account.</param>
-internal sealed record Ballot(long Id, Question? Question, int? Counted);
+internal sealed record Ballot(
+    long Id, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] Question? Question = null,
+    int? Counted = null);
 
 /// <summary>Consecutive steps of a phone, in the trace format. The bank does not read them.</summary>
 /// <param name="First">The number of the first, from which the web UI detects gaps and retries.</param>
@@ -116,7 +118,7 @@ internal static class RaceEntry
 
 internal interface IClassApi : IDisposable
 {
-    /// <summary>Every poll repeats the phone's answer, so a failed one does not lose it.</summary>
+    /// <summary>Every poll repeats the phone's answer until it is counted, so a failed one does not lose it.</summary>
     /// <returns>Null if no class is in progress.</returns>
     [Get(ClassRoutes.Board)]
     Task<ClassBoard?> GetBoardAsync(int delayMs, long? vote, int? choice, CancellationToken cancellationToken);
