@@ -1,6 +1,7 @@
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
+using Blockchain.Core.Ledger;
 using Blockchain.Host;
 using Blockchain.Host.Files;
 using Blockchain.Host.Keys;
@@ -46,7 +47,9 @@ public static class BankStandby
             {
                 taken.Store.Dispose();
                 tell($"has lost the ledger: {lost.Message}");
-                seen.Remember(seen.Replay.Ledger.Ledger, seen.Replay.Ledger.Ledger.Count, isRestoring: true);
+                LedgerState read = seen.Replay.Ledger.Ledger;
+                seen.Remember(read, read.Count == taken.Store.Count ? read.Count : 0, isRestoring: true);
+                await Task.Delay(PostgresLedgerStore.Lease, cancel);
             }
         }
     }
@@ -99,6 +102,8 @@ public static class BankStandby
         // A bank that could not go on had better say so before it is needed.
         void Follow(ILedgerReader ledger)
         {
+            // A restore that is stored goes on at any bank, so a later takeover must not begin another.
+            options.Restored = options.Restored && !StoredPolicy.Parse(ledger.ReadPolicy()).AwaitsAllAccounts;
             bool isFirst = seen.Replay.Ledger.Ledger.Count == 0;
             seen.Follow(ledger.Read, ledger.ReadPolicy);
             if (isFirst && seen.Replay.Ledger.Ledger.Count > 0)

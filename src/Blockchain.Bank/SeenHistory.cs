@@ -37,7 +37,8 @@ internal sealed class SeenHistory(Action<string> tell)
     /// <summary>Writes the missing blocks to a store that this bank holds, if it still has them.</summary>
     public void Supply(ILedgerStore store)
     {
-        if (_recent.FindBetween((store.Count, store.Read(store.Count - 1, 1)[0].Hash), (Count, _head)) is { } lost)
+        if (store.Read(store.Count - 1, 1) is [var last]
+            && _recent.FindBetween((store.Count, last.Hash), (Count, _head)) is { } lost)
         {
             store.Append(lost);
             tell($"has written the lost blocks {lost.From} to {Count - 1} again");
@@ -79,8 +80,9 @@ internal sealed class SeenHistory(Action<string> tell)
         }
 
         // Blocks that a restore has not recovered were held by nobody, or were given up by the operator.
-        if (isAhead && _sawRestore && !isRestoring)
+        if (isAhead && _sawRestore && !isRestoring && !_canSupply)
         {
+            tell($"gives up the blocks up to {Count - 1} that the restore has not recovered");
             (Count, isAhead) = (0, false);
         }
 
@@ -91,6 +93,7 @@ internal sealed class SeenHistory(Action<string> tell)
             return;
         }
 
+        long committed = 0;
         try
         {
             Replay.Ledger.Follow(ReadAndKeep);
@@ -98,7 +101,7 @@ internal sealed class SeenHistory(Action<string> tell)
         finally
         {
             // The server may fail between two pages, and those already read have been seen.
-            Extend();
+            Extend(committed);
         }
 
         LedgerState stored = Replay.Ledger.Ledger;
@@ -108,6 +111,9 @@ internal sealed class SeenHistory(Action<string> tell)
         IReadOnlyList<StoredRow> ReadAndKeep(long from, int count)
         {
             IReadOnlyList<StoredRow> rows = read(from, count);
+
+            // A full page may end inside a request, which must never be written without its rest.
+            committed = rows.Count < count ? from + rows.Count : committed;
             rows.ToList().ForEach(row => Keep(row.Index, row.Bytes));
             return rows;
         }
@@ -122,10 +128,10 @@ internal sealed class SeenHistory(Action<string> tell)
         }
     }
 
-    private void Extend()
+    private void Extend(long count)
     {
         LedgerState ledger = Replay.Ledger.Ledger;
-        if (ledger.Count < Count)
+        if (count == 0 || count < Count || count > ledger.Count)
         {
             return;
         }
@@ -136,6 +142,6 @@ internal sealed class SeenHistory(Action<string> tell)
                 + "blocks will raise an ALARM");
         }
 
-        (Count, _head) = (ledger.Count, ledger.Head);
+        (Count, _head) = (count, ledger.HashAt(count - 1));
     }
 }

@@ -21,8 +21,8 @@ public sealed class PostgresStandby(
     private const int LongestPatience = 5;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
-    // Wrong names and rights, which stay wrong until a person mends them.
-    private static readonly string[] Lasting = ["28", "3D", "42"];
+    // Wrong data, names and rights, which stay wrong until a person mends them.
+    private static readonly string[] Lasting = ["22", "23", "28", "3D", "42"];
     private string _told = string.Empty;
     private int _patience = ShortestPatience;
 

@@ -1,5 +1,6 @@
 using Blockchain.Bank;
 using Blockchain.Bank.Store;
+using Blockchain.Benchmarks.Joining;
 using Blockchain.Core.Protocol;
 using Blockchain.Tests.Audit;
 
@@ -36,8 +37,11 @@ public sealed class SeenHistoryTests
     public void A_bank_that_still_has_the_blocks_does_not_leave_them_to_another_banks_restore()
     {
         Follow(5, isRestoring: true);
-
         _seen.NeedsRestore.Should().BeTrue();
+
+        Follow(5);
+
+        (_seen.NeedsRestore, _seen.Count).Should().Be((true, 8L));
     }
 
     [Fact]
@@ -64,6 +68,22 @@ public sealed class SeenHistoryTests
         Follow(6);
 
         (_seen.NeedsRestore, _seen.Count).Should().Be((false, 6L));
+    }
+
+    [Fact]
+    public void A_full_page_is_not_seen_until_the_end_of_its_commit_has_been_read()
+    {
+        using RealisticLedger ledger = new(1_100, 3);
+        LedgerBatch all = ledger.Generate().Single();
+        SeenHistory seen = new(_told.Add);
+
+        seen.Invoking(each => each.Follow(Read, () => null)).Should().Throw<IOException>();
+
+        (seen.Replay.Ledger.Ledger.Count, seen.Count).Should().Be((1_024L, 0L));
+
+        StoredRow[] Read(long from, int count) => from > 0
+            ? throw new IOException("the server is gone")
+            : [.. all.Blocks.Take(count).Select((block, i) => new StoredRow(i, block.Canonical, all.Hashes[i]))];
     }
 
     [Fact]

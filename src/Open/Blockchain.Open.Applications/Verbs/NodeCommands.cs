@@ -1,4 +1,5 @@
 using Blockchain.Commands;
+using Blockchain.Host;
 using Blockchain.Host.Terminal;
 using Blockchain.Open.Applications.Nodes;
 
@@ -45,7 +46,8 @@ internal sealed class NodeCommands(LocalNode node, TextWriter output, TextWriter
                 return false;
             default:
                 errors.WriteLine(
-                    $"no such command: {FieldText.Excerpt(command)}. The commands are cut, join and quit.");
+                    $"no such command: {FieldText.Excerpt(Secrets.HideInValue(command))}. "
+                        + "The commands are cut, join and quit.");
                 errors.Flush();
                 break;
         }
