@@ -109,7 +109,10 @@ public sealed class PostgresHostingTests : IAsyncLifetime
             """);
         BankOptions options = new()
         {
-            Listen = "127.0.0.1:0", DataDirectory = site.Data, Store = site.Store, Restored = true,
+            Listen = "127.0.0.1:0",
+            DataDirectory = site.Data,
+            Store = site.Store,
+            Restored = true,
         };
         List<string> told = [];
 
