@@ -56,21 +56,20 @@ public static class BankStandby
 
     private static async Task RecoverIfShorterAsync(ILedgerStore store, SeenHistory seen)
     {
-        if (!seen.NeedsRestore && store.Count >= seen.Count)
-        {
-            return;
-        }
+        bool wasShorter = seen.NeedsRestore || store.Count < seen.Count;
 
+        // Even a ledger that is whole now may lose these blocks in a later failover.
         seen.Follow(store.Read, store.ReadPolicy);
         if (seen.NeedsRestore)
         {
-            // Clients may hold even later blocks than this bank has seen.
-            StoredPolicy.BeginRestore(store);
-            seen.Supply(store);
+            seen.Restore(store);
         }
 
-        // The last holder may still be answering reads.
-        await Task.Delay(PostgresLedgerStore.Lease);
+        if (wasShorter)
+        {
+            // The last holder may still be answering reads.
+            await Task.Delay(PostgresLedgerStore.Lease);
+        }
     }
 
     private static async Task<TakenLedger> TakeAsync(

@@ -2,6 +2,7 @@ using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Core.Protocol;
 
 namespace Blockchain.Bank;
 
@@ -11,6 +12,7 @@ namespace Blockchain.Bank;
 internal sealed class SeenHistory(Action<string> tell)
 {
     private readonly RecentBlocks _recent = new();
+    private BankPolicy _policy = BankPolicy.Default;
     private Hash _head;
     private bool _isAhead;
     private bool _sawRestore;
@@ -34,9 +36,15 @@ internal sealed class SeenHistory(Action<string> tell)
         }
     }
 
-    /// <summary>Writes the missing blocks to a store that this bank holds, if it still has them.</summary>
-    public void Supply(ILedgerStore store)
+    /// <summary>Begins a restore in a store that this bank holds, and writes what it lacks if that is still in memory.
+    /// </summary>
+    public void Restore(ILedgerStore store)
     {
+        // The operator could not repeat a suspension in time: the bank may be serving within a second.
+        StoredPolicy.Save(store, StoredPolicy.Parse(store.ReadPolicy()).WithRestrictionsOf(_policy));
+
+        // Clients may hold even later blocks than this bank has seen.
+        StoredPolicy.BeginRestore(store);
         if (store.Read(store.Count - 1, 1) is [var last]
             && _recent.FindBetween((store.Count, last.Hash), (Count, _head)) is { } lost)
         {
@@ -45,11 +53,19 @@ internal sealed class SeenHistory(Action<string> tell)
             return;
         }
 
-        tell($"cannot write the lost blocks {store.Count} to {Count - 1} again. Clients will supply those that they "
-            + "hold. Afterward, repeat deposits, limits and closings (docs/restore.md)");
+        tell($"cannot write the lost blocks up to {Count - 1} again. Clients will supply those that they hold, or "
+            + "raise an ALARM if another bank has replaced them. Afterward, repeat deposits, limits and closings "
+            + "(docs/restore.md)");
     }
 
-    /// <summary>Takes over what the active bank made durable, once it has stopped.</summary>
+    /// <summary>Takes over what the active bank made durable and its last policy, once it has stopped.</summary>
+    public void Remember(LedgerState ledger, long durable, BankPolicy policy)
+    {
+        _policy = policy;
+        Remember(ledger, durable, policy.AwaitsAllAccounts);
+    }
+
+    /// <summary>Takes over the blocks that a bank had when it lost the ledger.</summary>
     /// <param name="isRestoring">Whether it was still waiting for lost blocks.</param>
     public void Remember(LedgerState ledger, long durable, bool isRestoring)
     {
@@ -65,13 +81,16 @@ internal sealed class SeenHistory(Action<string> tell)
     /// <param name="readPolicy">Reads the stored policy.</param>
     public void Follow(Func<long, int, IReadOnlyList<StoredRow>> read, Func<string?> readPolicy)
     {
+        // First, so that a policy from a promoted replica is never taken for that of the longer history.
+        BankPolicy policy = StoredPolicy.Parse(readPolicy());
         if (!Replay.Ledger.Fits(read))
         {
             (Replay, _sawRestore) = (new(), false);
         }
 
         bool isAhead = Replay.Ledger.Ledger.Count < Count && read(Count - 1, 1) is [];
-        bool isRestoring = isAhead && StoredPolicy.Parse(readPolicy()).AwaitsAllAccounts;
+        bool isRestoring = isAhead && policy.AwaitsAllAccounts;
+        _policy = isAhead ? _policy : policy;
         if (isAhead && !_isAhead)
         {
             tell($"has seen {Count} blocks, but the database has fewer, as after a failover to a lagging replica. "

@@ -75,12 +75,19 @@ public sealed class PromotionTests : IAsyncLifetime
     }
 
     [PostgresFact]
-    public async Task A_deposit_and_an_account_that_no_running_client_has_seen_survive_a_lagging_promotion()
+    public async Task What_only_a_restarted_bank_has_seen_survives_a_lagging_promotion()
     {
         await StartAsync(isSynchronous: false);
         _replication.Hold(Direction.Both);
         await PayAsync("dave", "bob 3");
-        (await ProcessRunner.RunAsync(_office, "admin", "deposit", "carol", "7")).ExitCode.Should().Be(0);
+        _banks[1].Kill();
+        _banks[0].Signal(UnixSignal.Terminate);
+        await _banks[0].WaitForExitAsync();
+        await StartBankAsync(_bankPorts[0], "bank at http");
+        foreach (string command in (string[])["deposit carol 7", "suspend carol"])
+        {
+            (await ProcessRunner.RunAsync(_office, ["admin", .. command.Split(' ')])).ExitCode.Should().Be(0);
+        }
 
         await PromoteAsync();
 
@@ -90,6 +97,7 @@ public sealed class PromotionTests : IAsyncLifetime
             ProcessRunner.Patience);
         await Conditions.UntilAsync(
             () => Balances() is "alice 1000, bob 1100, carol 1900, dave 700", "all is back", ProcessRunner.Patience);
+        (await StatusAsync())!.Accounts.Should().ContainSingle(each => each.Suspended).Which.Name.Should().Be("carol");
     }
 
     public Task InitializeAsync() => Task.CompletedTask;
@@ -120,12 +128,8 @@ public sealed class PromotionTests : IAsyncLifetime
             new IPEndPoint(IPAddress.Loopback, 0), new IPEndPoint(IPAddress.Loopback, _primary.Port), _primary.Port));
         _replica = Keep(await _primary.CopyAsync(
             _servers.Sub("replica"), _serverPorts[1], _replication.EndPoint.Port, default, isSynchronous));
-        foreach ((int port, string sign) in _bankPorts.Zip(["bank at http", "stands by"]))
-        {
-            _banks.Add(Keep(ProcessRunner.Start(_office, "bank", "--listen", $"127.0.0.1:{port}", "--store", Store)));
-            await _banks[^1].WaitForOutputAsync(sign);
-        }
-
+        await StartBankAsync(_bankPorts[0], "bank at http");
+        await StartBankAsync(_bankPorts[1], "stands by");
         foreach (string name in (string[])["alice", "bob", "carol"])
         {
             await RunAsync(Client(name, "-c", "balance"));
@@ -134,6 +138,12 @@ public sealed class PromotionTests : IAsyncLifetime
         await PayAsync("bob", "carol 2");
         string replayed = $"SELECT pg_last_wal_replay_lsn() >= '{_primary.Query("SELECT pg_current_wal_lsn()::text")}'";
         await Conditions.UntilAsync(() => _replica.Query(replayed) is true, "it is replicated", ProcessRunner.Patience);
+    }
+
+    private async Task StartBankAsync(int port, string sign)
+    {
+        _banks.Add(Keep(ProcessRunner.Start(_office, "bank", "--listen", $"127.0.0.1:{port}", "--store", Store)));
+        await _banks[^1].WaitForOutputAsync(sign);
     }
 
     private async Task PromoteAsync()

@@ -109,7 +109,33 @@ public sealed class SeenHistoryTests
         _seen.NeedsRestore.Should().Be(isRestoring);
     }
 
-    private void Follow(int stored, bool isRestoring = false) => _seen.Follow(
-        (from, count) => [.. _rows.Take(stored).Skip((int)from).Take(count)],
-        () => StoredPolicy.Serialize(BankPolicy.Default.WithRestore(isRestoring)));
+    [Fact]
+    public void A_standby_restores_the_restrictions_that_were_lost_with_the_blocks()
+    {
+        BankPolicy lost = BankPolicy.Default with
+        {
+            IsAdmissionOpen = false,
+            Suspended = ["alice", "bob"],
+            Revoked = ["carol"],
+            RevokedInvitations = ["00"],
+        };
+        Follow(8, lost);
+        using TemporaryFolder folder = new();
+        using SqliteLedgerStore replica = SqliteLedgerStore.Open(new LedgerFolder(folder.Path));
+        replica.Append(new LedgerBatch(0, [.. Sample.Blocks.Take(5)], Sample.Hashes()[..5], null));
+        StoredPolicy.Save(replica, BankPolicy.Default with { Suspended = ["Bob", "dave"] });
+        _seen.Follow(replica.Read, replica.ReadPolicy);
+
+        _seen.Restore(replica);
+
+        replica.Count.Should().Be(8);
+        StoredPolicy.Parse(replica.ReadPolicy()).Should()
+            .BeEquivalentTo(lost with { Suspended = ["Bob", "dave", "alice"], AwaitsAllAccounts = true });
+    }
+
+    private void Follow(int stored, bool isRestoring = false) =>
+        Follow(stored, BankPolicy.Default.WithRestore(isRestoring));
+
+    private void Follow(int stored, BankPolicy policy) => _seen.Follow(
+        (from, count) => [.. _rows.Take(stored).Skip((int)from).Take(count)], () => StoredPolicy.Serialize(policy));
 }
