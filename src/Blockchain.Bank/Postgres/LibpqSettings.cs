@@ -109,7 +109,7 @@ internal static partial class LibpqSettings
         {
             // Npgsql would take it for the name of a file.
             (_, "system") when environment("PGSSLROOTCERT") == "system" =>
-                throw new FormatException("PGSSLROOTCERT=system is not supported. Use sslrootcert=system"),
+                throw new FormatException("PGSSLROOTCERT=system is unsupported. Unset it and use sslrootcert=system"),
             ("" or "verify-full", "system") => "verify-full",
             (_, "system") => throw new FormatException("sslrootcert=system requires sslmode=verify-full"),
             ("require" or "verify-ca", var root) when root != "" || File.Exists(usualRoot) => "verify-ca",

@@ -89,7 +89,7 @@ internal sealed partial class BankLog(ILogger logger)
     [LoggerMessage(1005, LogLevel.Warning, "recovered {Count} blocks, starting at block {Index}, from {Client}")]
     private partial void BlocksRecovered(long count, long index, string client);
 
-    [LoggerMessage(1006, LogLevel.Warning, "restored from a backup; waiting for {Accounts}")]
+    [LoggerMessage(1006, LogLevel.Warning, "restored from a backup or a replica; waiting for {Accounts}")]
     private partial void AwaitingAccounts(string accounts);
 
     [LoggerMessage(1007, LogLevel.Warning,

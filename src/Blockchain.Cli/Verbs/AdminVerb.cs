@@ -73,7 +73,9 @@ internal static class AdminVerb
                 context.Settings.ThrowIfFaulty();
                 AdminAction action = command.Parse(context.Parsed.GetValue(words) ?? [], OpenConsole(context.Stopping));
                 AdminReply reply = await RunningBank.CallAsync(
-                    folder, (bank, _) => action(bank, context.Stopping), "Start it, or check --data.", command.Timeout);
+                    folder, (bank, _) => action(bank, context.Stopping),
+                    "Start it, or check --data. If it is running as a standby, use the active bank instead.",
+                    command.Timeout);
                 Console.Out.WriteLine(asJson
                     ? JsonSerializer.Serialize(reply.Json, reply.Json.GetType(), AdminJson.Default)
                     : string.Join(Environment.NewLine, reply.Lines));

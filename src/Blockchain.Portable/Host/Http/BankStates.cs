@@ -60,7 +60,7 @@ public static class BankStates
     public static string? Explain(string? state) => state switch
     {
         Starting => "the bank has just started and is waiting for its members to reconnect",
-        Awaiting => "the bank was restored from a backup and is waiting for every account to connect",
+        Awaiting => "the bank was restored from a backup or a replica, and is waiting for every account to connect",
         Recovering => "the bank is recovering missing blocks from its clients",
         Alarm => "a client holds a checkpoint that contradicts the ledger; writes have stopped",
         _ => null,
