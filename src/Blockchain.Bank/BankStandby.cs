@@ -51,6 +51,11 @@ public static class BankStandby
                 seen.Remember(read, read.Count == taken.Store.Count ? read.Count : 0, isRestoring: true);
                 await Task.Delay(PostgresLedgerStore.Lease, cancel);
             }
+            catch
+            {
+                taken.Store.Dispose();
+                throw;
+            }
         }
     }
 
