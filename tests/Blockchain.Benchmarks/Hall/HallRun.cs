@@ -17,8 +17,11 @@ internal sealed class HallRun(IPlaywright playwright, int students, string data,
     private static readonly TimeSpan RoundTrip = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan Deadline = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan Idling = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Progress = TimeSpan.FromSeconds(15);
+
+    // Phones that joined together poll together, every 2 s. In a short window, one poll more or less would outweigh
+    // the cost of a question.
+    private static readonly TimeSpan Idling = TimeSpan.FromSeconds(60);
 
     // A tab's folder is in memory too. On the disk, the phones' flushes would delay the bank's.
     private readonly DirectoryInfo _phoneData =
