@@ -41,25 +41,16 @@ internal sealed class LedgerRecovery(
     // Each group costs a signature check. The rest waits for the next page, even an empty one, so that steps are short.
     private const int GroupsPerPage = 1_024;
 
-    private readonly Dictionary<(int Client, bool IsSuccessor), Source> _sources = [];
+    private readonly Dictionary<(int Client, bool IsSuccessor), RecoverySource> _sources = [];
 
     // Kept apart from the sources, so that repeating a claim does not reset the count.
     private readonly Dictionary<(int Client, bool IsSuccessor), int> _failures = [];
-    private readonly List<Block> _fetched = [];
     private readonly HashSet<BankEvent.BlocksRefused> _logged = [];
-    private Source? _source;
-    private (long Ms, long Index)? _began;
+    private RecoveryAttempt? _attempt;
     private bool _wasBehindCheckpoint;
 
     // The ledger's length when the clients had reported. Later blocks may add accounts that have not.
     private long? _reportedAt;
-
-    // The checkpoint that the current fetch must reach; null for the blocks after the last checkpoint.
-    private BlockRef? _target;
-    private bool _leadsToTarget;
-
-    // No hash ties those later blocks to the ledger, so their first page repeats its last block.
-    private bool _overlaps;
 
     private enum Verdict
     {
@@ -87,8 +78,6 @@ internal sealed class LedgerRecovery(
 
     private IEnumerable<HeldCheckpoint> Ahead => Policy().Missing.Where(each => each.Block.Index >= ledger.Count);
 
-    private long NextIndex => ledger.Count + _fetched.Count - (_overlaps ? 1 : 0);
-
     private bool IsBehindCheckpoint => Ahead.Any();
 
     /// <summary>How many blocks a client claims to hold beyond the ledger.</summary>
@@ -105,11 +94,11 @@ internal sealed class LedgerRecovery(
     public void Offer(int client, PublicKey key, string endpoint, long? settled, BlockRef? checkpoint)
     {
         long holds = Math.Max(settled ?? 0, checkpoint?.Index + 1 ?? 0);
-        Source? known = _sources.GetValueOrDefault((client, false));
+        RecoverySource? known = _sources.GetValueOrDefault((client, false));
         bool replaces = known is null || holds >= known.Settled || (client == UnknownClient && known.HasFailed);
         if (settled is not null || (holds > ledger.Count && replaces))
         {
-            _sources[(client, false)] = new Source(client, key, endpoint, checkpoint) { Settled = holds };
+            _sources[(client, false)] = new(client, key, endpoint, checkpoint) { Settled = holds };
         }
     }
 
@@ -119,14 +108,14 @@ internal sealed class LedgerRecovery(
     {
         if (FindSuccessor(account) is not { } known || (known.Key, known.Checkpoint) != (join.PublicKey, checkpoint))
         {
-            _sources[(account, true)] = new Source(account, join.PublicKey, join.Endpoint, checkpoint) { Join = join };
+            _sources[(account, true)] = new(account, join.PublicKey, join.Endpoint, checkpoint) { Join = join };
         }
     }
 
     /// <summary>Stops expecting blocks from the clients whose checkpoints belong to another history.</summary>
     public void Withdraw(Func<BlockRef, bool> isForeign)
     {
-        foreach (Source source in _sources.Values.Where(each => each.Checkpoint is { } held && isForeign(held)))
+        foreach (RecoverySource source in _sources.Values.Where(each => each.Checkpoint is { } held && isForeign(held)))
         {
             source.Settled = 0;
         }
@@ -144,7 +133,7 @@ internal sealed class LedgerRecovery(
         }
 
         (_wasBehindCheckpoint, _reportedAt) = (IsBehindCheckpoint, haveClientsReported ? ledger.Count : null);
-        if (_source is not null)
+        if (_attempt is not null)
         {
             return true;
         }
@@ -154,30 +143,31 @@ internal sealed class LedgerRecovery(
             return false;
         }
 
-        _source = _sources.Values.Where(IsUseful)
+        RecoverySource? best = _sources.Values.Where(IsUseful)
             .OrderBy(FailuresOf)
             .ThenByDescending(Holds)
             .ThenByDescending(source => source.Client)
             .FirstOrDefault();
-        _fetched.Clear();
-        if (_source is not null)
+        if (best is null)
         {
-            _target = FindTarget(_source);
-            (_overlaps, _leadsToTarget, _began) = (_target is null, false, null);
-            FetchNext();
+            return IsBehindCheckpoint;
         }
 
-        return _source is not null || IsBehindCheckpoint;
+        _attempt = FindTarget(best) is { } target
+            ? new RecoveryAttempt.ToCheckpoint(best, ledger, target)
+            : new RecoveryAttempt.Uncovered(best, ledger);
+        FetchNext(_attempt);
+        return true;
     }
 
     /// <summary>The source did not deliver; another one, or the same, is asked later.</summary>
     public RecoveryProgress Fail(long nowMs, int failures = 1)
     {
-        if (_source is { } source)
+        if (_attempt?.Source is { } source)
         {
             _failures[source.Slot] = FailuresOf(source) + failures;
             source.HasFailed = true;
-            _source = null;
+            _attempt = null;
             RetryAtMs = nowMs + RetryMs;
         }
 
@@ -185,109 +175,102 @@ internal sealed class LedgerRecovery(
     }
 
     /// <summary>Takes a page of blocks; an empty page ends the source's chain.</summary>
-    public RecoveryProgress Receive(BankInput.Fetched page, long nowMs)
+    public RecoveryProgress Receive(BankInput.Fetched page, long nowMs) => _attempt switch
     {
-        if (_source is null || page.From != NextIndex)
-        {
-            return RecoveryProgress.Pending;
-        }
+        _ when page.From != _attempt?.NextIndex => RecoveryProgress.Pending,
+        RecoveryAttempt.ToCheckpoint attempt => Receive(attempt, page.Blocks, nowMs),
+        _ => Receive((RecoveryAttempt.Uncovered)_attempt, page.Blocks, nowMs),
+    };
 
-        if (_overlaps && page.Blocks is [var shared, ..] && !IsLastBlock(shared))
-        {
-            // Its requests may name other accounts by this ledger's numbers.
-            Report("it continues a different history");
-            _source.Settled = 0;
-            Fail(nowMs);
-            return RecoveryProgress.SourceExhausted;
-        }
+    private RecoverySource? FindSuccessor(int account) => _sources.GetValueOrDefault((account, true));
 
-        _fetched.AddRange(page.Blocks.Skip(_overlaps ? 1 : 0));
-        _overlaps = false;
-        bool isEnd = page.Blocks.Count == 0;
-        if (_target is { } target)
-        {
-            return AppendUpTo(target, isEnd, nowMs);
-        }
+    private long Holds(RecoverySource source) =>
+        source.Settled ?? Math.Max(ledger.Count, source.Checkpoint?.Index ?? 0) + 1;
 
-        return IsBehindCheckpoint ? Fail(nowMs, failures: 0) : AppendUncovered(isEnd, nowMs);
-    }
-
-    private Source? FindSuccessor(int account) => _sources.GetValueOrDefault((account, true));
-
-    private long Holds(Source source) => source.Settled ?? Math.Max(ledger.Count, source.Checkpoint?.Index ?? 0) + 1;
-
-    private long SurplusOf(Source? source) =>
+    private long SurplusOf(RecoverySource? source) =>
         source is null || HasMovedOn(source) ? 0 : Math.Max(0, Holds(source) - ledger.Count);
 
     // A client that has rotated its key since it reported no longer answers to the old one.
-    private bool HasMovedOn(Source source) =>
+    private bool HasMovedOn(RecoverySource source) =>
         source is { IsSuccessor: false, HasFailed: true, IsExhausted: false } && HasSuccessor(source.Client);
 
     // Its own checkpoint comes first, because another client's may belong to another history.
-    private BlockRef? FindTarget(Source source) => Ahead.Select(each => (BlockRef?)each.Block)
+    private BlockRef? FindTarget(RecoverySource source) => Ahead.Select(each => (BlockRef?)each.Block)
         .OrderByDescending(block => block?.Index).Prepend(source.Checkpoint)
         .FirstOrDefault(block => block?.Index >= ledger.Count && block?.Index < (source.Settled ?? long.MaxValue));
 
-    private bool IsUseful(Source source) => IsBehindCheckpoint
+    private bool IsUseful(RecoverySource source) => IsBehindCheckpoint
         ? FindTarget(source) is not null
         : SurplusOf(source) > 0
             && (FailuresOf(source) < MaxFailures || (source is { Client: not UnknownClient, IsExhausted: false }
                 && InsistsOn(source.Client)));
 
-    private bool IsLastBlock(Block block) =>
-        block.HashAfter(ledger.Count > 1 ? ledger.HashAt(ledger.Count - 2) : Hash.Empty) == ledger.Head;
+    private int FailuresOf(RecoverySource source) => _failures.GetValueOrDefault(source.Slot);
 
-    private int FailuresOf(Source source) => _failures.GetValueOrDefault(source.Slot);
-
-    private RecoveryProgress FetchNext()
+    private RecoveryProgress FetchNext(RecoveryAttempt attempt)
     {
         RetryAtMs = long.MaxValue;
-        emit(new BankOutput.Fetch(_source!.Endpoint, _source.Key, NextIndex));
+        emit(new BankOutput.Fetch(attempt.Source.Endpoint, attempt.Source.Key, attempt.NextIndex));
         return RecoveryProgress.Pending;
     }
 
-    private RecoveryProgress AppendUpTo(BlockRef target, bool isEnd, long nowMs)
+    private RecoveryProgress Receive(RecoveryAttempt.ToCheckpoint attempt, IReadOnlyList<Block> page, long nowMs)
     {
-        if (NextIndex <= target.Index)
+        (RecoverySource source, BlockRef target, bool isEnd) = (attempt.Source, attempt.Target, page.Count == 0);
+        attempt.Fetched.AddRange(page);
+        if (attempt.NextIndex <= target.Index)
         {
-            _source!.Settled ??= isEnd ? NextIndex : null;
-            return isEnd ? Fail(nowMs) : Continue(nowMs);
+            source.Settled ??= isEnd ? attempt.NextIndex : null;
+            return isEnd ? Fail(nowMs) : Continue(attempt, nowMs);
         }
 
-        _leadsToTarget = _leadsToTarget || target.Hash == _fetched.Take((int)(target.Index - ledger.Count + 1))
-            .Aggregate(ledger.Head, (hash, block) => block.HashAfter(hash));
-        if (!_leadsToTarget)
+        if (!attempt.LeadsToTarget())
         {
-            Report("its chain does not lead from the ledger to the checkpoint");
-            if (_source!.Checkpoint == target)
+            Report(source, "its chain does not lead from the ledger to the checkpoint");
+            if (source.Checkpoint == target)
             {
-                Diverged(_source.Key, target);
+                Diverged(source.Key, target);
             }
 
             return Fail(nowMs);
         }
 
-        if (Append(isEnd) != Verdict.Accepted)
+        if (Append(attempt, isEnd) != Verdict.Accepted)
         {
             return Fail(nowMs);
         }
 
         if (ledger.Count <= target.Index)
         {
-            return Continue(nowMs);
+            return Continue(attempt, nowMs);
         }
 
-        _source = null;
+        _attempt = null;
         _failures.Clear();
         return RecoveryProgress.ReachedCheckpoint;
     }
 
-    private RecoveryProgress AppendUncovered(bool isEnd, long nowMs)
+    private RecoveryProgress Receive(RecoveryAttempt.Uncovered attempt, IReadOnlyList<Block> page, long nowMs)
     {
-        Verdict verdict = Append(isEnd);
-        if (verdict == Verdict.Accepted && (!isEnd || _fetched.Count > 0))
+        (RecoverySource source, bool isEnd) = (attempt.Source, page.Count == 0);
+        if (!attempt.TryAdd(page))
         {
-            return Continue(nowMs);
+            // Its requests may name other accounts by this ledger's numbers.
+            Report(source, "it continues a different history");
+            source.Settled = 0;
+            Fail(nowMs);
+            return RecoveryProgress.SourceExhausted;
+        }
+
+        if (IsBehindCheckpoint)
+        {
+            return Fail(nowMs, failures: 0);
+        }
+
+        Verdict verdict = Append(attempt, isEnd);
+        if (verdict == Verdict.Accepted && (!isEnd || attempt.Fetched.Count > 0))
+        {
+            return Continue(attempt, nowMs);
         }
 
         if (verdict == Verdict.Deferred)
@@ -295,47 +278,48 @@ internal sealed class LedgerRecovery(
             return Fail(nowMs);
         }
 
-        _source!.IsExhausted = true;
-        _source.Settled ??= ledger.Count + _fetched.Count;
+        source.IsExhausted = true;
+        source.Settled ??= attempt.NextIndex;
         Fail(nowMs, MaxFailures);
         return RecoveryProgress.SourceExhausted;
     }
 
     // The bank serves nobody meanwhile, so a source must not hold it with a trickle of pages or endless requests.
-    private RecoveryProgress Continue(long nowMs)
+    private RecoveryProgress Continue(RecoveryAttempt attempt, long nowMs)
     {
-        _began ??= (nowMs, ledger.Count);
-        long allowedMs = _target is { } target && IsBehindCheckpoint
-            ? (TimeoutMs + (MsPerBlock * (Math.Min(NextIndex, target.Index) - _began.Value.Index)))
-                * Math.Min(FailuresOf(_source!) + 1, MaxFailures)
+        (long beganMs, long beganIndex) = attempt.Began ??= (nowMs, ledger.Count);
+        long allowedMs = attempt is RecoveryAttempt.ToCheckpoint { Target: var target } && IsBehindCheckpoint
+            ? (TimeoutMs + (MsPerBlock * (Math.Min(attempt.NextIndex, target.Index) - beganIndex)))
+                * Math.Min(FailuresOf(attempt.Source) + 1, MaxFailures)
             : TimeoutMs;
-        if (nowMs - _began.Value.Ms <= allowedMs)
+        if (nowMs - beganMs <= allowedMs)
         {
-            return FetchNext();
+            return FetchNext(attempt);
         }
 
-        Report("the download timed out");
-        return Fail(nowMs, _target is null ? MaxFailures : 1);
+        Report(attempt.Source, "the download timed out");
+        return Fail(nowMs, attempt is RecoveryAttempt.Uncovered ? MaxFailures : 1);
     }
 
-    /// <summary>Appends whole groups of the fetched blocks, up to the one that contains the target.</summary>
-    private Verdict Append(bool isEnd)
+    /// <summary>Appends whole groups of the fetched blocks, up to the one that contains the last that is needed.
+    /// </summary>
+    private Verdict Append(RecoveryAttempt attempt, bool isEnd)
     {
-        (long from, long last) = (ledger.Count, Math.Min(NextIndex - 1, _target?.Index ?? long.MaxValue));
+        (long from, long last) = (ledger.Count, attempt.LastIndex);
         (string? refusal, string? deferral) = (null, null);
         for (int count = 0; ledger.Count <= last && count < GroupsPerPage; count++)
         {
-            (int start, long covered) = ((int)(ledger.Count - from), _target?.Index - ledger.Count + 1 ?? 0);
-            if (RecoveredGroups.Take(_fetched, start, isEnd) is not { } group)
+            int start = (int)(ledger.Count - from);
+            if (RecoveredGroups.Take(attempt.Fetched, start, isEnd) is not { } group)
             {
-                bool isOverlong = _fetched.Count - start > 2 * Limits.RequestTransfers;
+                bool isOverlong = attempt.Fetched.Count - start > 2 * Limits.RequestTransfers;
                 refusal = isEnd || isOverlong ? "its request or view change is incomplete" : null;
                 break;
             }
 
-            bool isCovered = RecoveredGroups.IsCovered(group, covered);
+            bool isCovered = RecoveredGroups.IsCovered(group, attempt.Covered);
             refusal = groups.Check(group, isCovered);
-            deferral = isCovered ? null : FindDeferral(group);
+            deferral = isCovered ? null : FindDeferral(attempt, group);
             if ((refusal ?? deferral) is not null)
             {
                 break;
@@ -345,68 +329,52 @@ internal sealed class LedgerRecovery(
             Invariant.Holds(isAppended, "a group that has passed its checks is appended whole");
         }
 
-        Commit(from);
+        Commit(attempt, from);
         if ((refusal ?? deferral) is not { } reason)
         {
             return Verdict.Accepted;
         }
 
-        Report(reason);
+        Report(attempt.Source, reason);
         return refusal is null ? Verdict.Deferred : Verdict.Refused;
     }
 
     // If the target is inside a view change, another client may yet show a checkpoint for the rest of it.
-    private string? FindDeferral(List<Block> uncovered) =>
-        _target is { } target && (_reportedAt != ledger.Count || Ahead.Any(each => each.Block.Index > target.Index))
+    private string? FindDeferral(RecoveryAttempt attempt, List<Block> uncovered) =>
+        attempt is RecoveryAttempt.ToCheckpoint { Target: var target }
+        && (_reportedAt != ledger.Count || Ahead.Any(each => each.Block.Index > target.Index))
             ? "the checkpoint covers only part of this view change"
-            : groups.CheckPolicy(uncovered, _source!.Client, Policy(), UnixMs);
+            : groups.CheckPolicy(uncovered, attempt.Source.Client, Policy(), UnixMs);
 
-    private void Report(string reason)
+    private void Report(RecoverySource source, string reason)
     {
-        BankEvent.BlocksRefused refused = new(_source!.Client, ledger.Count, reason);
+        BankEvent.BlocksRefused refused = new(source.Client, ledger.Count, reason);
         if (_logged.Add(refused))
         {
             emit(new BankOutput.Tell(refused));
         }
     }
 
-    private void Commit(long from)
+    private void Commit(RecoveryAttempt attempt, long from)
     {
         int count = (int)(ledger.Count - from);
         if (count > 0)
         {
             Hash[] hashes = [.. Enumerable.Range(0, count).Select(offset => ledger.HashAt(from + offset))];
-            persist(from, _fetched.GetRange(0, count), hashes);
-            _fetched.RemoveRange(0, count);
+            persist(from, attempt.Fetched.GetRange(0, count), hashes);
+            attempt.Fetched.RemoveRange(0, count);
             ReviewSuccessors();
-            emit(new BankOutput.Tell(new BankEvent.Restored(_source!.Client, from, count)));
+            emit(new BankOutput.Tell(new BankEvent.Restored(attempt.Source.Client, from, count)));
         }
     }
 
     // The ledger now has their keys, so they report on a link, or it has given their accounts to other keys.
     private void ReviewSuccessors()
     {
-        foreach (Source source in _sources.Values.Where(
+        foreach (RecoverySource source in _sources.Values.Where(
             each => each.Join is { } join && KeyHandover.FindMissing(join, ledger) is null))
         {
             _sources.Remove(source.Slot);
         }
-    }
-
-    private sealed record Source(int Client, PublicKey Key, string Endpoint, BlockRef? Checkpoint)
-    {
-        /// <summary>The length of its chain; null until a fetch has found the end.</summary>
-        public long? Settled { get; set; }
-
-        /// <summary>The join that proves its missing key changes; null for a client without any.</summary>
-        public JoinRequest? Join { get; init; }
-
-        public bool IsSuccessor => Join is not null;
-
-        public (int, bool) Slot => (Client, IsSuccessor);
-
-        public bool HasFailed { get; set; }
-
-        public bool IsExhausted { get; set; }
     }
 }
