@@ -5,7 +5,6 @@ using Blockchain.Commands.Settings;
 using Blockchain.IntegrationTests.Support;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Options;
-using static Blockchain.IntegrationTests.Reference.ReferencePage;
 
 namespace Blockchain.IntegrationTests.Reference;
 
@@ -19,7 +18,9 @@ public sealed class CommandReferenceTests
         Command[] commands = [.. All.Verbs().OrderBy(command => command.Name)];
 
         page.Set("index", string.Join(" · ", commands.Select(each => $"[{each.Name}](#{each.Name})")) + "\n");
-        page.Set("options", string.Join('\n', commands.SelectMany(command => Describe(command, "##"))));
+        OptionTables tables = new(commands);
+        page.Set("shared", tables.Shared);
+        page.Set("options", tables.Subcommands);
 
         page.Drift().Should().BeEmpty();
     }
@@ -63,31 +64,4 @@ public sealed class CommandReferenceTests
         reader.ThrowIfFaulty();
         return value;
     }
-
-    private static IEnumerable<string> Describe(Command command, string heading)
-    {
-        string[][] rows =
-        [
-            .. command.Arguments.Where(argument => !argument.Hidden)
-                .Select(argument => new[] { $"`{argument.Name}`", "", $"{argument.Description}" }),
-            .. AdminVerb.ParametersOf(command).Select(each => new[] { $"`{each.Term}`", "", Mark(each.Description) }),
-            .. command.Options.Where(option => !option.Hidden && option.Name != "--log-level").Select(Describe),
-        ];
-        string table = rows is [] ? "" : "\n" + Table(["Argument or option", "Default", "Meaning"], rows);
-        return command.Subcommands.SelectMany(child => Describe(child, $"#{heading} {command.Name}"))
-            .Prepend($"{heading} {command.Name}\n\n{command.Description!.Split(Environment.NewLine)[0]}\n{table}");
-    }
-
-    private static string[] Describe(Option option)
-    {
-        string[] parts = option.Description!.Split(" [default: ");
-        return
-        [
-            Code(option.Aliases.Prepend(option.Name).Select(name => $"{name} {option.HelpName}".Trim())),
-            Code(parts.Skip(1).Select(value => value[..^1])),
-            Mark(parts[0]),
-        ];
-    }
-
-    private static string Mark(string description) => Regex.Replace(description, @"--[a-z][a-z-]*", "`$0`");
 }

@@ -14,8 +14,15 @@ internal sealed class ReferencePage(string name)
 
     public static string Code(IEnumerable<string> names) => string.Join(", ", names.Select(each => $"`{each}`"));
 
-    public static string Table(string[] headings, IEnumerable<string[]> rows) =>
-        $"{Row(headings)}|{string.Concat(headings.Select(_ => "---|"))}\n{string.Concat(rows.Select(Row))}";
+    /// <summary>Leaves out the columns that are empty in every row.</summary>
+    public static string Table(string[] headings, IEnumerable<string[]> rows)
+    {
+        string[][] body = [.. rows];
+        int[] used = [.. Enumerable.Range(0, headings.Length).Where(column => body.Any(row => row[column] != ""))];
+        return $"{Used(headings)}|{string.Concat(used.Select(_ => "---|"))}\n{string.Concat(body.Select(Used))}";
+
+        string Used(string[] cells) => Row([.. used.Select(column => cells[column])]);
+    }
 
     public void Set(string section, string markdown) => _sections[section] = markdown;
 

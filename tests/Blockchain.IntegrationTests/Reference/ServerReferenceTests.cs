@@ -16,12 +16,13 @@ public sealed class ServerReferenceTests(Servers servers) : IClassFixture<Server
     {
         ReferencePage page = new("http");
         string[] commonErrors = ["400", "403", "413", "415", "421", "429", "500", "503"];
+        string[] headings = ["Route", "Query", "Token", "Statuses", "Purpose"];
+        Dictionary<string, string[][]> routes = [];
         foreach (string role in servers.Addresses.Keys)
         {
-            page.Set(
-                role,
-                ["Route", "Query", "Token", "Statuses", "Purpose"],
-                (await servers.OperationsAsync(role)).Select(operation => new[]
+            routes[role] =
+            [
+                .. (await servers.OperationsAsync(role)).Select(operation => new[]
                 {
                     $"`{operation.Method.ToUpperInvariant()} {operation.Path}`",
                     Code(Items(operation.Details["parameters"]).Where(each => $"{each["in"]}" == "query")
@@ -31,7 +32,15 @@ public sealed class ServerReferenceTests(Servers servers) : IClassFixture<Server
                     string.Join(", ", operation.Details["responses"]!.AsObject().Select(each => each.Key)
                         .Except(commonErrors).Order()),
                     $"{operation.Details["summary"]}",
-                }));
+                }),
+            ];
+        }
+
+        bool IsShared(string[] route) => routes.Values.All(rows => rows.Any(row => row.SequenceEqual(route)));
+        page.Set("shared", headings, routes.Values.First().Where(IsShared));
+        foreach ((string role, string[][] rows) in routes)
+        {
+            page.Set(role, headings, rows.Where(row => !IsShared(row)));
         }
 
         page.Drift().Should().BeEmpty();
