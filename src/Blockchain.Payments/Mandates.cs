@@ -9,7 +9,13 @@ public sealed record AllowanceRequest(string Collector, string Amount, bool DryR
 /// <param name="Key">The idempotency key. Each row of a list needs its own.</param>
 public sealed record CollectionRequest(
     string Payer, string Amount, string? Memo = null, string? Key = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool DryRun = false);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool DryRun = false)
+{
+    /// <summary>Whether to hold the retry of a failed collection if its payer has sent anything since. It is only for
+    /// a single collection, and is omitted when false, because a client before 0.8.0 refuses it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Strict { get; init; }
+}
 
 /// <summary>1 to 1,000 collections.</summary>
 public sealed record CollectionListRequest(IReadOnlyList<CollectionRequest> Transfers, bool DryRun = false);

@@ -114,7 +114,7 @@ internal static class BenchCommand
         Texts.Number(1, 10_000));
 
     private static readonly Setting<int> List = new(
-        "--list", "Compare how long pay, collect and 'admin deposit' take to check this many rows, with release 0.6.0 "
+        "--list", "Compare how long pay, collect and 'admin deposit' take to check this many rows, with release 0.7.0 "
             + "or --against.",
         "N", null, Texts.Number(1, 100_000));
 
@@ -523,7 +523,7 @@ internal static class BenchCommand
     {
         if (settings.IsGiven(List) && !settings.IsGiven(Against) && Checkout.Release is null)
         {
-            settings.Fault("--list: needs --against, or scripts/bench, which builds release 0.6.0");
+            settings.Fault("--list: needs --against, or scripts/bench, which builds release 0.7.0");
         }
 
         return settings.Read(List);

@@ -1,3 +1,4 @@
+using Blockchain.Host;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Bank.Admin;
@@ -10,6 +11,37 @@ internal sealed record AdminConsole(TextWriter Notices, Func<string, Task<string
     public static AdminConsole None { get; } = new(TextWriter.Null, null);
 
     public bool CanAsk => Ask is not null;
+
+    /// <summary>What a command does about its doubts. A dry run only reports them, as it does warnings.</summary>
+    public DoubtAction ActionFor(Arguments arguments)
+    {
+        Attendance attendance = CanAsk ? Attendance.Attended : Attendance.Unattended;
+        bool isHarmless = arguments.Has("--yes") || arguments.Has("--dry-run");
+        return new DoubtPolicy(arguments.Has(DoubtPolicy.StrictOption), isHarmless ? Attendance.Confirmed : attendance)
+            .Action;
+    }
+
+    /// <summary>Reports doubts, and returns if the command is to go on.</summary>
+    /// <param name="plan">What will be booked.</param>
+    /// <exception cref="CliException">The operator declines, or the command is strict.</exception>
+    public async Task SettleAsync(DoubtAction action, string[] doubts, Func<string[]> plan, string verb)
+    {
+        foreach (string line in (action == DoubtAction.Ask ? plan() : []).Concat(doubts.Select(d => $"warning: {d}")))
+        {
+            await Notices.WriteLineAsync(line);
+        }
+
+        if (action == DoubtAction.Stop)
+        {
+            throw new CliException(
+                ExitCode.Failed, "--strict does not accept a doubt; nothing was booked. To accept it, add --yes.");
+        }
+
+        if (action == DoubtAction.Ask && !await ConfirmAsync($"{verb} anyway?"))
+        {
+            throw new CliException(ExitCode.Failed, $"the {verb} was not confirmed; nothing was booked.");
+        }
+    }
 
     public async Task<bool> ConfirmAsync(string question) => Ask is not null && await YesNo.AskAsync(question, Ask);
 }

@@ -12,7 +12,7 @@ internal static class BookingCommands
     private const string Yes = "--yes";
     private const string DryRun = "--dry-run";
     private const string AllowSimilar = "--allow-similar";
-    private const string Strict = "--strict";
+    private const string Strict = DoubtPolicy.StrictOption;
 
     private static readonly AdminParameter LockOut =
         new(Yes, "Accept locking out old clients if the ledger moves to a newer format.");
@@ -35,6 +35,8 @@ internal static class BookingCommands
     private static readonly AdminParameter[] AnyDeposit =
     [
         new("--date DATE", "Value date of the deposit, or of the file's rows that have none."),
+        new($"{ListSyntax.DateOrder} dmy|mdy|ymd", "The order of day, month and year; admits two-digit years."),
+        new(Strict, "Hold rows that may be deposited already or were returned, and stop at any other doubt."),
         new(AllowSimilar, "Accept a deposit that seems to repeat an earlier one under another key."),
         .. AnyBooking,
     ];
@@ -53,16 +55,22 @@ internal static class BookingCommands
     [
         new("FILE.csv", $"A list of deposits. {ListLayout.Deposits.Rule}"),
         new("--key PREFIX", "Derive idempotency keys from this prefix, for a file that has none."),
-        new(Strict, "With a prefix, leave out rows whose account, amount and date are deposited already."),
         .. AnyDeposit,
+        .. AnyList,
+    ];
+
+    private static readonly AdminParameter[] ImportList =
+    [
+        new("FILE.csv", $"A list of members. {ListLayout.Members.Rule}"),
+        .. AnyBooking,
+        new(Strict, "Import nothing if there is a doubt about the list."),
         .. AnyList,
     ];
 
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
-        new("import", [new("FILE.csv", $"A list of members. {ListLayout.Members.Rule}"), .. AnyBooking, .. AnyList],
-            "members.csv --dry-run", "Opens an account for each member in a list, and writes their invitations.",
-            Import)
+        new("import", ImportList, "members.csv --dry-run",
+            "Opens an account for each member in a list, and writes their invitations.", Import)
         {
             Timeout = TimeSpan.FromMinutes(5),
         },
@@ -88,9 +96,15 @@ internal static class BookingCommands
         (Arguments arguments, ListOptions options) = line.ReadList();
         ThrowIfInvalid(arguments.Fault?.Message ?? ListSyntax.Check(options, ListLayout.Members));
         return arguments.Values is [{ Text: { Length: > 0 } file }]
-            ? ListCommands.Import(new(file, options, arguments.Has(DryRun), arguments.Has(Yes), line.Console))
+            ? ListCommands.Import(RequestOf(file, options, arguments, line.Console))
             : null;
     }
+
+    private static ListRequest RequestOf(string file, ListOptions options, Arguments arguments, AdminConsole console) =>
+        new(file, options, arguments.Has(DryRun), arguments.Has(Yes), console)
+        {
+            OnDoubt = console.ActionFor(arguments),
+        };
 
     private static AdminAction? Deposit(AdminLine line)
     {
@@ -100,12 +114,13 @@ internal static class BookingCommands
             arguments = line.Read(SingleDeposit);
         }
 
-        ThrowIfInvalid(arguments.Fault?.Message);
-        ThrowIfInvalid(CellDate.Parse(arguments["--date"] ?? string.Empty, out DateOnly? day));
+        string? order = arguments[ListSyntax.DateOrder];
+        ThrowIfInvalid(arguments.Fault?.Message ?? CellDate.CheckOrder(order));
+        ThrowIfInvalid(CellDate.Parse(arguments["--date"] ?? "", CellDate.StyleOf(order, []), out DateOnly? day));
         string? date = day is null ? arguments["--date"] : $"{day:O}";
         if (arguments.Values is [var name, var text, ..])
         {
-            return Deposit(arguments, name, text, date);
+            return Deposit(arguments, name, text, date, line.Console);
         }
 
         // Without its amount, the name of an account is not taken for a missing file.
@@ -116,11 +131,12 @@ internal static class BookingCommands
         }
 
         ThrowIfInvalid(ListSyntax.Check(options, ListLayout.Deposits));
-        ListRequest request = new(file, options, arguments.Has(DryRun), arguments.Has(Yes), line.Console);
+        ListRequest request = RequestOf(file, options, arguments, line.Console);
         return ListCommands.Deposit(request, date, arguments.Has(AllowSimilar), arguments.Has(Strict));
     }
 
-    private static AdminAction Deposit(Arguments arguments, CommandWord name, CommandWord text, string? date)
+    private static AdminAction Deposit(
+        Arguments arguments, CommandWord name, CommandWord text, string? date, AdminConsole console)
     {
         ThrowIfInvalid(MemberCells.ValueOf(text.Text) < 0
             ? $"{FieldText.Excerpt(text.Text)} is refused: the amount must be more than 0. Only the account can lower "
@@ -139,6 +155,11 @@ internal static class BookingCommands
                 Date = date,
                 DryRun = arguments.Has(DryRun),
             };
+            if (arguments.FindDoubt(amountAt: 1) is { } doubt)
+            {
+                await SettleAsync(bank, deposit, doubt, console.ActionFor(arguments), console, cancel);
+            }
+
             BookingDto result = await SendAsync(bank, deposit, cancel);
             bool isPlanned = result is { DryRun: true, Block: null };
             string details = (memo.Length > 0 ? $"   memo \"{memo}\"" : "") + (date is null ? "" : $"   date {date}")
@@ -151,9 +172,21 @@ internal static class BookingCommands
                         : $"{result.Name} receives a deposit of {amount}   {Place(result)}{details}",
                     $"balance {(isPlanned ? "would be " : "")}{result.Balance}",
                     .. result.DryRun ? ["dry run: nothing was deposited"] : (string[])[],
-                    .. result.ClockWarning is { } doubt ? [$"warning: {doubt}"] : (string[])[],
+                    .. result.ClockWarning is { } warning ? [$"warning: {warning}"] : (string[])[],
                 ]);
         };
+    }
+
+    // The repeat of a keyed deposit books nothing, so there is nothing to decide.
+    private static async Task SettleAsync(
+        IBankAdmin bank, DepositBody deposit, string doubt, DoubtAction action, AdminConsole console,
+        CancellationToken cancel)
+    {
+        BookingDto? plan =
+            action == DoubtAction.Warn ? null : await SendAsync(bank, deposit with { DryRun = true }, cancel);
+        await console.SettleAsync(
+            plan is { Block: null } ? action : DoubtAction.Warn, [doubt],
+            () => [$"{plan!.Name} would receive a deposit of {deposit.Amount}   memo \"{deposit.Memo}\""], "deposit");
     }
 
     private static async Task<BookingDto> SendAsync(IBankAdmin bank, DepositBody deposit, CancellationToken cancel)

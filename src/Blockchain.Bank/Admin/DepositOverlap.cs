@@ -1,70 +1,99 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Csv;
-using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Bank.Admin;
 
-/// <summary>Finds the rows that a list shares with earlier ones, as two downloads from a bank often do. Their derived
-/// keys differ, so only the account, amount and value date can show it.</summary>
+/// <summary>Finds the rows of a list that may be deposited already, by hand or from another download of the same
+/// statement. Their keys differ, so only the account, amount and value date can show it.</summary>
 internal sealed class DepositOverlap
 {
     private readonly (Transfer Deposit, DateOnly? Date)[] _earlier;
+    private readonly string? _prefix;
 
-    /// <param name="prefix">The list's key prefix; null to find nothing.</param>
+    /// <param name="prefix">The list's key prefix; null if it has its own keys.</param>
     public DepositOverlap(LedgerState ledger, string? prefix)
     {
-        string own = $"{prefix}:";
-        _earlier = prefix is null ? [] :
+        _prefix = prefix is null ? null : $"{prefix}:";
+        _earlier =
         [
-            .. from deposit in ledger.KeyedDeposits
-               where !deposit.PaymentKey.StartsWith(own, StringComparison.Ordinal)
+            .. from deposit in ledger.KeyedDeposits.Concat(ledger.UnkeyedDeposits)
+               where _prefix is null || !deposit.PaymentKey.StartsWith(_prefix, StringComparison.Ordinal)
                select (deposit, ledger.FindValueDate(deposit.Id)),
         ];
     }
 
     /// <summary>Says what the first of some shared rows resembles, and lists the others.</summary>
-    public static string Describe(List<SharedRow> shared)
+    public static string Describe(IReadOnlyList<SharedRow> shared)
     {
-        (DepositRowDto row, Transfer earlier, bool isDated) = shared[0];
-        string when = isDated ? $"with the value date {row.Date}" : $"booked on {DerivedKeys.DayOf(earlier)}";
-        return $"{row.Name} already has a deposit of {row.Amount} {when}, as '{earlier.PaymentKey}'"
+        (DatedRow row, Transfer earlier, bool isDated) = shared[0];
+        string when = isDated ? $"with the value date {row.Date:O}" : $"booked on {DerivedKeys.DayOf(earlier)}";
+        string key = earlier.PaymentKey.Length == 0 ? "without a key" : $"as '{earlier.PaymentKey}'";
+        string memo = earlier.Memo.Length == 0 || shared[0].IsLikely
+            ? string.Empty
+            : $", with the memo \"{FieldText.Excerpt(earlier.Memo)}\"";
+        return $"{row.Name} already has a deposit of {row.Amount} {when}, {key}{memo}"
             + $"{RowFilter.Note(". The same applies to lines", shared.Skip(1).Select(each => each.Row.Line))}.";
     }
 
-    /// <summary>Matches each earlier deposit with at most one ready row, preferably one with its memo.</summary>
-    /// <param name="withUndated">Whether a list's deposit without a value date matches too.</param>
-    public List<SharedRow> Find(IEnumerable<DepositRowDto> rows, bool withUndated)
+    /// <summary>Matches each earlier deposit with at most one row, first by value date and then by booking day.
+    /// </summary>
+    /// <param name="repeated">The keys of the list's other rows, whose deposits are accounted for.</param>
+    public List<SharedRow> Find(List<DatedRow> rows, HashSet<string> repeated)
     {
-        DepositRowDto[] ready = [.. rows.Where(row => row is { Status: RowStates.Ready, Date: not null })];
-        ILookup<(int, string, string), Transfer> earlier = _earlier.ToLookup(
-            each => (each.Deposit.To, $"{each.Deposit.Amount}", $"{each.Date:O}"), each => each.Deposit);
-        SharedRow[] dated =
-        [
-            .. from row in ready
-               where earlier.Contains((row.Id, row.Amount, row.Date!))
-               group row by (row.Id, row.Amount, row.Date!) into equal
-               let memos = earlier[equal.Key].Select(deposit => deposit.Memo).ToHashSet()
-               from pair in equal.OrderBy(row => !memos.Contains(row.Memo)).Zip(earlier[equal.Key])
-               select new SharedRow(pair.First, pair.Second, IsDated: true),
-        ];
-        IEnumerable<SharedRow> undated = ready.Except(dated.Select(each => each.Row))
-            .GroupBy(row => (row.Id, row.Amount, string.Empty)).SelectMany(equal => Match(equal, earlier[equal.Key]));
-        return [.. dated.Concat(withUndated ? undated : []).OrderBy(each => each.Row.Line)];
+        ILookup<(int, Money, DateOnly?), Transfer> earlier = _earlier
+            .Where(each => rows.Count > 0 && !repeated.Contains(each.Deposit.PaymentKey))
+            .ToLookup(each => (each.Deposit.To, each.Deposit.Amount, each.Date), each => each.Deposit);
+        List<SharedRow> shared = [.. MatchBy(rows, row => (row.Account, row.Amount, row.Date), MatchDated)];
+        HashSet<int> matched = [.. shared.Select(each => each.Row.Line)];
+        IEnumerable<DatedRow> others = rows.Where(row => !matched.Contains(row.Line));
+        shared.AddRange(MatchBy(others, row => (row.Account, row.Amount, null), MatchUndated));
+        return [.. shared.OrderBy(each => each.Row.Line)];
+
+        IEnumerable<SharedRow> MatchBy(
+            IEnumerable<DatedRow> some, Func<DatedRow, (int, Money, DateOnly?)> keyOf,
+            Func<IEnumerable<DatedRow>, IEnumerable<Transfer>, IEnumerable<SharedRow>> match) => some
+            .Where(row => earlier.Contains(keyOf(row))).GroupBy(keyOf)
+            .SelectMany(equal => match(equal, earlier[equal.Key]));
     }
 
-    // Money cannot have been booked before it arrived. Only a derived key shows that it came from a list.
-    private static IEnumerable<SharedRow> Match(IEnumerable<DepositRowDto> rows, IEnumerable<Transfer> undated)
+    // Money cannot have been booked before it arrived.
+    private static IEnumerable<SharedRow> MatchUndated(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
     {
-        Queue<DepositRowDto> open = new(rows.OrderBy(row => row.Date, StringComparer.Ordinal));
-        foreach (Transfer deposit in undated.Where(each => each.PaymentKey.AsSpan().Count(':') >= 2))
+        Queue<DatedRow> open = new(rows.OrderBy(row => row.Date));
+        foreach (Transfer deposit in deposits.OrderBy(each => each.UnixMs))
         {
-            if (open.Count > 0 && string.CompareOrdinal(open.Peek().Date, DerivedKeys.DayOf(deposit)) <= 0)
+            if (open.Count > 0 && open.Peek().Date <= DerivedKeys.DateOf(deposit))
             {
                 yield return new SharedRow(open.Dequeue(), deposit, IsDated: false);
             }
         }
     }
+
+    private static HashSet<string> MemosOf(IEnumerable<string> memos) => new(memos, StringComparer.OrdinalIgnoreCase);
+
+    private IEnumerable<SharedRow> MatchDated(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
+    {
+        HashSet<string> listed = MemosOf(rows.Select(row => row.Memo));
+        HashSet<string> booked = MemosOf(deposits.Select(each => each.Memo));
+        HashSet<string> keyed = MemosOf(deposits.Where(each => each.PaymentKey.Length > 0).Select(each => each.Memo));
+        return rows.OrderBy(row => (!keyed.Contains(row.Memo), !IsLikely(row), !booked.Contains(row.Memo)))
+            .Zip(
+                deposits.OrderBy(each => !listed.Contains(each.Memo)),
+                (row, deposit) => new SharedRow(row, deposit, IsDated: true) { IsLikely = IsLikely(row) });
+
+        bool IsLikely(DatedRow row) => _prefix is not null && keyed.Count > 0
+            && (row.Memo.Length == 0 || keyed.Contains(row.Memo) || keyed.Contains(string.Empty));
+    }
 }
 
+/// <summary>A row that is not booked under its own key, and has a value date.</summary>
+internal sealed record DatedRow(int Line, int Account, string Name, Money Amount, string Memo, DateOnly Date);
+
 /// <summary>A row, and the earlier deposit that it may repeat.</summary>
-internal sealed record SharedRow(DepositRowDto Row, Transfer Earlier, bool IsDated);
+internal sealed record SharedRow(DatedRow Row, Transfer Earlier, bool IsDated)
+{
+    /// <summary>Whether it is a warning, and not just a doubt: the row has a derived key, and no memo tells it from a
+    /// keyed deposit with its value date.</summary>
+    public bool IsLikely { get; init; }
+}

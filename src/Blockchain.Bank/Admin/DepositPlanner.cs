@@ -19,6 +19,7 @@ internal sealed class DepositPlanner
     private readonly ILookup<string, Transfer> _earlier;
     private readonly DateOnly? _date;
     private readonly bool _allowSimilar;
+    private readonly List<DatedRow> _dated = [];
     private List<DepositRowDto> _rows = [];
     private decimal _total;
     private byte _format;
@@ -43,10 +44,10 @@ internal sealed class DepositPlanner
         DateOnly? date = Bookkeeper.ReadDate(body.Date);
         string? prefix = body.Options?.KeyPrefix;
         OrderRunner orders = new(service);
-        (ListLedger ledger, DepositOverlap overlap) = await orders.RunAsync(
+        (ListLedger ledger, DepositOverlap? overlap) = await orders.RunAsync(
             bank => Tuple.Create(
                 new ListLedger(bank.Ledger.Accounts, bank.Ledger.KeyedDeposits),
-                new DepositOverlap(bank.Ledger, body is { AllowSimilar: true, Strict: false } ? null : prefix)),
+                body is { AllowSimilar: true, Strict: false } ? null : new DepositOverlap(bank.Ledger, prefix)),
             cancel);
         AmountList list = Errors.Parse(() => AmountList.Parse(
             body.File, ListLayout.Deposits, body.Options ?? ListOptions.None, ledger, body.AllowSimilar));
@@ -56,13 +57,8 @@ internal sealed class DepositPlanner
             await orders.RunAsync(bank => planner.Add(bank, chunk), cancel);
         }
 
-        if (body.Strict && prefix is null && list.Rows is [var first, ..])
-        {
-            planner._checker.Errors.Add((
-                first.Line,
-                "--strict needs --key PREFIX. If the file has its own key column, omit --strict."));
-        }
-        else if (body.Strict && list.Rows.FirstOrDefault(row => row.Entry is { Date: null }) is { } undated)
+        if (body.Strict && prefix is not null
+            && list.Rows.FirstOrDefault(row => row.Entry is { Date: null }) is { } undated)
         {
             planner._checker.Errors.Add((
                 undated.Line,
@@ -71,7 +67,7 @@ internal sealed class DepositPlanner
         }
 
         Errors.ThrowIfAny(planner._checker.Errors);
-        string[] notes = [.. list.Notes, .. DescribeRepeats(list), .. planner.Screen(overlap, body.Strict)];
+        string[] notes = [.. list.Notes, .. DescribeRepeats(list), .. planner.Screen(list, overlap, body.Strict)];
         string? objection = await service.ReadAsync(bank => FormatGuard.FindObjection(bank, planner._format), cancel);
         string[] warnings = ListErrors.Lines(planner._checker.Warnings.Concat(list.Warnings));
         return new DepositListDto(
@@ -79,6 +75,7 @@ internal sealed class DepositPlanner
             notes, objection is null ? warnings : [.. warnings, objection])
         {
             Remarks = list.Columns.RemarkLines,
+            Doubts = ListErrors.Lines(planner._checker.Doubts),
         };
     }
 
@@ -87,26 +84,45 @@ internal sealed class DepositPlanner
             ? [$"the earlier deposits with these keys were booked on {string.Join(", ", days)}."]
             : [];
 
-    /// <returns>The notes about the rows that are held.</returns>
-    private string[] Screen(DepositOverlap overlap, bool isStrict)
+    /// <summary>Records the doubts, and under --strict holds the rows that they are about.</summary>
+    /// <returns>The notes about those rows.</returns>
+    private List<string> Screen(AmountList list, DepositOverlap? overlap, bool isStrict)
     {
-        List<SharedRow> shared = overlap.Find(_rows, withUndated: isStrict);
-        if (shared.Count == 0)
+        HashSet<string> repeated = [.. _rows.Where(row => row.Status != RowStates.Ready).Select(row => row.Key)];
+        List<string> notes = [];
+        foreach (ListDoubt doubt in list.Doubts.Concat(Review(overlap?.Find(_dated, repeated) ?? [], isStrict)))
         {
-            return [];
+            if (!isStrict || doubt.Rows is [])
+            {
+                _checker.Doubts.Add(doubt);
+                continue;
+            }
+
+            HashSet<int> held = [.. doubt.Rows];
+            _rows = _rows.ConvertAll(row =>
+                row.Status == RowStates.Ready && held.Contains(row.Line) ? row with { Status = RowStates.Held } : row);
+            bool isHeld = _rows.Exists(row => row.Line == doubt.Line && row.Status == RowStates.Held);
+            notes.Add($"line {doubt.Line} is {(isHeld ? "held" : "deposited already")}: {doubt.Text}");
         }
 
-        (int line, string fact) = (shared[0].Row.Line, DepositOverlap.Describe(shared));
-        if (!isStrict)
-        {
-            _checker.Warnings.Add((line, $"{fact} If they are the same, add --strict, which holds such rows and "
-                + "deposits the rest. If they are further deposits, add --allow-similar."));
-            return [];
-        }
+        return notes;
+    }
 
-        HashSet<int> held = [.. shared.Select(each => each.Row.Line)];
-        _rows = _rows.ConvertAll(row => held.Contains(row.Line) ? row with { Status = RowStates.Held } : row);
-        return [$"line {line} is held: {fact}"];
+    /// <returns>The doubts among some shared rows. The others become a warning.</returns>
+    private ListDoubt[] Review(List<SharedRow> shared, bool isStrict)
+    {
+        string advice = isStrict
+            ? string.Empty
+            : " If they are the same, add --strict, which holds such rows and deposits the rest. If they are further "
+                + "deposits, add --allow-similar.";
+        ILookup<bool, SharedRow> byIsWarning = shared.ToLookup(each => each.IsLikely && !isStrict);
+        _checker.Warnings.AddRange(Describe([.. byIsWarning[true]]).Select(each => each.Message));
+        return Describe([.. byIsWarning[false]]);
+
+        ListDoubt[] Describe(SharedRow[] rows) => rows is [] ? [] :
+        [
+            new(rows[0].Row.Line, DepositOverlap.Describe(rows) + advice) { Rows = [.. rows.Select(r => r.Row.Line)] },
+        ];
     }
 
     private DepositPlanner Add(BankProcess bank, ListRow[] rows)
@@ -140,6 +156,7 @@ internal sealed class DepositPlanner
             IsRepeat = check.Repeats is not null,
             Error = row.Error ?? check.Refusal?.Message,
             Warning = row.Warning,
+            Doubt = row.Doubt,
             KeyWarning = !_allowSimilar && similar.FirstOrDefault() is { } first
                 ? $"the key '{entry.Key}' resembles '{first.PaymentKey}', but counts as a different key."
                 : null,
@@ -147,6 +164,11 @@ internal sealed class DepositPlanner
         if (result == RowResult.New)
         {
             _format = Math.Max(_format, order.Format);
+        }
+
+        if (result == RowResult.New && order.ValueDate is { } day)
+        {
+            _dated.Add(new DatedRow(row.Line, account.Id, account.Name, entry.Amount, entry.Memo, day));
         }
 
         string repeated = row.IsUncertain ? RowStates.Held : RowStates.DepositedBefore;

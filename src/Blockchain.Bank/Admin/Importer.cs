@@ -55,6 +55,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
                 [.. list.Notes], warnings, folder)
             {
                 Remarks = list.Columns.RemarkLines,
+                Doubts = ListErrors.Lines(list.Doubts),
                 Links = body.DryRun ? null : invitations.Links,
             };
         }

@@ -13,28 +13,19 @@ internal static class ListCommands
         (byte[] file, ListOptions? options) =
             await request.LoadAsync((content, chosen) => MemberList.Parse(content, chosen).Columns, cancel);
         ImportBody body = new(file, request.IsDryRun, request.IsConfirmed) { Options = options };
-        ImportDto result = await ImportAsync(bank, request.AsksFirst ? body with { DryRun = true } : body, cancel);
-        await request.ReviewAsync(result.Remarks, result.Warnings, result.Rows.Select(row => row.Status), "import");
-        if (request.AsksFirst)
+        ImportDto result = await ImportAsync(bank, request.ReviewsFirst ? body with { DryRun = true } : body, cancel);
+        await request.ReviewAsync(
+            result.Remarks, result.Doubts, result.Warnings, result.Rows.Select(row => row.Status), () => Table(result),
+            "import");
+        if (request.ReviewsFirst)
         {
             result = await ImportAsync(bank, body, cancel);
         }
 
-        TextTable table = new(
-            ">line", "name", "display name", ">balance", ">limit", "guardians", "allowance", "status");
-        foreach (ImportRowDto row in result.Rows)
-        {
-            table.Add(
-                $"{row.Line}", row.Name, row.DisplayName, row.Balance, row.CreditLimit,
-                row.Threshold == 0 ? "" : $"{row.Threshold} of {string.Join(", ", row.Guardians)}",
-                row.Collector is null ? "" : $"{row.Collector} {row.Allowance}", row.Status);
-        }
-
         int open = result.Rows.Count(row => row.Managed);
-        return new(result,
+        return new(result with { Warnings = [.. result.Warnings, .. result.Doubts ?? []] },
         [
-            .. table.Lines(),
-            Summary(result.Total, result.Rows.Select(row => row.Status)),
+            .. Table(result),
             .. Messages(result.Notes, result.Warnings),
             request.IsDryRun ? "dry run: nothing was imported"
                 : open == 0 ? "no account is left to claim"
@@ -55,12 +46,39 @@ internal static class ListCommands
             cancel);
         DepositListBody body = new(file, date, allowSimilar) { Options = options, Strict = isStrict };
         DepositListDto list = await ListRequest.SendAsync(options, () => bank.CheckDepositsAsync(body, cancel));
-        await request.ReviewAsync(list.Remarks, list.Warnings, list.Rows.Select(row => row.Status), "deposit");
+        await request.ReviewAsync(
+            list.Remarks, list.Doubts, list.Warnings, list.Rows.Select(row => row.Status), () => Table(list),
+            "deposit");
         if (!request.IsDryRun)
         {
             list = await new DepositSender(bank, request.IsConfirmed).SendAsync(list, cancel);
         }
 
+        return new(list with { Warnings = [.. list.Warnings, .. list.Doubts ?? []] },
+        [
+            .. list.Rows.Length == 0 ? ["no deposits"] : Table(list),
+            .. Messages(list.Notes, list.Warnings),
+            .. request.IsDryRun ? ["dry run: nothing was deposited"] : (string[])[],
+        ]);
+    };
+
+    private static string[] Table(ImportDto result)
+    {
+        TextTable table = new(
+            ">line", "name", "display name", ">balance", ">limit", "guardians", "allowance", "status");
+        foreach (ImportRowDto row in result.Rows)
+        {
+            table.Add(
+                $"{row.Line}", row.Name, row.DisplayName, row.Balance, row.CreditLimit,
+                row.Threshold == 0 ? "" : $"{row.Threshold} of {string.Join(", ", row.Guardians)}",
+                row.Collector is null ? "" : $"{row.Collector} {row.Allowance}", row.Status);
+        }
+
+        return [.. table.Lines(), Summary(result.Total, result.Rows.Select(row => row.Status))];
+    }
+
+    private static string[] Table(DepositListDto list)
+    {
         TextTable table = new(
             ">line", "to", ">amount", "key", "status", ">block",
             list.Rows.Any(row => row.Date is not null) ? "date" : "",
@@ -71,15 +89,8 @@ internal static class ListCommands
                 $"{row.Line}", row.Name, row.Amount, row.Key, row.Status, $"{row.Block}", row.Date ?? "", row.Memo);
         }
 
-        return new(list,
-        [
-            .. list.Rows.Length == 0
-                ? (string[])["no deposits"]
-                : [.. table.Lines(), Summary(list.Total, list.Rows.Select(row => row.Status))],
-            .. Messages(list.Notes, list.Warnings),
-            .. request.IsDryRun ? ["dry run: nothing was deposited"] : (string[])[],
-        ]);
-    };
+        return [.. table.Lines(), Summary(list.Total, list.Rows.Select(row => row.Status))];
+    }
 
     private static async Task<ImportDto> ImportAsync(IBankControl bank, ImportBody body, CancellationToken cancel)
     {

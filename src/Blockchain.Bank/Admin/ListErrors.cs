@@ -11,6 +11,10 @@ internal sealed class ListErrors(string nothing)
     public static string[] Lines(IEnumerable<(int Line, string Text)> messages) =>
         [.. Findings.Of(messages.OrderBy(message => message.Line)).Lines];
 
+    /// <summary>The same for doubts; null for none.</summary>
+    public static string[]? Lines(IEnumerable<ListDoubt> doubts) =>
+        Lines(doubts.Select(doubt => doubt.Message)) is [_, ..] lines ? lines : null;
+
     public T Parse<T>(Func<T> parse)
     {
         try
@@ -32,7 +36,7 @@ internal sealed class ListErrors(string nothing)
         }
     }
 
-    /// <summary>The bank cannot take back what it books, so a doubt needs confirmation, not just a message.</summary>
+    /// <summary>The bank cannot take back what it books, so a warning needs confirmation.</summary>
     public void ThrowIfUnconfirmed(string[] warnings, bool isConfirmed)
     {
         if (warnings.Length > 0 && !isConfirmed)

@@ -1,6 +1,7 @@
 using Blockchain.Host;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Bank.Admin;
 
@@ -8,8 +9,10 @@ namespace Blockchain.Bank.Admin;
 internal sealed record ListRequest(
     string File, ListOptions Options, bool IsDryRun, bool IsConfirmed, AdminConsole Console)
 {
-    /// <summary>Whether remarks are to be confirmed before anything is booked.</summary>
-    public bool AsksFirst => Console.CanAsk && !IsConfirmed && !IsDryRun;
+    public DoubtAction OnDoubt { get; init; }
+
+    /// <summary>Whether the plan must be reviewed before anything is booked.</summary>
+    public bool ReviewsFirst => OnDoubt != DoubtAction.Warn;
 
     /// <summary>Sends a list, and explains why an older bank refuses its options.</summary>
     public static async Task<T> SendAsync<T>(ListOptions? options, Func<Task<T>> send)
@@ -52,13 +55,21 @@ internal sealed record ListRequest(
         return (content, options == ListOptions.None ? null : options);
     }
 
-    /// <summary>Shows the remarks, and asks whether to book the rows that are ready.</summary>
+    /// <summary>Shows the remarks and doubts, and asks whether to book the rows that are ready.</summary>
     /// <param name="warnings">They refuse the list whatever the answer, so with any there is no question.</param>
-    /// <exception cref="CliException">The operator declines.</exception>
-    public async Task ReviewAsync(string[]? remarks, string[] warnings, IEnumerable<string> states, string verb)
+    /// <param name="plan">The rows as a table.</param>
+    /// <exception cref="CliException">The operator declines, or --strict does not accept a doubt.</exception>
+    public async Task ReviewAsync(
+        string[]? remarks, string[]? doubts, string[] warnings, IEnumerable<string> states, Func<string[]> plan,
+        string verb)
     {
         Array.ForEach(remarks ?? [], Console.Notices.WriteLine);
-        if (AsksFirst && remarks is [_, ..] && warnings is [] && states.Contains(RowStates.Ready)
+        bool wouldBook = warnings is [] && states.Contains(RowStates.Ready);
+        if (doubts is [_, ..])
+        {
+            await Console.SettleAsync(wouldBook ? OnDoubt : DoubtAction.Warn, doubts, plan, verb);
+        }
+        else if (ReviewsFirst && Console.CanAsk && remarks is [_, ..] && wouldBook
             && !await Console.ConfirmAsync($"{verb} anyway?"))
         {
             throw new CliException(ExitCode.Failed, $"{File} was not confirmed; nothing was booked.");

@@ -7,6 +7,7 @@ using Blockchain.Commands;
 using Blockchain.Core;
 using Blockchain.Host;
 using Blockchain.Host.Files;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Cli.Verbs;
 
@@ -27,7 +28,8 @@ internal sealed class ClientScript : IDisposable
         ScriptOptions options = Prompting.IsDumbTerminal && manner is { Commands: null, Json: false }
             ? new ScriptOptions(Json: false, KeepGoing: true, "> ")
             : new ScriptOptions(manner.Json, manner.KeepGoing);
-        _script = new Script(_input, Console.Out, Console.Error, options)
+        bool isComplete = manner.Commands is not null || StandardInput.IsFile();
+        _script = new Script(isComplete ? new ContinuedLines(_input) : _input, Console.Out, Console.Error, options)
         {
             ReadAnswer = Console.IsInputRedirected || Console.IsErrorRedirected
                 ? null

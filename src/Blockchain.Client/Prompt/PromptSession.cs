@@ -208,17 +208,11 @@ public sealed class PromptSession : IDisposable
                     _editor.Clear();
                     break;
                 case Command.Transfer { Wait: false } transfer:
-                    await SubmitAsync(transfer, read.Source);
+                    await SubmitAsync(transfer, read.Source, cancellationToken);
                     break;
                 default:
-                    Reply reply = await (read.Command switch
-                    {
-                        Command.Pay pay => ListCommand.LoadAndRunAsync(
-                            pay, loaded => _runner.RunAsync(loaded, cancellationToken), _ask, cancellationToken),
-                        Command.CollectOwed retry => OwedCommand.ConfirmAndRunAsync(
-                            retry, (step, _) => _runner.RunAsync(step, cancellationToken), _ask),
-                        var other => _runner.RunAsync(other, cancellationToken),
-                    });
+                    Reply reply = await Confirmation.RunAsync(
+                        read.Command, (step, _) => _runner.RunAsync(step, cancellationToken), _ask, cancellationToken);
                     _watch.Listed = reply.IsError ? [] : _watch.Listed;
                     if (reply.Json is not TransferAnswer { Replayed: false })
                     {
@@ -237,11 +231,15 @@ public sealed class PromptSession : IDisposable
     }
 
     // What comes of it is told as it happens.
-    private async Task SubmitAsync(Command.Transfer transfer, string? source)
+    private async Task SubmitAsync(Command.Transfer transfer, string? source, CancellationToken cancellationToken)
     {
-        if (await _runner.SubmitAsync(transfer) is (null, { } refused))
+        Reply accepted = new(ExitCode.Done, [], transfer);
+        Reply reply = await Confirmation.RunAsync(
+            transfer, async (step, _) => (await _runner.SubmitAsync((Command.Transfer)step)).Answered ?? accepted, _ask,
+            cancellationToken);
+        if (reply != accepted)
         {
-            Show(refused.WithoutSecretsOf(source));
+            Show(reply.WithoutSecretsOf(source));
         }
     }
 

@@ -37,16 +37,11 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
         ListDialog? dialog = ReadAnswer is null ? null : new(Notice, question => AskAsync(question, cancellation));
         while (await PeekAsync(target, cancellation) is { Command: not Command.Exit } read)
         {
-            Reply reply = read.Command switch
-            {
-                null => Reply.Error(ExitCode.Usage, "command", read.Fault!.Message),
-                Command.Pay pay => await ListCommand.LoadAndRunAsync(
-                    pay, loaded => target.RunAsync(loaded, read.Source + loaded.Answers, cancellation), dialog,
-                    cancellation),
-                Command.CollectOwed retry => await OwedCommand.ConfirmAndRunAsync(
-                    retry, (step, options) => target.RunAsync(step, read.Source + options, cancellation), dialog),
-                var command => await target.RunAsync(command, read.Source!, cancellation),
-            };
+            Reply reply = read.Command is null
+                ? Reply.Error(ExitCode.Usage, "command", read.Fault!.Message)
+                : await Confirmation.RunAsync(
+                    read.Command, (step, options) => target.RunAsync(step, read.Source + options, cancellation), dialog,
+                    cancellation);
             _unrun.Dequeue();
             await PrintAsync(reply.WithoutSecretsOf(read.Source));
             target.Printed(reply);

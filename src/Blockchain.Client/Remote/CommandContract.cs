@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Blockchain.Client.Prompt;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
 using Refit;
 
 namespace Blockchain.Client.Remote;
@@ -18,7 +18,8 @@ internal interface ICommandApi : IDisposable
 /// <param name="Source">One command, as it was written.</param>
 /// <param name="Json">Whether the caller prints JSON rather than text.</param>
 /// <param name="File">The list of a <c>pay</c> command. The running client never opens a caller's path.</param>
-internal sealed record CommandRequest(string Source, bool Json, byte[]? File, OnWarning Warnings)
+internal sealed record CommandRequest(
+    string Source, bool Json, byte[]? File, [property: JsonPropertyName("warnings")] Attendance Attendance)
 {
     public const string Route = "/commands";
 }

@@ -137,9 +137,8 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
                     ExitCode.Usage, "command", "the running client does not know this command. Restart it to upgrade.");
             }
 
-            command = command is Command.Pay pay
-                ? pay with { Content = request.File ?? [], Warnings = request.Warnings }
-                : command;
+            command = command is Command.Pay pay ? pay with { Content = request.File ?? [] } : command;
+            command = command with { Attendance = request.Attendance };
             CommandRunner runner = new(app, notice => notices.TryWrite(notice));
             return await runner.WaitForMembershipAsync(command, cancellation)
                 ?? await runner.RunAsync(command, cancellation);

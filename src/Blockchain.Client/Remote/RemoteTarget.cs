@@ -47,7 +47,7 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         try
         {
             using HttpResponseMessage response = await AwaitResponseAsync(
-                api.RunAsync(new(source, asJson, pay?.Content, pay?.Warnings ?? default), cancellation));
+                api.RunAsync(new(source, asJson, pay?.Content, command.Attendance), cancellation));
             return response.StatusCode switch
             {
                 HttpStatusCode.OK =>

@@ -6,7 +6,7 @@ namespace Blockchain.Core.Ledger;
 internal sealed class CollectionHistory(int payer, int collector)
 {
     private readonly SortedDictionary<long, FailedCollection> _failures = [];
-    private readonly List<(TransferId Id, long Index)> _transfers = [];
+    private readonly List<(TransferId Id, long Index, string Memo)> _transfers = [];
 
     public int Payer => payer;
 
@@ -28,11 +28,11 @@ internal sealed class CollectionHistory(int payer, int collector)
         }
     }
 
-    public void AddTransfer(TransferId id, long index)
+    public void AddTransfer(Transfer transfer, long index)
     {
         if (_failures.Count > 0)
         {
-            _transfers.Add((id, index));
+            _transfers.Add((transfer.Id, index, transfer.Memo));
         }
     }
 
@@ -41,7 +41,7 @@ internal sealed class CollectionHistory(int payer, int collector)
     public long? FindExactPayment(FailedCollection failure, Money amount, LedgerState ledger)
     {
         decimal total = 0;
-        foreach ((TransferId id, long index) in _transfers.Where(each => each.Index > failure.Index))
+        foreach ((TransferId id, long index, _) in _transfers.Where(each => each.Index > failure.Index))
         {
             long kept = ledger.FindRefundable(id)?.Remaining.Minor ?? 0;
             total += kept;
@@ -53,6 +53,14 @@ internal sealed class CollectionHistory(int payer, int collector)
 
         return null;
     }
+
+    /// <summary>The block of a transfer since a failure that covers a collection, less refunds, and has the same memo;
+    /// null for none, and for a collection without a memo.</summary>
+    public long? FindPaymentWithMemo(FailedCollection failure, Transfer collection, LedgerState ledger) => _transfers
+        .Where(each => each.Index > failure.Index && each.Memo.Length > 0
+            && each.Memo.Equals(collection.Memo, StringComparison.OrdinalIgnoreCase)
+            && ledger.FindRefundable(each.Id)?.Remaining.Minor >= collection.Amount.Minor)
+        .Select(each => (long?)each.Index).FirstOrDefault();
 
     /// <summary>What the payer has sent since each failure, less refunds, by the failure's key.</summary>
     public Dictionary<string, SentSince> SumTransfers(LedgerState ledger)
@@ -80,7 +88,12 @@ internal sealed class CollectionHistory(int payer, int collector)
         snapshot.Value(payer);
         snapshot.Value(collector);
         snapshot.Value(LastCollected);
-        snapshot.Values(_transfers);
+        snapshot.Each(_transfers, transfer =>
+        {
+            snapshot.Value(transfer.Id);
+            snapshot.Value(transfer.Index);
+            snapshot.Text(transfer.Memo);
+        });
         snapshot.Each(_failures.Values, failure =>
         {
             snapshot.Encoded(failure.Transfer.Write);
@@ -95,7 +108,8 @@ internal sealed class CollectionHistory(int payer, int collector)
         {
             LastCollected = snapshot.Value<(Money, long)>(),
         };
-        snapshot.Values(history._transfers);
+        snapshot.Each(() =>
+            history._transfers.Add((snapshot.Value<TransferId>(), snapshot.Value<long>(), snapshot.Text())));
         snapshot.Each(() => history.SetFailure(
             new FailedCollection(snapshot.Encoded(Transfer.Read), snapshot.Value<Outcome>(), snapshot.Value<long>())));
         return history;

@@ -29,7 +29,7 @@ internal sealed class CollectionIndex
             RemoveFailure(transfer);
             if (transfer.Terms is null or TransferTerms.Atomic)
             {
-                FindHistory(transfer.From, transfer.To)?.AddTransfer(transfer.Id, index);
+                FindHistory(transfer.From, transfer.To)?.AddTransfer(transfer, index);
             }
         }
 

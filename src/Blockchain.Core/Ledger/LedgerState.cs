@@ -18,6 +18,7 @@ public sealed class LedgerState
     private readonly Dictionary<PublicKey, int> _owners = [];
     private readonly TransferIndex _transfers = new();
     private readonly KeyedTransferList _keyedDeposits = new();
+    private readonly List<Transfer> _unkeyedDeposits = [];
     private readonly Dictionary<TransferId, DateOnly> _valueDates = [];
     private readonly PagedList<Hash> _hashes = [];
 
@@ -83,6 +84,9 @@ public sealed class LedgerState
 
     /// <summary>The deposits that have an idempotency key, in chain order.</summary>
     public IReadOnlyList<Transfer> KeyedDeposits => _keyedDeposits.All;
+
+    /// <summary>The other deposits, in chain order. Opening balances are not among them.</summary>
+    internal IReadOnlyList<Transfer> UnkeyedDeposits => _unkeyedDeposits;
 
     /// <summary>Sum of all deposits and opening balances, less the corrections.</summary>
     public Money Deposits { get; private set; }
@@ -258,6 +262,7 @@ public sealed class LedgerState
         snapshot.Each(_batch, row => snapshot.Values(row.Canonical.Span));
         _transfers.Save(snapshot);
         _keyedDeposits.Save(snapshot);
+        snapshot.Each(_unkeyedDeposits, deposit => snapshot.Encoded(deposit.Write));
         _hashes.Save(snapshot);
         _refundable.Save(snapshot);
         Bookings.Save(snapshot);
@@ -281,6 +286,7 @@ public sealed class LedgerState
         snapshot.Each(() => _batch.Add((Block.Payment)Block.Decode(snapshot.Values<byte>())));
         _transfers.Load(snapshot);
         _keyedDeposits.Load(snapshot);
+        snapshot.Each(() => _unkeyedDeposits.Add(snapshot.Encoded(Transfer.Read)));
         _hashes.Load(snapshot);
         _refundable.Load(snapshot);
         Bookings.Load(snapshot);
@@ -418,6 +424,10 @@ public sealed class LedgerState
             }
 
             _keyedDeposits.Add(deposit, outcome);
+            if (deposit.PaymentKey.Length == 0)
+            {
+                _unkeyedDeposits.Add(deposit);
+            }
         }
     }
 

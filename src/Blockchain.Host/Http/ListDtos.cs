@@ -25,6 +25,10 @@ public sealed record ImportDto(
     /// <summary>Lines about unused columns that divide the rows into groups; null from a bank before 0.6.0.</summary>
     public string[]? Remarks { get; init; }
 
+    /// <summary>Warnings that need no confirmation; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string[]? Doubts { get; init; }
+
     /// <summary>The folder that holds the invitations as links for browsers; null if none were written.</summary>
     public string? Links { get; init; }
 }
@@ -48,7 +52,7 @@ public sealed record DepositListBody(byte[] File, string? Date = null, bool Allo
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ListOptions? Options { get; init; }
 
-    /// <summary>Whether to hold a row with a derived key if another deposit has its account, amount and value date.
+    /// <summary>Whether to hold a row that may be deposited already, or that the list takes back.
     /// It is omitted when false, because a bank before 0.7.0 refuses it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Strict { get; init; }
@@ -59,6 +63,10 @@ public sealed record DepositListDto(bool DryRun, DepositRowDto[] Rows, string To
 {
     /// <summary>Lines about unused columns that divide the rows into groups; null from a bank before 0.6.0.</summary>
     public string[]? Remarks { get; init; }
+
+    /// <summary>Warnings that need no confirmation; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string[]? Doubts { get; init; }
 }
 
 /// <summary>One deposit of a list.</summary>

@@ -8,8 +8,11 @@ namespace Blockchain.Host.Terminal;
 [SupportedOSPlatform("windows")]
 internal static partial class WindowsConsole
 {
+    private const int InputDevice = -10;
     private const int StandardOutput = -11;
     private const uint VirtualTerminalProcessing = 4;
+
+    internal static nint Input => GetStdHandle(InputDevice);
 
     internal static void EnableSequences()
     {

@@ -14,6 +14,9 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
     /// <summary>Why the list may be incomplete.</summary>
     public IReadOnlyList<(int Line, string Text)> Warnings { get; private init; } = [];
 
+    /// <summary>The doubts that are not those of a <see cref="ListRow"/>.</summary>
+    internal IReadOnlyList<ListDoubt> Doubts { get; private init; } = [];
+
     /// <summary>Its conflicts are also among the rows, as errors of the heading row.</summary>
     internal UnusedColumns Columns { get; private init; } = new();
 
@@ -30,8 +33,11 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         ListHeader header = HeaderSearch.Find(text, layout, options);
         (List<CsvRecord> titles, List<CsvRecord> all, List<CsvRecord> totals) = Split(text, header);
         RequireHeadings(header, titles, ledger);
+        RequireAmounts(header, titles, all);
         RowReader reader = new(header, isAssumed, ledger, all);
         List<CsvRecord> kept = RowFilter.Apply(header, all, reader.IsDamaged);
+        List<CsvRecord> opposite = RowFilter.Opposite(header, all);
+        bool checksTotals = kept.Count + opposite.Count >= all.Count;
         ILookup<bool, CsvRecord> byIsSkipped = kept.ToLookup(reader.HasNothingToPay);
         ILookup<bool, CsvRecord> byIsBlank = byIsSkipped[true].ToLookup(row => row[header.Amount].Trim() == "");
         ILookup<bool, CsvRecord> byIsMisplaced = titles.ToLookup(title => reader.CountTransferLines(title) > 0);
@@ -47,7 +53,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             .. FindMissedHeadings(header, transfers),
             .. columns.Conflicts.Select(conflict => new ListRow(header.Line, null, conflict.ToString())),
             .. header.Key < 0 ? DerivedKeys.Check(rows, reader.AmountsByKey(), ledger, allowSimilar) : rows,
-            .. damagedTotals is [] && kept.Count == all.Count ? TotalRows.Check(header, totals, rows) : damagedTotals,
+            .. damagedTotals is [] && checksTotals ? TotalRows.Check(header, totals, rows, opposite) : damagedTotals,
         ];
         string?[] notes =
         [
@@ -55,20 +61,26 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             header is { IsInferred: true, IsInFile: true } ? $"line {header.Line} is read as the headings." : null,
             header.DescribeIgnored(),
             RowFilter.Note("lines read as totals, and not paid", totals),
-            RowFilter.Describe(header, all, kept, totals.Count),
+            RowFilter.Describe(header, all, kept, skipsTotals: totals.Count > 0 && !checksTotals),
             RowFilter.Note("skipped lines whose amount is zero", byIsBlank[false]),
             equal.Note,
             isAssumed && transfers.TrueForAll(record => Ascii.IsValid(record[header.Memo]))
                 ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
                 : null,
         ];
+        var unmatched = RowFilter.FindUnmatched(header, all);
         return new([.. results.OrderBy(row => row.Line)], [.. notes.OfType<string>()])
         {
             Columns = columns,
+            Doubts = all.Count == 0 ? [] :
+            [
+                .. unmatched.Doubts, .. UnusedColumns.FindMoved(header),
+                .. ReturnedRows.Find(header, reader, ledger, transfers, opposite),
+            ],
             Warnings = all.Count == 0 ? [] :
             [
-                .. FindGaps(header, all, totals), .. FindDoubts(rows, [.. byIsBlank[true]]),
-                .. RowFilter.FindUnmatched(header, all), .. equal.Warnings,
+                .. FindGaps(header, all, totals), .. FindRowWarnings(rows, [.. byIsBlank[true]]),
+                .. unmatched.Warnings, .. equal.Warnings,
 
                 // Scripts rely on 'pay' only noting such a column.
                 .. layout == ListLayout.Deposits ? UnusedColumns.FindMisnamed(header, transfers) : [],
@@ -94,6 +106,22 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
 
         bool NamesAccount(CsvRecord record) =>
             record.Raw.Length > 0 && ledger.NameOf(ListHeader.OneLine(record[header.Party])) is not null;
+    }
+
+    // If the position of the amounts holds text, the last row is taken for the headings, and the others for titles.
+    private static void RequireAmounts(ListHeader header, List<CsvRecord> titles, List<CsvRecord> rows)
+    {
+        if (header is { IsInferred: true, IsInFile: true } && rows is []
+            && (LooksLikeRow(header.Record) || titles.Count(LooksLikeRow) > 1))
+        {
+            throw new InvalidDataException(
+                $"no row has an amount in column {header.Amount + 1}; line {header.Line} has "
+                    + $"'{FieldText.Excerpt(header.Record[header.Amount])}' there. Check the positions.");
+        }
+
+        bool LooksLikeRow(CsvRecord record) => record[header.Amount].Any(char.IsLetter)
+            && record.Cells.Length >= header.Record.Cells.Length
+            && record.Cells.Any(cell => cell.Any(char.IsAsciiDigit) && !cell.Any(char.IsLetter) && cell[0] != '#');
     }
 
     // A title such as "Balance;100.00" looks like the first row.
@@ -142,7 +170,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         select new ListRow(total.Line, null, error);
 
     // One warning of each kind, because one for each row would bury the others.
-    private static IEnumerable<(int Line, string Text)> FindDoubts(List<ListRow> rows, CsvRecord[] blank)
+    private static IEnumerable<(int Line, string Text)> FindRowWarnings(List<ListRow> rows, CsvRecord[] blank)
     {
         if (blank is [var first, .. var more])
         {

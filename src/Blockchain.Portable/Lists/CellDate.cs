@@ -9,15 +9,22 @@ public static partial class CellDate
 {
     private static readonly string[] Unambiguous =
     [
-        "yyyy-M-d", "yyyy/M/d", "yyyy.M.d", "yyyyMMdd", "d.M.yyyy", "d MMM yyyy", "d MMMM yyyy", "d-MMM-yyyy",
+        "yyyy-M-d", "yyyy/M/d", "yyyy.M.d", "yyyyMMdd", "d MMM yyyy", "d MMMM yyyy", "d-MMM-yyyy",
         "MMM d, yyyy", "MMMM d, yyyy", "MMM d yyyy", "MMMM d yyyy",
     ];
 
-    /// <summary>Returns an error message, or null. Empty text means no date.</summary>
-    public static string? Parse(string text, out DateOnly? date) => Parse(text, isDayFirst: null, out date);
+    // They apply once every separator is a hyphen.
+    private static readonly Dictionary<string, string[]> Orders = new(StringComparer.OrdinalIgnoreCase)
+    {
+        ["dmy"] = ["d-M-yyyy", "d-M-yy", "d-MMM-yyyy", "d-MMM-yy", "d-MMMM-yy", "ddMMyyyy", "ddMMyy"],
+        ["mdy"] = ["M-d-yyyy", "M-d-yy", "MMM-d-yyyy", "MMM-d-yy", "MMMM-d-yy", "MMddyyyy", "MMddyy"],
+        ["ymd"] = ["yyyy-M-d", "yy-M-d", "yyyy-MMM-d", "yy-MMM-d", "yy-MMMM-d", "yyMMdd"],
+    };
 
-    /// <param name="isDayFirst">The order in a date such as 3/4/2026; null if it is not known.</param>
-    internal static string? Parse(string text, bool? isDayFirst, out DateOnly? date)
+    /// <summary>Returns an error message, or null. Empty text means no date.</summary>
+    public static string? Parse(string text, out DateOnly? date) => Parse(text, default, out date);
+
+    internal static string? Parse(string text, DateStyle style, out DateOnly? date)
     {
         date = null;
         if (string.IsNullOrWhiteSpace(text))
@@ -25,32 +32,61 @@ public static partial class CellDate
             return null;
         }
 
-        string day = WithoutTime(text);
+        string day = DayOf(text);
         date = Read(day, Unambiguous);
+        if (style.Order is { } order)
+        {
+            date ??= Read(Separator().Replace(day, "-"), Orders[order]);
+            return date is null ? $"{FieldText.Excerpt(text)} is not a date in the order {order}." : null;
+        }
+
+        date ??= Read(day, "d.M.yyyy");
         if (date is not null)
         {
             return null;
         }
 
         (DateOnly? dayFirst, DateOnly? monthFirst) = ReadBothWays(day);
-        if (isDayFirst is null && dayFirst is not null && monthFirst is not null && dayFirst != monthFirst)
+        if (style.IsDayFirst is null && dayFirst is not null && monthFirst is not null && dayFirst != monthFirst)
         {
-            return $"the date {day} is ambiguous. Write {dayFirst:O} or {monthFirst:O}.";
+            return $"the date {day} is ambiguous. Write {dayFirst:O} or {monthFirst:O}, or add "
+                + $"{ListSyntax.DateOrder} dmy or {ListSyntax.DateOrder} mdy.";
         }
 
-        date = isDayFirst == false ? monthFirst ?? dayFirst : dayFirst ?? monthFirst;
-        string cause = ShortYear().IsMatch(day) ? "has no four-digit year" : "is not a date";
-        return date is null ? $"{FieldText.Excerpt(text)} {cause}. Write it as YYYY-MM-DD." : null;
+        date = style.IsDayFirst == false ? monthFirst ?? dayFirst : dayFirst ?? monthFirst;
+        return date is null ? Explain(text, day) : null;
     }
 
-    /// <summary>Whether a column puts the day before the month; null if its dates show neither order, or both.
-    /// </summary>
-    internal static bool? IsDayFirst(IEnumerable<string> column) => column.Distinct()
-        .Select(cell => ReadBothWays(WithoutTime(cell)))
-        .Where(date => date.DayFirst.HasValue != date.MonthFirst.HasValue)
-        .Select(date => date.DayFirst.HasValue).Distinct().ToArray() is [var only] ? only : null;
+    /// <summary>Returns an error message unless the value of <c>--date-order</c> is valid or absent.</summary>
+    internal static string? CheckOrder(string? order) =>
+        order is null || Orders.ContainsKey(order) ? null : $"{ListSyntax.DateOrder} takes dmy, mdy or ymd.";
 
-    private static string WithoutTime(string text) => Time().Replace(KeyForms.Visible(text), string.Empty);
+    /// <summary>The order that the user has given, or else the one that a column's dates show.</summary>
+    internal static DateStyle StyleOf(string? order, IEnumerable<string> column)
+    {
+        bool[] shown =
+        [
+            .. column.Distinct().Select(cell => ReadBothWays(DayOf(cell)))
+                .Where(date => date.DayFirst.HasValue != date.MonthFirst.HasValue)
+                .Select(date => date.DayFirst.HasValue).Distinct(),
+        ];
+        return new DateStyle(order, shown is [var only] ? only : null);
+    }
+
+    private static string Explain(string text, string day)
+    {
+        string cause = ShortYear().IsMatch(day) ? "has no four-digit year" : "is not a date";
+        string[] fitting = [.. Orders.Keys.Where(order => Read(Separator().Replace(day, "-"), Orders[order]) != null)];
+        string option = fitting is [] ? "" : $", or add {ListSyntax.DateOrder} {string.Join(" or ", fitting)}";
+        return $"{FieldText.Excerpt(text)} {cause}. Write it as YYYY-MM-DD{option}.";
+    }
+
+    // Some locales put a space after each period, and a period at the end.
+    private static string DayOf(string text)
+    {
+        string day = Time().Replace(KeyForms.Visible(text), string.Empty);
+        return day.Contains('.') ? Periods().Replace(day, "$1.$2.$3") : day;
+    }
 
     private static (DateOnly? DayFirst, DateOnly? MonthFirst) ReadBothWays(string day) =>
         (Read(day, "d/M/yyyy", "d-M-yyyy"), Read(day, "M/d/yyyy", "M-d-yyyy"));
@@ -60,10 +96,21 @@ public static partial class CellDate
             ? date
             : null;
 
-    [GeneratedRegex(@"(?<=[0-9])[ T]([01]?[0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9](\.[0-9]+)?)?( [AP]M)?"
+    [GeneratedRegex(@"(?<=[0-9]\.?)[ T]([01]?[0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9](\.[0-9]+)?)?( [AP]M)?"
         + @"( ?(Z|UTC|[+-][0-9]{2}:?[0-9]{2}))?\z")]
     private static partial Regex Time();
+
+    [GeneratedRegex(@"^([0-9]{1,4})\. ?([0-9]{1,2})\. ?([0-9]{1,4})\.?\z")]
+    private static partial Regex Periods();
+
+    [GeneratedRegex(@"[./ ,]{1,2}")]
+    private static partial Regex Separator();
 
     [GeneratedRegex(@"^[0-9]{1,2}[-./ ]([0-9]{1,2}|\p{L}+)[-./ ][0-9]{2}\z")]
     private static partial Regex ShortYear();
 }
+
+/// <summary>How to read a date such as 3/4/2026.</summary>
+/// <param name="Order">The valid value of <c>--date-order</c>; null for none.</param>
+/// <param name="IsDayFirst">What the column's other dates show; null for neither order, or both.</param>
+internal readonly record struct DateStyle(string? Order, bool? IsDayFirst);

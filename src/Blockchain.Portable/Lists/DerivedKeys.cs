@@ -90,8 +90,10 @@ internal static class DerivedKeys
     }
 
     /// <summary>The day, in UTC, on which a transfer or deposit was made.</summary>
-    public static string DayOf(Transfer transfer) =>
-        $"{DateOnly.FromDateTime(DateTime.UnixEpoch).AddDays((int)Math.Clamp(transfer.UnixMs / DayMs, 0, MaxDays)):O}";
+    public static DateOnly DateOf(Transfer transfer) =>
+        DateOnly.FromDateTime(DateTime.UnixEpoch).AddDays((int)Math.Clamp(transfer.UnixMs / DayMs, 0, MaxDays));
+
+    public static string DayOf(Transfer transfer) => $"{DateOf(transfer):O}";
 
     private static string StemOf(string key) => KeyForms.Retyped(key[..(key.LastIndexOf(':') + 1)]);
 

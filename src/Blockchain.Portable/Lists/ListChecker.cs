@@ -15,6 +15,8 @@ internal readonly record struct RowFacts(int Line, string Key)
 
     public string? Warning { get; init; }
 
+    public string? Doubt { get; init; }
+
     /// <summary>Says which key in the ledger this one resembles.</summary>
     public string? KeyWarning { get; init; }
 
@@ -41,6 +43,8 @@ internal sealed class ListChecker(Func<string, string> formOf, bool allowSimilar
 
     public List<(int Line, string Text)> Warnings { get; } = [];
 
+    public List<ListDoubt> Doubts { get; } = [];
+
     public RowResult Check(in RowFacts row)
     {
         (string? repeated, string? resembled) = (FindRepeatedKey(row), FindSimilarKey(row));
@@ -58,6 +62,11 @@ internal sealed class ListChecker(Func<string, string> formOf, bool allowSimilar
         Warn(row.Line, row.Warning);
         Warn(row.Line, row.KeyWarning ?? resembled);
         Warn(row.Line, row.AccountWarning);
+        if (row.Doubt is { } doubt)
+        {
+            Doubts.Add(new ListDoubt(row.Line, doubt));
+        }
+
         return RowResult.New;
     }
 

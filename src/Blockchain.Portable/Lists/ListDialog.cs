@@ -8,6 +8,8 @@ namespace Blockchain.Host.Csv;
 /// <param name="Ask">Shows a question of one line, and reads the answer.</param>
 internal sealed record ListDialog(Action<string> Say, Func<string, Task<string?>> Ask)
 {
+    private const int MaxAttempts = 5;
+
     /// <summary>Asks about each conflict, until none is left or one is not answered.</summary>
     /// <param name="read">Reads the list with some options.</param>
     /// <returns>The options with the answers, and the answers as text to append to the command.</returns>
@@ -47,8 +49,22 @@ internal sealed record ListDialog(Action<string> Say, Func<string, Task<string?>
             Say($"{index + 1}) {choice}");
         }
 
-        return int.TryParse(await Ask("type a number to run the list, or press Enter to stop: "), out int number)
-            ? conflict.Choices.ElementAtOrDefault(number - 1)
-            : null;
+        for (int attempt = 0; attempt < MaxAttempts; attempt++)
+        {
+            string? answer = (await Ask("type a number to run the list, or press Enter to stop: "))?.Trim();
+            if (answer?.ToLowerInvariant() is null or "" or "n" or "no" or "q")
+            {
+                break;
+            }
+
+            if (int.TryParse(answer, out int number) && conflict.Choices.ElementAtOrDefault(number - 1) is { } chosen)
+            {
+                return chosen;
+            }
+
+            Say($"'{FieldText.Excerpt(answer!)}' is not one of the choices.");
+        }
+
+        return null;
     }
 }

@@ -11,6 +11,7 @@ internal sealed class ListHeader
     private readonly List<string> _names;
     private readonly Dictionary<string, int> _roles = [];
     private readonly HashSet<int> _chosen = [];
+    private readonly HashSet<int> _positional = [];
     private readonly HashSet<int> _ignored;
     private readonly List<string> _unknown = [];
     private readonly ListSample _sample;
@@ -162,6 +163,18 @@ internal sealed class ListHeader
     /// <summary>Whether the user gave a column its role.</summary>
     public bool IsChosen(int column) => _chosen.Contains(column);
 
+    /// <summary>A column whose heading names a role that was given to another by position; -1 for none.</summary>
+    public int FindDisplaced(string role)
+    {
+        int holder = At(role);
+        return _positional.Contains(holder) && !HasHeading(holder)
+            ? Named.FirstOrDefault(column => HasHeading(column) && !_ignored.Contains(column), -1)
+            : -1;
+
+        // 'name' stands in for 'to' only where there is no such column.
+        bool HasHeading(int column) => Layout.Canonical([_names[column], Layout.Required[0]])[0] == role;
+    }
+
     public string HeadingOf(int column) => OneLine(Record[column]);
 
     /// <summary>A column as an option names it: by its position, if its heading is missing or repeated.</summary>
@@ -219,6 +232,7 @@ internal sealed class ListHeader
             {
                 _roles[Layout.RoleOf(choice[0])!] = column;
                 _chosen.Add(column);
+                _positional.UnionWith(Fold(Record[column]) == Fold(choice[1]) ? [] : [column]);
                 IsDebt |= Fold(choice[0]) == ListLayout.Debt;
             }
         }

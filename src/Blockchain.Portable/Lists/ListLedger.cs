@@ -63,7 +63,11 @@ internal sealed class ListLedger
     public bool IsDisplayName(string cell) => _displayed.Value.Contains(ListHeader.Fold(cell));
 
     /// <summary>Why <see cref="NameOf"/> finds no account.</summary>
-    public string Explain(string cell) => Displaying(cell) is [var first, var second, ..]
-        ? $"'{FieldText.Excerpt(cell)}' is the display name of both {first} and {second}. Write the account's name."
-        : $"no account has the name, number or display name {FieldText.Excerpt(cell)}.";
+    public string Explain(string cell) => Displaying(cell) switch
+    {
+        [var first, var second, ..] =>
+            $"'{FieldText.Excerpt(cell)}' is the display name of both {first} and {second}. Write the account's name.",
+        _ when cell.Length == 0 => "the row names no account. If it is a title or a comment, remove it.",
+        _ => $"no account has the name, number or display name {FieldText.Excerpt(cell)}.",
+    };
 }

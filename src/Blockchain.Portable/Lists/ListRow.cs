@@ -9,6 +9,9 @@ namespace Blockchain.Host.Csv;
 /// <param name="Warning">Why it might not mean what it says.</param>
 public sealed record ListRow(int Line, ListEntry? Entry, string? Error = null, string? Warning = null)
 {
+    /// <summary>Like <see cref="Warning"/>, but it stops no script.</summary>
+    internal string? Doubt { get; init; }
+
     /// <summary>The day on which its derived key was first used; null if it has not been.</summary>
     internal string? KeyUsedOn { get; init; }
 

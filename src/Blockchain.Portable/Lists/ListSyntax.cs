@@ -31,6 +31,7 @@ internal static class ListSyntax
     public const string Key = "--key";
     public const string StrictColumns = "--strict-columns";
     public const string Sign = "--sign";
+    public const string DateOrder = "--date-order";
     public const string Positive = "positive";
     public const string Negative = "negative";
 
@@ -66,6 +67,7 @@ internal static class ListSyntax
             KeyPrefix = arguments[Key],
             StrictColumns = arguments.Has(StrictColumns),
             Sign = arguments[Sign],
+            DateOrder = arguments[DateOrder],
         });
     }
 
@@ -107,6 +109,16 @@ internal static class ListSyntax
         if (options.Sign is not null && SignOf(options) == 0)
         {
             return $"{Sign} takes {Positive} or {Negative}.";
+        }
+
+        if (options.DateOrder is not null && !layout.Known.Contains("date"))
+        {
+            return "this kind of list has no dates.";
+        }
+
+        if (CellDate.CheckOrder(options.DateOrder) is { } error)
+        {
+            return error;
         }
 
         if (options.KeyPrefix is not { } prefix)

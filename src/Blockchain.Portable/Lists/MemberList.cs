@@ -27,6 +27,8 @@ public sealed class MemberList
     /// <summary>Which parts of the file are ignored.</summary>
     public IEnumerable<string> Notes => _notes.OfType<string>();
 
+    internal List<ListDoubt> Doubts { get; } = [];
+
     /// <summary>Its conflicts are also among the errors.</summary>
     internal UnusedColumns Columns { get; }
 
@@ -64,9 +66,11 @@ public sealed class MemberList
         list.ReadTitles(reader, titles.FindAll(title => ClosingTitle.Parse(title[0]) is null));
         list._warnings.Add((1, closing?.CheckComplete(members)));
         list._warnings.Add((header.Line, CheckInferred(header)));
-        list._warnings.AddRange(RowFilter.FindUnmatched(header, members)!);
+        var unmatched = RowFilter.FindUnmatched(header, members);
+        list._warnings.AddRange(unmatched.Warnings!);
+        list.Doubts.AddRange([.. unmatched.Doubts, .. UnusedColumns.FindMoved(header)]);
         list.CheckUnused(header, kept);
-        list._notes.Add(RowFilter.Describe(header, members, kept, sums.Count));
+        list._notes.Add(RowFilter.Describe(header, members, kept, skipsTotals: sums.Count > 0));
         list.ReadMembers(header, reader, kept, isAssumed);
         list.ReadTotals(totals, sums, areAllRead: list._rows.Count == members.Count);
         return members.Count + list._errors.Count > 0

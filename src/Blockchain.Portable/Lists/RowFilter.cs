@@ -25,19 +25,31 @@ internal static class RowFilter
     public static bool AdmitsTotal(ListHeader header, CsvRecord record, bool isLabeled) => Matches(header, record)
         || (isLabeled && HasSign(header, record) && header.Conditions.All(values => record[values.Key].Trim() == ""));
 
-    /// <summary>A warning for each chosen value that no row has, if its column leaves rows out.</summary>
-    public static IEnumerable<(int Line, string Text)> FindUnmatched(ListHeader header, List<CsvRecord> records) =>
-        from values in header.Conditions
-        where values.Skip(1).Any()
-        let present = records.Select(record => record[values.Key]).Distinct().Select(ListHeader.Fold).ToHashSet()
-        where !present.IsSubsetOf(values)
-        from value in values.Except(present)
-        select (header.Line, $"no row has the value '{FieldText.Excerpt(value)}' under {header.Quoted(values.Key)}, "
-            + $"which has:  {new ListColumn(header, records, values.Key).Describe()}");
+    /// <summary>Reports each chosen value that no row has, if its column leaves rows out. That is a warning if one of
+    /// those rows has nearly the same value, and otherwise a doubt.</summary>
+    public static (IEnumerable<(int Line, string Text)> Warnings, IEnumerable<ListDoubt> Doubts) FindUnmatched(
+        ListHeader header, List<CsvRecord> records)
+    {
+        ILookup<bool, ListDoubt> byIsNearMiss = (
+            from values in header.Conditions
+            where values.Skip(1).Any()
+            let present = records.Select(record => record[values.Key]).Distinct().Select(ListHeader.Fold).ToHashSet()
+            where !present.IsSubsetOf(values)
+            from value in values.Except(present)
+            let text = $"no row has the value '{FieldText.Excerpt(value)}' under {header.Quoted(values.Key)}, "
+                + $"which has:  {new ListColumn(header, records, values.Key).Describe()}"
+            select (IsNearMiss: Suggestion.Nearest(value, present.Except(values)) is not null, Text: text))
+            .ToLookup(each => each.IsNearMiss, each => new ListDoubt(header.Line, each.Text));
+        return (byIsNearMiss[true].Select(each => each.Message), byIsNearMiss[false]);
+    }
+
+    /// <summary>The rows that <c>--sign</c> leaves out.</summary>
+    public static List<CsvRecord> Opposite(ListHeader header, List<CsvRecord> records) =>
+        header.Sign == 0 ? [] : records.FindAll(record => !HasSign(header, record));
 
     /// <summary>A note with the values of the rows that were left out, to expose a misspelled one; null for none.
     /// </summary>
-    public static string? Describe(ListHeader header, List<CsvRecord> all, List<CsvRecord> kept, int totals)
+    public static string? Describe(ListHeader header, List<CsvRecord> all, List<CsvRecord> kept, bool skipsTotals)
     {
         if (all.Count == kept.Count)
         {
@@ -45,7 +57,7 @@ internal static class RowFilter
         }
 
         List<CsvRecord> others = [.. all.ExceptBy(kept.Select(record => record.Line), record => record.Line)];
-        return $"left out {others.Count} of {Count(all.Count)}{(totals > 0 ? ", so totals are not checked" : "")}. "
+        return $"left out {others.Count} of {Count(all.Count)}{(skipsTotals ? ", so totals are not checked" : "")}. "
             + DescribeValues(header, others);
     }
 
@@ -71,7 +83,7 @@ internal static class RowFilter
         IEnumerable<string> parts =
             from values in header.Conditions
             select $"By {header.Quoted(values.Key)}:  {new ListColumn(header, records, values.Key).Describe()}";
-        CsvRecord[] opposite = [.. records.Where(record => !HasSign(header, record))];
+        CsvRecord[] opposite = [.. Opposite(header, records)];
         string sign = $"Not {(header.Sign > 0 ? ListSyntax.Positive : ListSyntax.Negative)}:  ";
         return string.Join(". ", opposite is [] ? parts : parts.Append(sign + ListColumn.Sum(header, opposite)));
     }

@@ -13,13 +13,17 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
     private const string FormatAsText = "Format the key column as text and enter the original keys.";
     private readonly Dictionary<int, string> _splitLines = [];
     private readonly Dictionary<int, string> _keys = DerivedKeys.Assign(header, records, ledger);
-    private readonly bool? _isDayFirst = CellDate.IsDayFirst(records.Select(record => record[header.Date]));
+    private readonly DateStyle _dates =
+        CellDate.StyleOf(header.Options.DateOrder, records.Select(record => record[header.Date]));
+
     private readonly bool _expectsNames = ListHeader.Fold(header.Record[header.Party]) != header.Layout.Required[0];
 
     // Beside the names of accounts, numbers are account numbers too.
     private readonly bool _doubtsNumbers = header.IsChosen(header.Party) && records
         .Select(record => record[header.Party].Trim())
         .All(cell => ListLedger.IsNumber(cell) || ledger.NameOf(cell) is null);
+
+    private readonly bool _isNumberHeading = NumberHeading().IsMatch(ListHeader.Fold(header.Record[header.Party]));
 
     private (string Sign, int Line)? _currency;
     private bool _hasTextAfterAmount;
@@ -40,7 +44,7 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
         string memo = Breaks().IsMatch(record[header.Memo])
             ? string.Join(' ', Breaks().Split(record[header.Memo]).Select(part => part.Trim(' ')).Where(p => p != ""))
             : record[header.Memo];
-        string? dateError = CellDate.Parse(record[header.Date], _isDayFirst, out DateOnly? date);
+        string? dateError = CellDate.Parse(record[header.Date], _dates, out DateOnly? date);
         if ((CheckFields(record, memo, out Money money) ?? dateError) is { } invalid)
         {
             return new ListRow(record.Line, null, invalid);
@@ -66,12 +70,13 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
             Date = date,
             DisplayName = displayed is null ? null : party,
         };
-        string? warning = Join(splitWarning ?? keyWarning, Join(CheckMemo(record, memo), CheckNumber(record, party)));
-        return new ListRow(record.Line, entry, splitError ?? keyError, warning);
+        (string? numberWarning, string? doubt) = CheckNumber(record, party);
+        string? warning = Join(splitWarning ?? keyWarning, Join(CheckMemo(record, memo), numberWarning));
+        return new ListRow(record.Line, entry, splitError ?? keyError, warning) { Doubt = doubt };
     }
 
     public DateOnly? DateOf(CsvRecord record) =>
-        CellDate.Parse(record[header.Date], _isDayFirst, out DateOnly? date) is null ? date : null;
+        CellDate.Parse(record[header.Date], _dates, out DateOnly? date) is null ? date : null;
 
     /// <summary>The amount that each derived key stands for.</summary>
     public Dictionary<string, decimal?> AmountsByKey() => records.Where(record => _keys.ContainsKey(record.Line))
@@ -116,7 +121,7 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
             && $"{record[column]},{record[column + 1]}" is var joined
             && record.Raw.Contains(joined, StringComparison.Ordinal) && SplitAmount().IsMatch(joined);
 
-    private static string? Join(string? first, string? second) =>
+    public static string? Join(string? first, string? second) =>
         first is null || second is null ? first ?? second : $"{first} Also, {second}";
 
     private string? CheckFields(CsvRecord record, string memo, out Money amount)
@@ -133,11 +138,11 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
             : ledger.Explain(party);
 
     // A group's own member numbers are not account numbers.
-    private string? CheckNumber(CsvRecord record, string party)
+    private (string? Warning, string? Doubt) CheckNumber(CsvRecord record, string party)
     {
         if (!_expectsNames || !ListLedger.IsNumber(party) || ledger.NameOf(party) is not { } name)
         {
-            return null;
+            return default;
         }
 
         string[] cells =
@@ -147,19 +152,23 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
         string fact = $"account {FieldText.Excerpt(party)} is {name}";
         if (displayed.Contains(name) || (displayed is [] && named.Contains(name)))
         {
-            return null;
+            return default;
         }
 
         if (displayed is [var other, ..])
         {
-            return $"{fact}, but the row has the display name of {other}.";
+            return ($"{fact}, but the row has the display name of {other}.", null);
         }
 
-        fact += named.OfType<string>().FirstOrDefault() is { } first ? $", but the row names {first}" : null;
-        return _doubtsNumbers
-            ? $"{fact}. If the numbers under {header.Quoted(header.Party)} are not account numbers, choose a "
-                + "column of names."
-            : null;
+        if (!_doubtsNumbers)
+        {
+            return default;
+        }
+
+        string? rival = named.OfType<string>().FirstOrDefault();
+        string text = $"{fact}{rival?.Insert(0, ", but the row names ")}. If the numbers under "
+            + $"{header.Quoted(header.Party)} are not account numbers, choose a column of names.";
+        return _isNumberHeading && rival is null ? (null, text) : (text, null);
     }
 
     private bool IsTransfer(string line) =>
@@ -181,6 +190,13 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
         if (header.IsRepeatedBy(record))
         {
             return "the headings are repeated. Remove this row.";
+        }
+
+        if (record.Cells.Length <= Math.Max(header.Party, header.Amount)
+            && ledger.NameOf(record[header.Party].Trim()) is null)
+        {
+            return $"the row ends after {record.Cells.Length} of {header.Width} columns. If it is a title or a "
+                + "comment, remove it.";
         }
 
         if (header.Key >= 0 && string.IsNullOrWhiteSpace(record[header.Key]))
@@ -248,6 +264,9 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
         bool isLikely = next.Contains('.') || next is "00" or "000" || record.Cells.Length > header.Record.Cells.Length;
         return isLikely ? (message, null) : (null, message);
     }
+
+    [GeneratedRegex(@"^(account|acct\.?)[ _-]?(numbers?|no\.?|nr\.?|id|#)\z")]
+    private static partial Regex NumberHeading();
 
     [GeneratedRegex(@"[\n\t\v\u0085\u2028\u2029]")]
     private static partial Regex Breaks();

@@ -20,7 +20,9 @@ internal static partial class TotalRows
 
     /// <summary>An error for each total that is wrong, and for a transfer that the totals leave out.</summary>
     /// <param name="transfers">In the order of their lines.</param>
-    public static IEnumerable<ListRow> Check(ListHeader header, List<CsvRecord> totals, List<ListRow> transfers)
+    /// <param name="opposite">The rows that <c>--sign</c> leaves out. A total may count them, or only them.</param>
+    public static IEnumerable<ListRow> Check(
+        ListHeader header, List<CsvRecord> totals, List<ListRow> transfers, List<CsvRecord> opposite)
     {
         // An unreadable row has its own error, and no sum is known.
         if (totals.Count == 0 || transfers.Exists(row => row.Entry is null))
@@ -28,19 +30,20 @@ internal static partial class TotalRows
             yield break;
         }
 
-        decimal all = transfers.Sum(AmountOf);
-        (decimal above, int next) = (0, 0);
+        RunningSum kept = new(transfers.Select(row => (row.Line, AmountOf(row))));
+        RunningSum leftOut = new(
+            from row in opposite
+            where !IsOne(header, row) || IsUnlabeled(header, row)
+            select (row.Line, Math.Abs(MemberCells.ValueOf(row[header.Amount]) ?? 0)));
+        bool countsLeftOut = false;
         foreach (CsvRecord total in totals)
         {
-            decimal section = 0;
-            for (; next < transfers.Count && transfers[next].Line < total.Line; next++)
-            {
-                section += AmountOf(transfers[next]);
-            }
-
-            above += section;
-            decimal[] sums = next == 0 ? [all] : section == 0 ? [above] : [above, section];
-            if (!Readings(header.AmountOf(total)).Any(sums.Contains))
+            kept.Advance(total.Line);
+            leftOut.Advance(total.Line);
+            decimal[] readings = Readings(header.AmountOf(total));
+            decimal[] sums = kept.Candidates;
+            countsLeftOut = readings.Intersect(kept.CombinedWith(leftOut)).Any();
+            if (!countsLeftOut && !readings.Any(sums.Contains))
             {
                 yield return new ListRow(total.Line, null, string.Create(
                     CultureInfo.InvariantCulture,
@@ -48,10 +51,10 @@ internal static partial class TotalRows
             }
         }
 
-        if (next > 0 && next < transfers.Count)
+        if (kept.Count > 0 && kept.Count < transfers.Count && !countsLeftOut)
         {
             yield return new ListRow(
-                transfers[next].Line, null,
+                transfers[kept.Count].Line, null,
                 $"this row is below the total on line {totals[^1].Line}. Move the total to the end, or remove it.");
         }
     }

@@ -53,6 +53,19 @@ internal sealed class UnusedColumns
         string? MeantBy(int column) => header.Misspelled(column) ?? header.Qualified(column);
     }
 
+    /// <summary>A doubt for each position that may be out of date, because another column has the role's heading.
+    /// </summary>
+    public static IEnumerable<ListDoubt> FindMoved(ListHeader header) =>
+        from role in header.Layout.Required.Union([header.Layout.Amount])
+        let displaced = header.FindDisplaced(role)
+        where displaced >= 0
+        let holder = header.At(role)
+        select new ListDoubt(
+            header.Line,
+            $"'{role}' is read from {ListHeader.PositionOf(holder)}, which is {header.Quoted(holder)}, and not from "
+                + $"{header.Quoted(displaced)}. If the columns have moved, choose them by their headings. If not, add "
+                + $"{new ListOption(ListSyntax.Ignore, header.ReferenceTo(displaced))}.");
+
     // Even "owed" does not say who owes whom.
     private static ColumnChoice[] UsesOf(string role, string column) => role == "balance"
         ? [

@@ -29,16 +29,17 @@ internal static class ListRun
         {
             Kept = rows => rows - (rows / 10),
         },
-        new(Deposit, ["--key", "statement"], "to,amount,date,memo",
-            i => $"{new DateOnly(2024, 1, 1).AddDays(i % 365):O},slip {i}"),
+        new(Deposit, ["--key", "statement"], "to,amount,date,memo", i => Dated(2024, i)),
+        new(Deposit, ["--key", "statement"], "to,amount,date,memo", i => Dated(2024, i)) { IsOnOldLedger = true },
+        new(Deposit, [], "to,amount,date,memo,key", i => $"{Dated(2024, i)},TX{i}") { IsOnOldLedger = true },
     ];
 
-    /// <param name="other">Null for release 0.6.0.</param>
+    /// <param name="other">Null for release 0.7.0.</param>
     /// <returns>Failed if this checkout takes more than <see cref="MaxRatio"/> times as long for any list.</returns>
     public static async Task<int> RunAsync(
         BenchOptions options, int rows, Checkout? other, bool asJson, CancellationToken cancel)
     {
-        (string where, Checkout baseline) = other is null ? ("in 0.6.0", Checkout.Release!) : ("there", other);
+        (string where, Checkout baseline) = other is null ? ("in 0.7.0", Checkout.Release!) : ("there", other);
         bool isWithinTarget = true;
         foreach (ListCase list in Cases)
         {
@@ -59,13 +60,16 @@ internal static class ListRun
             {
                 ["command"] = list.Command,
                 ["rows"] = rows,
+                ["derived_keys"] = list.Options.Contains("--key"),
+                ["earlier_deposits"] = list.IsOnOldLedger ? rows : 0,
                 ["here_s"] = here,
                 ["there_s"] = there,
                 ["ratio"] = ratio,
             };
             Console.Out.WriteLine(asJson ? json.ToJsonString() : string.Create(
                 CultureInfo.InvariantCulture,
-                $"{list.Command}, {rows} rows: {here:0.00} s here, {there:0.00} s {where}, ratio {ratio:0.00} "
+                $"{list.Command}{(list.Options is [] ? "" : " --key")}, {rows} rows, {json["earlier_deposits"]} "
+                    + $"earlier deposits: {here:0.00} s here, {there:0.00} s {where}, ratio {ratio:0.00} "
                     + $"(at most {MaxRatio})"));
         }
 
@@ -94,6 +98,16 @@ internal static class ListRun
         await AdminAsync(["import", members, "--yes"], $"in all: {Members} ");
         await AskAsync($"balance member{Members - 1}", "100000.00");
 
+        if (list.IsOnOldLedger)
+        {
+            // Half have value dates of the year before. The others have none, so any row may repeat one of them.
+            string earlier = Path.Combine(data, "earlier.csv");
+            ListCase old = new(Deposit, [], "to,amount,date,memo", i => i % 2 == 0 ? Dated(2023, i) : ",cash");
+            await File.WriteAllLinesAsync(earlier, old.Lines(rows), cancel);
+            await AdminAsync(["deposit", earlier, "--key", "earlier"], $"in all: {rows} SUCCESS");
+            await AskAsync("balance", ".00");
+        }
+
         string ready = $"in all: {list.Kept(rows)} READY";
         long start = Stopwatch.GetTimestamp();
         return list.Command == Deposit
@@ -115,6 +129,8 @@ internal static class ListRun
         }
     }
 
+    private static string Dated(int year, int row) => $"{new DateOnly(year, 1, 1).AddDays(row % 365):O},slip {row}";
+
     /// <returns>The timestamp at which a line contained the text.</returns>
     private static async Task<long> ReadUntilAsync(ChildProcess process, string text, CancellationToken cancel)
     {
@@ -129,6 +145,9 @@ internal static class ListRun
     /// <param name="Headings">Those of the account, the amount and the <paramref name="Cells"/> of a row.</param>
     private sealed record ListCase(string Command, string[] Options, string Headings, Func<int, string> Cells)
     {
+        /// <summary>Whether the ledger has as many deposits as the list has rows.</summary>
+        public bool IsOnOldLedger { get; init; }
+
         /// <summary>How many of so many rows its filter keeps.</summary>
         public Func<int, int> Kept { get; init; } = rows => rows;
 

@@ -195,7 +195,7 @@ public sealed class BenchTests : IDisposable
             "--list", "25", "--rounds", "1", "--json", "--data", _data.Path, "--against", Checkout);
 
         result.Lines.Select(line => JsonDocument.Parse(line).RootElement.GetProperty("command").GetString())
-            .Should().Equal(["pay", "collect", "admin deposit"], result.ToString());
+            .Should().Equal(["pay", "collect", .. Enumerable.Repeat("admin deposit", 3)], result.ToString());
     }
 
     [Theory]

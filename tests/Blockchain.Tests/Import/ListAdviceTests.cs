@@ -76,14 +76,14 @@ public sealed partial class ListAdviceTests
     }
 
     [Fact]
-    public async Task A_strict_list_without_a_prefix_is_refused()
+    public async Task A_strict_list_with_its_own_keys_holds_a_shared_row()
     {
         await using Site site = await Site.StartAsync(options => options.Tls = false);
         await DepositNovemberAsync(site);
         const string Keyed = "name,amount,date,key\nbo,40,2025-11-28,a\n";
 
-        await site.Awaiting(s => s.RunListAsync<object>("deposit", Keyed, "--strict", "--yes"))
-            .Should().ThrowAsync<ApiException>().WithMessage("*--strict needs --key PREFIX*");
+        (await site.RunListAsync<DepositListDto>("deposit", Keyed, "--strict", "--yes")).Rows
+            .Should().ContainSingle().Which.Status.Should().Be("HELD");
 
         (await site.BalancesAsync()).Should().Be("ann 25.00, bo 40.00");
     }

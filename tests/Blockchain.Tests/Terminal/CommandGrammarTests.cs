@@ -160,7 +160,7 @@ public sealed class CommandGrammarTests
     [InlineData("t 2", "transfer: a payee and an amount are needed. " + Usage)]
     [InlineData("t 2 --wait", "transfer: a payee and an amount are needed. " + Usage)]
     [InlineData("t 2 1 --now",
-        "transfer has no option --now; it has --key, --memo, --wait, --dry-run. "
+        "transfer has no option --now; it has --key, --memo, --wait, --dry-run, --strict. "
         + "If it is text, put the whole text in quotes.")]
     [InlineData("pay --dry-run",
         "pay: name one file, in quotes if it has spaces. Usage: pay FILE.csv [--atomic] "

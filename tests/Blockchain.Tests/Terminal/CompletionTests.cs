@@ -7,7 +7,7 @@ public sealed class CompletionTests
     [Theory]
     [InlineData("t ", "bob")]
     [InlineData("t bob ", "")]
-    [InlineData("t bob 5 ", "--dry-run --key --memo --wait")]
+    [InlineData("t bob 5 ", "--dry-run --key --memo --strict --wait")]
     [InlineData("allow bob 5 --", "--dry-run --key --wait")]
     [InlineData("pay bob 5 --w", "--wait")]
     [InlineData("pay a.csv --yes --w", "--where")]

@@ -41,7 +41,7 @@ internal static partial class OrderHandler
                 return ApiResponse.BadRequest(error ?? required);
             }
 
-            order = order with { Memo = fields["memo"] ?? string.Empty, Key = fields["key"] };
+            order = order with { Memo = fields["memo"] ?? "", Key = fields["key"], IsStrict = fields.IsStrict };
             BankWait wait = app.Wait(limit: WaitLimit(request));
             return order.Invalid?.ToProblem() ?? await WhenReadyAsync(fields, request, app, async ready =>
                 Respond(await ready.RunAsync(order, fields.DryRun, wait, request.Aborted), fields, request, app));

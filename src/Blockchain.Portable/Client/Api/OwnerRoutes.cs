@@ -139,7 +139,7 @@ internal static class OwnerRoutes
         Order<CollectionRequest, Payment>(
             "/collections", "createCollection", "Takes money from an account, within its allowance.",
             OrderHandler.Create(
-                ["payer", "amount", "memo"], "'payer' and 'amount' are required.",
+                ["payer", "amount", "memo", "strict"], "'payer' and 'amount' are required.",
                 static fields => (fields["payer"], fields["amount"]) is ({ } payer, { } amount)
                     ? MoneyOrder.Collection(payer, amount)
                     : null)),

@@ -18,8 +18,9 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
     public List<(int Line, string Text)> Warnings { get; } = [];
 
     /// <summary>Why a single collection with an unpaid key needs the owner's explicit order; null if it does not.
-    /// Programs retry these, so only a payment of exactly its amount holds one.</summary>
-    public Rejection? FindObjection(Transfer collection)
+    /// Programs retry these, so only a payment of exactly its amount, or of enough with its memo, holds one.</summary>
+    /// <param name="isStrict">Whether any transfer since it failed holds it.</param>
+    public Rejection? FindObjection(Transfer collection, bool isStrict)
     {
         string key = collection.PaymentKey;
         if (IsForgiven(collection))
@@ -27,12 +28,15 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
             return Rejection.Refused($"{key} was forgiven. 'collect --owed KEY' collects it anyway.");
         }
 
-        return FindExactPayment(collection) is { } block
-            ? new(
-                RejectionCode.CollectionHeld,
-                $"{key} is held: its amount was sent by hand, up to block {block}. If that paid it, run 'owed forgive "
-                    + "KEY'. If not, run 'collect --owed KEY'.")
+        string? cause = FindManualPayment(collection) is { } block
+            ? $"its amount was sent by hand, up to block {block}"
             : null;
+        cause ??= isStrict ? DescribeSent(collection) : null;
+        return cause is null
+            ? null
+            : new(
+                RejectionCode.CollectionHeld,
+                $"{key} is held: {cause}. If that paid it, run 'owed forgive KEY'. If not, run 'collect --owed KEY'.");
     }
 
     /// <summary>What the payer has sent since a collection failed; null for nothing.</summary>
@@ -167,10 +171,12 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
     private bool MayBePaid(Transfer row, SentSince sent) =>
         sent.Covering(new Money(Math.Min(row.Amount.Minor, FailureOf(row)!.Transfer.Amount.Minor))) is not null;
 
-    private long? FindExactPayment(Transfer row) => FailureOf(row) is { } failure && failure.Transfer.From == row.From
+    private long? FindManualPayment(Transfer row) => FailureOf(row) is { } failure && failure.Transfer.From == row.From
         && Ledger.Collections.FindHistory(row.From, row.To) is { } history
             ? history.FindExactPayment(failure, row.Amount, Ledger)
                 ?? history.FindExactPayment(failure, failure.Transfer.Amount, Ledger)
+                ?? history.FindPaymentWithMemo(failure, row, Ledger)
+                ?? history.FindPaymentWithMemo(failure, failure.Transfer, Ledger)
             : null;
 
     private SentSince SentSinceFailure(Transfer row)

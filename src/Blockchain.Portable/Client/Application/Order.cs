@@ -13,6 +13,9 @@ internal abstract record Order
     /// <summary>The idempotency key; null for none.</summary>
     public string? Key { get; init; }
 
+    /// <summary>Whether a doubt stops it.</summary>
+    public bool IsStrict { get; init; }
+
     /// <summary>What is wrong with it whatever the ledger says; null if nothing is.</summary>
     public Rejection? Invalid => Check() ?? Malformed(FieldText.CheckMemo(Memo) ?? FieldText.CheckKey(Key));
 
@@ -35,7 +38,7 @@ internal abstract record Order
     protected abstract Rejection? Check();
 
     protected TransferOrder ToTransfer(string other, Money amount, TransferTerms? terms) =>
-        new(other, amount, Memo, Key ?? string.Empty) { Terms = terms };
+        new(other, amount, Memo, Key ?? string.Empty) { Terms = terms, IsStrict = IsStrict };
 }
 
 /// <summary>Either a transfer or a rejection.</summary>

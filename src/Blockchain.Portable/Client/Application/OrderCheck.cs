@@ -21,6 +21,9 @@ internal sealed record OrderCheck(Transfer Transfer)
 
     public string? Warning { get; init; }
 
+    /// <summary>Whether <see cref="Warning"/> is a doubt.</summary>
+    public bool HasDoubt { get; init; }
+
     public string? PayeeWarning { get; private init; }
 
     public static OrderCheck Of(

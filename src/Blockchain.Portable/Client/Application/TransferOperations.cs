@@ -16,6 +16,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             process => new TransferResult.Preview(check.Transfer, process.Ledger.Decide(check.Transfer))
             {
                 Warnings = Warnings(check),
+                HasDoubt = check.HasDoubt,
             });
     }
 
@@ -164,14 +165,14 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             return (check, ResultOf(check.Transfer, submitted));
         }
 
-        check = hasFailed ? await CheckUnpaidAsync(check) : check;
+        check = hasFailed ? await CheckUnpaidAsync(check, order.IsStrict) : check;
         return (check, check.IsNew ? await SubmitAsync(check.Transfer, cancellation) : null);
     }
 
     private async Task<OrderCheck> CheckAsync(TransferOrder order, bool isListRow = false)
     {
         (OrderCheck check, bool hasFailed) = await session.ReadAsync(process => Check(order, process));
-        return hasFailed && !isListRow ? await CheckUnpaidAsync(check) : check;
+        return hasFailed && !isListRow ? await CheckUnpaidAsync(check, order.IsStrict) : check;
     }
 
     /// <returns>Also whether an unpaid collection has the order's key.</returns>
@@ -192,7 +193,7 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
         return (check, process.Ledger.Collections.FindFailure(process.Id, order.Key) is not null);
     }
 
-    private async Task<OrderCheck> CheckUnpaidAsync(OrderCheck check)
+    private async Task<OrderCheck> CheckUnpaidAsync(OrderCheck check, bool isStrict)
     {
         if (check is not { Key.State: KeyState.New, Rejection: null })
         {
@@ -208,7 +209,8 @@ internal sealed class TransferOperations(IClientSession session, ClientQueries q
             string[] doubts = [.. new[] { collections.DescribeReplaced(check.Transfer), sent }.OfType<string>()];
             return check with
             {
-                Rejection = collections.FindObjection(check.Transfer),
+                Rejection = collections.FindObjection(check.Transfer, isStrict),
+                HasDoubt = sent is not null && check.Transfer.Terms is TransferTerms.Collection,
                 Warning = doubts is [] ? check.Warning : $"this {string.Join(", and ", doubts)}.",
             };
         });

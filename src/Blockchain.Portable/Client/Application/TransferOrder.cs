@@ -21,6 +21,9 @@ internal sealed record TransferOrder(string To, Money Amount, string Memo, strin
     /// recognizes a retry.</summary>
     public TransferOrder? OlderReading { get; init; }
 
+    /// <inheritdoc cref="Order.IsStrict"/>
+    public bool IsStrict { get; init; }
+
     public TransferOrder AsCollection() => this with { Terms = new TransferTerms.Collection() };
 
     /// <summary>The transfer that an account would sign. It has no id yet.</summary>

@@ -41,7 +41,11 @@ internal abstract record TransferResult
     public sealed record Foreign(ForeignTransfer Stored) : TransferResult;
 
     /// <summary>A dry run: the outcome that it would have now. The transfer has no id.</summary>
-    public sealed record Preview(Transfer Transfer, Outcome Outcome) : TransferResult;
+    public sealed record Preview(Transfer Transfer, Outcome Outcome) : TransferResult
+    {
+        /// <summary>Whether one of its warnings is a doubt.</summary>
+        public bool HasDoubt { get; init; }
+    }
 
     /// <summary>It would abort, and was not submitted because that would upgrade the ledger's format for nothing. The
     /// transfer has no id.</summary>

@@ -9,7 +9,7 @@ namespace Blockchain.Client.Csv;
 /// <param name="Notes">Which parts of the file are ignored.</param>
 internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<string> Notes)
 {
-    /// <summary>Why the list may be incomplete.</summary>
+    /// <summary>Why the list may be incomplete, and the doubts about it. A client treats both alike.</summary>
     public IReadOnlyList<(int Line, string Text)> Warnings { get; private init; } = [];
 
     public UnusedColumns Columns { get; private init; } = new();
@@ -35,14 +35,14 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
 
     private static TransferList Of(AmountList list) => new([.. list.Rows.Select(ToBatchRow)], list.Notes)
     {
-        Warnings = list.Warnings,
+        Warnings = [.. list.Warnings, .. list.Doubts.Select(doubt => doubt.Message)],
         Columns = list.Columns,
         HasDisplayNames = list.Rows.Any(row => row.Entry?.DisplayName is not null),
     };
 
     private static BatchRow ToBatchRow(ListRow row) => new(
         row.Line, row.Entry is { } entry ? new TransferOrder(entry.Party, entry.Amount, entry.Memo, entry.Key) : null,
-        row.Error, row.Warning, row.Entry?.Own)
+        row.Error, RowReader.Join(row.Warning, row.Doubt), row.Entry?.Own)
     {
         KeyUsedOn = row.KeyUsedOn,
         IsUncertain = row.IsUncertain,

@@ -4,6 +4,7 @@ using Blockchain.Client.Links;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Http;
 using Blockchain.Host.Statements;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Prompt;
 
@@ -31,6 +32,11 @@ public abstract record Command
     {
     }
 
+    /// <inheritdoc cref="Arguments.FindDoubt"/>
+    internal string? Doubt { get; init; }
+
+    internal Attendance Attendance { get; init; }
+
     /// <summary>What the client must have before it runs the command.</summary>
     internal Needs Needs => this switch
     {
@@ -51,6 +57,9 @@ public abstract record Command
     {
         /// <summary>Only check it, and show what would be paid.</summary>
         public bool DryRun { get; init; }
+
+        /// <inheritdoc cref="Order.IsStrict"/>
+        internal bool IsStrict { get; init; }
 
         /// <summary>Whether it was written as AMOUNT to CLIENT.</summary>
         internal bool IsAmountFirst { get; init; }
@@ -83,8 +92,6 @@ public abstract record Command
 
         /// <summary>The bytes of the file, once they have been read.</summary>
         internal byte[]? Content { get; set; }
-
-        internal OnWarning Warnings { get; init; }
 
         internal ListOptions Options { get; init; } = ListOptions.None;
 

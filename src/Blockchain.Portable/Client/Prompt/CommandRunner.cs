@@ -136,7 +136,7 @@ public sealed class CommandRunner
     private async Task<Reply> DispatchAsync(Command command, CancellationToken cancellationToken) => command switch
     {
         Command.Transfer transfer => await _transfer.RunAsync(transfer, cancellationToken),
-        Command.Place place => await _transfer.RunAsync(place.Order, place.DryRun, cancellationToken),
+        Command.Place place => await _transfer.RunAsync(place, place.Order, place.DryRun, cancellationToken),
         Command.ShowMandate mandate => await MandateCommands.RunAsync(mandate, _app),
         Command.Pay list => await _list.PayAsync(list, cancellationToken),
         Command.Owed owed => await _owed.RunAsync(owed),

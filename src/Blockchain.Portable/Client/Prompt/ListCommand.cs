@@ -14,8 +14,10 @@ namespace Blockchain.Client.Prompt;
 /// <param name="listed">Told the payment keys before they are paid under; null for nobody.</param>
 internal sealed class ListCommand(ClientApplication app, Action<string>? notice, Action<HashSet<string>>? listed)
 {
-    private const string Unconfirmed = "unconfirmed";
     private const int LongList = 1_000;
+
+    // After a longer plan, the warnings above it are repeated.
+    private const int RowsOnScreen = 15;
 
     public static readonly CommandSpec Spec = CommandSpec.WithOptions(
         "pay", [], "FILE.csv [--atomic] [--dry-run] [--strict] [--yes] [--allow-similar]",
@@ -53,17 +55,14 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
 
         if (dialog is null || pay.Yes)
         {
-            return await run(pay with { Warnings = OnWarning.Report });
+            return await run(pay);
         }
 
         (ListOptions options, string answers) = await dialog.ResolveAsync(
             pay.Options, chosen => TransferList.Parse(pay.Content, pay.IsCollection, chosen).Columns);
         pay = pay with { Options = options, Answers = answers };
-        Reply reply = await run(pay with { Warnings = OnWarning.Stop });
-        return reply.Json is ProblemDto { Type: ProblemTypes.Prefix + Unconfirmed }
-            && await dialog.ConfirmAsync("pay anyway?")
-                ? await run(pay with { Warnings = OnWarning.Confirmed })
-                : reply;
+        return await Confirmation.AskAsync(
+            attendance => run(pay with { Attendance = attendance }), dialog, "pay anyway?");
     }
 
     /// <summary>Checks every row, and pays those that were not paid before.</summary>
@@ -95,17 +94,22 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
             return Replies.Of(rejection);
         }
 
-        if (pay.Strict && plan.Warnings.Count > 0)
+        if (ActionOn(pay, plan) == DoubtAction.Stop)
         {
             return Refuse($"{pay.File} has warnings, which --strict does not accept: {nothing}");
         }
 
         if (result.IsUnconfirmed)
         {
-            Tell(list.HasDisplayNames ? ListReport.Render(plan, [], wording, pay).Lines : []);
+            if (IsUnconfirmed(pay, list, plan))
+            {
+                Tell(ListReport.Render(plan, [], wording, pay).Lines);
+                Tell(plan.Items.Count > RowsOnScreen ? plan.Warnings.Lines.Select(line => $"warning: {line}") : []);
+            }
+
             Tell([Summary(plan)]);
-            string advice = pay.Warnings == OnWarning.Stop ? "" : " If these are the right accounts, add --yes.";
-            return Reply.Error(ExitCode.Failed, Unconfirmed, $"{pay.File} was not confirmed; {nothing}{advice}");
+            string advice = pay.Attendance == Attendance.Attended ? "" : " If these are the right accounts, add --yes.";
+            return Confirmation.Unconfirmed($"{pay.File} was not confirmed; {nothing}{advice}");
         }
 
         if (result.IsPending)
@@ -117,8 +121,20 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         }
 
         Tell(plan.IsLocalCopy ? [$"warning: {LocalCopy.Warning}"] : []);
-        return ListReport.Render(plan, [.. list.Notes, .. plan.Warnings.Lines], wording, pay);
+        return ListReport.Render(plan, [.. WarningsOf(pay, list, plan)], wording, pay);
     }
+
+    // Here every warning is treated as a doubt.
+    private static DoubtAction ActionOn(Command.Pay pay, BatchPlan plan) => plan.Warnings.Count > 0 || pay.Doubt != null
+        ? new DoubtPolicy(pay.Strict, pay.Attendance).Action
+        : DoubtAction.Warn;
+
+    private static IEnumerable<string> WarningsOf(Command.Pay pay, TransferList list, BatchPlan plan) =>
+        list.Notes.Concat(plan.Warnings.Lines).Append(pay.Doubt).OfType<string>();
+
+    private static bool IsUnconfirmed(Command.Pay pay, TransferList list, BatchPlan plan) =>
+        ActionOn(pay, plan) == DoubtAction.Ask
+            || (pay.Attendance == Attendance.Unattended && list.HasDisplayNames && !pay.Yes);
 
     private BatchOrder OrderOf(Command.Pay pay, TransferList list) => new(list.Rows)
     {
@@ -128,17 +144,13 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         DryRun = pay.DryRun,
         Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: pay.AllowSimilar),
         Warnings = list.Warnings,
-        NeedsConfirmation = plan => (pay.Strict && plan.Warnings.Count > 0) || pay.Warnings switch
-        {
-            OnWarning.Stop => plan.Warnings.Count > 0 || (list.Columns.Remarks.Count > 0 && plan.Submitted.Any()),
-            OnWarning.Report => list.HasDisplayNames && !pay.Yes,
-            _ => false,
-        },
+        NeedsConfirmation = plan => ActionOn(pay, plan) == DoubtAction.Stop || IsUnconfirmed(pay, list, plan)
+            || (pay.Attendance == Attendance.Attended && list.Columns.Remarks.Count > 0 && plan.Submitted.Any()),
         Checked = plan =>
         {
-            if (pay.Warnings != OnWarning.Confirmed)
+            if (pay.Attendance != Attendance.Confirmed)
             {
-                Tell(list.Notes.Concat(plan.Warnings.Lines).Select(warning => $"warning: {warning}"));
+                Tell(WarningsOf(pay, list, plan).Select(warning => $"warning: {warning}"));
                 Tell(list.Columns.RemarkLines);
             }
         },
@@ -209,6 +221,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
 
         return new Command.Pay(file, arguments.Has("--dry-run"))
         {
+            Doubt = arguments.FindDoubt(amountAt: null),
             IsCollection = isCollection,
             Yes = arguments.Has("--yes"),
             Atomic = arguments.Has("--atomic"),
@@ -230,17 +243,4 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
         $"transfers to pay: {plan.Unpaid.Count()}, total {BatchPlan.Total(plan.Unpaid)}";
 
     private static Reply Refuse(params string[] lines) => Replies.Error(ExitCode.Failed, "refused", lines);
-}
-
-/// <summary>What <c>pay</c> does with a list that has warnings.</summary>
-internal enum OnWarning
-{
-    /// <summary>Print them and pay.</summary>
-    Report,
-
-    /// <summary>Print them and pay nothing, so that the user can be asked.</summary>
-    Stop,
-
-    /// <summary>Pay; the user has seen them.</summary>
-    Confirmed,
 }

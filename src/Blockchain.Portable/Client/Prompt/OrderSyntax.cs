@@ -6,8 +6,11 @@ namespace Blockchain.Client.Prompt;
 /// <summary>The grammar that the commands for single orders share.</summary>
 internal static class OrderSyntax
 {
+    public const string StrictHelp = "--strict refuses a doubtful command, such as one with the amount 30 / 3.";
+
     public static readonly OptionSet Options = new(["--key"], "--wait", "--dry-run");
-    public static readonly OptionSet MemoOptions = Options with { Valued = [.. Options.Valued, Arguments.Memo] };
+    public static readonly OptionSet MemoOptions =
+        new([.. Options.Valued, Arguments.Memo], [.. Options.Flags, DoubtPolicy.StrictOption]);
 
     /// <param name="read">Makes the order without its memo and key; null if the words do not fit.</param>
     /// <param name="memoAt">The position of the memo, which follows the amount; null if there is none.</param>
@@ -18,6 +21,7 @@ internal static class OrderSyntax
     {
         OptionSet options = memoAt is null ? Options : MemoOptions;
         string usage = $"{arguments}{(memoAt is null ? "" : " [--memo TEXT]")} [--key KEY] [--dry-run]";
+        details = memoAt is null ? details : $"{details} {StrictHelp}".TrimStart();
         return CommandSpec.WithOptions(name, [], usage, summary, options, Read, details);
 
         ReadResult Read(CommandWords words)
@@ -30,10 +34,10 @@ internal static class OrderSyntax
                 return fault ?? new ParseFault($"{name}: {expected}. Usage: {name} {arguments}");
             }
 
-            order = order with { Memo = memo, Key = given["--key"] };
+            order = order with { Memo = memo, Key = given["--key"], IsStrict = given.Has(DoubtPolicy.StrictOption) };
             return order.Invalid is { } invalid
                 ? new ParseFault(invalid.Message)
-                : new Command.Place(order, given.Has("--dry-run"));
+                : new Command.Place(order, given.Has("--dry-run")) { Doubt = given.FindDoubt(memoAt - 1) };
         }
     }
 }

@@ -42,7 +42,8 @@ internal sealed class OwedCommand(ClientApplication app, Action<string>? notice,
     public static async Task<Reply> ConfirmAndRunAsync(
         Command.CollectOwed retry, Func<Command.CollectOwed, string, Task<Reply>> run, ListDialog? dialog)
     {
-        if (dialog is null || retry is not { Key: null, DryRun: false, Strict: false })
+        DoubtPolicy policy = new(retry.Strict, Attendance.Attended);
+        if (dialog is null || policy.Action != DoubtAction.Ask || retry is not { Key: null, DryRun: false })
         {
             return await run(retry, string.Empty);
         }
@@ -55,7 +56,7 @@ internal sealed class OwedCommand(ClientApplication app, Action<string>? notice,
 
         return JsonNode.Parse(plan.JsonText)?["warnings"] is JsonArray { Count: > 0 }
             && !await dialog.ConfirmAsync("collect anyway?")
-                ? Reply.Error(ExitCode.Failed, "unconfirmed", "the retry was not confirmed; nothing was collected.")
+                ? Confirmation.Unconfirmed("the retry was not confirmed; nothing was collected.")
                 : await run(retry, string.Empty);
     }
 

@@ -15,7 +15,8 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
         "transfer", ["t", "send"], "TO AMOUNT [MEMO] [--key KEY] [--wait]",
         "pay a client, as in: t bob 5 lunch", OrderSyntax.MemoOptions, Read,
         "TO is a name or account number; 'AMOUNT to CLIENT' also works. --key pays at most once per idempotency key, "
-            + "--wait waits for the result, and --dry-run only checks. --memo TEXT takes any text as the memo.");
+            + "--wait waits for the result, and --dry-run only checks. --memo TEXT takes any text as the memo. "
+            + OrderSyntax.StrictHelp);
 
     public static readonly CommandSpec WithdrawSpec = OrderSyntax.Spec(
         "withdraw", "AMOUNT [MEMO]", "take AMOUNT out of the ledger", null,
@@ -65,6 +66,8 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
             AccountWord.Of(order.To), order.Amount, order.Memo, dryRun || arguments.Has("--wait"), order.Key)
         {
             DryRun = dryRun,
+            Doubt = arguments.FindDoubt(isAmountFirst ? null : 1),
+            IsStrict = arguments.Has(DoubtPolicy.StrictOption),
             IsAmountFirst = isAmountFirst,
             OtherPayee = WordOrder.OtherPayee(arguments.Values),
         };
@@ -72,10 +75,16 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
 
     /// <summary>Pays, and waits for the outcome.</summary>
     public async Task<Reply> RunAsync(Command.Transfer command, CancellationToken cancellation) =>
-        await RefuseIfAmbiguousAsync(command) ?? await RunAsync(OrderOf(command), command.DryRun, cancellation);
+        await RefuseIfAmbiguousAsync(command)
+            ?? await RunAsync(command, OrderOf(command), command.DryRun, cancellation);
 
-    public async Task<Reply> RunAsync(Order order, bool dryRun, CancellationToken cancellation)
+    public async Task<Reply> RunAsync(Command command, Order order, bool dryRun, CancellationToken cancellation)
     {
+        if (await ScreenAsync(command, order, dryRun, cancellation) is { } stopped)
+        {
+            return stopped;
+        }
+
         // Before the wait: a client that has stopped can no longer be asked for names.
         Wording wording = await app.Session.NamesAsync();
         BankWait wait = app.Wait(notice);
@@ -98,7 +107,8 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
             return (null, await RunAsync(command, CancellationToken.None));
         }
 
-        if (await RefuseIfAmbiguousAsync(command) is { } refusal)
+        if ((await RefuseIfAmbiguousAsync(command)
+            ?? await ScreenAsync(command, OrderOf(command), dryRun: false, CancellationToken.None)) is { } refusal)
         {
             return (null, refusal);
         }
@@ -153,6 +163,7 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
         Memo = command.Memo,
         Key = command.PaymentKey.Length == 0 ? null : command.PaymentKey,
         OlderReading = command.OlderReading,
+        IsStrict = command.IsStrict,
     };
 
     private static Reply Unsettled(
@@ -166,6 +177,43 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
                 command ?? Replies.CommandOf(transfer), transfer.Id == default ? null : transfer.Id.ToString(),
                 transfer.From, transfer.To, transfer.Amount.ToString(), status, reason, transfer.Memo,
                 transfer.PaymentKey.Length == 0 ? null : transfer.PaymentKey, dryRun));
+    }
+
+    /// <summary>Applies the <see cref="DoubtPolicy"/>.</summary>
+    /// <returns>Null to carry out the order.</returns>
+    private async Task<Reply?> ScreenAsync(Command command, Order order, bool dryRun, CancellationToken cancellation)
+    {
+        if (command is { Doubt: { } doubt, Attendance: not Attendance.Confirmed })
+        {
+            notice?.Invoke($"warning: {doubt}");
+        }
+
+        // Only the ledger shows whether the retry of a collection is in doubt.
+        bool mayBeRetry = order is MoneyOrder { Terms: TransferTerms.Collection, Key: not null };
+        Attendance attendance = dryRun ? Attendance.Unattended : command.Attendance;
+        DoubtAction action = new DoubtPolicy(order.IsStrict, attendance).Action;
+        if (action == DoubtAction.Warn || (command.Doubt is null && !mayBeRetry))
+        {
+            return null;
+        }
+
+        Wording wording = await app.Session.NamesAsync();
+        TransferResult plan = await app.RunAsync(order, dryRun: true, app.Wait(notice), cancellation);
+        if (plan.IsReplay || (command.Doubt is null && plan is TransferResult.Preview { HasDoubt: false }))
+        {
+            return null;
+        }
+
+        Warn(plan);
+        if (plan is not TransferResult.Preview preview)
+        {
+            return Render(plan, wording);
+        }
+
+        notice?.Invoke($"{wording.Of(preview.Transfer)}{Replies.Details(preview.Transfer)}");
+        return action == DoubtAction.Ask
+            ? Confirmation.Unconfirmed("the command was not confirmed; nothing was booked.")
+            : Reply.Error(ExitCode.Failed, "refused", "--strict does not accept a doubt; nothing was booked.");
     }
 
     private async Task<Reply?> RefuseIfAmbiguousAsync(Command.Transfer command)

@@ -20,5 +20,10 @@ public sealed record ListOptions(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Sign { get; init; }
 
+    /// <summary>"dmy", "mdy" or "ymd": the order in the dates of a deposit list, which may then have two-digit years.
+    /// A bank before 0.8.0 refuses it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? DateOrder { get; init; }
+
     internal static ListOptions None { get; } = new();
 }

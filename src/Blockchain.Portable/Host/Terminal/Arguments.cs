@@ -18,11 +18,13 @@ public sealed partial class Arguments
     private static readonly ParseFault SplitMemo = new($"give the whole memo once, in quotes: {Memo} \"TEXT\".");
     private readonly Dictionary<string, string> _options = [];
     private readonly List<CommandWord> _values = [];
+    private readonly bool _endsInBackslash;
 
     /// <param name="valued">Options that take a value, as the next word or after <c>=</c>.</param>
     /// <param name="flags">Options that take none.</param>
     public Arguments(string command, CommandWords words, string[] valued, string[] flags)
     {
+        _endsInBackslash = words.Raw is [.., [.., '\\']];
         Queue<CommandWord> rest = new(words.Words.Zip(words.Raw, (text, raw) => new CommandWord(text, raw)));
         while (Fault is null && rest.TryDequeue(out CommandWord word))
         {
@@ -107,6 +109,21 @@ public sealed partial class Arguments
             : null;
     }
 
+    /// <summary>Why the words may not mean what they will be read as; null if they are clear.</summary>
+    /// <param name="amountAt">The position of the amount; null for a command without a memo after one.</param>
+    internal string? FindDoubt(int? amountAt)
+    {
+        string?[] doubts =
+        [
+            amountAt is { } position ? DoubtAmountEnds(position) : null,
+            _endsInBackslash
+                ? "the command ends in a backslash, which is read as text, so options on the next line do not apply. "
+                    + "Write the command on one line, or put the text in quotes."
+                : null,
+        ];
+        return string.Join(" Also, ", doubts.OfType<string>()) is { Length: > 0 } text ? text : null;
+    }
+
     /// <summary>Reads the memo from <c>--memo</c>, or else from the words from a position on.</summary>
     internal ParseFault? ReadMemo(int position, out string memo)
     {
@@ -116,6 +133,21 @@ public sealed partial class Arguments
 
     private static string? FindOption(string text) =>
         OptionLike().Match(text) is { Success: true } match ? match.Value : null;
+
+    private string? DoubtAmountEnds(int position)
+    {
+        if (position + 1 >= _values.Count || _values[position + 1].IsQuoted)
+        {
+            return null;
+        }
+
+        string amount = _values[position].Text;
+        string memo = string.Join(' ', _values.Skip(position + 1).Select(word => word.Raw));
+        return Calculation().IsMatch(memo) || (!amount.Contains('.') && ScaleWords.MayStart(memo))
+            ? $"the amount is {FieldText.Excerpt(amount)}, and '{FieldText.Excerpt(memo)}' is only the memo. If it is "
+                + "part of the amount, write the amount as one number. If not, put the memo in quotes."
+            : null;
+    }
 
     private ParseFault? Take(string option, string value) =>
         value.Length == 0 || value == "=" || value.StartsWith("--", StringComparison.Ordinal)
@@ -148,4 +180,7 @@ public sealed partial class Arguments
 
     [GeneratedRegex(@"^([0-9]{3}([.,\s][0-9-]*)*|[.,][0-9]+)(\p{Sc}|[A-Z]{3})?\z")]
     private static partial Regex AmountTail();
+
+    [GeneratedRegex(@"^[+*/:@xX\p{Pd}\u00b7\u00d7\u00f7\u2212] ?[(\p{Sc}]*[.,]?[0-9]")]
+    private static partial Regex Calculation();
 }

@@ -5,8 +5,8 @@ namespace Blockchain.Host.Terminal;
 /// <summary>Recognizes words that would change the scale of an amount, such as cents, k and %.</summary>
 public static partial class ScaleWords
 {
-    private const string Units = "cents?|centimes?|centavos?|pence|pennies|pais[ae]"
-        + "|(hundred|thousand|lakh|crore|[mb]illion|trillion)s?";
+    private const string Coins = "cents?|centimes?|centavos?|pence|pennies|pais[ae]";
+    private const string Units = Coins + "|(hundred|thousand|lakh|crore|[mb]illion|trillion)s?";
 
     // These scale an amount that they follow. Elsewhere they are as likely to be initials, names or quantities.
     private const string Suffixes = @"[%\u2030\u00a2]|per ?cent|pct|bps|cts?|penny|(dozen|grand)s?|mi[lo]|ml?n|bn";
@@ -14,16 +14,19 @@ public static partial class ScaleWords
     /// <summary>Whether a cell of a list is the name of a unit.</summary>
     public static bool IsUnit(string cell) => Unit().IsMatch(cell);
 
-    /// <summary>The unit at the start of <paramref name="text"/>, or null. A capitalized word before another one, as
-    /// in Million Mile Run, starts a name.</summary>
+    /// <summary>The unit at the start of <paramref name="text"/>, or null. A capitalized word that may start a name is
+    /// left to <see cref="MayStart"/>.</summary>
     internal static string? AtStart(string text) => Leading().Match(text) is { Success: true } word ? word.Value : null;
+
+    /// <summary>Whether the first word may be a unit, as in Cent Pfand, or start a name, as in Hundred club.</summary>
+    internal static bool MayStart(string text) => IsUnit(text.Split(' ')[0].TrimEnd('.', ',', ':', '!', ')'));
 
     [GeneratedRegex($@"^({Units})\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Unit();
 
     [GeneratedRegex(
         $@"^(?!K \p{{Lu}}\p{{Ll}})(({Units}|{Suffixes}|(?i:cents|centimes|centavos|pennies))(?=[.,:!)]*(\s|\z))"
-            + $@"|(?!Pence )(?i:{Units})(?=[.,:!)]*\s\p{{Ll}})|(?!Penny)(?i:{Units}|{Suffixes})(?=[.,:!)]*\z)"
+            + $@"|(?!Pence )(?i:{Coins})(?=[.,:!)]*\s\p{{Ll}})|(?!Penny)(?i:{Units}|{Suffixes})(?=[.,:!)]*\z)"
             + $@"|(?i:({Units})(?= for\z))|[ckKmp](?=[,:!)]*\s|[.,:!)]*\z))",
         RegexOptions.CultureInvariant)]
     private static partial Regex Leading();

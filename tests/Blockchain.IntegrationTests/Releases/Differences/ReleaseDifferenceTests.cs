@@ -1,6 +1,7 @@
 using Blockchain.IntegrationTests.Faults;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests;
+using FluentAssertions.Execution;
 using Xunit.Abstractions;
 
 namespace Blockchain.IntegrationTests.Releases.Differences;
@@ -61,17 +62,55 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
             .Should().ContainAll(stopped.Select(input => $"| {input.Stop!.Kind} |").Distinct());
     }
 
+    [CommitFact(ReleasedProgram.Commit050)]
+    public async Task Input_near_a_check_keeps_its_exit_code_balances_and_events_unless_the_guide_says_why()
+    {
+        NearMiss[] inputs = NearMiss.All;
+        (string Name, string Program)[] releases =
+        [
+            ("0.5.0", await ReleasedProgram.BuildAsync(ReleasedProgram.Commit050)),
+            ("0.6.0", await ReleasedProgram.BuildAsync(ReleasedProgram.Commit060)),
+            ("0.7.0", await ReleasedProgram.BuildAsync(ReleasedProgram.Commit070)),
+        ];
+
+        var runs = await Task.WhenAll(
+        [
+            .. releases.Select(release => NearMissRun.RecordAsync(
+                ["dotnet", release.Program], inputs.Where(input => input.AppliesTo(release.Name)))),
+            NearMissRun.RecordAsync(TestedProgram.Command, inputs),
+        ]);
+
+        using AssertionScope scope = new();
+        string guide = await File.ReadAllTextAsync(Repository.PathOf("docs", "upgrading.md"));
+        foreach ((NearMiss input, (string result, string events)) in runs[^1])
+        {
+            result.Should().Be(input.Now, "this version ran {0}", input);
+            foreach (var (release, run) in releases.Zip(runs).Where(each => each.Second.ContainsKey(input)))
+            {
+                if (input.Difference is not { } listed || !listed.Releases.Contains(release.Name))
+                {
+                    run[input].Should().Be((result, events), "{0} ran {1}", release.Name, input);
+                    continue;
+                }
+
+                output.WriteLine($"{input}\n{release.Name} {listed.WrongResult}: {run[input].Result}; now {result}\n");
+                run[input].Result.Should().Be(listed.Then, "{0} ran {1}", release.Name, input);
+                guide.Contains($"| {listed.Kind} | {listed.Releases[^1]} |").Should().BeTrue(listed.Kind);
+            }
+        }
+    }
+
     [CommitFact(ReleasedProgram.Commit060)]
     public Task A_list_that_0_6_0_booked_with_derived_keys_is_not_booked_again() =>
-        ShouldNotBookAgainAsync(ReleasedProgram.Commit060);
+        ShouldNotBookAgainAsync(ReleasedProgram.Commit060, RepeatedInputs.WithDerivedKeys());
 
     [CommitFact(ReleasedProgram.Commit070)]
     public Task A_list_that_0_7_0_booked_with_derived_keys_is_not_booked_again() =>
-        ShouldNotBookAgainAsync(ReleasedProgram.Commit070);
+        ShouldNotBookAgainAsync(
+            ReleasedProgram.Commit070, [.. RepeatedInputs.WithDerivedKeys(), .. RepeatedInputs.NowInDoubt()]);
 
-    private static async Task ShouldNotBookAgainAsync(string commit)
+    private static async Task ShouldNotBookAgainAsync(string commit, Input[] lists)
     {
-        Input[] lists = RepeatedInputs.WithDerivedKeys();
         string[] release = ["dotnet", await ReleasedProgram.BuildAsync(commit)];
         using TempFolder data = new();
         await new TrialBank(release, data).BookAsync(lists);

@@ -24,6 +24,17 @@ internal static class RepeatedInputs
         Dated(Derived("keys5", InputKind.DepositList, "to,amount,date\nbo,40,2025-11-28", "", ("bo:1", 40))),
     ];
 
+    /// <summary>Lists that 0.7.0 booked without a word. The last has a row that it held.</summary>
+    public static Input[] NowInDoubt() =>
+    [
+        Derived("doubt1", InputKind.DepositList, "to,amount\nann,6\nann,-6\nann,2\nbo,-1\nTotal,1", "--sign +",
+            ("ann:2", 6), ("ann:1", 2)),
+        Derived("doubt2", InputKind.PayList, "to,Balance,Amount\nann,9,1", "--column amount=#2", ("ann:1", 9)),
+        Dated(Derived("doubt3", InputKind.DepositList,
+            "to,amount,date\nbo,40,28.11.2025\nbo,40,2025-11-28\nbo,-40,2025-11-29", "--sign + --strict",
+            ("bo:1", 40))),
+    ];
+
     /// <summary>To run after <see cref="WithDerivedKeys"/>. Release 0.6.0 books something else than they mean.
     /// </summary>
     public static Input[] Misread() =>

@@ -40,5 +40,5 @@ internal sealed record Stop(string Kind, string WrongResult)
         new("Numbers in a chosen account column", "debits the account that has a household's number");
 
     public static readonly Stop UnmatchedValue =
-        new("A `--where` value that no row has", "leaves out the rows of a misspelled value");
+        new("A misspelled `--where` value", "leaves out the rows of a misspelled value");
 }

@@ -1,0 +1,37 @@
+using Blockchain.Host;
+using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Client.Prompt;
+
+/// <summary>The part of a command that runs where the user is. The client that carries it out may be another process,
+/// so it answers a doubt with <see cref="Unconfirmed"/>, and the command is sent again once the user agrees.</summary>
+internal static class Confirmation
+{
+    private const string Kind = "unconfirmed";
+
+    /// <param name="run">Runs a command, given the text to append to what was typed.</param>
+    /// <param name="dialog">Null if nobody is there to ask.</param>
+    public static Task<Reply> RunAsync(
+        Command command, Func<Command, string, Task<Reply>> run, ListDialog? dialog, CancellationToken cancellation) =>
+        command switch
+        {
+            Command.Pay pay => ListCommand.LoadAndRunAsync(pay, list => run(list, list.Answers), dialog, cancellation),
+            Command.CollectOwed retry => OwedCommand.ConfirmAndRunAsync(retry, run, dialog),
+            Command.Transfer or Command.Place when dialog is not null =>
+                AskAsync(attendance => run(command with { Attendance = attendance }, ""), dialog, "book it anyway?"),
+            _ => run(command, string.Empty),
+        };
+
+    /// <summary>Runs a command at a terminal, and again if it has a doubt that the user accepts.</summary>
+    public static async Task<Reply> AskAsync(Func<Attendance, Task<Reply>> run, ListDialog dialog, string question)
+    {
+        Reply reply = await run(Attendance.Attended);
+        return reply.Json is ProblemDto { Type: ProblemTypes.Prefix + Kind } && await dialog.ConfirmAsync(question)
+            ? await run(Attendance.Confirmed)
+            : reply;
+    }
+
+    public static Reply Unconfirmed(string message) => Reply.Error(ExitCode.Failed, Kind, message);
+}

@@ -1,0 +1,11 @@
+namespace Blockchain.Host.Csv;
+
+/// <summary>A doubt about a list. See <see cref="Terminal.DoubtPolicy"/>.</summary>
+internal sealed record ListDoubt(int Line, string Text)
+{
+    /// <summary>The lines that <c>admin deposit --strict</c> holds; empty if the doubt is about the whole list.
+    /// </summary>
+    public int[] Rows { get; init; } = [];
+
+    public (int Line, string Text) Message => (Line, Text);
+}

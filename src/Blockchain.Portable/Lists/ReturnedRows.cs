@@ -1,0 +1,56 @@
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Host.Csv;
+
+/// <summary>Finds payments that a later row takes back, where <c>--sign</c> leaves that row out.</summary>
+internal static class ReturnedRows
+{
+    /// <summary>Pairs each row of the opposite sign with at most one payment of the same account and amount.</summary>
+    /// <param name="opposite">The rows that <c>--sign</c> leaves out.</param>
+    public static IEnumerable<ListDoubt> Find(
+        ListHeader header, RowReader reader, ListLedger ledger, List<CsvRecord> payments, List<CsvRecord> opposite)
+    {
+        ILookup<(string?, decimal?), CsvRecord> returns = opposite.ToLookup(row => KeyOf(row, -1));
+        (CsvRecord Payment, CsvRecord Return)[] pairs = returns.Count == 0 ? [] :
+        [
+            .. payments.GroupBy(row => KeyOf(row, 1)).Where(equal => equal.Key is (not null, not null))
+                .SelectMany(equal => Pair(equal, returns[equal.Key], reader)).OrderBy(pair => pair.Payment.Line),
+        ];
+        if (pairs is not [var (payment, back), .. var more])
+        {
+            yield break;
+        }
+
+        string others = RowFilter.Note(" The same applies to lines", more.Select(pair => pair.Payment)) ?? "";
+        yield return new ListDoubt(
+            payment.Line,
+            $"line {back.Line} may return this payment: it has {FieldText.Excerpt(back[header.Amount])} for the same "
+                + $"account, and {ListSyntax.Sign} leaves it out. If it does not, remove that line.{others}")
+        {
+            Rows = [.. pairs.Select(pair => pair.Payment.Line)],
+        };
+
+        (string?, decimal?) KeyOf(CsvRecord row, int sign) =>
+            (ledger.NameOf(row[header.Party].Trim()), sign * MemberCells.ValueOf(row[header.Amount]));
+    }
+
+    // A return takes the latest payment that is not after it. Without dates, the order of the rows says nothing.
+    private static IEnumerable<(CsvRecord Payment, CsvRecord Return)> Pair(
+        IEnumerable<CsvRecord> payments, IEnumerable<CsvRecord> returns, RowReader reader)
+    {
+        Queue<CsvRecord> later = new(payments.OrderBy(reader.DateOf));
+        Stack<CsvRecord> earlier = [];
+        foreach (CsvRecord back in returns.OrderBy(row => reader.DateOf(row) ?? DateOnly.MaxValue))
+        {
+            while (later.Count > 0 && !(reader.DateOf(later.Peek()) > reader.DateOf(back)))
+            {
+                earlier.Push(later.Dequeue());
+            }
+
+            if (earlier.TryPop(out CsvRecord? payment))
+            {
+                yield return (payment, back);
+            }
+        }
+    }
+}

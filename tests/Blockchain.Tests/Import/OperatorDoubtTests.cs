@@ -1,0 +1,182 @@
+using Blockchain.Bank.Admin;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Tests.Operations;
+
+namespace Blockchain.Tests.Import;
+
+public sealed class OperatorDoubtTests
+{
+    private const string Members = "name\nclub\nann\nbob\n";
+
+    public static TheoryData<string, string, string, string> Doubts => new()
+    {
+        {
+            "deposit", "to,amount,key,Status\nann,1,a,Completed\nbob,2,b,Denied",
+            "--where|Status=Completed|--where|Status=Cleared", "no row has the value 'cleared'"
+        },
+        { "deposit", "Account number,amount,key\n2,1,a", "--column|to=Account number", "account 2 is ann" },
+        { "deposit", "to;key;Balance;Amount\nann;a;1;7", "--column|amount=#3", "is 'Balance', and not from 'Amount'" },
+        { "import", "name,Status\ncy,active\ndi,left", "--where|Status=active|--where|Status=new", "no row has" },
+        { "import", "name;limit2;Balance\ncy;1;7", "--column|balance=#2", "and not from 'Balance'" },
+    };
+
+    [Theory]
+    [MemberData(nameof(Doubts))]
+    public async Task A_doubt_asks_at_a_terminal_stops_under_strict_and_warns_a_script(
+        string command, string csv, string options, string doubt)
+    {
+        await using Site site = await StartAsync();
+        await File.WriteAllTextAsync(site.PathOf("list.csv"), $"{csv}\n");
+        string[] words = [command, site.PathOf("list.csv"), .. options.Split('|')];
+        string before = await site.BalancesAsync();
+
+        (await RunAsync(site, "n", words)).Should().Match($"*READY*warning: *{doubt}*anyway?*not confirmed*");
+        (await RunAsync(site, "y", [.. words, "--strict"])).Should().Match($"warning: *{doubt}*does not accept*");
+        (await RunAsync(site, "n", [.. words, "--dry-run"])).Should().Match($"warning: *{doubt}*dry run*");
+        (await site.BalancesAsync()).Should().Be(before);
+
+        (await RunAsync(site, null, words)).Should().Match($"warning: *{doubt}*in all: 1 *").And.NotContain("READY");
+        (await site.BalancesAsync()).Should().NotBe(before);
+        (await RunAsync(site, "n", [.. words, "--strict"])).Should().Contain("_BEFORE");
+    }
+
+    [Theory]
+    [InlineData("to,amount,key,x\nann,1,a,Completed\nbob,2,b,Cleared", "--where|x=Completed|--where|x=Claered")]
+    [InlineData("Household,amount,key\n2,1,a", "--column|to=Household")]
+    [InlineData("Account number,Member,amount,key\n2,bob,1,a", "--column|to=Account number")]
+    public async Task Its_neighbor_is_still_a_warning_that_stops_a_script(string csv, string options)
+    {
+        await using Site site = await StartAsync();
+
+        await site.Awaiting(s => DepositAsync(s, csv, options.Split('|'))).Should().ThrowAsync<ApiException>()
+            .WithMessage("*--yes books the list despite*");
+    }
+
+    [Theory]
+    [InlineData("to;key;Price;Amount\nann;a;1;7", "--column|amount=Price")]
+    [InlineData("to;key;Price;Amount\nann;a;1;7", "--column|amount=#3|--ignore|Amount")]
+    [InlineData("to;key;Amount;Amount\nann;a;1;7", "--column|amount=#3")]
+    [InlineData("Name;key;Who;Amount\nA. Lee;a;ann;1", "--column|to=#3")]
+    [InlineData("to;key;Price;Amount\nann;a;1;7", "--column|amount=#3|--yes")]
+    public async Task The_operator_can_say_which_column_is_meant(string csv, string options)
+    {
+        await using Site site = await StartAsync();
+
+        await DepositAsync(site, csv, [.. options.Split('|'), "--strict"]);
+
+        (await site.BalancesAsync()).Should().Be("club 0.00, ann 1.00, bob 0.00");
+    }
+
+    [Theory]
+    [InlineData("--date|2020-05-03", "--key|may")]
+    [InlineData("--key|slip-17", "--key|may")]
+    [InlineData("--memo|cash", "--key|may")]
+    [InlineData("--key|may:ann:1|--date|2020-05-03", "--column|key=Ref")]
+    [InlineData("--key|trip|--date|2020-05-03|--memo|trip", "--key|may")]
+    public async Task A_statement_is_compared_with_every_deposit(string byHand, string keys)
+    {
+        const string Csv = "date,to,amount,memo,Ref\n2020-05-03,ann,30,dues,T1\n2020-05-03,ann,30,dues,T2";
+        await using Site site = await StartAsync();
+        await site.AdminAsync(["deposit", "ann", "30", .. byHand.Split('|')]);
+        string[] options = keys.Split('|');
+
+        foreach (string booked in (string[])["SUCCESS", "DEPOSITED_BEFORE"])
+        {
+            (await DepositAsync(site, Csv, [.. options, "--strict"])).Rows.Select(row => row.Status)
+                .Should().Equal("HELD", booked);
+        }
+
+        (await DepositAsync(site, Csv, [.. options, "--dry-run", "--allow-similar"])).Warnings.Should().BeEmpty();
+        DepositListDto unattended = await DepositAsync(site, Csv, options);
+        unattended.Doubts.Should().ContainSingle().Which.Should().StartWith("line 2: ann already has a deposit of 30");
+        unattended.Warnings.Should().Equal(unattended.Doubts);
+        (await site.BalancesAsync()).Should().Be("club 0.00, ann 90.00, bob 0.00");
+    }
+
+    [Theory]
+    [InlineData("dues", "Dues")]
+    [InlineData("dues", "")]
+    [InlineData("", "dues")]
+    public async Task Two_lists_of_a_day_still_stop_unless_their_memos_differ(string first, string second)
+    {
+        await using Site site = await StartAsync();
+        await DepositAsync(site, $"to,amount,memo\nann,9,trip\nann,9,{first}", "--key", "a", "--date", "2020-01-05");
+
+        string csv = $"to,amount,memo\nann,9,{second}";
+        await site.Awaiting(s => DepositAsync(s, csv, "--key", "b", "--date", "2020-01-05"))
+            .Should().ThrowAsync<ApiException>().WithMessage("*--yes books the list despite*already has a deposit*");
+    }
+
+    [Fact]
+    public async Task Strict_holds_the_payment_that_a_later_row_returns()
+    {
+        await using Site site = await StartAsync();
+
+        DepositListDto result = await DepositAsync(
+            site,
+            "date,to,amount\n5/5/20,ann,30\n3/5/20,ann,-30\n1/5/20,ann,30\n1/5/20,bob,-8\n2/5/20,bob,8",
+            "--key", "may", "--sign", "positive", "--date-order", "dmy", "--strict");
+
+        result.Rows.Select(row => $"{row.Line} {row.Date} {row.Status}")
+            .Should().Equal("2 2020-05-05 SUCCESS", "4 2020-05-01 HELD", "6 2020-05-02 SUCCESS");
+        result.Notes.Should().ContainMatch("line 4 is held: line 3 may return this payment*");
+    }
+
+    [Fact]
+    public async Task A_single_deposit_follows_the_same_rule()
+    {
+        await using Site site = await StartAsync();
+        string[] words = ["deposit", "ann", "30", "/", "3", "--key", "k", "--date", "3/5/20", "--date-order", "mdy"];
+
+        (await RunAsync(site, "n", words)).Should().Match("ann would receive*30*warning: *anyway?*not confirmed*");
+        (await RunAsync(site, null, [.. words, "--strict"])).Should().Contain("does not accept");
+        (await RunAsync(site, null, words)).Should().Match("warning: *receives a deposit of 30.00*2020-03-05*");
+        (await RunAsync(site, "n", [.. words, "--strict"])).Should().Contain("deposited before");
+        (await RunAsync(site, null, [.. words[..^1], "myd"])).Should().Contain("takes dmy, mdy or ymd");
+    }
+
+    [Fact]
+    public async Task A_mistyped_choice_is_asked_for_again()
+    {
+        await using Site site = await StartAsync();
+        await File.WriteAllTextAsync(site.PathOf("list.csv"), "to,amount,Type\nann,5,Credit\nbob,6,Debit\n");
+        Queue<string> answers = new(["4", "one", " 1 "]);
+
+        await site.AdminAsync(
+            new AdminConsole(TextWriter.Null, _ => Task.FromResult<string?>(answers.Dequeue())),
+            "deposit", site.PathOf("list.csv"), "--key", "k");
+
+        (await site.BalancesAsync()).Should().Be("club 0.00, ann 5.00, bob 0.00");
+    }
+
+    private static async Task<Site> StartAsync()
+    {
+        Site site = await Site.StartAsync(options => options.Tls = false);
+        await site.ImportAsync(Members);
+        return site;
+    }
+
+    private static Task<DepositListDto> DepositAsync(Site site, string csv, params string[] options) =>
+        site.RunListAsync<DepositListDto>("deposit", $"{csv}\n", options);
+
+    /// <returns>Everything that the operator sees.</returns>
+    private static async Task<string> RunAsync(Site site, string? answer, string[] words)
+    {
+        using StringWriter screen = new();
+        AdminConsole console = new(screen, answer is null ? null : async question =>
+        {
+            await screen.WriteAsync(question);
+            return answer;
+        });
+        try
+        {
+            AdminReply reply = await site.AdminAsync(console, words);
+            return screen + string.Join('\n', reply.Lines);
+        }
+        catch (CliException error)
+        {
+            return screen + error.Message;
+        }
+    }
+}

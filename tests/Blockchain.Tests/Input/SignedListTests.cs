@@ -1,0 +1,109 @@
+using System.Text;
+using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Tests.Input;
+
+/// <summary>Statements that have rows in both directions, are read by position, or have dates in a local form.
+/// </summary>
+public sealed class SignedListTests : IDisposable
+{
+    private readonly InMemoryPayer _alice = new();
+
+    public void Dispose() => _alice.Dispose();
+
+    [Theory]
+    [InlineData("Suma Example;7,00;")]
+    [InlineData("Suma Example;2,00;")]
+    [InlineData(";7,00;Total dues 2026")]
+    public async Task An_outgoing_row_does_not_turn_a_payment_into_a_total(string row)
+    {
+        string incoming = $"to;amount;memo\nbob;2,00;x\n{row}\ncarol;3,00;y\n";
+
+        (int exit, string output) = await _alice.PayAsync($"{incoming}carol;-0,50;fee\n", "--sign + --key k");
+
+        exit.Should().Be(1, output);
+        (await _alice.PayAsync(incoming, "--sign + --key k")).Output.Split('\n')
+            .Where(line => line.StartsWith("line ", StringComparison.Ordinal))
+            .Should().NotBeEmpty().And.BeSubsetOf(output.Split('\n'));
+        _alice.Recorded.Should().BeEmpty();
+    }
+
+    [Theory]
+    [InlineData("Total;5,00")]
+    [InlineData("Total;4,50")]
+    [InlineData("Total;5,50")]
+    [InlineData("Total in;5,00\nTotal out;0,50")]
+    [InlineData("Total in;5,00\nTotal out;-0,50\nTotal;4,50")]
+    public async Task A_total_may_count_the_outgoing_rows_or_not(string totals)
+    {
+        (int exit, string output) = await _alice.PayAsync(
+            $"to;amount\nbob;2,00\ncarol;-0,50\ncarol;3,00\n{totals}\n", "--sign + --key k --strict");
+
+        (exit, _alice.Recorded.Length).Should().Be((0, 2), output);
+    }
+
+    [Fact]
+    public async Task A_returned_payment_is_a_doubt()
+    {
+        const string Csv = "to,amount\nbob,2\ncarol,3\n2,-2\n";
+
+        (await _alice.PayAsync(Csv, "--sign + --key k --strict")).Exit.Should().Be(1);
+        _alice.Answer = "n";
+        (await _alice.PayAsync(Csv, "--sign + --key k")).Output
+            .Should().Match("*warning: line 2: line 4 may return this payment*k:bob:1*READY*pay anyway?*");
+        _alice.Recorded.Should().BeEmpty();
+        _alice.Answer = null;
+        (await _alice.PayAsync(Csv, "--sign + --key k")).Exit.Should().Be(0);
+        _alice.Recorded.Should().HaveCount(2);
+    }
+
+    [Theory]
+    [InlineData("2026-05-01;bob;2,00;rent\n2026-05-02;carol;3,00;dues", false)]
+    [InlineData("Date;Who;Sum;Text\n2026-05-01;bob;2,00;rent", false)]
+    [InlineData("2026-05-01;bob;2,00;rent\n2026-05-02;carol;3,00;dues\nend;of;this;file", false)]
+    [InlineData("Date;Who;Sum;Text", true)]
+    [InlineData("Balance;100,00;as of;May\nDate;Who;Sum;Text", true)]
+    public async Task Wrong_positions_are_an_error_but_an_empty_statement_is_not(string csv, bool isEmpty)
+    {
+        (int exit, string output) = await _alice.PayAsync($"{csv}\n", "--column 'to=#3' --column 'amount=#4' --key k");
+
+        (exit, output.Contains("Check the positions")).Should().Be((isEmpty ? 0 : 1, !isEmpty), output);
+    }
+
+    [Theory]
+    [InlineData("Statement for May\n1;bob;2,00\n2;carol;3,00", "line 1: the row ends after 1 of 3 columns")]
+    [InlineData("1;bob;2,00\n# checked\n2;carol;3,00", "line 2: the row ends after 1 of 3 columns")]
+    public async Task A_title_among_the_rows_is_called_one(string csv, string error) =>
+        (await _alice.PayAsync($"{csv}\n", "--column 'to=#2' --column 'amount=#3' --key k")).Output
+            .Should().Contain(error).And.Contain("a title or a comment");
+
+    [Theory]
+    [InlineData("03/04/2026", "dmy", "2026-04-03")]
+    [InlineData("03/04/2026", "MDY", "2026-03-04")]
+    [InlineData("03.04.2026", "mdy", "2026-03-04")]
+    [InlineData("3.4.26", "dmy", "2026-04-03")]
+    [InlineData("4/3/26 3:15 PM", "mdy", "2026-04-03")]
+    [InlineData("26-04-03", "ymd", "2026-04-03")]
+    [InlineData("31.12.99", "dmy", "1999-12-31")]
+    [InlineData("03-Apr-26", "dmy", "2026-04-03")]
+    [InlineData("Apr 3, 26", "mdy", "2026-04-03")]
+    [InlineData("030426", "dmy", "2026-04-03")]
+    [InlineData("20122019", "dmy", "2019-12-20")]
+    [InlineData("2026-04-03", "mdy", "2026-04-03")]
+    [InlineData("2019.04.17.", null, "2019-04-17")]
+    [InlineData("2019. 04. 17. 10:30", null, "2019-04-17")]
+    [InlineData("17. 4. 2019", null, "2019-04-17")]
+    [InlineData("19/04/2026", "mdy", "*not a date in the order mdy*")]
+    [InlineData("03/04/2026", "ymd", "*not a date in the order ymd*")]
+    [InlineData("03/04/2026", null, "*ambiguous*--date-order dmy or --date-order mdy*")]
+    [InlineData("19/04/26", null, "*four-digit year*--date-order dmy or ymd.")]
+    public void The_user_says_in_which_order_dates_are_written(string cell, string? order, string expected)
+    {
+        ListRow row = AmountList.Parse(
+            Encoding.UTF8.GetBytes($"to;amount;key;date\nbob;1;k;{cell}\n"), ListLayout.Deposits,
+            new ListOptions { DateOrder = order }, ListLedger.Empty).Rows.Single();
+
+        (row.Error ?? $"{row.Entry!.Date:O}").Should().Match(expected);
+    }
+}

@@ -1,0 +1,50 @@
+using Blockchain.Payments;
+
+namespace Blockchain.Tests.Mandates;
+
+/// <summary>A single collection of 4.50 fails, and its payer then sends money by hand.</summary>
+public sealed class RetryDoubtTests
+{
+    [Theory]
+    [InlineData("dues", "t club 5 Dues", true)]
+    [InlineData("dues", "t club 5 shirt", false)]
+    [InlineData("dues", "t club 3 dues; t club 2 dues", false)]
+    [InlineData("", "t club 5", false)]
+    public async Task A_transfer_that_covers_it_and_has_its_memo_holds_it(string memo, string sent, bool isHeld)
+    {
+        await using Club club = await StartAsync(memo, sent);
+
+        string output = await club.RunAsync("club", Retry(memo), exit: isHeld ? 1 : 0, json: true);
+
+        output.Should().Contain(isHeld ? "collection-held" : "warning: this may have been paid by hand");
+        (await club.Site.BalancesAsync()).Should().EndWith(isHeld ? "ann 5.00" : "ann 0.50");
+    }
+
+    [Fact]
+    public async Task Any_other_transfer_is_a_doubt()
+    {
+        await using Club club = await StartAsync("dues", "t club 1");
+
+        (await club.RunAsync("club", $"{Retry("dues")} --strict", exit: 1, json: true))
+            .Should().ContainAll("collection-held", "ann has sent you 1.00");
+        (await club.Api("club").Awaiting(api => api.CollectAsync(new("ann", "4.50", "dues") { Strict = true }, "may"))
+            .Should().ThrowAsync<Refit.ApiException>()).Which.Content.Should().Contain("collection-held");
+        (await club.RunAsync("club", Retry("dues"), exit: 1, answer: "n"))
+            .Should().Match("warning: this may have been paid by hand*4.50*anyway?*not confirmed*");
+        (await club.RunAsync("club", "collect ann 1 --key june", answer: "n")).Should().NotContain("anyway?");
+        await club.RunAsync("club", Retry("dues"), answer: "y");
+
+        (await club.Site.BalancesAsync()).Should().EndWith("ann 3.50");
+    }
+
+    private static string Retry(string memo) => $"collect ann 4.50 {memo} --key may";
+
+    private static async Task<Club> StartAsync(string memo, string sent)
+    {
+        Club club = await Club.StartAsync("club", "ann");
+        await club.RunAsync("ann", "allow club 0");
+        await club.RunAsync("club", Retry(memo), exit: 1);
+        await club.RunAsync("ann", $"{sent}; allow club 50");
+        return club;
+    }
+}
