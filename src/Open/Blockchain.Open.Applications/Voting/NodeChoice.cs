@@ -1,4 +1,5 @@
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 using Blockchain.Open.Applications.Nodes;
@@ -6,6 +7,7 @@ using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Node.Http;
+using Blockchain.Open.Node.Store;
 
 namespace Blockchain.Open.Applications.Voting;
 
@@ -35,10 +37,10 @@ internal sealed class NodeChoice(string nodes, NetworkPin network)
     public async Task UseAsync(Uri address, CancellationToken cancellation) =>
         _isForeign = !await new RunningNodes(nodes).HasAsync(address, cancellation);
 
-    /// <summary>Checks that the default node is the one that ran last, and is on the command's network. Any other
-    /// would lack that node's blocks and peers, and mine a private chain.</summary>
+    /// <summary>Checks that the default node is on the command's network, and has the blocks of the node that ran
+    /// last. Otherwise it would mine a private chain.</summary>
     /// <exception cref="HttpRequestException">The command's node has stopped, and may come back.</exception>
-    /// <exception cref="CliException">Another node ran last.</exception>
+    /// <exception cref="CliException">Another node ran last, and the default one cannot replace it.</exception>
     public void EnsureDefaultNetwork()
     {
         string own = NetworkNumbers.FolderFor(nodes, NetworkParameters.Local);
@@ -48,7 +50,8 @@ internal sealed class NodeChoice(string nodes, NetworkPin network)
             : null;
         NetworkParameters parameters = (last is null ? null : NetworkNumbers.Remembered(last.FullName))
             ?? NetworkParameters.Open(NetworkParameters.Local);
-        bool isOwn = parameters.Name == NetworkParameters.Local && (last is null || last.Name == Path.GetFileName(own));
+        bool isLocal = parameters.Name == NetworkParameters.Local;
+        bool isOwn = isLocal && (last is null || last.Name == Path.GetFileName(own) || HasChainOf(own, last.FullName));
         if (network.First is { } first
             && (_isForeign || !isOwn || NodeAccess.NetworkOf(first) != Genesis.Of(parameters).Hash))
         {
@@ -58,11 +61,35 @@ internal sealed class NodeChoice(string nodes, NetworkPin network)
 
         if (!isOwn)
         {
+            string reason = isLocal
+                ? "the default node may lack blocks of the last one"
+                : $"the last one was on network '{PlainText.Line(parameters.Name)}'";
             throw new CliException(
                 ExitCode.Unreachable,
-                $"no node is running, and the last one was on network '{PlainText.Line(parameters.Name)}'. Start it "
-                    + $"again with 'blockchain node --name {last!.Name}' and its other options, or start the default "
-                    + $"node with 'blockchain node --network {NetworkParameters.Local} --mine'.");
+                $"no node is running, and {reason}. Start it again with 'blockchain node --name {last!.Name}' and its "
+                    + "other options, or start the default node with "
+                    + $"'blockchain node --network {NetworkParameters.Local} --mine'.");
+        }
+    }
+
+    // A common tip implies a common genesis block, and so the same network.
+    private static bool HasChainOf(string folder, string other)
+    {
+        if (!StoppedNode.IsOne(folder) || !StoppedNode.IsOne(other))
+        {
+            return false;
+        }
+
+        try
+        {
+            using StoppedNode ours = StoppedNode.Open(folder);
+            using StoppedNode theirs = StoppedNode.Open(other);
+            BlockHash tip = theirs.Read().Last().Hash;
+            return ours.Read().Any(block => block.Hash == tip);
+        }
+        catch (Exception fault) when (fault is StoreFaultException or IntegrityException)
+        {
+            return false;
         }
     }
 

@@ -5,6 +5,8 @@ using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Chain;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Node;
+using Blockchain.Open.Node.Store;
+using Blockchain.Open.Tests.Node;
 using Blockchain.Tests;
 
 namespace Blockchain.Open.Tests.Applications.Voting;
@@ -14,6 +16,7 @@ public sealed class NodeChoiceTests : IDisposable
 {
     private static readonly NetworkParameters Default = NetworkParameters.Open(NetworkParameters.Local);
     private static readonly NetworkParameters Chosen = Default with { SpacingSeconds = 77 };
+    private static readonly NetworkParameters Easy = HostedNode.Easy with { Name = NetworkParameters.Local };
     private readonly TemporaryFolder _nodes = new();
     private readonly NetworkPin _pin = new();
 
@@ -33,6 +36,28 @@ public sealed class NodeChoiceTests : IDisposable
 
         Ran("node", Default, hoursAgo: 0);
         Start.Should().NotThrow("the default node ran last");
+    }
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(1)]
+    public async Task The_default_node_replaces_one_whose_blocks_it_has(int height)
+    {
+        Mined("node", height: 2, hoursAgo: 2);
+        Mined("second", height, hoursAgo: 1);
+
+        Start.Should().NotThrow();
+        await PinAsync(Easy);
+        Start.Should().NotThrow();
+    }
+
+    [Fact]
+    public void A_node_with_blocks_that_the_default_node_lacks_is_not_replaced()
+    {
+        Mined("node", height: 1, hoursAgo: 2);
+        Mined("second", height: 2, hoursAgo: 1);
+
+        Start.Should().Throw<CliException>().WithMessage("*may lack blocks*'blockchain node --name second'*");
     }
 
     [Fact]
@@ -70,11 +95,28 @@ public sealed class NodeChoiceTests : IDisposable
         await _pin.CheckAsync(node, default);
     }
 
+    private void Mined(string name, int height, int hoursAgo)
+    {
+        Block tip = Genesis.Of(Easy);
+        using (NodeStore store = NodeStore.Open(_nodes.File(name), tip))
+        {
+            for (int next = 1; next <= height; next++)
+            {
+                tip = BlockMaker.Make(tip.Hash, next, []);
+                store.Commit([new StoreChange.PutBlock(tip, next, true)]);
+            }
+
+            store.Close();
+        }
+
+        Ran(name, Easy, hoursAgo);
+    }
+
     private void Ran(string name, NetworkParameters network, int hoursAgo)
     {
         string folder = Directory.CreateDirectory(_nodes.File(name)).FullName;
         NetworkNumbers.Remember(new NodeOptions { Parameters = network, Folder = folder });
         DateTime written = TimeProvider.System.GetUtcNow().UtcDateTime.AddHours(-hoursAgo);
-        File.SetLastWriteTimeUtc(Directory.GetFiles(folder)[0], written);
+        Array.ForEach(Directory.GetFiles(folder), file => File.SetLastWriteTimeUtc(file, written));
     }
 }
