@@ -52,7 +52,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
             return new ImportDto(
                 body.DryRun, [.. plan.Members.Select(member => Describe(member, body.DryRun))],
                 list.Rows.Sum(row => row.Balance.Minor / 100m).ToString("0.00", CultureInfo.InvariantCulture),
-                [.. list.Notes], warnings, folder)
+                [.. list.Notes, .. NoteMissingAllowances(list, added)], warnings, folder)
             {
                 Remarks = list.Columns.RemarkLines,
                 Doubts = ListErrors.Lines(list.Doubts),
@@ -60,6 +60,12 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
             };
         }
     }
+
+    private static string[] NoteMissingAllowances(MemberList list, PlannedMember[] added) =>
+        added.Length > 0 && list.Rows.All(row => row.Allowance is null)
+            ? ["no row has an allowance, and collecting dues needs one. After the import, only 'allow', run as the "
+                + "member, can add it."]
+            : [];
 
     private static Snapshot TakeSnapshot(BankProcess bank) => new(
         [

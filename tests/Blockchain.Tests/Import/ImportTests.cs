@@ -41,6 +41,21 @@ public sealed class ImportTests
     }
 
     [Fact]
+    public async Task An_import_without_allowances_notes_that_dues_need_one()
+    {
+        await using Site site = await Site.StartAsync();
+        const string Bare = "name,balance\nclub,0\nann,20\n";
+
+        (await site.ImportAsync(Club.Members, "--dry-run")).Notes.Should().BeEmpty();
+        (await site.ImportAsync(Bare, "--dry-run")).Notes.Should().ContainMatch("*allowance*dues*");
+        ImportDto done = await site.ImportAsync(Bare);
+
+        done.Notes.Should().ContainMatch("*allowance*dues*");
+        done.Warnings.Should().BeEmpty();
+        (await site.ImportAsync(Bare)).Notes.Should().BeEmpty("nobody is added");
+    }
+
+    [Fact]
     public async Task A_row_that_the_ledger_contradicts_refuses_the_whole_list()
     {
         await using Site site = await Site.StartAsync(options => options.Tls = false);
