@@ -34,6 +34,7 @@ public static class NewKeyVerb
                 NameNotice.WarnIfMistyped(root, client);
                 await KeyReplacement.RunAsync(root, client!, address, context.Stopping);
                 Console.Out.WriteLine($"{client} has a new key. The old key is no longer valid.");
+                Console.Out.WriteLine("Earlier backups and recovery texts no longer work. Save a new backup now.");
                 return ExitCode.Done;
             });
     }

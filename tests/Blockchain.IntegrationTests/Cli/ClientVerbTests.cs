@@ -188,6 +188,7 @@ public sealed class ClientVerbTests : IAsyncLifetime
 
         renamed.Errors.Should().Contain("rotated out");
         replaced.ExitCode.Should().Be(0, replaced.ToString());
+        replaced.Output.Should().Contain("backups and recovery texts no longer work");
         paid.ExitCode.Should().Be(0, paid.ToString());
         paid.Output.Should().Contain("balance 9.00 -> 7.00").And.Contain("new key");
         stolen.ExitCode.Should().Be(1, stolen.ToString());
