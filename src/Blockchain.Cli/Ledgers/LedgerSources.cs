@@ -69,7 +69,7 @@ public static partial class LedgerSources
             Directory.Exists(text)
                 ? $"{text} holds no ledger. Specify a folder that contains {Database}, {Chain} or node.db, or its "
                     + "parent data folder."
-                : $"there is no folder, client, node or address '{text}'. Clients are looked for in "
+                : $"there is no file, folder, client, node or address '{text}'. Clients are looked for in "
                     + $"{folders.Clients}.");
     }
 

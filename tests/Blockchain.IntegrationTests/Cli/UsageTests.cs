@@ -103,7 +103,7 @@ public sealed class UsageTests
 
     [Theory]
     [InlineData("client --name a --name b --json", 2, "usage", "--name was given twice.")]
-    [InlineData("verify nowhere --json", 2, "usage", "there is no folder, client, node or address 'nowhere'.")]
+    [InlineData("verify nowhere --json", 2, "usage", "there is no file, folder, client, node or address 'nowhere'.")]
     [InlineData("wallet balance --json", 1, "failed", "there is no wallet 'default'")]
     public async Task With_json_what_ends_the_program_is_an_object_too(
         string line, int exitCode, string kind, string start)
