@@ -42,6 +42,7 @@ public sealed class CommandGrammarTests
         { "print chain", new Command.Chain(null) },
         { "print full last 3", new Command.Chain(3, true) },
         { "Print Chain 5", new Command.Chain(5) },
+        { "print blockchain", new Command.Chain(null) },
         { "print_chain", new Command.Chain(null) },
         { "print", new Command.Chain(null) },
         { "print last 7", new Command.Chain(7) },

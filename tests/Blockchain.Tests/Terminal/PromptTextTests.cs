@@ -99,6 +99,23 @@ public sealed class PromptTextTests
         }
     }
 
+    [Fact]
+    public async Task Print_full_folds_membership_blocks_only_at_a_prompt_and_without_a_count()
+    {
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
+        await network.MemberAsync("alice");
+        ClientHost bob = await network.MemberAsync("bob");
+        await SmallNetwork.PayAsync(bob, 1, 100, "tea");
+
+        string folded = await RunAsync(bob, "p full");
+        string whole = await RunAsync(bob, "p full", atPrompt: false);
+
+        int transfer = whole.IndexOf("Block 7:  TRANSFER", StringComparison.Ordinal);
+        folded.Should().Be("Blocks 0-6:  7 membership blocks; 'print full 8' shows them\n" + whole[transfer..]);
+        whole.Should().ContainAll("Block 0:  VIEW", "name='alice'");
+        (await RunAsync(bob, "print full 8")).Should().Be(whole);
+    }
+
     private static async Task<string> RunAsync(ClientHost client, string line, bool atPrompt = true)
     {
         List<string> lines = [];

@@ -27,7 +27,7 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
         long shown = Math.Min(Math.Min(last ?? (full ? MaxBlocks : DefaultBlocks), MaxBlocks), count);
         List<StoredBlock> blocks = await ReadAsync(count - shown, shown);
         List<string> lines = full
-            ? [.. blocks.SelectMany((block, i) => Whole(ToDto(block), i + 1 < blocks.Count ? blocks[i + 1] : null))]
+            ? [.. Whole(blocks, folds: columns is not null && last is null)]
             : columns is not null ? [.. ChainTable.Chain(blocks, await session.NamesAsync(), columns())]
             : [.. Table(blocks, await session.NamesAsync())];
         if (shown < count)
@@ -216,6 +216,20 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
 
     private static string Fields(SettingDto setting) =>
         $"setting={System.Text.Json.JsonSerializer.Serialize(setting, WireJson.Default.SettingDto)} ";
+
+    /// <param name="folds">Whether consecutive membership blocks share one line.</param>
+    private static IEnumerable<string> Whole(List<StoredBlock> blocks, bool folds)
+    {
+        return folds ? ChainTable.Fold(blocks).SelectMany(Folded) : blocks.SelectMany(Fields);
+
+        string[] Fields(StoredBlock block) =>
+            Whole(ToDto(block), blocks.ElementAtOrDefault((int)(block.Index + 1 - blocks[0].Index)));
+
+        string[] Folded(List<StoredBlock> run) => run is [var one]
+            ? Fields(one)
+            : [$"Blocks {run[0].Index}-{run[^1].Index}:  {run.Count} membership blocks; "
+                + $"'print full {blocks[^1].Index + 1 - run[0].Index}' shows them"];
+    }
 
     private static string[] Whole(BlockDto block, StoredBlock? next)
     {

@@ -74,7 +74,7 @@ internal static class ChainTable
         blocks.All(block => block.Settled) ? [] : ["* provisional: its hash changes if an earlier block arrives"];
 
     // Joining alternates VIEW and OPEN blocks, so a run includes both.
-    private static List<List<StoredBlock>> Fold(IEnumerable<StoredBlock> blocks)
+    public static List<List<StoredBlock>> Fold(IEnumerable<StoredBlock> blocks)
     {
         List<List<StoredBlock>> runs = [];
         foreach (StoredBlock block in blocks)

@@ -88,7 +88,7 @@ public static class CommandTable
         ]),
         ("Chain",
         [
-            new("print chain", ["print_chain", "print", "p", "chain"], "[full] [N|last N]",
+            new("print chain", ["print_chain", "print", "p", "chain", "print blockchain"], "[full] [N|last N]",
                 "show the chain, or its last N blocks", 3, ReadChain)
             {
                 Details = "'full' shows every field of every block.",
