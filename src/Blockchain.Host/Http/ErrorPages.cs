@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Blockchain.Core.Bytes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Diagnostics;
@@ -80,6 +81,8 @@ public static partial class ErrorPages
         BadHttpRequestException? bad, HttpRequest request, Func<HttpRequest, string?> expected) =>
         bad?.InnerException switch
         {
+            System.Text.Json.JsonException json when MissingFields().Match(json.Message) is { Success: true } fields =>
+                $"the body lacks {fields.Value}{(json.Path is null or "$" ? null : $", at {json.Path}")}.",
             System.Text.Json.JsonException { Path: { } path } json =>
                 $"the body is not the expected JSON, at {path} (line {json.LineNumber + 1}).",
             System.Text.Json.JsonException => "the body is not the expected JSON.",
@@ -89,6 +92,10 @@ public static partial class ErrorPages
             _ => (expected(request) ?? PageQuery.Explain(request.Query["from"], request.Query["limit"])
                 ?? "the request cannot be read") + ".",
         };
+
+    // The exception has the names only in its message.
+    [GeneratedRegex(@"(?<=missing required properties[^']*)'\w+'(\W '\w+')*", RegexOptions.CultureInvariant)]
+    private static partial Regex MissingFields();
 
     [LoggerMessage(Level = LogLevel.Error, Message = "A request for {Path} failed")]
     private static partial void LogDefect(ILogger logger, Exception fault, string path);

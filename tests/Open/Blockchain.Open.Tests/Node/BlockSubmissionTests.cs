@@ -93,6 +93,21 @@ public sealed class BlockSubmissionTests : IDisposable
         (await PostAsync(node, Hex(good))).Status.Should().Be(HttpStatusCode.OK);
     }
 
+    [Theory]
+    [InlineData("/blocks/", "hex")]
+    [InlineData("/records", "data")]
+    public async Task A_body_without_a_required_field_is_told_its_name(string route, string field)
+    {
+        await using HostedNode node = await HostedNode.StartAsync(1, _folder.Path);
+        using HttpClient http = new() { BaseAddress = node.Host.Address };
+        using StringContent body = new("""{"height":1}""", null, "application/json");
+
+        using HttpResponseMessage response = await http.PostAsync(route, body);
+
+        response.StatusCode.Should().Be(HttpStatusCode.BadRequest);
+        (await response.Content.ReadAsStringAsync()).Should().Contain($"the body lacks '{field}'");
+    }
+
     private static string? Spoil(Block good, string fault) => fault switch
     {
         "reward" => Hex(BlockMaker.Make(First, 1, [], rewardUnits: 1)),
