@@ -46,7 +46,7 @@ internal sealed class DepositOverlap
             .ToLookup(each => (each.Deposit.To, each.Deposit.Amount, each.Date), each => each.Deposit);
         List<SharedRow> shared = [.. MatchBy(rows, row => (row.Account, row.Amount, row.Date), MatchDated)];
         HashSet<int> matched = [.. shared.Select(each => each.Row.Line)];
-        IEnumerable<DatedRow> others = rows.Where(row => !matched.Contains(row.Line));
+        IEnumerable<DatedRow> others = rows.Where(row => !matched.Contains(row.Line) && !row.IsReturned);
         shared.AddRange(MatchBy(others, row => (row.Account, row.Amount, null), MatchUndated));
         return [.. shared.OrderBy(each => each.Row.Line)];
 
@@ -77,7 +77,8 @@ internal sealed class DepositOverlap
         HashSet<string> listed = MemosOf(rows.Select(row => row.Memo));
         HashSet<string> booked = MemosOf(deposits.Select(each => each.Memo));
         HashSet<string> keyed = MemosOf(deposits.Where(each => each.PaymentKey.Length > 0).Select(each => each.Memo));
-        return rows.OrderBy(row => (!keyed.Contains(row.Memo), !IsLikely(row), !booked.Contains(row.Memo)))
+        return rows
+            .OrderBy(row => (!keyed.Contains(row.Memo), !IsLikely(row), row.IsReturned, !booked.Contains(row.Memo)))
             .Zip(
                 deposits.OrderBy(each => !listed.Contains(each.Memo)),
                 (row, deposit) => new SharedRow(row, deposit, IsDated: true) { IsLikely = IsLikely(row) });
@@ -88,7 +89,11 @@ internal sealed class DepositOverlap
 }
 
 /// <summary>A row that is not booked under its own key, and has a value date.</summary>
-internal sealed record DatedRow(int Line, int Account, string Name, Money Amount, string Memo, DateOnly Date);
+internal sealed record DatedRow(int Line, int Account, string Name, Money Amount, string Memo, DateOnly Date)
+{
+    /// <summary>Whether the list takes it back. It is in doubt anyway, so a deposit is saved for another row.</summary>
+    public bool IsReturned { get; init; }
+}
 
 /// <summary>A row, and the earlier deposit that it may repeat.</summary>
 internal sealed record SharedRow(DatedRow Row, Transfer Earlier, bool IsDated)

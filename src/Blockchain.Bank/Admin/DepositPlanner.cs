@@ -69,13 +69,18 @@ internal sealed class DepositPlanner
         Errors.ThrowIfAny(planner._checker.Errors);
         string[] notes = [.. list.Notes, .. DescribeRepeats(list), .. planner.Screen(list, overlap, body.Strict)];
         string? objection = await service.ReadAsync(bank => FormatGuard.FindObjection(bank, planner._format), cancel);
-        string[] warnings = ListErrors.Lines(planner._checker.Warnings.Concat(list.Warnings));
+
+        // The caller books the rows, and every release of it stops at a warning and asks about a remark.
+        bool stops = new DoubtPolicy(body.Strict, Attendance.Unattended).Action == DoubtAction.Stop;
+        string[]? doubts = stops ? null : ListErrors.Lines(planner._checker.Doubts);
+        string[] warnings = ListErrors.Lines(planner._checker.Warnings.Concat(list.Warnings)
+            .Concat(stops ? planner._checker.Doubts.Select(doubt => doubt.Message) : []));
         return new DepositListDto(
             DryRun: true, [.. planner._rows], planner._total.ToString("0.00", CultureInfo.InvariantCulture),
             notes, objection is null ? warnings : [.. warnings, objection])
         {
-            Remarks = list.Columns.RemarkLines,
-            Doubts = ListErrors.Lines(planner._checker.Doubts),
+            Remarks = [.. list.Columns.RemarkLines, .. doubts ?? []],
+            Doubts = doubts,
         };
     }
 
@@ -89,8 +94,13 @@ internal sealed class DepositPlanner
     private List<string> Screen(AmountList list, DepositOverlap? overlap, bool isStrict)
     {
         HashSet<string> repeated = [.. _rows.Where(row => row.Status != RowStates.Ready).Select(row => row.Key)];
-        List<string> notes = [];
-        foreach (ListDoubt doubt in list.Doubts.Concat(Review(overlap?.Find(_dated, repeated) ?? [], isStrict)))
+        HashSet<int> returned = [.. list.Doubts.SelectMany(doubt => doubt.Rows)];
+        List<DatedRow> dated =
+            _dated.ConvertAll(row => returned.Contains(row.Line) ? row with { IsReturned = true } : row);
+        List<string> notes = isStrict && _rows.Exists(row => row is { Status: RowStates.Ready, Date: null })
+            ? ["rows without a date are not compared with earlier deposits. Choose one with --column date=HEADING."]
+            : [];
+        foreach (ListDoubt doubt in list.Doubts.Concat(Review(overlap?.Find(dated, repeated) ?? [], isStrict)))
         {
             if (!isStrict || doubt.Rows is [])
             {

@@ -54,7 +54,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
                 list.Rows.Sum(row => row.Balance.Minor / 100m).ToString("0.00", CultureInfo.InvariantCulture),
                 [.. list.Notes, .. NoteMissingAllowances(list, added)], warnings, folder)
             {
-                Remarks = list.Columns.RemarkLines,
+                Remarks = [.. list.Columns.RemarkLines, .. ListErrors.Lines(list.Doubts) ?? []],
                 Doubts = ListErrors.Lines(list.Doubts),
                 Links = body.DryRun ? null : invitations.Links,
             };

@@ -63,7 +63,8 @@ internal sealed record ListRequest(
         string[]? remarks, string[]? doubts, string[] warnings, IEnumerable<string> states, Func<string[]> plan,
         string verb)
     {
-        Array.ForEach(remarks ?? [], Console.Notices.WriteLine);
+        // The bank repeats its doubts among the remarks, for older callers.
+        Array.ForEach(Array.FindAll(remarks ?? [], line => doubts?.Contains(line) != true), Console.Notices.WriteLine);
         bool wouldBook = warnings is [] && states.Contains(RowStates.Ready);
         if (doubts is [_, ..])
         {

@@ -33,7 +33,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         ListHeader header = HeaderSearch.Find(text, layout, options);
         (List<CsvRecord> titles, List<CsvRecord> all, List<CsvRecord> totals) = Split(text, header);
         RequireHeadings(header, titles, ledger);
-        RequireAmounts(header, titles, all);
+        RequireAmounts(header, titles, all, ledger);
         RowReader reader = new(header, isAssumed, ledger, all);
         List<CsvRecord> kept = RowFilter.Apply(header, all, reader.IsDamaged);
         List<CsvRecord> opposite = RowFilter.Opposite(header, all);
@@ -109,19 +109,22 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
     }
 
     // If the position of the amounts holds text, the last row is taken for the headings, and the others for titles.
-    private static void RequireAmounts(ListHeader header, List<CsvRecord> titles, List<CsvRecord> rows)
+    private static void RequireAmounts(
+        ListHeader header, List<CsvRecord> titles, List<CsvRecord> rows, ListLedger ledger)
     {
         if (header is { IsInferred: true, IsInFile: true } && rows is []
-            && (LooksLikeRow(header.Record) || titles.Count(LooksLikeRow) > 1))
+            && ListHeader.Fold(header.Record[header.Amount]) != header.Layout.Amount
+            && (HasAmount(header.Record) || titles.Count(title => HasAmount(title) && HasAccount(title)) > 1))
         {
             throw new InvalidDataException(
                 $"no row has an amount in column {header.Amount + 1}; line {header.Line} has "
                     + $"'{FieldText.Excerpt(header.Record[header.Amount])}' there. Check the positions.");
         }
 
-        bool LooksLikeRow(CsvRecord record) => record[header.Amount].Any(char.IsLetter)
-            && record.Cells.Length >= header.Record.Cells.Length
-            && record.Cells.Any(cell => cell.Any(char.IsAsciiDigit) && !cell.Any(char.IsLetter) && cell[0] != '#');
+        static bool HasAmount(CsvRecord record) => record.Cells.Any(HeaderSearch.IsAmount);
+
+        bool HasAccount(CsvRecord record) =>
+            record.Cells.Any(cell => !ListLedger.IsNumber(cell) && ledger.NameOf(cell) is not null);
     }
 
     // A title such as "Balance;100.00" looks like the first row.

@@ -80,7 +80,7 @@ internal static class HeaderSearch
     private static (int, int) Rank(ListHeader row) =>
         (-row.Named.Count(column => MemberCells.ValueOf(row.Record[column]) is null), row.Record.Line);
 
-    private static bool IsAmount(string cell) => cell.Any(char.IsAsciiDigit) && MemberCells.ValueOf(cell) is not null;
+    public static bool IsAmount(string cell) => cell.Any(char.IsAsciiDigit) && MemberCells.ValueOf(cell) is not null;
 
     // A comma loses a tie, because it may be the decimal separator.
     private static ListSample MostRegular(ListSample[] samples) => samples.MaxBy(sample => (

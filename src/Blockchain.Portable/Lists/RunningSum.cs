@@ -37,12 +37,14 @@ internal sealed class RunningSum
         _above += _section;
     }
 
-    /// <summary>What the current total may be if it counts rows of the opposite sign: the net sum, the turnover, or
-    /// the sum of those rows alone.</summary>
-    public IEnumerable<decimal> CombinedWith(RunningSum opposite) =>
+    /// <summary>What the current total may be if it counts rows of the opposite sign: the net sum or the turnover.
+    /// </summary>
+    /// <param name="isAlone">False if the list has another total, so that this one may count only those rows.</param>
+    public IEnumerable<decimal> CombinedWith(RunningSum opposite, bool isAlone) =>
         from sums in ((decimal Own, decimal Other)[])
             [(_above, opposite._above), (_section, opposite._section), (_all, opposite._all)]
         where sums.Other != 0
-        from sum in (decimal[])[Math.Abs(sums.Own - sums.Other), sums.Own + sums.Other, sums.Other]
+        let net = Math.Abs(sums.Own - sums.Other)
+        from sum in (decimal[])[net, sums.Own + sums.Other, isAlone ? net : sums.Other]
         select sum;
 }

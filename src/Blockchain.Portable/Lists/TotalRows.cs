@@ -35,15 +35,13 @@ internal static partial class TotalRows
             from row in opposite
             where !IsOne(header, row) || IsUnlabeled(header, row)
             select (row.Line, Math.Abs(MemberCells.ValueOf(row[header.Amount]) ?? 0)));
-        bool countsLeftOut = false;
         foreach (CsvRecord total in totals)
         {
             kept.Advance(total.Line);
             leftOut.Advance(total.Line);
             decimal[] readings = Readings(header.AmountOf(total));
             decimal[] sums = kept.Candidates;
-            countsLeftOut = readings.Intersect(kept.CombinedWith(leftOut)).Any();
-            if (!countsLeftOut && !readings.Any(sums.Contains))
+            if (!readings.Intersect(sums.Concat(kept.CombinedWith(leftOut, isAlone: totals.Count == 1))).Any())
             {
                 yield return new ListRow(total.Line, null, string.Create(
                     CultureInfo.InvariantCulture,
@@ -51,7 +49,7 @@ internal static partial class TotalRows
             }
         }
 
-        if (kept.Count > 0 && kept.Count < transfers.Count && !countsLeftOut)
+        if (kept.Count > 0 && kept.Count < transfers.Count)
         {
             yield return new ListRow(
                 transfers[kept.Count].Line, null,

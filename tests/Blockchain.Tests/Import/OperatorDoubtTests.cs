@@ -32,7 +32,7 @@ public sealed class OperatorDoubtTests
         string before = await site.BalancesAsync();
 
         (await RunAsync(site, "n", words)).Should().Match($"*READY*warning: *{doubt}*anyway?*not confirmed*");
-        (await RunAsync(site, "y", [.. words, "--strict"])).Should().Match($"warning: *{doubt}*does not accept*");
+        (await RunAsync(site, "y", [.. words, "--strict"])).Should().ContainAll(doubt, "--yes").And.NotContain("?");
         (await RunAsync(site, "n", [.. words, "--dry-run"])).Should().Match($"warning: *{doubt}*dry run*");
         (await site.BalancesAsync()).Should().Be(before);
 
@@ -124,6 +124,33 @@ public sealed class OperatorDoubtTests
     }
 
     [Fact]
+    public async Task A_returned_payment_does_not_use_up_a_deposit_by_hand()
+    {
+        await using Site site = await StartAsync();
+        await site.AdminAsync("deposit", "bob", "10", "dues");
+
+        await DepositAsync(
+            site, "date,to,amount\n2020-01-05,bob,10\n2020-01-06,bob,-10\n2020-01-08,bob,10",
+            "--key", "jan", "--sign", "positive", "--strict");
+
+        (await site.BalancesAsync()).Should().EndWith("bob 10.00");
+    }
+
+    [Fact]
+    public async Task A_caller_that_does_not_know_doubts_finds_them_among_the_remarks_or_warnings()
+    {
+        await using Site site = await StartAsync();
+        string[] options = ["--column", "to=Account number", "--dry-run"];
+
+        DepositListDto lenient = await DepositAsync(site, "Account number,amount,key\n2,1,a", options);
+        DepositListDto strict = await DepositAsync(site, "Account number,amount,key\n2,1,a", [.. options, "--strict"]);
+
+        lenient.Remarks.Should().ContainSingle().And.Equal(lenient.Doubts).And.Equal(strict.Warnings);
+        strict.Doubts.Should().BeNull();
+        strict.Notes.Should().ContainMatch("rows without a date are not compared*");
+    }
+
+    [Fact]
     public async Task A_single_deposit_follows_the_same_rule()
     {
         await using Site site = await StartAsync();
@@ -174,7 +201,7 @@ public sealed class OperatorDoubtTests
             AdminReply reply = await site.AdminAsync(console, words);
             return screen + string.Join('\n', reply.Lines);
         }
-        catch (CliException error)
+        catch (Exception error) when (error is CliException or ApiException)
         {
             return screen + error.Message;
         }

@@ -15,6 +15,7 @@ public sealed class SignedListTests : IDisposable
     [Theory]
     [InlineData("Suma Example;7,00;")]
     [InlineData("Suma Example;2,00;")]
+    [InlineData("Total Fitness;0,50;dues")]
     [InlineData(";7,00;Total dues 2026")]
     public async Task An_outgoing_row_does_not_turn_a_payment_into_a_total(string row)
     {
@@ -62,7 +63,9 @@ public sealed class SignedListTests : IDisposable
     [InlineData("2026-05-01;bob;2,00;rent\n2026-05-02;carol;3,00;dues", false)]
     [InlineData("Date;Who;Sum;Text\n2026-05-01;bob;2,00;rent", false)]
     [InlineData("2026-05-01;bob;2,00;rent\n2026-05-02;carol;3,00;dues\nend;of;this;file", false)]
+    [InlineData("5 Jan 2026;bob;2.00 EUR;rent", false)]
     [InlineData("Date;Who;Sum;Text", true)]
+    [InlineData("Account;12345678;;Checking\nPeriod;2026;;January\nDate;Who;Text;Sum", true)]
     [InlineData("Balance;100,00;as of;May\nDate;Who;Sum;Text", true)]
     public async Task Wrong_positions_are_an_error_but_an_empty_statement_is_not(string csv, bool isEmpty)
     {

@@ -1,5 +1,3 @@
-using Blockchain.Payments;
-
 namespace Blockchain.Tests.Mandates;
 
 /// <summary>A single collection of 4.50 fails, and its payer then sends money by hand.</summary>

@@ -6,10 +6,10 @@ using Blockchain.Host.Terminal;
 namespace Blockchain.Client.Prompt;
 
 /// <summary>The part of a command that runs where the user is. The client that carries it out may be another process,
-/// so it answers a doubt with <see cref="Unconfirmed"/>, and the command is sent again once the user agrees.</summary>
+/// so it answers a doubt with <see cref="Needed"/>, and the command is sent again once the user agrees.</summary>
 internal static class Confirmation
 {
-    private const string Kind = "unconfirmed";
+    private const string Unconfirmed = "unconfirmed";
 
     /// <param name="run">Runs a command, given the text to append to what was typed.</param>
     /// <param name="dialog">Null if nobody is there to ask.</param>
@@ -28,10 +28,11 @@ internal static class Confirmation
     public static async Task<Reply> AskAsync(Func<Attendance, Task<Reply>> run, ListDialog dialog, string question)
     {
         Reply reply = await run(Attendance.Attended);
-        return reply.Json is ProblemDto { Type: ProblemTypes.Prefix + Kind } && await dialog.ConfirmAsync(question)
-            ? await run(Attendance.Confirmed)
-            : reply;
+        return reply.Json is ProblemDto { Type: ProblemTypes.Prefix + Unconfirmed }
+            && await dialog.ConfirmAsync(question)
+                ? await run(Attendance.Confirmed)
+                : reply;
     }
 
-    public static Reply Unconfirmed(string message) => Reply.Error(ExitCode.Failed, Kind, message);
+    public static Reply Needed(string message) => Reply.Error(ExitCode.Failed, Unconfirmed, message);
 }

@@ -109,7 +109,7 @@ internal sealed class ListCommand(ClientApplication app, Action<string>? notice,
 
             Tell([Summary(plan)]);
             string advice = pay.Attendance == Attendance.Attended ? "" : " If these are the right accounts, add --yes.";
-            return Confirmation.Unconfirmed($"{pay.File} was not confirmed; {nothing}{advice}");
+            return Confirmation.Needed($"{pay.File} was not confirmed; {nothing}{advice}");
         }
 
         if (result.IsPending)

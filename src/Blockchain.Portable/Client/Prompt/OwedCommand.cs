@@ -56,7 +56,7 @@ internal sealed class OwedCommand(ClientApplication app, Action<string>? notice,
 
         return JsonNode.Parse(plan.JsonText)?["warnings"] is JsonArray { Count: > 0 }
             && !await dialog.ConfirmAsync("collect anyway?")
-                ? Confirmation.Unconfirmed("the retry was not confirmed; nothing was collected.")
+                ? Confirmation.Needed("the retry was not confirmed; nothing was collected.")
                 : await run(retry, string.Empty);
     }
 

@@ -212,7 +212,7 @@ internal sealed class TransferCommand(ClientApplication app, Action<string>? not
 
         notice?.Invoke($"{wording.Of(preview.Transfer)}{Replies.Details(preview.Transfer)}");
         return action == DoubtAction.Ask
-            ? Confirmation.Unconfirmed("the command was not confirmed; nothing was booked.")
+            ? Confirmation.Needed("the command was not confirmed; nothing was booked.")
             : Reply.Error(ExitCode.Failed, "refused", "--strict does not accept a doubt; nothing was booked.");
     }
 
