@@ -7,6 +7,8 @@ namespace Blockchain.Tests.Tidy;
 /// <summary>Which project may use which, and that no folders use each other in a circle.</summary>
 public sealed partial class ArrowTests
 {
+    private const string Protocol = "src/Blockchain.Core/Protocol";
+
     private static readonly Dictionary<string, string[]> Arrows = new()
     {
         ["Blockchain.Core"] = [],
@@ -106,6 +108,26 @@ public sealed partial class ArrowTests
             .Should().BeEmpty("each of these folders uses one that uses it");
     }
 
+    [Fact]
+    public void Neither_half_of_the_protocol_names_a_type_of_the_other()
+    {
+        Source[] bank = ProtocolHalf("Bank", "BankProcess", "BankState", "DurableBalances", "Presence");
+        Source[] client = ProtocolHalf(
+            "Client", "ClientProcess", "ClientState", "CatchUp", "IntentBook", "LinkSet", "OwnRequest", "PeerLink");
+
+        Mentions(bank, client).Concat(Mentions(client, bank)).Should().BeEmpty("the halves exchange only messages");
+
+        static IEnumerable<string> Mentions(Source[] half, Source[] other) => half.SelectMany(file => other
+            .SelectMany(each => each.Declares).Where(file.Mentions).Select(type => $"{file.Path} names {type}"));
+    }
+
+    /// <param name="onTop">Its files that are not in its folder.</param>
+    private static Source[] ProtocolHalf(string folder, params string[] onTop) =>
+    [
+        .. Sources().Where(file => file.Path.StartsWith($"{Protocol}/{folder}/", StringComparison.Ordinal)),
+        .. onTop.Select(name => Read($"{Protocol}/{name}.cs")),
+    ];
+
     private static bool IsInSolution(string project) => Path.GetFileName(project) != "Blockchain.Browser.csproj";
 
     // Host brings its portable half with it.
@@ -123,8 +145,9 @@ public sealed partial class ArrowTests
         uses.TryGetValue(from, out HashSet<string>? next)
             && next.Any(other => other == goal || (seen.Add(other) && Reaches(uses, other, goal, seen)));
 
-    private static IEnumerable<Source> Sources() =>
-        Repository.Files("src", "*.cs").Select(path => new Source(path, File.ReadAllText(Repository.PathOf(path))));
+    private static IEnumerable<Source> Sources() => Repository.Files("src", "*.cs").Select(Read);
+
+    private static Source Read(string path) => new(path, File.ReadAllText(Repository.PathOf(path)));
 
     private static string AssemblyNameOf(string project)
     {
@@ -150,6 +173,8 @@ public sealed partial class ArrowTests
         // A public type cannot change its namespace, so these folders differ from theirs.
         private static readonly Dictionary<string, string> ReleasedNamespaces = new()
         {
+            [$"{Protocol}/Bank"] = "Blockchain.Core.Protocol",
+            [$"{Protocol}/Client"] = "Blockchain.Core.Protocol",
             ["src/Blockchain.Portable/AccountPage"] = "Blockchain.Cli.Member",
             ["src/Blockchain.Portable/Backup"] = "Blockchain.Cli.Operations",
             ["src/Blockchain.Portable/Lists"] = "Blockchain.Host.Csv",
@@ -184,6 +209,8 @@ public sealed partial class ArrowTests
 
         /// <summary>Whether the file uses a type of a folder that it sees.</summary>
         public bool Names(string type, string folder) =>
-            (Sees.Contains(folder) || Parent(Folder) == folder) && _words.Contains(type);
+            (Sees.Contains(folder) || Parent(Folder) == folder) && Mentions(type);
+
+        public bool Mentions(string type) => _words.Contains(type);
     }
 }
