@@ -18,7 +18,7 @@ internal static class MembershipEndpoints
 {
     /// <summary>How long a join may take: a view must reach the disk, and a bank that started again first hears its
     /// members.</summary>
-    private static readonly TimeSpan JoinPatience = TimeSpan.FromSeconds(12);
+    private static readonly TimeSpan JoinPatience = TimeSpan.FromMilliseconds(HostTiming.JoinTimeoutMs);
 
     /// <summary>Adds the routes.</summary>
     public static void MapMembership(this IEndpointRouteBuilder app)

@@ -4,7 +4,6 @@ namespace Blockchain.Core.Protocol;
 /// power does not close its links.</summary>
 internal sealed class BankMonitor
 {
-    private const int DefaultLeaseMs = 3_000;
     private const int HeartbeatsPerLease = 4;
     private const int MaxPeriodMs = 500;
     private const int RelaxedPeriodMs = 5_000;
@@ -14,7 +13,7 @@ internal sealed class BankMonitor
     private const int MaxInferredMs = 1_000;
 
     private readonly DelayEstimate _delay = new();
-    private int _leaseMs = DefaultLeaseMs;
+    private int _leaseMs = HostTiming.DefaultLeaseMs;
     private int _unanswered;
     private long? _askedMs;
     private long? _tickMs;

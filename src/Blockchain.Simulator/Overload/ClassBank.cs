@@ -10,9 +10,6 @@ namespace Blockchain.Simulator.Overload;
 /// <summary>Hosts a <see cref="BankProcess"/> on a shared machine, with a reliable disk and network.</summary>
 internal sealed class ClassBank
 {
-    private const int LeaseMs = 3_000;
-    private const int TickMs = 50;
-    private const int MaxTickStepMs = 250;
     private const int FlushMs = 2;
 
     private readonly PublicKey _key = SimulatedSignatures.KeyOf("the bank");
@@ -31,10 +28,11 @@ internal sealed class ClassBank
     {
         _machine = machine;
         Process = new BankProcess(
-            new BankState(new LedgerState(), _key, new Money(1_000), LeaseMs, index => _blocks[(int)index]),
+            new BankState(
+                new LedgerState(), _key, new Money(1_000), HostTiming.DefaultLeaseMs, index => _blocks[(int)index]),
             SimulatedSignatures.Instance);
         Loop = new Machine.EventLoop(machine);
-        Loop.Repeat(TickMs, Costs.Tick, Tick);
+        Loop.Repeat(HostTiming.BankTickMs, Costs.Tick, Tick);
     }
 
     public BankProcess Process { get; }
@@ -78,7 +76,7 @@ internal sealed class ClassBank
     // As in the real host, time during which the bank did not run is not counted against leases.
     private void Tick()
     {
-        _clockMs += Math.Min(_machine.NowMs - _tickedMs, MaxTickStepMs);
+        _clockMs += Math.Min(_machine.NowMs - _tickedMs, HostTiming.MaxBankTickStepMs);
         _tickedMs = _machine.NowMs;
         Step(new BankInput.Tick(_clockMs, _tickedMs));
     }
@@ -128,6 +126,10 @@ internal sealed class ClassBank
                     Evictions += _members.Count(id => !Process.Ledger.IsMember(id) && !_retiring.Remove(id));
                     _members = [.. Process.Ledger.Members];
                     break;
+                case BankOutput.Disconnect or BankOutput.Tell:
+                    break;
+                default:
+                    throw new NotSupportedException($"{output.GetType().Name} is not simulated");
             }
         }
     }

@@ -11,9 +11,6 @@ namespace Blockchain.Simulator.Overload;
 internal sealed class ClassClient(
     string name, Machine machine, ClassBank bank, IReadOnlyDictionary<string, ClassClient> directory, bool follows)
 {
-    private const int TickMs = 100;
-    private const int RedialMs = 100;
-
     private readonly Machine.EventLoop _loop = new(machine);
     private readonly Pacing _pacing = Pacing.ForDials(follows);
     private readonly Dictionary<int, ClassClient> _peers = [];
@@ -37,7 +34,8 @@ internal sealed class ClassClient(
     public bool HasPaid { get; private set; }
 
     public void Start(long startupUs) => _loop.Post(
-        startupUs, () => _loop.Repeat(TickMs, Costs.Tick, () => Step(new ClientInput.Tick(machine.NowMs))));
+        startupUs,
+        () => _loop.Repeat(HostTiming.ClientTickMs, Costs.Tick, () => Step(new ClientInput.Tick(machine.NowMs))));
 
     public void Pay(TransferId id, int to) =>
         Post(Costs.HttpCall, new ClientInput.Submit(id, to, new Money(1), string.Empty, machine.NowMs));
@@ -79,7 +77,7 @@ internal sealed class ClassClient(
                 _isBankUp = false;
                 bank.Disconnect(Process.Id);
                 Post(Costs.Message, new ClientInput.BankDisconnected());
-                machine.After(RedialMs, () => DialBank(link));
+                machine.After(HostTiming.FirstRedialMs, () => DialBank(link));
                 break;
             case ClientOutput.Connect connect:
                 KeepPeers(connect.Peers);
@@ -94,6 +92,11 @@ internal sealed class ClassClient(
             case ClientOutput.Tell { Event: ClientEvent.Settled settled }:
                 HasPaid = settled.Block.Outcome == Outcome.Success;
                 break;
+            case ClientOutput.ToBank or ClientOutput.CompareCheckpoints or ClientOutput.Tell:
+            case ClientOutput.Store or ClientOutput.StoreCheckpoint or ClientOutput.ForgetIntent:
+                break;
+            default:
+                throw new NotSupportedException($"{output.GetType().Name} is not simulated");
         }
     }
 

@@ -11,11 +11,7 @@ namespace Blockchain.Simulator.Overload;
 /// of round trips are those of the real host without TLS.</summary>
 internal sealed class Phone(string name, Machine machine, ClassBank bank, int roundTripMs, Action<ClientEvent> tell)
 {
-    private const int TickMs = 100;
-    private const int IdleTickMs = 1_000;
-    private const int RedialMs = 100;
-    private const int DialTimeoutMs = 3_000;
-    private const int JoinTimeoutMs = 12_000;
+    // How long .NET keeps an unused HTTP connection by default.
     private const int IdleConnectionMs = 60_000;
 
     // TCP, the WebSocket upgrade and the challenge. The proof and the welcome take one more.
@@ -53,7 +49,7 @@ internal sealed class Phone(string name, Machine machine, ClassBank bank, int ro
     {
         if (timer == _timer)
         {
-            machine.After(_isIdle ? IdleTickMs : TickMs, () => Tick(timer));
+            machine.After(_isIdle ? HostTiming.IdleClientTickMs : HostTiming.ClientTickMs, () => Tick(timer));
             Step(new ClientInput.Tick(machine.NowMs));
         }
     });
@@ -71,7 +67,7 @@ internal sealed class Phone(string name, Machine machine, ClassBank bank, int ro
         {
             _isIdle = Process.IsIdle;
             int timer = ++_timer;
-            machine.After(_isIdle ? IdleTickMs : 0, () => Tick(timer));
+            machine.After(_isIdle ? HostTiming.IdleClientTickMs : 0, () => Tick(timer));
         }
 
         if (!_hasDialed && Process.Id > 0)
@@ -94,7 +90,7 @@ internal sealed class Phone(string name, Machine machine, ClassBank bank, int ro
                     bank.Join(join.Request, reply);
 
                     // As in the real host, a bank that is serving ends a long wait by asking for another join.
-                    machine.After(JoinTimeoutMs, () => reply(new ClientInput.JoinFailed(
+                    machine.After(HostTiming.JoinTimeoutMs, () => reply(new ClientInput.JoinFailed(
                         bank.Process.Phase == BankPhase.Serving ? JoinRefusal.Repeated : null)));
                 });
                 break;
@@ -102,10 +98,10 @@ internal sealed class Phone(string name, Machine machine, ClassBank bank, int ro
                 Call(reply => bank.Fetch(fetch.From, reply));
                 break;
             case ClientOutput.Fetch:
-                machine.After(DialTimeoutMs, () => Post(Costs.Message, new ClientInput.FetchFailed()));
+                FailDial(new ClientInput.FetchFailed());
                 break;
             case ClientOutput.CompareCheckpoints { Peer.Id: var peer }:
-                machine.After(DialTimeoutMs, () => Post(Costs.Message, new ClientInput.PeerCheckpoint(peer, null)));
+                FailDial(new ClientInput.PeerCheckpoint(peer, null));
                 break;
             case ClientOutput.RedialBank when _link is { } link:
                 _idleConnections.Clear();
@@ -122,8 +118,16 @@ internal sealed class Phone(string name, Machine machine, ClassBank bank, int ro
             case ClientOutput.Tell happened:
                 tell(happened.Event);
                 break;
+            case ClientOutput.ToBank or ClientOutput.RedialBank or ClientOutput.Connect:
+            case ClientOutput.Store or ClientOutput.StoreCheckpoint or ClientOutput.ForgetIntent:
+                break;
+            default:
+                throw new NotSupportedException($"{output.GetType().Name} is not simulated");
         }
     }
+
+    private void FailDial(ClientInput failure) =>
+        machine.After(HostTiming.ConnectTimeoutMs, () => Post(Costs.Message, failure));
 
     private void Up(Action atBank) => machine.After(roundTripMs / 2, atBank);
 
@@ -165,7 +169,7 @@ internal sealed class Phone(string name, Machine machine, ClassBank bank, int ro
         {
             _link = null;
             Step(new ClientInput.BankDisconnected());
-            machine.After(RedialMs, Dial);
+            machine.After(HostTiming.FirstRedialMs, Dial);
         }
     }
 

@@ -31,8 +31,8 @@ internal sealed partial class ClientService(
     private const int MostEvents = 4 * Limits.PendingTransfers;
 
     // The shortest time that the process reckons with is 250 ms.
-    private static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan IdleTickEvery = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan TickEvery = TimeSpan.FromMilliseconds(HostTiming.ClientTickMs);
+    private static readonly TimeSpan IdleTickEvery = TimeSpan.FromMilliseconds(HostTiming.IdleClientTickMs);
 
     private readonly TaskCompletionSource<string> _endpoint = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly HeldRequest _held = new(options.Value.Hold, inbox, bank, time);

@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Blockchain.Core.Bytes;
+using Blockchain.Core.Protocol;
 using Blockchain.Host.Keys;
 
 namespace Blockchain.Host.Http;
@@ -18,7 +19,7 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
     /// <summary>How the right of an invitation is brought (RFC 6750).</summary>
     internal const string Scheme = "Bearer";
 
-    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromMilliseconds(HostTiming.ConnectTimeoutMs);
 
     /// <summary>Whether the server itself has published the address, which then cannot be http by mistake.</summary>
     internal bool IsSchemeKnown { get; init; }

@@ -1,3 +1,5 @@
+using Blockchain.Core.Protocol;
+
 namespace Blockchain.Host.Links;
 
 /// <summary>How long to wait before dialling again: 100 ms, doubling to 2 s, and from the start after a
@@ -5,7 +7,7 @@ namespace Blockchain.Host.Links;
 /// <param name="longest">The longest wait, when that is not 2 s.</param>
 public sealed class Backoff(TimeProvider time, TimeSpan? longest = null)
 {
-    private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(HostTiming.FirstRedialMs);
     private readonly TimeSpan _longest = longest ?? TimeSpan.FromSeconds(2);
     private TimeSpan _next = Shortest;
 
