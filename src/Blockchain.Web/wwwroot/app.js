@@ -1,11 +1,11 @@
 // One document serves all pages; the address says which.
-import { control, followLecture, lecture, onLecture } from "./class.js";
+import { control, followLecture, lecture, onLecture } from "./lecture/class.js";
 import { $ } from "./dom.js";
-import { JOIN_KEY, offerJoining } from "./join.js";
+import { JOIN_KEY, offerJoining } from "./lecture/join.js";
 import { listenForKeys } from "./keys.js";
-import { LOBBY_KEY, offerLobby } from "./lobby.js";
+import { LOBBY_KEY, offerLobby } from "./lecture/lobby.js";
 import { about, canAct, keepKey, learn } from "./server.js";
-import { VOTE_KEY } from "./vote.js";
+import { VOTE_KEY } from "./lecture/vote.js";
 
 const PAGES = {
     "": ["Live", "./live.js"],

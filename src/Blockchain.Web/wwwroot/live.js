@@ -1,13 +1,13 @@
 // The ledger as it runs, or a file of steps.
-import { control, lecture, onLecture } from "./class.js";
+import { control, lecture, onLecture } from "./lecture/class.js";
 import { controls, raceButton } from "./controls.js";
 import { $, count, disc, h, payment, show, tellStatus } from "./dom.js";
 import { Feed } from "./feed.js";
-import { tellJoined } from "./join.js";
+import { tellJoined } from "./lecture/join.js";
 import { mask, maskText } from "./member/names.js";
 import { PLAYER_KEYS, Player } from "./player.js";
 import { Processes } from "./processes.js";
-import { RaceView } from "./race.js";
+import { RaceView } from "./lecture/race.js";
 import { Run } from "./run.js";
 import { about, canAct, getLines } from "./server.js";
 import { stepCaption } from "./steps.js";

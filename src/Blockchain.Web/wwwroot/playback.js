@@ -41,7 +41,7 @@ const isSlide = ({ script, lanes }) => script !== undefined || lanes !== undefin
 
 /**
  * @param {Content} content
- * @param {import("./vote.js").VotingRoom} [room] The class that answers its question.
+ * @param {import("./lecture/vote.js").VotingRoom} [room] The class that answers its question.
  * @param {(message: any) => void} [onMessage] Called when an arrow is clicked.
  * @returns {Player | NodesPlayer}
  */
@@ -67,7 +67,7 @@ export function play(content, room, onMessage) {
  * A clicker stops there, and goes through those before it steps on.
  * @param {Player | NodesPlayer} player
  * @param {import("./quiz.js").Lesson} lesson
- * @param {import("./vote.js").VotingRoom} [room]
+ * @param {import("./lecture/vote.js").VotingRoom} [room]
  * @returns {OnStory}
  */
 function askAtThisMoment(player, lesson, room) {

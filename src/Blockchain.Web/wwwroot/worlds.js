@@ -6,7 +6,7 @@ import { onKeys } from "./keys.js";
 import { play, playbackLayout } from "./playback.js";
 import { PLAYER_KEYS } from "./player.js";
 import { about, get, getLines } from "./server.js";
-import { findRoom } from "./vote.js";
+import { findRoom } from "./lecture/vote.js";
 
 export const keys = [...PLAYER_KEYS.filter(([key]) => key !== "Esc"), ["L", "next lesson"]];
 

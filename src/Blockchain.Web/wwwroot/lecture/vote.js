@@ -1,9 +1,9 @@
 // The room's answers to the question on the projector: first only their number, and then their distribution.
 import { control, lecture, onLecture } from "./class.js";
-import { count, h, show } from "./dom.js";
-import { onKeys } from "./keys.js";
-import { letterOf } from "./quiz.js";
-import { canAct } from "./server.js";
+import { count, h, show } from "../dom.js";
+import { onKeys } from "../keys.js";
+import { letterOf } from "../quiz.js";
+import { canAct } from "../server.js";
 
 export const VOTE_KEY = ["A", "ask the room again"];
 const SHOWN_ROUNDS = 2;
@@ -44,7 +44,7 @@ class Room {
         return this.#vote?.isOpen === true && !this.#fault;
     }
 
-    /** Puts a question on the phones, or takes the last one off. @param {import("./quiz.js").Lesson} [lesson] */
+    /** Puts a question on the phones, or takes the last one off. @param {import("../quiz.js").Lesson} [lesson] */
     ask(lesson) {
         this.#question = lesson && { text: lesson.question, choices: lesson.ballot ?? lesson.guesses };
         this.#send(lesson ? "show" : "withdraw");

@@ -1,6 +1,6 @@
 // The class of `ui --join`, as the projector sees it, and the lecturer's requests.
-import { hideNames, mask } from "./member/names.js";
-import { about, get, post } from "./server.js";
+import { hideNames, mask } from "../member/names.js";
+import { about, get, post } from "../server.js";
 
 /**
  * See Lecture.cs, Race.cs and Votes.cs.

@@ -1,9 +1,9 @@
 // The lecturer's dialog: who is in the class, who is on the stage, and the controls.
 import { NEW_CLASS, control, lecture, onLecture } from "./class.js";
-import { $, count, h, show, who } from "./dom.js";
-import { download } from "./export.js";
-import { onKeys } from "./keys.js";
-import { getFile } from "./server.js";
+import { $, count, h, show, who } from "../dom.js";
+import { download } from "../export.js";
+import { onKeys } from "../keys.js";
+import { getFile } from "../server.js";
 
 /** @typedef {import("./class.js").Student} Student */
 

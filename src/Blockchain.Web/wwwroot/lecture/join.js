@@ -1,7 +1,7 @@
 // The QR code and link with which a class joins (`ui --join`).
 import { NEW_CLASS, lecture, onLecture } from "./class.js";
-import { $, h, isTyping, show } from "./dom.js";
-import { get } from "./server.js";
+import { $, h, isTyping, show } from "../dom.js";
+import { get } from "../server.js";
 
 export const JOIN_KEY = ["J", "show or hide the code for joining"];
 const WAS_SHOWN = "join-code-shown";

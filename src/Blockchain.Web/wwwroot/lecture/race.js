@@ -1,9 +1,9 @@
 // A race of students: the countdown, and then its result until it is dismissed. The stage's race is played like a
 // lesson, with a question about its winner. A race of everyone has no diagram, because only the stage reports its steps.
 import { control } from "./class.js";
-import { count, h, list, ordinal, show, tokenChip, who } from "./dom.js";
-import { play, playbackLayout } from "./playback.js";
-import { canAct, getLines } from "./server.js";
+import { count, h, list, ordinal, show, tokenChip, who } from "../dom.js";
+import { play, playbackLayout } from "../playback.js";
+import { canAct, getLines } from "../server.js";
 import { findRoom } from "./vote.js";
 
 /**
@@ -33,7 +33,7 @@ function tellFirstTap(finishers) {
     return first.tappedMs === null ? "" : `${first.name} tapped first, and finished ${ordinal(finishers.indexOf(first) + 1)}.`;
 }
 
-/** @param {Finisher[]} finishers Two or more. @returns {import("./quiz.js").Lesson} */
+/** @param {Finisher[]} finishers Two or more. @returns {import("../quiz.js").Lesson} */
 function questionOn(finishers) {
     const [winner, ...others] = finishers;
     const choices = byTap(finishers);
@@ -53,7 +53,7 @@ function questionOn(finishers) {
 
 /**
  * @param {any[]} steps @param {number[]} lanes @param {(id: number) => string} nameOf @param {Finisher[]} finishers
- * @returns {import("./playback.js").Content}
+ * @returns {import("../playback.js").Content}
  */
 function stageRace(steps, lanes, nameOf, finishers) {
     // The recording opens with the bank's last view, whose step may be minutes old.
@@ -141,7 +141,7 @@ export class RaceView {
         this.#player?.close();
     }
 
-    /** @param {import("./playback.js").Content} content */
+    /** @param {import("../playback.js").Content} content */
     #play(content) {
         this.close();
         if (this.element.isConnected) {
