@@ -6,7 +6,12 @@ import { forget, recall } from "../member/last-known.js";
 import { isStorageBlocked, storeIfRoom } from "../member/storage.js";
 import { fetchFile } from "./download.js";
 import { haltedScreen } from "./halted.js";
-import { loadScripts, tellLoading } from "./start.js";
+
+/**
+ * @typedef {object} Loader What the start screen's script provides.
+ * @property {<T>(scripts: Promise<T>) => Promise<T>} loadScripts
+ * @property {(text: string, fraction?: number) => void} tellLoading
+ */
 
 const INVITATION = "invitation";
 const CLOSED = "closed";
@@ -157,7 +162,8 @@ function glance(body) {
     }
 }
 
-async function start() {
+/** @param {Loader} loader */
+async function start({ loadScripts, tellLoading }) {
     if (isStorageBlocked()) {
         return halt({ reason: "unavailable", detail: "" });
     }
@@ -219,6 +225,7 @@ async function start() {
     }
 }
 
-start().catch(error => halt(error.name === "DownloadError"
+/** @param {Loader} loader */
+export const run = loader => start(loader).catch(error => halt(error.name === "DownloadError"
     ? { reason: "download", detail: error.message }
     : { reason: "failed", detail: String(error) }));

@@ -8,7 +8,7 @@ const OUTDATED = "outdated";
 const sleep = milliseconds => new Promise(resolve => setTimeout(resolve, milliseconds));
 
 /** Updates the start screen, if it is still shown. @param {string} text @param {number} [fraction] */
-export function tellLoading(text, fraction) {
+function tellLoading(text, fraction) {
     document.querySelector("#loading p")?.replaceChildren(text);
     if (fraction !== undefined) {
         document.querySelector("#loading progress")?.setAttribute("value", `${fraction}`);
@@ -18,7 +18,7 @@ export function tellLoading(text, fraction) {
 /** Waits for scripts. A browser remembers a failed import until the page is reloaded, so a retry is a reload.
  * @template T @param {Promise<T>} scripts Rejects with a TypeError if a download fails, as `import` does.
  * @returns {Promise<T>} */
-export async function loadScripts(scripts) {
+async function loadScripts(scripts) {
     try {
         return await Promise.race([scripts, sleep(STALL_MS).then(() => Promise.reject(new TypeError("stalled")))]);
     } catch (error) {
@@ -57,9 +57,11 @@ async function reloadIfOutdated() {
 reloadIfOutdated().catch(console.warn);
 
 // The start screen is gone if check.js has found that this browser cannot run the client.
-loadScripts(document.querySelector("#loading") ? import("./main.js") : Promise.resolve({})).catch(error => {
-    document.querySelector("#loading progress")?.remove();
-    tellLoading(error.name === "DownloadError"
-        ? `${error.message} Reload the page to try again.`
-        : `This page needs a current browser. ${error}`);
-});
+if (document.querySelector("#loading")) {
+    loadScripts(import("./main.js")).then(main => main.run({ loadScripts, tellLoading })).catch(error => {
+        document.querySelector("#loading progress")?.remove();
+        tellLoading(error.name === "DownloadError"
+            ? `${error.message} Reload the page to try again.`
+            : `This page needs a current browser. ${error}`);
+    });
+}
