@@ -1,7 +1,7 @@
 namespace Blockchain.Core.Ledger;
 
-/// <summary>Rule 7: the check that every request passes before the bank appends it, whether it comes from the holder
-/// of the lock or from a client's chain during recovery.</summary>
+/// <summary>The apply rule: the check that every request passes before the bank appends it, whether it comes from the
+/// holder of the lock or from a client's chain during recovery.</summary>
 internal static class RequestAdmission
 {
     /// <summary>Why a request cannot come next; null if it can.</summary>

@@ -1,7 +1,7 @@
 namespace Blockchain.Core.Protocol;
 
-/// <summary>Schedules a client's heartbeats and decides when the bank is silent (rule 16): a bank that hangs or loses
-/// power does not close its links.</summary>
+/// <summary>Schedules a client's heartbeats and decides when the bank is silent: a bank that hangs or loses power does
+/// not close its links.</summary>
 internal sealed class BankMonitor
 {
     private const int HeartbeatsPerLease = 4;

@@ -38,7 +38,7 @@ public enum BankPhase
     /// takes.</summary>
     Gathering,
 
-    /// <summary>Takes back blocks that it has lost (rule 14).</summary>
+    /// <summary>Recovers blocks that it has lost.</summary>
     Restoring,
 
     /// <summary>Takes requests.</summary>

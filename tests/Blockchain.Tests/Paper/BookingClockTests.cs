@@ -5,7 +5,7 @@ using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Paper;
 
-/// <summary>Rule 17: which time the bank books.</summary>
+/// <summary>Which time the bank books.</summary>
 public sealed class BookingClockTests
 {
     private const long Day = 86_400_000;

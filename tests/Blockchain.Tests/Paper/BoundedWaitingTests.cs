@@ -6,7 +6,7 @@ using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Paper;
 
-/// <summary>Rule 22. One client needs a view to last for a while, and another comes and goes without pause.</summary>
+/// <summary>One client needs a view to last for a while, and another comes and goes without pause.</summary>
 public sealed class BoundedWaitingTests
 {
     private const int Slow = 2;

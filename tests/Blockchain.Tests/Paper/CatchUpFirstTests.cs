@@ -6,7 +6,7 @@ using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Paper;
 
-/// <summary>Rule 21. A client that cannot fetch stands for one in the middle of a long download.</summary>
+/// <summary>A client that cannot fetch stands for one in the middle of a long download.</summary>
 public sealed class CatchUpFirstTests
 {
     private const int Late = 3;

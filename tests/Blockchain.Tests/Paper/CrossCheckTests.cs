@@ -7,7 +7,7 @@ using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Paper;
 
-/// <summary>Rule 13 through the bank, between the followers 1 and 2.</summary>
+/// <summary>The heads rule through the bank, between the followers 1 and 2.</summary>
 public sealed class CrossCheckTests
 {
     private readonly TestNetwork _network = new(clients: 0);

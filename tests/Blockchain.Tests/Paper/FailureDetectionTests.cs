@@ -4,7 +4,7 @@ using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Paper;
 
-/// <summary>Rules 12 and 16 on a slow system.</summary>
+/// <summary>The silence and silent-bank rules on a slow system.</summary>
 public sealed class FailureDetectionTests
 {
     [Theory]

@@ -5,7 +5,7 @@ using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Paper;
 
-/// <summary>Rule 18, with the members 1 and 2 and the followers 3, 4 and 5.</summary>
+/// <summary>The followers rule, with the members 1 and 2 and the followers 3, 4 and 5.</summary>
 public sealed class FollowerTests
 {
     private readonly TestNetwork _network = new(clients: 2);

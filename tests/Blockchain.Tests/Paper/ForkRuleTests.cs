@@ -6,7 +6,7 @@ using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Paper;
 
-/// <summary>Rule 14: which checkpoints stop the bank, and what ends that.</summary>
+/// <summary>Which checkpoints stop the bank, and what ends that.</summary>
 public sealed class ForkRuleTests
 {
     private const int Divergence = 4;

@@ -6,7 +6,7 @@ using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Paper;
 
-/// <summary>Rule 20, in a round of the followers 2, 3 and 4, whose requests are in that order.</summary>
+/// <summary>Pipelining in a round of the followers 2, 3 and 4, whose requests are in that order.</summary>
 public sealed class PipeliningTests
 {
     private TestNetwork _network = null!;

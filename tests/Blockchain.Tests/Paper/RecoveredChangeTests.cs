@@ -6,7 +6,7 @@ using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Paper;
 
-/// <summary>Rule 14: keys and views that a restored bank gets back from its clients.</summary>
+/// <summary>Keys and views that a restored bank gets back from its clients.</summary>
 public sealed class RecoveredChangeTests
 {
     private readonly StoredBank _bank = new();

@@ -7,8 +7,8 @@ using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Paper;
 
-/// <summary>Rule 14: recovery stores only whole requests and view changes that a serving bank would accept. Bob
-/// supplies the blocks.</summary>
+/// <summary>Recovery stores only whole requests and view changes that a serving bank would accept. Bob supplies the
+/// blocks.</summary>
 public sealed class RecoveryAdmissionTests
 {
     private const int Bob = 2;

@@ -6,7 +6,7 @@ using Blockchain.Tests.Network;
 
 namespace Blockchain.Tests.Paper;
 
-/// <summary>Rule 19. Unless a test lets time pass, no timeout is involved.</summary>
+/// <summary>The rounds rule. Unless a test lets time pass, no timeout is involved.</summary>
 public sealed class RoundTests
 {
     private TestNetwork _network = null!;

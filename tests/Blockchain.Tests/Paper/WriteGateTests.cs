@@ -6,7 +6,7 @@ using static Blockchain.Core.Protocol.GateState;
 
 namespace Blockchain.Tests.Paper;
 
-/// <summary>Rule 14: each state of the write gate against each input.</summary>
+/// <summary>Each state of the write gate against each input.</summary>
 public sealed class WriteGateTests
 {
     private static readonly string[] Inputs =

@@ -1,8 +1,8 @@
 namespace Blockchain.Core.Protocol;
 
 /// <summary>
-/// Rule 21: tells from a client's reports on one link whether it has a long download ahead. Every transfer needs a
-/// reply from every member, so such a client stays out of the view.
+/// The catch-up-first rule: tells from a client's reports on one link whether it has a long download ahead. Every
+/// transfer needs a reply from every member, so such a client stays out of the view.
 /// </summary>
 /// <remarks>The ledger may grow faster than any fixed limit per round trip, so progress is measured in laps. A lap ends
 /// when the client reports every block that was durable at its start. After a quick one, the client keeps pace.

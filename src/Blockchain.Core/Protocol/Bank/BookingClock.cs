@@ -3,8 +3,8 @@ using Blockchain.Core.Ledger;
 namespace Blockchain.Core.Protocol;
 
 /// <summary>
-/// Rule 17: chooses the time of the bank's next block. Booking times never go backwards, so one block from a clock that
-/// is ahead would misdate every block until real time catches up.
+/// The booking-time rule: chooses the time of the bank's next block. Booking times never go backwards, so one block
+/// from a clock that is ahead would misdate every block until real time catches up.
 /// </summary>
 /// <remarks>A <em>leap</em> is wall-clock time that the bank did not see pass: since the ledger's last time at a start,
 /// or a jump while it runs. One client that agrees confirms a leap. Clients can never move the time past the bank's own

@@ -1,8 +1,8 @@
 namespace Blockchain.Core.Protocol;
 
-/// <summary>Decides when the bank considers a member failed (rule 12). Its timeouts grow while heartbeats from several
-/// clients arrive late, which indicates overload rather than failure. Sleep is not overload: it is a single silence,
-/// during which the others are on time.</summary>
+/// <summary>Decides when the bank considers a member failed (the silence rule). Its timeouts grow while heartbeats from
+/// several clients arrive late, which indicates overload rather than failure. Sleep is not overload: it is a single
+/// silence, during which the others are on time.</summary>
 internal sealed class FailureDetector(int leaseMs)
 {
     /// <summary>How long a broken link may take to come back. Clients try several times within it.</summary>

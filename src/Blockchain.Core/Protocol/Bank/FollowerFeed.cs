@@ -3,8 +3,8 @@ using Blockchain.Core.Messages;
 
 namespace Blockchain.Core.Protocol;
 
-/// <summary>Rule 18: keeps the followers informed, at a cost that does not depend on the number of transfers. They get
-/// only the latest head, checkpoint and view, a few times a second, and fetch the blocks themselves.</summary>
+/// <summary>Keeps the followers informed, at a cost that does not depend on the number of transfers. They get only the
+/// latest head, checkpoint and view, a few times a second, and fetch the blocks themselves.</summary>
 internal sealed class FollowerFeed(BankContext context, Roster roster, CommitLog log, ViewPublisher views)
 {
     private const long MinPeriodMs = 250;

@@ -6,9 +6,9 @@ namespace Blockchain.Core.Protocol;
 /// <summary>The followers that enter and leave the lock group with the next view.</summary>
 internal sealed record RoundPlan(IReadOnlyList<BankInput.Join> Entering, IReadOnlyList<int> Leaving);
 
-/// <summary>Rule 19: followers take turns in rounds of bounded size, so the cost of a payment does not depend on how
-/// many others want to pay. The view that admits the next round drops those that have had their turn, so it does not
-/// wait for a phone that has paid and gone to sleep. This class makes every change to a <see cref="Standing"/>.
+/// <summary>The rounds rule: followers take turns in rounds of bounded size, so the cost of a payment does not depend
+/// on how many others want to pay. The view that admits the next round drops those that have had their turn, so it does
+/// not wait for a phone that has paid and gone to sleep. This class makes every change to a <see cref="Standing"/>.
 /// </summary>
 internal sealed class FollowerLine(
     BankContext context, Roster roster, JoinQueue joins, JoinRules rules, WriteGate gate, CommitLog log,

@@ -2,8 +2,8 @@ using Blockchain.Core.Ledger;
 
 namespace Blockchain.Core.Protocol;
 
-/// <summary>Rule 20: the requests that were sent ahead, each until the bank has applied its predecessor. There is at
-/// most one per member, and a new view voids them all.</summary>
+/// <summary>For pipelining, holds the requests that were sent ahead, each until the bank has applied its predecessor.
+/// There is at most one per member, and a new view voids them all.</summary>
 internal sealed class HeldRequests(LedgerState ledger)
 {
     private readonly List<Held> _held = [];

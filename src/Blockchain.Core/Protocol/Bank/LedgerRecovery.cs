@@ -18,7 +18,7 @@ internal enum RecoveryProgress
 }
 
 /// <summary>
-/// Rule 14: recovers the blocks that a restored ledger lacks from the clients that hold them.
+/// The lost-blocks rule: recovers the blocks that a restored ledger lacks from the clients that hold them.
 /// </summary>
 /// <remarks>
 /// Blocks up to a checkpoint may come from anyone, because the bank signed their last hash. Later blocks are

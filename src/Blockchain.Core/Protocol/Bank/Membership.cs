@@ -4,9 +4,9 @@ using Blockchain.Core.Messages;
 
 namespace Blockchain.Core.Protocol;
 
-/// <summary>Rules 9 and 12: collects joins, departures, key rotations and the operator's orders, and appends the view
-/// that <see cref="ViewPlanner"/> makes of them. One view at a time is on its way to the disk, and changes that arrive
-/// meanwhile share the next.</summary>
+/// <summary>The view and silence rules: collects joins, departures, key rotations and the operator's orders, and
+/// appends the view that <see cref="ViewPlanner"/> makes of them. One view at a time is on its way to the disk, and
+/// changes that arrive meanwhile share the next.</summary>
 internal sealed class Membership(
     BankContext context, Roster roster, JoinQueue joins, JoinRules rules, WriteGate gate, CommitLog log,
     BankLedger writer, BookingClock clock, ViewPublisher views, FollowerLine line, Arrivals arrivals)
@@ -234,7 +234,7 @@ internal sealed class Membership(
         WantView($"{Ledger.Find(account)!.Name} has a new key");
     }
 
-    /// <summary>Rule 18: followers leave only when every member that was waiting has had its turn.</summary>
+    /// <summary>Followers leave only when every member that was waiting has had its turn.</summary>
     private bool IsPendingDue() =>
         _cause is not null && (_isUrgent || (ViewAgeMs >= RetireAfterMs && !line.IsTurnAwaited));
 

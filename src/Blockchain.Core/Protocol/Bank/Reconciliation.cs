@@ -4,9 +4,9 @@ using Blockchain.Core.Messages;
 
 namespace Blockchain.Core.Protocol;
 
-/// <summary>Rule 14: compares what clients hold with the ledger. A contradiction raises the alarm. Otherwise the
-/// <see cref="WriteGate"/> stays closed while <see cref="LedgerRecovery"/> fetches what a restored copy lacks.
-/// </summary>
+/// <summary>The lost-blocks rule: compares what clients hold with the ledger. A contradiction raises the alarm.
+/// Otherwise the <see cref="WriteGate"/> stays closed while <see cref="LedgerRecovery"/> fetches what a restored copy
+/// lacks.</summary>
 internal sealed class Reconciliation
 {
     private readonly BankContext _context;

@@ -4,7 +4,7 @@ using Blockchain.Core.Messages;
 
 namespace Blockchain.Core.Protocol;
 
-/// <summary>Appends members' requests (rule 7) and the operator's orders to the ledger.</summary>
+/// <summary>Appends members' requests (the apply rule) and the operator's orders to the ledger.</summary>
 internal sealed class Sequencer(
     BankContext context, Roster roster, WriteGate gate, CommitLog log, BankLedger writer, BookingClock clock,
     Membership membership, FollowerLine line, SuspensionRules suspensions, ProtocolRules rules)

@@ -1,7 +1,7 @@
 namespace Blockchain.Core.Protocol;
 
-/// <summary>Rule 22: every view voids the requests in flight, so joins may interrupt waiting members only
-/// rarely. Leaves are never delayed, but a client must join before it can leave again.</summary>
+/// <summary>The bounded-waiting rule: every view voids the requests in flight, so joins may interrupt waiting members
+/// only rarely. Leaves are never delayed, but a client must join before it can leave again.</summary>
 internal sealed class TurnGuard(BankContext context, Roster roster, FollowerLine line)
 {
     // At four seconds each, about as long as a class takes to join.

@@ -3,7 +3,7 @@ using Blockchain.Core.Bytes;
 namespace Blockchain.Core.Protocol;
 
 /// <summary>
-/// Decides when a bank that started on a stored ledger may append to it (rule 14, lost blocks). The ledger may lack
+/// Decides when a bank that started on a stored ledger may append to it (the lost-blocks rule). The ledger may lack
 /// blocks that clients have settled, and the first new block would make that a fork.
 /// </summary>
 /// <remarks>The states and their transitions are in <see cref="Become"/>, and each wait's exit condition is in

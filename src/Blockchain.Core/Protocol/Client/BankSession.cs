@@ -2,8 +2,7 @@ using Blockchain.Core.Messages;
 
 namespace Blockchain.Core.Protocol;
 
-/// <summary>A client's side of its link to the bank: the hello, the heartbeats, and redialing a silent bank (rule 16).
-/// </summary>
+/// <summary>A client's side of its link to the bank: the hello, the heartbeats, and redialing a silent bank.</summary>
 internal sealed class BankSession(ClientContext context, BankMonitor monitor, Replica replica, Enrollment enrollment)
 {
     private ToBank.Follow? _declared;
@@ -51,8 +50,8 @@ internal sealed class BankSession(ClientContext context, BankMonitor monitor, Re
         }
     }
 
-    /// <summary>Rule 21: a client that is far behind downloads the ledger before it is admitted. It reports its
-    /// progress at once, so that it does not fall behind again before the next heartbeat.</summary>
+    /// <summary>The catch-up-first rule: a client that is far behind downloads the ledger before it is admitted. It
+    /// reports its progress at once, so that it does not fall behind again before the next heartbeat.</summary>
     public void TrackDownload()
     {
         long settled = replica.Chain.SettledCount;

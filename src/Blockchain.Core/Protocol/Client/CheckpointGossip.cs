@@ -3,8 +3,8 @@ using Blockchain.Core.Messages;
 
 namespace Blockchain.Core.Protocol;
 
-/// <summary>Rule 13: shows this client's checkpoint to other clients, so that a bank cannot keep two ledgers unnoticed.
-/// A member uses its links. A follower has none, and calls one client at a time.</summary>
+/// <summary>The heads rule: shows this client's checkpoint to other clients, so that a bank cannot keep two ledgers
+/// unnoticed. A member uses its links. A follower has none, and calls one client at a time.</summary>
 internal sealed class CheckpointGossip(ClientContext context, Replica replica, Enrollment enrollment)
 {
     private const long PeriodMs = 5_000;

@@ -12,8 +12,8 @@ public sealed record WitnessKeys(Hash Seed, Func<Hash, Signature> Sign);
 /// <summary>Another account's signed hash of what was this client's last block, at most ten seconds earlier.</summary>
 public sealed record Testimony(int Witness, long Index, Hash Hash);
 
-/// <summary>Rule 13 for clients that cannot dial each other: challenges other clients through the bank, and answers
-/// theirs. The bank can withhold an answer, but cannot forge or replay one.</summary>
+/// <summary>The heads rule for clients that cannot dial each other: challenges other clients through the bank, and
+/// answers theirs. The bank can withhold an answer, but cannot forge or replay one.</summary>
 internal sealed class CrossCheck(ClientContext context, Replica replica, BankSession bank, ISignatureScheme signatures)
 {
     private const long PeriodMs = 5_000;

@@ -5,9 +5,9 @@ using static Blockchain.Core.Protocol.EnrollmentState;
 
 namespace Blockchain.Core.Protocol;
 
-/// <summary>Takes a client into and out of the lock group (rules 9 to 11). It joins, installs each view with a new
-/// <see cref="LockSession"/>, and leaves. A follower is in the group only while it has something to pay, and for a
-/// short time after, because every join costs a view (rule 18).</summary>
+/// <summary>Takes a client into and out of the lock group (the view, install and rejoin rules). It joins, installs each
+/// view with a new <see cref="LockSession"/>, and leaves. A follower is in the group only while it has something to
+/// pay, and for a short time after, because every join costs a view.</summary>
 internal sealed class Enrollment(
     ClientContext context, LamportClock clock, IntentBook intents, Replica replica, BankMonitor bank,
     Pipelining pipelining)
@@ -62,7 +62,8 @@ internal sealed class Enrollment(
 
     private bool WantsLock => !context.State.Follows || intents.Count > 0 || context.NowMs < _lingerUntilMs;
 
-    /// <summary>Without rule 11, a restarted client waits for the view that its earlier incarnation was in.</summary>
+    /// <summary>Without the rejoin rule, a restarted client waits for the view that its earlier incarnation was in.
+    /// </summary>
     private bool StaysInView => !context.Rules.HasFlag(ProtocolRules.Rejoin) && context.Id > 0 && View is null
         && !context.State.Follows;
 
@@ -162,7 +163,7 @@ internal sealed class Enrollment(
             return;
         }
 
-        // Rule 11: a view from before this incarnation's join is ignored.
+        // The rejoin rule: a view from before this incarnation's join is ignored.
         if (_state.JoinedEpoch is null || view.Epoch < _state.JoinedEpoch || view.Epoch < Latest?.Epoch)
         {
             return;
@@ -187,7 +188,7 @@ internal sealed class Enrollment(
         }
     }
 
-    /// <summary>Rule 10: a view is installed once its block is settled here.</summary>
+    /// <summary>The install rule: a view is installed once its block is settled here.</summary>
     /// <returns>Whether this call installed one.</returns>
     public bool TryInstall()
     {
@@ -247,7 +248,7 @@ internal sealed class Enrollment(
         }
     }
 
-    /// <summary>Rule 14: a bank that has lost this account asks those who join for its missing blocks.</summary>
+    /// <summary>A bank that has lost this account asks those who join for its missing blocks.</summary>
     public void OnForgotten()
     {
         // It has lost the views since then too, and no link will come up to show that.
@@ -275,8 +276,8 @@ internal sealed class Enrollment(
 
     private bool IsIn(ViewInfo view) => view.Members.Any(member => member.Id == context.Id);
 
-    /// <summary>Rule 11: two incarnations, such as a folder and its copy, cannot both be in a view. The earlier one
-    /// sees the other's address in its place, joins again, and is told that it is superseded.</summary>
+    /// <summary>The rejoin rule: two incarnations, such as a folder and its copy, cannot both be in a view. The earlier
+    /// one sees the other's address in its place, joins again, and is told that it is superseded.</summary>
     private bool HasOtherIncarnation(ViewInfo view) => context.Rules.HasFlag(ProtocolRules.Rejoin) && view.Members.Any(
         member => member.Id == context.Id && member.Endpoint.Length > 0 && member.Endpoint != context.State.Endpoint);
 

@@ -5,7 +5,7 @@ namespace Blockchain.Core.Protocol;
 
 /// <summary>Where a client stands with the lock group, with the data that exists only in that state.</summary>
 /// <param name="JoinedEpoch">The view that last admitted this incarnation. While it is null, the client ignores every
-/// view that does not answer a join (rule 11).</param>
+/// view that does not answer a join (the rejoin rule).</param>
 internal abstract record EnrollmentState(ClientPhase Phase, int? JoinedEpoch)
 {
     /// <summary>Asserts that <paramref name="next"/> may follow this state, and returns it.</summary>

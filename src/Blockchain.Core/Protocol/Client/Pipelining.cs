@@ -5,9 +5,9 @@ using Blockchain.Core.Messages;
 namespace Blockchain.Core.Protocol;
 
 /// <summary>
-/// Rule 20: once every other member has sent a later timestamp, no earlier request can arrive, so a request's place in
-/// the order is fixed. A follower then sends it to the bank at once, naming the request before it, instead of waiting a
-/// round trip for each RELEASE. Such a request never enters the critical section.
+/// Once every other member has sent a later timestamp, no earlier request can arrive, so a request's place in the order
+/// is fixed. A follower then sends it to the bank at once, naming the request before it, instead of waiting a round
+/// trip for each RELEASE. Such a request never enters the critical section.
 /// </summary>
 internal sealed class Pipelining(ClientContext context, CatchUp delays)
 {

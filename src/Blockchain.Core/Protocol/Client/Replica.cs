@@ -49,7 +49,8 @@ internal sealed class Replica(
     /// <summary>Whether it knows of a durable block that it has not settled.</summary>
     public bool IsBehind => CatchUp.Durable.Index >= Chain.SettledCount;
 
-    /// <summary>Whether it lacks so many blocks that the bank keeps it out of the view (rule 21).</summary>
+    /// <summary>Whether it lacks so many blocks that the bank keeps it out of the view (the catch-up-first rule).
+    /// </summary>
     public bool IsFarBehind => CatchUp.Durable.Index - Chain.SettledCount >= Limits.PushedBlocks;
 
     /// <summary>Whether the bank's history includes this chain. After a reconnect the bank must show that again,
@@ -127,7 +128,8 @@ internal sealed class Replica(
         TrySettle();
     }
 
-    /// <summary>Rule 13: two hashes for one index, both signed by the bank, prove that it keeps two ledgers.</summary>
+    /// <summary>The heads rule: two hashes for one index, both signed by the bank, prove that it keeps two ledgers.
+    /// </summary>
     public void OnPeerCheckpoint(int peer, Checkpoint checkpoint)
     {
         if (checkpoint == Checkpoint || !IsAuthentic(checkpoint))
