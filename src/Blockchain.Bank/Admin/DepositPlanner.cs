@@ -122,7 +122,7 @@ internal sealed class DepositPlanner
     private ListDoubt[] Review(List<SharedRow> shared, bool isStrict)
     {
         string advice = isStrict
-            ? string.Empty
+            ? " If a held row is a further payment, deposit it singly, with the key, date and memo in its row."
             : " If they are the same, add --strict, which holds such rows and deposits the rest. If they are further "
                 + "deposits, add --allow-similar.";
         ILookup<bool, SharedRow> byIsWarning = shared.ToLookup(each => each.IsLikely && !isStrict);

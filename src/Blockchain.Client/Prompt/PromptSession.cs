@@ -38,6 +38,7 @@ public sealed class PromptSession : IDisposable
             terminal, new LineHistory(historyPath), before => Complete(before), !OperatingSystem.IsWindows());
         _watch = new PromptWatch(session, _editor, time);
         _editor.Interrupted += Interrupt;
+        _editor.IsAsking = () => _question is not null;
     }
 
     /// <inheritdoc/>
@@ -191,6 +192,7 @@ public sealed class PromptSession : IDisposable
     {
         foreach (ReadResult read in CommandParser.Parse(line))
         {
+            cancellationToken.ThrowIfCancellationRequested();
             if (read.Warning is not null)
             {
                 _editor.Notice($"  warning: {read.Warning}");

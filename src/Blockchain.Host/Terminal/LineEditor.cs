@@ -51,6 +51,9 @@ public sealed class LineEditor
     /// <summary>Ctrl-C was pressed while no line was being read: whatever runs should stop.</summary>
     public event Action? Interrupted;
 
+    /// <summary>Whether the line answers a running command, which Ctrl-C then interrupts.</summary>
+    internal Func<bool> IsAsking { get; set; } = static () => false;
+
     /// <summary>Whether Ctrl-Z ended the reading.</summary>
     public bool IsSuspended { get; private set; }
 
@@ -261,6 +264,12 @@ public sealed class LineEditor
     private Outcome? DiscardOrLeave(bool quits)
     {
         _terminal.Write($"{ClearLine}{_prompt()}{_buffer.Text}^C\r\n");
+        if (IsAsking())
+        {
+            Interrupt();
+            return new Outcome(string.Empty);
+        }
+
         if (quits)
         {
             return new Outcome(null);

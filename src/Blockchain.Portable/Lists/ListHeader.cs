@@ -171,8 +171,9 @@ internal sealed class ListHeader
             ? Named.FirstOrDefault(column => HasHeading(column) && !_ignored.Contains(column), -1)
             : -1;
 
-        // 'name' stands in for 'to' only where there is no such column.
-        bool HasHeading(int column) => Layout.Canonical([_names[column], Layout.Required[0]])[0] == role;
+        // 'name' stands in for 'to' only where there is no such column. An amount may have a unit: Amount (EUR).
+        bool HasHeading(int column) => Layout.Canonical([_names[column], Layout.Required[0]])[0] == role
+            || (role == Layout.Amount && ColumnWords.Split(_names[column]).Contains(role));
     }
 
     public string HeadingOf(int column) => OneLine(Record[column]);

@@ -25,7 +25,8 @@ internal static class ReturnedRows
         yield return new ListDoubt(
             payment.Line,
             $"line {back.Line} may return this payment: it has {FieldText.Excerpt(back[header.Amount])} for the same "
-                + $"account, and {ListSyntax.Sign} leaves it out. If it does not, remove that line.{others}")
+                + "account, and is left out for its sign. If so, the payment must not be booked, or needs a refund if "
+                + $"it already is. If not, remove line {back.Line}.{others}")
         {
             Rows = [.. pairs.Select(pair => pair.Payment.Line)],
         };

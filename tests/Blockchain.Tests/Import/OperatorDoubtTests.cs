@@ -17,6 +17,7 @@ public sealed class OperatorDoubtTests
         },
         { "deposit", "Account number,amount,key\n2,1,a", "--column|to=Account number", "account 2 is ann" },
         { "deposit", "to;key;Balance;Amount\nann;a;1;7", "--column|amount=#3", "is 'Balance', and not from 'Amount'" },
+        { "deposit", "to;key;Balance;Amount (EUR)\nann;a;1;7", "--column|amount=#3", "not from 'Amount (EUR)'" },
         { "import", "name,Status\ncy,active\ndi,left", "--where|Status=active|--where|Status=new", "no row has" },
         { "import", "name;limit2;Balance\ncy;1;7", "--column|balance=#2", "and not from 'Balance'" },
     };

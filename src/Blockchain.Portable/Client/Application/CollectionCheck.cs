@@ -36,7 +36,8 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
             ? null
             : new(
                 RejectionCode.CollectionHeld,
-                $"{key} is held: {cause}. If that paid it, run 'owed forgive KEY'. If not, run 'collect --owed KEY'.");
+                $"{key} is held: {cause}. If that paid it, run 'owed forgive KEY', and collect any rest under a new "
+                    + "key. If not, run 'collect --owed KEY'.");
     }
 
     /// <summary>What the payer has sent since a collection failed; null for nothing.</summary>

@@ -99,7 +99,7 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
         Deposit($"--key {prefix}", "to,amount,memo,date", $"{row},2020-01-05");
 
     private static string Moved(string prefix, int balance) =>
-        Deposit($"--key {prefix} {Positions}", "Day,Who,Balance,Amount", $"2020-01-05,ann,{balance},10");
+        Deposit($"--key {prefix} {Positions}", "Day,Who,Balance,Amount", $"2020-01-05,ann,{balance}.00,10.00");
 
     private static string Signed(string prefix, params string[] rows) =>
         Deposit($"--key {prefix} {Statement}", ["to,amount,Day", .. rows]);
