@@ -107,7 +107,7 @@ public sealed class MistakeTests
         string.Join(", ", found).Should().Be(right, "it {0}", mistake);
     }
 
-    /// <summary>Mistakes that no world of two clients shows at this level.</summary>
+    /// <summary>Mistakes that only the random schedules find at this level.</summary>
     /// <param name="seed">The first that finds it; all are below 1000, so that the usual seeds do.</param>
     [ProgramTheory("python3", isLong: true)]
     // On links that keep their order it is harmless: clients enter in the order of their requests, so the same requests
@@ -116,7 +116,7 @@ public sealed class MistakeTests
         "takes out the least at a release", 22, "crash Progress 14",
         Release, "queue.remove(min(queue))\n        chain")]
     [InlineData(
-        "counts replies, and ignores clocks", 73, "loss Order 9",
+        "counts replies, and ignores clocks", 73, "loss Exclusion 18",
         Heard, Count, Later, Enough, Want, Anew, Clock, "clock + 1")]
     public void Some_mistakes_take_three_clients(string mistake, int seed, string fails, params string[] changes)
     {
