@@ -46,7 +46,7 @@ internal sealed class DepositOverlap
             .ToLookup(each => (each.Deposit.To, each.Deposit.Amount, each.Date), each => each.Deposit);
         List<SharedRow> shared = [.. MatchBy(rows, row => (row.Account, row.Amount, row.Date), MatchDated)];
         HashSet<int> matched = [.. shared.Select(each => each.Row.Line)];
-        IEnumerable<DatedRow> others = rows.Where(row => !matched.Contains(row.Line) && !row.IsReturned);
+        IEnumerable<DatedRow> others = rows.Where(row => !matched.Contains(row.Line));
         shared.AddRange(MatchBy(others, row => (row.Account, row.Amount, null), MatchUndated));
         return [.. shared.OrderBy(each => each.Row.Line)];
 
@@ -57,8 +57,15 @@ internal sealed class DepositOverlap
             .SelectMany(equal => match(equal, earlier[equal.Key]));
     }
 
-    // Money cannot have been booked before it arrived.
     private static IEnumerable<SharedRow> MatchUndated(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
+    {
+        SharedRow[] first = [.. MatchByDay(rows.Where(row => !row.IsReturned), deposits)];
+        IEnumerable<Transfer> left = deposits.ExceptBy(first.Select(each => each.Earlier.Id), each => each.Id);
+        return first.Concat(MatchByDay(rows.Where(row => row.IsReturned), left));
+    }
+
+    // Money cannot have been booked before it arrived.
+    private static IEnumerable<SharedRow> MatchByDay(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
     {
         Queue<DatedRow> open = new(rows.OrderBy(row => row.Date));
         foreach (Transfer deposit in deposits.OrderBy(each => each.UnixMs))
@@ -91,7 +98,7 @@ internal sealed class DepositOverlap
 /// <summary>A row that is not booked under its own key, and has a value date.</summary>
 internal sealed record DatedRow(int Line, int Account, string Name, Money Amount, string Memo, DateOnly Date)
 {
-    /// <summary>Whether the list takes it back. It is in doubt anyway, so a deposit is saved for another row.</summary>
+    /// <summary>Whether the list takes it back. It is in doubt anyway, so the other rows are matched first.</summary>
     public bool IsReturned { get; init; }
 }
 

@@ -46,6 +46,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         EqualRows equal = new(header, reader, all, kept, ledger);
         List<ListRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(row => equal.Mark(reader.Review(row)));
         ListRow[] damagedTotals = [.. CheckTotalsAreIntact(header, reader, ledger, totals)];
+        List<ListDoubt> doubts = [];
         ListRow[] results =
         [
             .. byIsMisplaced[true].Select(title =>
@@ -53,7 +54,9 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             .. FindMissedHeadings(header, transfers),
             .. columns.Conflicts.Select(conflict => new ListRow(header.Line, null, conflict.ToString())),
             .. header.Key < 0 ? DerivedKeys.Check(rows, reader.AmountsByKey(), ledger, allowSimilar) : rows,
-            .. damagedTotals is [] && checksTotals ? TotalRows.Check(header, totals, rows, opposite) : damagedTotals,
+            .. damagedTotals is [] && checksTotals
+                ? TotalRows.Check(header, totals, rows, opposite, doubts)
+                : damagedTotals,
         ];
         string?[] notes =
         [
@@ -74,7 +77,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             Columns = columns,
             Doubts = all.Count == 0 ? [] :
             [
-                .. unmatched.Doubts, .. UnusedColumns.FindMoved(header),
+                .. doubts, .. unmatched.Doubts, .. UnusedColumns.FindMoved(header),
                 .. ReturnedRows.Find(header, reader, ledger, transfers, opposite),
             ],
             Warnings = all.Count == 0 ? [] :

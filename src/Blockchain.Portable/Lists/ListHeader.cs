@@ -167,13 +167,16 @@ internal sealed class ListHeader
     public int FindDisplaced(string role)
     {
         int holder = At(role);
-        return _positional.Contains(holder) && !HasHeading(holder)
-            ? Named.FirstOrDefault(column => HasHeading(column) && !_ignored.Contains(column), -1)
+        return _positional.Contains(holder)
+            ? Named.FirstOrDefault(column => Fit(column) > Fit(holder) && !_ignored.Contains(column), -1)
             : -1;
 
         // 'name' stands in for 'to' only where there is no such column. An amount may have a unit: Amount (EUR).
-        bool HasHeading(int column) => Layout.Canonical([_names[column], Layout.Required[0]])[0] == role
-            || (role == Layout.Amount && ColumnWords.Split(_names[column]).Contains(role));
+        int Fit(int column)
+        {
+            bool hasWord = role == Layout.Amount && ColumnWords.Split(_names[column]).Contains(role);
+            return Layout.Canonical([_names[column], Layout.Required[0]])[0] == role ? 2 : Convert.ToInt32(hasWord);
+        }
     }
 
     public string HeadingOf(int column) => OneLine(Record[column]);

@@ -37,14 +37,12 @@ internal sealed class RunningSum
         _above += _section;
     }
 
-    /// <summary>What the current total may be if it counts rows of the opposite sign: the net sum or the turnover.
+    /// <summary>The sums of the rows above the current total, of its section and of the whole list.</summary>
+    public decimal[] Sums => [_above, _section, _all];
+
+    /// <summary>What the current total may be if it also counts rows of the opposite sign: the net sum or the turnover.
     /// </summary>
-    /// <param name="isAlone">False if the list has another total, so that this one may count only those rows.</param>
-    public IEnumerable<decimal> CombinedWith(RunningSum opposite, bool isAlone) =>
-        from sums in ((decimal Own, decimal Other)[])
-            [(_above, opposite._above), (_section, opposite._section), (_all, opposite._all)]
-        where sums.Other != 0
-        let net = Math.Abs(sums.Own - sums.Other)
-        from sum in (decimal[])[net, sums.Own + sums.Other, isAlone ? net : sums.Other]
-        select sum;
+    public IEnumerable<decimal> CombinedWith(RunningSum opposite) => Sums.Zip(opposite.Sums)
+        .Where(sums => sums.Second != 0)
+        .SelectMany(sums => (decimal[])[Math.Abs(sums.First - sums.Second), sums.First + sums.Second]);
 }

@@ -21,8 +21,10 @@ internal static partial class TotalRows
     /// <summary>An error for each total that is wrong, and for a transfer that the totals leave out.</summary>
     /// <param name="transfers">In the order of their lines.</param>
     /// <param name="opposite">The rows that <c>--sign</c> leaves out. A total may count them, or only them.</param>
+    /// <param name="doubts">Receives those that may be payments, as the result is enumerated.</param>
     public static IEnumerable<ListRow> Check(
-        ListHeader header, List<CsvRecord> totals, List<ListRow> transfers, List<CsvRecord> opposite)
+        ListHeader header, List<CsvRecord> totals, List<ListRow> transfers, List<CsvRecord> opposite,
+        List<ListDoubt> doubts)
     {
         // An unreadable row has its own error, and no sum is known.
         if (totals.Count == 0 || transfers.Exists(row => row.Entry is null))
@@ -41,11 +43,23 @@ internal static partial class TotalRows
             leftOut.Advance(total.Line);
             decimal[] readings = Readings(header.AmountOf(total));
             decimal[] sums = kept.Candidates;
-            if (!readings.Intersect(sums.Concat(kept.CombinedWith(leftOut, isAlone: totals.Count == 1))).Any())
+            if (readings.Intersect(sums.Concat(kept.CombinedWith(leftOut))).Any())
+            {
+                continue;
+            }
+
+            if (!readings.Intersect(leftOut.Sums.Where(sum => sum != 0)).Any())
             {
                 yield return new ListRow(total.Line, null, string.Create(
                     CultureInfo.InvariantCulture,
                     $"the total is {FieldText.Excerpt(total[header.Amount])}, but the rows add up to {sums[0]:0.00}."));
+            }
+            else if (totals.Count == 1 || kept.Count < transfers.Count)
+            {
+                doubts.Add(new ListDoubt(
+                    total.Line,
+                    "this row is read as the total of the rows that are left out. If it is a payment, name its "
+                        + "account."));
             }
         }
 

@@ -18,6 +18,7 @@ public sealed class OperatorDoubtTests
         { "deposit", "Account number,amount,key\n2,1,a", "--column|to=Account number", "account 2 is ann" },
         { "deposit", "to;key;Balance;Amount\nann;a;1;7", "--column|amount=#3", "is 'Balance', and not from 'Amount'" },
         { "deposit", "to;key;Balance;Amount (EUR)\nann;a;1;7", "--column|amount=#3", "not from 'Amount (EUR)'" },
+        { "deposit", "to;key;Fee amount;Amount\nann;a;1;7", "--column|amount=#3", "not from 'Amount'" },
         { "import", "name,Status\ncy,active\ndi,left", "--where|Status=active|--where|Status=new", "no row has" },
         { "import", "name;limit2;Balance\ncy;1;7", "--column|balance=#2", "and not from 'Balance'" },
     };
@@ -135,6 +136,8 @@ public sealed class OperatorDoubtTests
             "--key", "jan", "--sign", "positive", "--strict");
 
         (await site.BalancesAsync()).Should().EndWith("bob 10.00");
+        (await DepositAsync(site, "date,to,amount\n2020-01-05,bob,10\n2020-01-06,bob,-10", "--key", "x", "--sign", "+"))
+            .Doubts.Should().ContainMatch("*may return*").And.ContainMatch("*already has a deposit*");
     }
 
     [Fact]

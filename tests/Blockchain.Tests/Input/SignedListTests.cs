@@ -15,7 +15,6 @@ public sealed class SignedListTests : IDisposable
     [Theory]
     [InlineData("Suma Example;7,00;")]
     [InlineData("Suma Example;2,00;")]
-    [InlineData("Total Fitness;0,50;dues")]
     [InlineData(";7,00;Total dues 2026")]
     public async Task An_outgoing_row_does_not_turn_a_payment_into_a_total(string row)
     {
@@ -42,6 +41,17 @@ public sealed class SignedListTests : IDisposable
             $"to;amount\nbob;2,00\ncarol;-0,50\ncarol;3,00\n{totals}\n", "--sign + --key k --strict");
 
         (exit, _alice.Recorded.Length).Should().Be((0, 2), output);
+    }
+
+    [Theory]
+    [InlineData("carol;3,00\nTotal out;0,50")]
+    [InlineData("Total Fitness;0,50\ncarol;3,00\nTotal;5,00")]
+    public async Task A_row_that_equals_only_the_outgoing_ones_may_be_a_payment(string rows)
+    {
+        (int exit, string output) =
+            await _alice.PayAsync($"to;amount\nbob;2,00\ncarol;-0,50\n{rows}\n", "--sign + --key k");
+
+        (exit, _alice.Recorded.Length, output.Contains("If it is a payment")).Should().Be((0, 2, true), output);
     }
 
     [Fact]
