@@ -28,8 +28,8 @@ public sealed partial class OpenDemoTests : IDisposable
         result.Lines.Count(line => line.StartsWith("  ok     ", StringComparison.Ordinal)).Should().Be(5);
         result.Output.Should().NotContain("WRONG").And.Contain("| Valid: True").And.Contain("  reorganization  ")
             .And.Contain("Together.").And.Contain("Apart.").And.Contain("most work: all follow it")
-            .And.MatchRegex(@"Payment \w+ \(wallet \d pays [\d.]+ to \d\) was in block \d+ of node 3, went back to the "
-                + @"pool, and is in block \d+ of all nodes now\.");
+            .And.MatchRegex(@"Transfer \w+ \(wallet \d pays [\d.]+ to \d\) was in block \d+ of node 3, returned to the "
+                + @"mempool, and is now in block \d+ on all nodes\.");
         result.Lines[^1].Should().StartWith("verified: 3 nodes, one chain of ");
         result.Errors.Should().BeEmpty();
         Directory.GetDirectories(_data.Path, "blockchain-open-demo-*").Should().BeEmpty();
