@@ -45,6 +45,21 @@ public sealed class LamportTests
     }
 
     [Fact]
+    public void IR2_a_client_that_receives_a_request_has_a_later_clock_than_its_timestamp()
+    {
+        TestNetwork network = Members(2);
+        for (int i = 0; i < 10; i++)
+        {
+            network.Feed(2, new ClientInput.LocalEvent());
+        }
+
+        network.Pay(2, 1, "1");
+        network.Deliver<PeerMessage.Request>(2, 1);
+
+        network[1].Clock.Should().BeGreaterThan(network[2].Queue[0].Token.Clock);
+    }
+
+    [Fact]
     public void What_is_only_known_to_have_happened_moves_the_clock_and_is_no_event()
     {
         LamportClock clock = new(4);
