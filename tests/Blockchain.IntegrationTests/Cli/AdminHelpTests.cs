@@ -20,7 +20,7 @@ public sealed class AdminHelpTests
     }
 
     [Theory]
-    [InlineData("admin deposit --d", "--data --date --dry-run")]
+    [InlineData("admin deposit --d", "--data --date --date-order --dry-run")]
     [InlineData("admin deposit bob 5 --ke", "--key")]
     [InlineData("admin limit bob 5 --y", "--yes")]
     [InlineData("admin admission cl", "closed")]
@@ -37,7 +37,7 @@ public sealed class AdminHelpTests
     [InlineData("deposit bob 5 --key a --key b", 2, "--key is given twice")]
     [InlineData("deposit bob 5 --where a=1", 2, "no option --where")]
     [InlineData("deposit a.csv --memo m", 2, "no option --memo")]
-    [InlineData("import a.csv --key p", 2, "--dry-run, --yes, --strict-columns.")]
+    [InlineData("import a.csv --key p", 2, "--dry-run, --yes, --strict, --strict-columns.")]
     public async Task A_command_reads_its_own_words(string line, int exitCode, string message)
     {
         using TempFolder data = new();
