@@ -45,6 +45,12 @@ internal static class ListRun
         {
             string file = Path.Combine(options.Data, "list.csv");
             await File.WriteAllLinesAsync(file, list.Lines(rows), cancel);
+            string old = Path.Combine(options.Data, "old");
+            if (list.IsOnOldLedger && !Directory.Exists(old))
+            {
+                await BuildOldLedgerAsync(baseline, old, rows, cancel);
+            }
+
             List<(double, double)> rounds = [];
             for (int round = 0; round < options.Rounds; round++)
             {
@@ -82,6 +88,11 @@ internal static class ListRun
         Checkout checkout, ListCase list, string file, int rows, CancellationToken cancel)
     {
         string data = Path.Combine(Path.GetDirectoryName(file)!, Path.GetRandomFileName());
+        if (list.IsOnOldLedger)
+        {
+            return await MeasureOnCopyAsync(checkout, list, file, data, cancel);
+        }
+
         await using ChildProcess bank = checkout.Start(
             "a bank", "bank", "--with-parent", "--json", "--listen", "127.0.0.1:0", "--deposit", "100000000",
             "--data", data);
@@ -97,16 +108,6 @@ internal static class ListRun
             cancel);
         await AdminAsync(["import", members, "--yes"], $"in all: {Members} ");
         await AskAsync($"balance member{Members - 1}", "100000.00");
-
-        if (list.IsOnOldLedger)
-        {
-            // Half have value dates of the year before. The others have none, so any row may repeat one of them.
-            string earlier = Path.Combine(data, "earlier.csv");
-            ListCase old = new(Deposit, [], "to,amount,date,memo", i => i % 2 == 0 ? Dated(2023, i) : ",cash");
-            await File.WriteAllLinesAsync(earlier, old.Lines(rows), cancel);
-            await AdminAsync(["deposit", earlier, "--key", "earlier"], $"in all: {rows} SUCCESS");
-            await AskAsync("balance", ".00");
-        }
 
         string ready = $"in all: {list.Kept(rows)} READY";
         long start = Stopwatch.GetTimestamp();
@@ -127,6 +128,49 @@ internal static class ListRun
             await using ChildProcess admin = checkout.Start($"admin {words[0]}", ["admin", .. words, "--data", data]);
             return await ReadUntilAsync(admin, last, cancel);
         }
+    }
+
+    // Booking the deposits takes minutes, so it is done once. Half have value dates of the year before. The others have
+    // none, so any row may repeat one of them.
+    private static async Task BuildOldLedgerAsync(Checkout checkout, string data, int rows, CancellationToken cancel)
+    {
+        (string members, string deposits) = ($"{data}-members.csv", $"{data}-deposits.csv");
+        ListCase old = new(Deposit, [], "to,amount,date,memo", i => i % 2 == 0 ? Dated(2023, i) : ",cash");
+        await File.WriteAllLinesAsync(
+            members, Enumerable.Range(0, Members).Select(i => $"member{i}").Prepend("name"), cancel);
+        await File.WriteAllLinesAsync(deposits, old.Lines(rows), cancel);
+        await using ChildProcess bank = await StartBankAsync(checkout, data, cancel);
+        foreach (string[] words in (string[][])[["import", members], ["deposit", deposits, "--key", "earlier"]])
+        {
+            await using ChildProcess admin = checkout.Start("admin", ["admin", .. words, "--yes", "--data", data]);
+            await ReadUntilAsync(admin, " in all: ", cancel);
+        }
+    }
+
+    private static async Task<double> MeasureOnCopyAsync(
+        Checkout checkout, ListCase list, string file, string data, CancellationToken cancel)
+    {
+        string old = Path.Combine(Path.GetDirectoryName(file)!, "old");
+        foreach (string path in Directory.GetFiles(old, "*", SearchOption.AllDirectories))
+        {
+            string copy = Path.Combine(data, Path.GetRelativePath(old, path));
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.Copy(path, copy);
+        }
+
+        await using ChildProcess bank = await StartBankAsync(checkout, data, cancel);
+        long start = Stopwatch.GetTimestamp();
+        await using ChildProcess admin =
+            checkout.Start(Deposit, ["admin", "deposit", file, "--dry-run", .. list.Options, "--data", data]);
+        return Stopwatch.GetElapsedTime(start, await ReadUntilAsync(admin, " in all: ", cancel)).TotalSeconds;
+    }
+
+    private static async Task<ChildProcess> StartBankAsync(Checkout checkout, string data, CancellationToken cancel)
+    {
+        ChildProcess bank =
+            checkout.Start("a bank", "bank", "--with-parent", "--json", "--listen", "127.0.0.1:0", "--data", data);
+        await bank.ReadAsync(Timeout, cancel);
+        return bank;
     }
 
     private static string Dated(int year, int row) => $"{new DateOnly(year, 1, 1).AddDays(row % 365):O},slip {row}";
