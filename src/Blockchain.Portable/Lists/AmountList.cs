@@ -46,7 +46,9 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         EqualRows equal = new(header, reader, all, kept, ledger);
         List<ListRow> rows = transfers.ConvertAll(reader.Read).ConvertAll(row => equal.Mark(reader.Review(row)));
         ListRow[] damagedTotals = [.. CheckTotalsAreIntact(header, reader, ledger, totals)];
-        List<ListDoubt> doubts = [];
+        (ListRow[] wrongTotals, ListDoubt[] doubtfulTotals) = damagedTotals is [] && checksTotals
+            ? TotalRows.Check(header, totals, rows, opposite)
+            : (damagedTotals, []);
         ListRow[] results =
         [
             .. byIsMisplaced[true].Select(title =>
@@ -54,9 +56,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             .. FindMissedHeadings(header, transfers),
             .. columns.Conflicts.Select(conflict => new ListRow(header.Line, null, conflict.ToString())),
             .. header.Key < 0 ? DerivedKeys.Check(rows, reader.AmountsByKey(), ledger, allowSimilar) : rows,
-            .. damagedTotals is [] && checksTotals
-                ? TotalRows.Check(header, totals, rows, opposite, doubts)
-                : damagedTotals,
+            .. wrongTotals,
         ];
         string?[] notes =
         [
@@ -77,7 +77,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             Columns = columns,
             Doubts = all.Count == 0 ? [] :
             [
-                .. doubts, .. unmatched.Doubts, .. UnusedColumns.FindMoved(header),
+                .. doubtfulTotals, .. unmatched.Doubts, .. UnusedColumns.FindMoved(header),
                 .. ReturnedRows.Find(header, reader, ledger, transfers, opposite),
             ],
             Warnings = all.Count == 0 ? [] :

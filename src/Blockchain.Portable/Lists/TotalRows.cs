@@ -18,13 +18,21 @@ internal static partial class TotalRows
 
     public static bool IsLabel(string text) => Label().IsMatch(text);
 
-    /// <summary>An error for each total that is wrong, and for a transfer that the totals leave out.</summary>
+    /// <summary>Reports each total that is wrong, and a transfer that the totals leave out. Beside rows of the opposite
+    /// sign these are only doubts, because a bank statement's total may be its balance, which no row confirms.</summary>
     /// <param name="transfers">In the order of their lines.</param>
     /// <param name="opposite">The rows that <c>--sign</c> leaves out. A total may count them, or only them.</param>
-    /// <param name="doubts">Receives those that may be payments, as the result is enumerated.</param>
-    public static IEnumerable<ListRow> Check(
-        ListHeader header, List<CsvRecord> totals, List<ListRow> transfers, List<CsvRecord> opposite,
-        List<ListDoubt> doubts)
+    public static (ListRow[] Errors, ListDoubt[] Doubts) Check(
+        ListHeader header, List<CsvRecord> totals, List<ListRow> transfers, List<CsvRecord> opposite)
+    {
+        (int Line, string Text)[] found = [.. FindMismatches(header, totals, transfers, opposite)];
+        return opposite is []
+            ? ([.. found.Select(each => new ListRow(each.Line, null, each.Text))], [])
+            : ([], [.. found.Select(each => new ListDoubt(each.Line, each.Text))]);
+    }
+
+    private static IEnumerable<(int Line, string Text)> FindMismatches(
+        ListHeader header, List<CsvRecord> totals, List<ListRow> transfers, List<CsvRecord> opposite)
     {
         // An unreadable row has its own error, and no sum is known.
         if (totals.Count == 0 || transfers.Exists(row => row.Entry is null))
@@ -37,6 +45,7 @@ internal static partial class TotalRows
             from row in opposite
             where !IsOne(header, row) || IsUnlabeled(header, row)
             select (row.Line, Math.Abs(MemberCells.ValueOf(row[header.Amount]) ?? 0)));
+        string advice = opposite is [] ? "" : " It is not booked. If it is a payment, name its account.";
         foreach (CsvRecord total in totals)
         {
             kept.Advance(total.Line);
@@ -50,23 +59,21 @@ internal static partial class TotalRows
 
             if (!readings.Intersect(leftOut.Sums.Where(sum => sum != 0)).Any())
             {
-                yield return new ListRow(total.Line, null, string.Create(
+                string amount = FieldText.Excerpt(total[header.Amount]);
+                yield return (total.Line, string.Create(
                     CultureInfo.InvariantCulture,
-                    $"the total is {FieldText.Excerpt(total[header.Amount])}, but the rows add up to {sums[0]:0.00}."));
+                    $"the total is {amount}, but the rows add up to {sums[0]:0.00}.{advice}"));
             }
             else if (totals.Count == 1 || kept.Count < transfers.Count)
             {
-                doubts.Add(new ListDoubt(
-                    total.Line,
-                    "this row is read as the total of the rows that are left out. If it is a payment, name its "
-                        + "account."));
+                yield return (total.Line, $"this row is read as the total of the rows that are left out.{advice}");
             }
         }
 
         if (kept.Count > 0 && kept.Count < transfers.Count)
         {
-            yield return new ListRow(
-                transfers[kept.Count].Line, null,
+            yield return (
+                transfers[kept.Count].Line,
                 $"this row is below the total on line {totals[^1].Line}. Move the total to the end, or remove it.");
         }
     }

@@ -16,17 +16,30 @@ public sealed class SignedListTests : IDisposable
     [InlineData("Suma Example;7,00;")]
     [InlineData("Suma Example;2,00;")]
     [InlineData(";7,00;Total dues 2026")]
-    public async Task An_outgoing_row_does_not_turn_a_payment_into_a_total(string row)
+    public async Task An_outgoing_row_does_not_hide_that_a_payment_is_read_as_a_total(string row)
     {
         string incoming = $"to;amount;memo\nbob;2,00;x\n{row}\ncarol;3,00;y\n";
 
-        (int exit, string output) = await _alice.PayAsync($"{incoming}carol;-0,50;fee\n", "--sign + --key k");
+        (int exit, string output) = await _alice.PayAsync($"{incoming}carol;-0,50;fee\n", "--sign + --key k --strict");
 
         exit.Should().Be(1, output);
         (await _alice.PayAsync(incoming, "--sign + --key k")).Output.Split('\n')
             .Where(line => line.StartsWith("line ", StringComparison.Ordinal))
-            .Should().NotBeEmpty().And.BeSubsetOf(output.Split('\n'));
+            .Should().NotBeEmpty().And.AllSatisfy(error => output.Should().Contain($"warning: {error}"));
         _alice.Recorded.Should().BeEmpty();
+    }
+
+    [Theory]
+    [InlineData("bob;2,00\ncarol;-0,50\nTotal May;1,50\ncarol;3,00", 5)]
+    [InlineData("bob;2,00\ncarol;-0,50\nTotal May;101,50\ncarol;3,00", 4)]
+    [InlineData("bob;2,00\ncarol;-0,50\ncarol;3,00\nTotal;104,50", 5)]
+    [InlineData("Total brought forward;100,00\nbob;2,00\ncarol;-0,50\ncarol;3,00", 2)]
+    public async Task A_subtotal_or_balance_in_a_statement_stops_no_script(string rows, int line)
+    {
+        (int exit, string output) = await _alice.PayAsync($"to;amount\n{rows}\n", "--sign + --key k");
+
+        (exit, _alice.Recorded.Length).Should().Be((0, 2), output);
+        output.Should().Contain($"warning: line {line}: ");
     }
 
     [Theory]

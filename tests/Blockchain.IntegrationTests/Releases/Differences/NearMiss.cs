@@ -78,8 +78,12 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
         new NearMiss("0.7.0", "0", Signed("s4 --strict", "ann,16,2020-01-05", "ann,-16,2020-01-06")).Was(
             "0.7.0", "0 ann 16.00", "A returned payment, under `--strict`", "credits money that went back"),
         new("0.7.0", "0 ann 17.00", Signed("s5", "ann,17,2020-01-05", "bo,-5,2020-01-06", "Total,12,")),
-        new NearMiss("0.7.0", "1", Signed("s6", "ann,18,2020-01-05", "bo,-5,2020-01-06", "Suma Example,77,")).Was(
-            "0.7.0", "0 ann 18.00", "A total that is no sum, under `--sign`", "drops a payment as a total"),
+        new("0.7.0", "0 ann 22.00", Signed("t1", "ann,22,2020-01-05", "bo,-5,2020-01-06", "Total,1017,")),
+        new("0.7.0", "0 ann 47.00",
+            Signed("t2", "ann,23,2020-01-05", "bo,-5,2020-01-06", "Total January,18,", "ann,24,2020-02-05")),
+        new NearMiss(
+            "0.7.0", "1", Signed("s6 --strict", "ann,18,2020-01-05", "bo,-5,2020-01-06", "Suma Example,77,")).Was(
+            "0.7.0", "0 ann 18.00", "A wrong or early total, under `--sign --strict`", "drops a payment as a total"),
         new("0.7.0", "0", Deposit($"--key s7 {Positions}", "Day,Who,Sum")),
         new NearMiss("0.7.0", "1", Deposit($"--key s8 {Positions}", "2020-01-05,19.00,ann", "2020-01-06,9.00,bo")).Was(
             "0.7.0", "0", "Positions that leave no row", "reports success for a statement that it did not book"),
