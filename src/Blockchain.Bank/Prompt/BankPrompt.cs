@@ -96,6 +96,8 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
         Queue<CommandWords> commands = new(CommandTokenizer.Split(line, IsDepositText));
         while (commands.TryDequeue(out CommandWords? command))
         {
+            cancel.ThrowIfCancellationRequested();
+
             // In "deposit bob 5 rent; May --key k" the semicolon cuts off the key, which the deposit must notice.
             string cutOff = string.Concat(commands
                 .TakeWhile(next => !Words.Contains(next.Raw[0], StringComparer.OrdinalIgnoreCase))

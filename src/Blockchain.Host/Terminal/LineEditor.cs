@@ -51,7 +51,8 @@ public sealed class LineEditor
     /// <summary>Ctrl-C was pressed while no line was being read: whatever runs should stop.</summary>
     public event Action? Interrupted;
 
-    /// <summary>Whether the line answers a running command, which Ctrl-C then interrupts.</summary>
+    /// <summary>Whether the line answers a running command. Ctrl-C then interrupts that, and pasted lines wait.
+    /// </summary>
     internal Func<bool> IsAsking { get; set; } = static () => false;
 
     /// <summary>Whether Ctrl-Z ended the reading.</summary>
@@ -70,7 +71,7 @@ public sealed class LineEditor
         lock (_screen)
         {
             _prompt = prompt;
-            _buffer.Set(_pasted.TryDequeue(out string? pasted) ? pasted : string.Empty);
+            _buffer.Set(!IsAsking() && _pasted.TryDequeue(out string? pasted) ? pasted : string.Empty);
             _reading = true;
             Draw();
         }
@@ -170,7 +171,7 @@ public sealed class LineEditor
     }
 
     // Who stops a command must not find the lines that were to follow it.
-    private void Interrupt()
+    internal void Interrupt()
     {
         lock (_screen)
         {

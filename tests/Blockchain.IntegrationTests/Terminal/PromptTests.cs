@@ -199,6 +199,38 @@ public sealed class PromptTests : IAsyncLifetime
         (await bank.WaitForExitAsync()).Should().Be(0);
     }
 
+    [TerminalFact]
+    public async Task A_question_does_not_take_a_pasted_command_as_its_answer()
+    {
+        await using PseudoTerminal alice = await ClientAsync("alice");
+        await alice.TypeAsync($"{PasteStart}withdraw 4 x2 beers\rwithdraw 1\r{PasteEnd}");
+        await alice.Screen.UntilRowAsync("Pasted 2 lines");
+        await alice.TypeAsync("\r");
+        await LineAsync(alice, "[y/N] |");
+        await alice.TypeAsync("\r");
+        await LineAsync(alice, "> withdraw 1|");
+    }
+
+    [TerminalTheory]
+    [InlineData("\u0003")]
+    [InlineData("\u0004")]
+    public async Task Interrupting_the_bank_s_question_drops_the_rest_of_its_line(string key)
+    {
+        string address = $"127.0.0.1:{Ports.Free()}";
+        await using PseudoTerminal bank = PseudoTerminal.Start(
+            _data, "xterm", "bank", "--listen", address, "--data", _data.Sub("other"));
+        await LineAsync(bank, "bank> |");
+        string[] balance = ["client", "--bank", $"http://{address}", "--name", "guest", "-c", "b"];
+        await InProcess.RunAsync(_data, balance);
+
+        await bank.TypeAsync("deposit guest 3 / 3; deposit guest 7\r");
+        await LineAsync(bank, "[y/N] |");
+        await bank.TypeAsync(key);
+        await LineAsync(bank, "bank> |");
+
+        (await InProcess.RunAsync(_data, balance)).Output.Should().Contain("10.00");
+    }
+
     [Fact]
     public async Task Redirected_output_has_no_control_sequence()
     {
