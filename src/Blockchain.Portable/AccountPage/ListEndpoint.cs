@@ -81,6 +81,7 @@ internal static class ListEndpoint
         {
             Columns = unread.Columns,
             Remarks = list.Columns.Remarks.ConvertAll(remark => remark.Text),
+            Doubts = result.Plan.Warnings.Lines,
         });
     }
 

@@ -128,6 +128,9 @@ internal sealed record ListAnswer(
     public IReadOnlyList<string> Conflicts { get; init; } = [];
 
     public IReadOnlyList<string> Remarks { get; init; } = [];
+
+    /// <summary>Those of the warnings that are more than notes.</summary>
+    public IReadOnlyList<string> Doubts { get; init; } = [];
 }
 
 /// <param name="Heading">How an option names it, which may be by its position.</param>

@@ -126,6 +126,13 @@ public sealed class GroupAccountTests(Chromium browser)
         await page.PressAsync("Collect 1.50");
         await page.SeeAsync("1 row: 1 paid.");
 
+        await page.Page.GetByLabel("The file has no heading row").UncheckAsync();
+        await CheckListAsync(page, "from,amount,key,Shelf\nmaria,1,b,x\n,1,,\n");
+        await page.SeeAsync("1 row: 1 ready.");
+        (await page.Page.Locator(".note-warn li").AllTextContentsAsync()).Should().ContainSingle()
+            .Which.Should().Contain("may be a total");
+        await page.CheckAsync("list-doubt");
+
         (await club.MemosOfAsync("club")).Should().Equal("Apples", "Plums", "Figs");
         page.ExpectNoErrors();
 

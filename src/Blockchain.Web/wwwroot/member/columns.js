@@ -4,7 +4,7 @@ import { field, input } from "./parts.js";
 
 /**
  * @typedef {{ heading: string, label: string, role: string | null, values: string[] }} Column
- * @typedef {{ columns: Column[], missing: string[], conflicts: string[], remarks: string[] }} Sheet
+ * @typedef {{ columns: Column[], missing: string[], conflicts: string[], remarks: string[], doubts: string[] }} Sheet
  */
 
 /** @type {Record<string, string>} */

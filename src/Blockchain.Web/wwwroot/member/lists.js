@@ -39,7 +39,7 @@ const owing = list => list.owing.length > 0 && section("Who still owes",
         h("span", { class: "what" }, h("b", {}, named(party)), sentence((reasons ?? []).map(reason).join("; "))),
         h("b", { class: "sum" }, amount(owed)))))));
 
-/** @param {"bad" | "plain"} tone @param {string} title @param {string[]} lines */
+/** @param {"bad" | "warn" | "plain"} tone @param {string} title @param {string[]} lines */
 const findings = (tone, title, lines) => lines.length > 0 && note(tone, h("b", {}, title),
     h("ul", { class: "points" }, lines.map(line => h("li", {}, line))));
 
@@ -69,7 +69,9 @@ export function listsScreen() {
         result.replaceChildren(h("div", { class: "stack" }, heading,
             findings("bad", "Nothing new was paid. Fix the file, and choose it again.", list.errors),
             findings("bad", "Answer under Columns above, and check the list again.", questionsOf(list)),
-            findings("plain", "Check these", [...list.warnings, ...list.remarks]),
+            findings("warn", "Is this what you meant?", list.doubts),
+            findings("plain", "Check these",
+                [...list.warnings.filter(line => !list.doubts.includes(line)), ...list.remarks]),
             list.rows.length > 0 && [h("p", {}, tally(list)), next, owing(list), table(list.rows)]));
         heading.focus();
     }
