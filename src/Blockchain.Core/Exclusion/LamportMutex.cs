@@ -9,7 +9,7 @@ namespace Blockchain.Core.Exclusion;
 /// </summary>
 /// <remarks>
 /// Two additions, both safe: a member with an open request of its own owes no reply, because its request or its release
-/// carries a later clock on the same link; and a settled block counts as its holder's release (rule 4 of
+/// carries a later clock on the same link; and a settled block counts as its holder's release ("Implied release" in
 /// src/README.md).
 /// </remarks>
 public sealed class LamportMutex

@@ -29,6 +29,17 @@ public sealed class LamportTests
         network[1].Clock.Should().Be(before + 2);
     }
 
+    [Fact]
+    public void IR1_a_request_and_a_release_each_advance_the_clock()
+    {
+        LamportMutex mutex = new(1, [], new LamportClock(4));
+
+        mutex.Request(Nothing).Clock.Should().Be(5);
+        mutex.Release();
+
+        mutex.Clock.Time.Should().Be(6);
+    }
+
     /// <summary>"Logical Clocks", IR2.</summary>
     [Theory]
     [InlineData(3, 9, 10)]
