@@ -157,7 +157,8 @@ internal static class BookingCommands
             };
             if (arguments.FindDoubt(amountAt: 1) is { } doubt)
             {
-                await SettleAsync(bank, deposit, doubt, console.ActionFor(arguments), console, cancel);
+                await SettleAsync(
+                    bank, deposit with { Amount = $"{amount}" }, doubt, console.ActionFor(arguments), console, cancel);
             }
 
             BookingDto result = await SendAsync(bank, deposit, cancel);

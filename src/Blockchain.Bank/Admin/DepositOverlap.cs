@@ -1,5 +1,6 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Bank.Admin;
@@ -57,6 +58,23 @@ internal sealed class DepositOverlap
             .SelectMany(equal => match(equal, earlier[equal.Key]));
     }
 
+    /// <summary>A doubt about the first ready row that has an earlier deposit's account and amount, but no date.
+    /// </summary>
+    public IEnumerable<ListDoubt> FindIncomparable(List<DepositRowDto> rows, HashSet<string> repeated)
+    {
+        IEnumerable<Transfer> deposits =
+            _earlier.Select(each => each.Deposit).Where(deposit => !repeated.Contains(deposit.PaymentKey));
+        IEnumerable<ListDoubt> doubts =
+            from row in rows
+            where row is { Status: RowStates.Ready, Date: null }
+            join deposit in deposits on (row.Id, row.Amount) equals (deposit.To, $"{deposit.Amount}")
+            select new ListDoubt(
+                row.Line,
+                $"{row.Name} already has a deposit of {row.Amount}, and --strict needs a date to tell this row from "
+                    + "it. If the file has dates, add --column date=HEADING.");
+        return doubts.Take(1);
+    }
+
     private static IEnumerable<SharedRow> MatchUndated(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
     {
         SharedRow[] first = [.. MatchByDay(rows.Where(row => !row.IsReturned), deposits)];
@@ -77,21 +95,23 @@ internal sealed class DepositOverlap
         }
     }
 
-    private static HashSet<string> MemosOf(IEnumerable<string> memos) => new(memos, StringComparer.OrdinalIgnoreCase);
-
     private IEnumerable<SharedRow> MatchDated(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
     {
-        HashSet<string> listed = MemosOf(rows.Select(row => row.Memo));
-        HashSet<string> booked = MemosOf(deposits.Select(each => each.Memo));
-        HashSet<string> keyed = MemosOf(deposits.Where(each => each.PaymentKey.Length > 0).Select(each => each.Memo));
-        return rows
-            .OrderBy(row => (!keyed.Contains(row.Memo), !IsLikely(row), row.IsReturned, !booked.Contains(row.Memo)))
-            .Zip(
-                deposits.OrderBy(each => !listed.Contains(each.Memo)),
-                (row, deposit) => new SharedRow(row, deposit, IsDated: true) { IsLikely = IsLikely(row) });
+        HashSet<string> listed = [.. rows.Select(row => KeyForms.Retyped(row.Memo))];
+        HashSet<string> booked = [.. deposits.Select(MemoOf)];
+        HashSet<string> keyed = [.. deposits.Where(each => each.PaymentKey.Length > 0).Select(MemoOf)];
+        IEnumerable<(DatedRow Row, bool IsLikely)> ranked =
+            from row in rows
+            let memo = KeyForms.Retyped(row.Memo)
+            let isLikely = _prefix is not null && keyed.Count > 0
+                && (memo.Length == 0 || keyed.Contains(memo) || keyed.Contains(string.Empty))
+            orderby (!keyed.Contains(memo), !isLikely, row.IsReturned, !booked.Contains(memo))
+            select (row, isLikely);
+        return ranked.Zip(
+            deposits.OrderBy(each => !listed.Contains(MemoOf(each))),
+            (each, deposit) => new SharedRow(each.Row, deposit, IsDated: true) { IsLikely = each.IsLikely });
 
-        bool IsLikely(DatedRow row) => _prefix is not null && keyed.Count > 0
-            && (row.Memo.Length == 0 || keyed.Contains(row.Memo) || keyed.Contains(string.Empty));
+        static string MemoOf(Transfer deposit) => KeyForms.Retyped(deposit.Memo);
     }
 }
 

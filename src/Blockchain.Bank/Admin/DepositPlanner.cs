@@ -97,9 +97,12 @@ internal sealed class DepositPlanner
         HashSet<int> returned = [.. list.Doubts.SelectMany(doubt => doubt.Rows)];
         List<DatedRow> dated =
             _dated.ConvertAll(row => returned.Contains(row.Line) ? row with { IsReturned = true } : row);
-        List<string> notes = isStrict && _rows.Exists(row => row is { Status: RowStates.Ready, Date: null })
-            ? ["rows without a date are not compared with earlier deposits. Choose one with --column date=HEADING."]
-            : [];
+        if (isStrict)
+        {
+            _checker.Doubts.AddRange(overlap!.FindIncomparable(_rows, repeated));
+        }
+
+        List<string> notes = [];
         foreach (ListDoubt doubt in list.Doubts.Concat(Review(overlap?.Find(dated, repeated) ?? [], isStrict)))
         {
             if (!isStrict || doubt.Rows is [])
@@ -119,20 +122,23 @@ internal sealed class DepositPlanner
     }
 
     /// <returns>The doubts among some shared rows. The others become a warning.</returns>
-    private ListDoubt[] Review(List<SharedRow> shared, bool isStrict)
+    private IEnumerable<ListDoubt> Review(List<SharedRow> shared, bool isStrict)
     {
         string advice = isStrict
             ? " If a held row is a further payment, deposit it singly, with the key, date and memo in its row."
             : " If they are the same, add --strict, which holds such rows and deposits the rest. If they are further "
                 + "deposits, add --allow-similar.";
         ILookup<bool, SharedRow> byIsWarning = shared.ToLookup(each => each.IsLikely && !isStrict);
-        _checker.Warnings.AddRange(Describe([.. byIsWarning[true]]).Select(each => each.Message));
-        return Describe([.. byIsWarning[false]]);
+        _checker.Warnings.AddRange(Describe(byIsWarning[true]).Select(each => each.Message));
+        return Describe(byIsWarning[false]);
 
-        ListDoubt[] Describe(SharedRow[] rows) => rows is [] ? [] :
-        [
-            new(rows[0].Row.Line, DepositOverlap.Describe(rows) + advice) { Rows = [.. rows.Select(r => r.Row.Line)] },
-        ];
+        // A match by booking day is weaker than one by value date, so it gets its own message.
+        IEnumerable<ListDoubt> Describe(IEnumerable<SharedRow> rows) =>
+            from alike in rows.GroupBy(each => each.IsDated)
+            select new ListDoubt(alike.First().Row.Line, DepositOverlap.Describe([.. alike]) + advice)
+            {
+                Rows = [.. alike.Select(each => each.Row.Line)],
+            };
     }
 
     private DepositPlanner Add(BankProcess bank, ListRow[] rows)

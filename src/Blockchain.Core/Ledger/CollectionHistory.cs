@@ -56,11 +56,16 @@ internal sealed class CollectionHistory(int payer, int collector)
 
     /// <summary>The block of a transfer since a failure that covers a collection, less refunds, and has the same memo;
     /// null for none, and for a collection without a memo.</summary>
-    public long? FindPaymentWithMemo(FailedCollection failure, Transfer collection, LedgerState ledger) => _transfers
-        .Where(each => each.Index > failure.Index && each.Memo.Length > 0
-            && each.Memo.Equals(collection.Memo, StringComparison.OrdinalIgnoreCase)
-            && ledger.FindRefundable(each.Id)?.Remaining.Minor >= collection.Amount.Minor)
-        .Select(each => (long?)each.Index).FirstOrDefault();
+    /// <param name="normalize">Gives equal text for memos that count as the same.</param>
+    public long? FindPaymentWithMemo(
+        FailedCollection failure, Transfer collection, LedgerState ledger, Func<string, string> normalize)
+    {
+        string memo = normalize(collection.Memo);
+        return _transfers
+            .Where(each => each.Index > failure.Index && memo.Length > 0 && normalize(each.Memo) == memo
+                && ledger.FindRefundable(each.Id)?.Remaining.Minor >= collection.Amount.Minor)
+            .Select(each => (long?)each.Index).FirstOrDefault();
+    }
 
     /// <summary>What the payer has sent since each failure, less refunds, by the failure's key.</summary>
     public Dictionary<string, SentSince> SumTransfers(LedgerState ledger)

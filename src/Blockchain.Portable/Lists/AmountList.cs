@@ -33,7 +33,6 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         ListHeader header = HeaderSearch.Find(text, layout, options);
         (List<CsvRecord> titles, List<CsvRecord> all, List<CsvRecord> totals) = Split(text, header);
         RequireHeadings(header, titles, ledger);
-        RequireAmounts(header, titles, all, ledger);
         RowReader reader = new(header, isAssumed, ledger, all);
         List<CsvRecord> kept = RowFilter.Apply(header, all, reader.IsDamaged);
         List<CsvRecord> opposite = RowFilter.Opposite(header, all);
@@ -75,7 +74,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         return new([.. results.OrderBy(row => row.Line)], [.. notes.OfType<string>()])
         {
             Columns = columns,
-            Doubts = all.Count == 0 ? [] :
+            Doubts = all.Count == 0 ? CheckEmpty(header, titles, ledger) :
             [
                 .. doubtfulTotals, .. unmatched.Doubts, .. UnusedColumns.FindMoved(header),
                 .. ReturnedRows.Find(header, reader, ledger, transfers, opposite),
@@ -112,22 +111,28 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
     }
 
     // If the position of the amounts holds text, the last row is taken for the headings, and the others for titles.
-    private static void RequireAmounts(
-        ListHeader header, List<CsvRecord> titles, List<CsvRecord> rows, ListLedger ledger)
+    // That is certain only if they look like transfers. An empty statement can have a year or a balance there.
+    private static ListDoubt[] CheckEmpty(ListHeader header, List<CsvRecord> titles, ListLedger ledger)
     {
-        if (header is { IsInferred: true, IsInFile: true } && rows is []
-            && ListHeader.Fold(header.Record[header.Amount]) != header.Layout.Amount
-            && (HasAmount(header.Record) || titles.Count(title => HasAmount(title) && HasAccount(title)) > 1))
+        if (header is not { IsInferred: true, IsInFile: true }
+            || ListHeader.Fold(header.Record[header.Amount]) == header.Layout.Amount)
         {
-            throw new InvalidDataException(
-                $"no row has an amount in column {header.Amount + 1}; line {header.Line} has "
-                    + $"'{FieldText.Excerpt(header.Record[header.Amount])}' there. Check the positions.");
+            return [];
         }
+
+        string message = $"no row has an amount in column {header.Amount + 1}; line {header.Line} has "
+            + $"'{FieldText.Excerpt(header.Record[header.Amount])}' there. Check the positions.";
+        if (IsTransfer(header.Record) || titles.Count(IsTransfer) > 1)
+        {
+            throw new InvalidDataException(message);
+        }
+
+        return HasAmount(header.Record) || titles.Exists(IsTransfer) ? [new ListDoubt(header.Line, message)] : [];
 
         static bool HasAmount(CsvRecord record) => record.Cells.Any(HeaderSearch.IsAmount);
 
-        bool HasAccount(CsvRecord record) =>
-            record.Cells.Any(cell => !ListLedger.IsNumber(cell) && ledger.NameOf(cell) is not null);
+        bool IsTransfer(CsvRecord record) => HasAmount(record)
+            && record.Cells.Any(cell => !ListLedger.IsNumber(cell) && ledger.NameOf(cell) is not null);
     }
 
     // A title such as "Balance;100.00" looks like the first row.

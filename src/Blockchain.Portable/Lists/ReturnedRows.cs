@@ -1,5 +1,3 @@
-using Blockchain.Host.Terminal;
-
 namespace Blockchain.Host.Csv;
 
 /// <summary>Finds payments that a later row takes back, where <c>--sign</c> leaves that row out.</summary>
@@ -10,10 +8,12 @@ internal static class ReturnedRows
     public static IEnumerable<ListDoubt> Find(
         ListHeader header, RowReader reader, ListLedger ledger, List<CsvRecord> payments, List<CsvRecord> opposite)
     {
-        ILookup<(string?, decimal?), CsvRecord> returns = opposite.ToLookup(row => KeyOf(row, -1));
+        ILookup<(string?, decimal?), CsvRecord> returns = opposite
+            .SelectMany(row => AmountsOf(header, row), (row, amount) => (Row: row, Key: (NameOf(row), amount)))
+            .ToLookup(each => each.Key, each => each.Row);
         (CsvRecord Payment, CsvRecord Return)[] pairs = returns.Count == 0 ? [] :
         [
-            .. payments.GroupBy(row => KeyOf(row, 1)).Where(equal => equal.Key is (not null, not null))
+            .. payments.GroupBy(KeyOf).Where(equal => equal.Key is (not null, not null))
                 .SelectMany(equal => Pair(equal, returns[equal.Key], reader)).OrderBy(pair => pair.Payment.Line),
         ];
         if (pairs is not [var (payment, back), .. var more])
@@ -24,16 +24,25 @@ internal static class ReturnedRows
         string others = RowFilter.Note(" The same applies to lines", more.Select(pair => pair.Payment)) ?? "";
         yield return new ListDoubt(
             payment.Line,
-            $"line {back.Line} may return this payment: it has {FieldText.Excerpt(back[header.Amount])} for the same "
-                + "account, and is left out for its sign. If so, the payment must not be booked, or needs a refund if "
-                + $"it already is. If not, remove line {back.Line}.{others}")
+            $"line {back.Line} may return this payment: it has the same account and amount, and is left out for its "
+                + "sign. If so, the payment must not be booked, or needs a refund if it already is. If not, remove "
+                + $"line {back.Line}.{others}")
         {
             Rows = [.. pairs.Select(pair => pair.Payment.Line)],
         };
 
-        (string?, decimal?) KeyOf(CsvRecord row, int sign) =>
-            (ledger.NameOf(row[header.Party].Trim()), sign * MemberCells.ValueOf(row[header.Amount]));
+        string? NameOf(CsvRecord row) => ledger.NameOf(row[header.Party].Trim());
+
+        (string?, decimal?) KeyOf(CsvRecord row) => (NameOf(row), Magnitude(row[header.Amount]));
     }
+
+    // A statement with a column for each direction has the returned amount in an unused one.
+    private static IEnumerable<decimal?> AmountsOf(ListHeader header, CsvRecord row) =>
+        Magnitude(row[header.Amount]) is > 0 and var amount
+            ? [amount]
+            : row.Cells.Where((_, column) => header.RoleOf(column) is null).Select(Magnitude).Distinct();
+
+    private static decimal? Magnitude(string cell) => MemberCells.ValueOf(cell) is { } value ? Math.Abs(value) : null;
 
     // A return takes the latest payment that is not after it. Without dates, the order of the rows says nothing.
     private static IEnumerable<(CsvRecord Payment, CsvRecord Return)> Pair(

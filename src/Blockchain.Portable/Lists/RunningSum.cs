@@ -44,5 +44,5 @@ internal sealed class RunningSum
     /// </summary>
     public IEnumerable<decimal> CombinedWith(RunningSum opposite) => Sums.Zip(opposite.Sums)
         .Where(sums => sums.Second != 0)
-        .SelectMany(sums => (decimal[])[Math.Abs(sums.First - sums.Second), sums.First + sums.Second]);
+        .SelectMany(sums => (decimal[])[sums.First - sums.Second, sums.First + sums.Second]);
 }

@@ -19,7 +19,7 @@ internal static partial class TotalRows
     public static bool IsLabel(string text) => Label().IsMatch(text);
 
     /// <summary>Reports each total that is wrong, and a transfer that the totals leave out. Beside rows of the opposite
-    /// sign these are only doubts, because a bank statement's total may be its balance, which no row confirms.</summary>
+    /// sign these are only doubts, because a statement's total may be its balance, which no row confirms.</summary>
     /// <param name="transfers">In the order of their lines.</param>
     /// <param name="opposite">The rows that <c>--sign</c> leaves out. A total may count them, or only them.</param>
     public static (ListRow[] Errors, ListDoubt[] Doubts) Check(
@@ -46,6 +46,8 @@ internal static partial class TotalRows
             where !IsOne(header, row) || IsUnlabeled(header, row)
             select (row.Line, Math.Abs(MemberCells.ValueOf(row[header.Amount]) ?? 0)));
         string advice = opposite is [] ? "" : " It is not booked. If it is a payment, name its account.";
+        List<int> ofLeftOut = [];
+        bool isConfirmed = false;
         foreach (CsvRecord total in totals)
         {
             kept.Advance(total.Line);
@@ -54,20 +56,25 @@ internal static partial class TotalRows
             decimal[] sums = kept.Candidates;
             if (readings.Intersect(sums.Concat(kept.CombinedWith(leftOut))).Any())
             {
-                continue;
+                isConfirmed = true;
             }
-
-            if (!readings.Intersect(leftOut.Sums.Where(sum => sum != 0)).Any())
+            else if (readings.Intersect(leftOut.Sums.Where(sum => sum != 0)).Any())
+            {
+                ofLeftOut.Add(total.Line);
+            }
+            else
             {
                 string amount = FieldText.Excerpt(total[header.Amount]);
                 yield return (total.Line, string.Create(
                     CultureInfo.InvariantCulture,
                     $"the total is {amount}, but the rows add up to {sums[0]:0.00}.{advice}"));
             }
-            else if (totals.Count == 1 || kept.Count < transfers.Count)
-            {
-                yield return (total.Line, $"this row is read as the total of the rows that are left out.{advice}");
-            }
+        }
+
+        // "Total out" is expected only at the end, beside a total that counts the transfers.
+        foreach (int line in ofLeftOut.Where(line => !isConfirmed || line < transfers.LastOrDefault()?.Line))
+        {
+            yield return (line, $"this row is read as the total of the rows that are left out.{advice}");
         }
 
         if (kept.Count > 0 && kept.Count < transfers.Count)

@@ -98,6 +98,9 @@ public sealed class OperatorDoubtTests
 
     [Theory]
     [InlineData("dues", "Dues")]
+    [InlineData("dues May", "\"dues  May \"")]
+    [InlineData("dues\u00a0May", "dues May")]
+    [InlineData("dues", "\" \"")]
     [InlineData("dues", "")]
     [InlineData("", "dues")]
     public async Task Two_lists_of_a_day_still_stop_unless_their_memos_differ(string first, string second)
@@ -151,7 +154,46 @@ public sealed class OperatorDoubtTests
 
         lenient.Remarks.Should().ContainSingle().And.Equal(lenient.Doubts).And.Equal(strict.Warnings);
         strict.Doubts.Should().BeNull();
-        strict.Notes.Should().ContainMatch("rows without a date are not compared*");
+    }
+
+    [Fact]
+    public async Task Strict_stops_at_a_row_that_it_cannot_tell_from_an_earlier_deposit_without_a_date()
+    {
+        await using Site site = await StartAsync();
+        await site.AdminAsync("deposit", "ann", "30", "--date", "2020-05-03");
+
+        await DepositAsync(site, "to,amount,key\nbob,30,a", "--strict");
+        await DepositAsync(site, "to,amount,key\nbob,30,a\nbob,30,b", "--strict");
+        await site.Awaiting(s => DepositAsync(s, "to,amount,key\nbob,1,c\nann,30,d", "--strict"))
+            .Should().ThrowAsync<ApiException>().WithMessage("*line 3: ann already has*--column date=*");
+
+        (await site.BalancesAsync()).Should().Be("club 0.00, ann 30.00, bob 60.00");
+    }
+
+    [Fact]
+    public async Task A_match_by_booking_day_is_explained_apart_from_one_by_value_date()
+    {
+        await using Site site = await StartAsync();
+        await site.AdminAsync("deposit", "ann", "30", "--date", "2020-05-03");
+        await site.AdminAsync("deposit", "bob", "30", "cash");
+
+        (await DepositAsync(site, "date,to,amount\n2020-05-03,ann,30\n2020-05-03,bob,30", "--key", "k", "--strict"))
+            .Notes.Should().ContainMatch("line 2 is held*value date*").And.ContainMatch("line 3 is held*booked*cash*");
+    }
+
+    [Theory]
+    [InlineData("-47.00,")]
+    [InlineData("47.00,")]
+    [InlineData("47.00,0.00")]
+    public async Task A_return_is_found_in_a_column_of_its_own(string outAndIn)
+    {
+        await using Site site = await StartAsync();
+
+        await DepositAsync(
+            site, $"date,Out,In,to\n2020-05-01,,47.00,ann\n2020-05-01,,47.00,bob\n2020-05-02,{outAndIn},ann",
+            "--column", "amount=In", "--sign", "positive", "--key", "k", "--strict");
+
+        (await site.BalancesAsync()).Should().Be("club 0.00, ann 0.00, bob 47.00");
     }
 
     [Fact]
@@ -160,7 +202,7 @@ public sealed class OperatorDoubtTests
         await using Site site = await StartAsync();
         string[] words = ["deposit", "ann", "30", "/", "3", "--key", "k", "--date", "3/5/20", "--date-order", "mdy"];
 
-        (await RunAsync(site, "n", words)).Should().Match("ann would receive*30*warning: *anyway?*not confirmed*");
+        (await RunAsync(site, "n", words)).Should().Match("ann would receive*30.00*warning: *anyway?*not confirmed*");
         (await RunAsync(site, null, [.. words, "--strict"])).Should().Contain("does not accept");
         (await RunAsync(site, null, words)).Should().Match("warning: *receives a deposit of 30.00*2020-03-05*");
         (await RunAsync(site, "n", [.. words, "--strict"])).Should().Contain("deposited before");

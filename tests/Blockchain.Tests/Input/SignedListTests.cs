@@ -58,8 +58,10 @@ public sealed class SignedListTests : IDisposable
 
     [Theory]
     [InlineData("carol;3,00\nTotal out;0,50")]
+    [InlineData("carol;3,00\nTotal Fitness;0,50\nTotal Fitness;0,50")]
+    [InlineData("carol;3,00\ncarol;-5,50\nSuma;1,00")]
     [InlineData("Total Fitness;0,50\ncarol;3,00\nTotal;5,00")]
-    public async Task A_row_that_equals_only_the_outgoing_ones_may_be_a_payment(string rows)
+    public async Task A_total_that_does_not_confirm_the_incoming_rows_may_be_a_payment(string rows)
     {
         (int exit, string output) =
             await _alice.PayAsync($"to;amount\nbob;2,00\ncarol;-0,50\n{rows}\n", "--sign + --key k");
@@ -95,6 +97,20 @@ public sealed class SignedListTests : IDisposable
         (int exit, string output) = await _alice.PayAsync($"{csv}\n", "--column 'to=#3' --column 'amount=#4' --key k");
 
         (exit, output.Contains("Check the positions")).Should().Be((isEmpty ? 0 : 1, !isEmpty), output);
+    }
+
+    [Theory]
+    [InlineData("Name,Dues,2026")]
+    [InlineData("Name;Sum;Balance\nClosing balance;EUR;100,00")]
+    [InlineData("Date;Name;Amount\n2026-05-03;bob;30,00\nEnd;of statement")]
+    public async Task A_list_that_may_be_empty_or_have_wrong_positions_is_a_doubt(string csv)
+    {
+        const string Options = "--column 'to=#1' --column 'amount=#2' --key k";
+
+        (int exit, string output) = await _alice.PayAsync($"{csv}\n", Options);
+
+        (exit, output.Contains("Check the positions")).Should().Be((0, true), output);
+        (await _alice.PayAsync($"{csv}\n", $"{Options} --strict")).Exit.Should().Be(1);
     }
 
     [Theory]

@@ -9,7 +9,7 @@ public sealed class TypedDoubtTests : IDisposable
     public static TheoryData<string> DoubtfulMemos =>
     [
         "Hundred club", "Million mile run", "Thousands of thanks", "Cent Pfand", "/ 3 pizza", "/3", "+ 6", "x 4.50",
-        "- 5", "× 2", "+ $1", "rent \\", "rent\\",
+        "- 5", "× 2", "+ $1", "rent \\", "rent\\", "Hundred\u00a0euros",
     ];
 
     public void Dispose() => _alice.Dispose();

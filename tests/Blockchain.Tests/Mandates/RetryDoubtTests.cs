@@ -5,6 +5,7 @@ public sealed class RetryDoubtTests
 {
     [Theory]
     [InlineData("dues", "t club 5 Dues", true)]
+    [InlineData("May dues", "t club 5 'May  dues '", true)]
     [InlineData("dues", "t club 5 shirt", false)]
     [InlineData("dues", "t club 3 dues; t club 2 dues", false)]
     [InlineData("", "t club 5", false)]

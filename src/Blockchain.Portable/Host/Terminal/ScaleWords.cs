@@ -19,7 +19,7 @@ public static partial class ScaleWords
     internal static string? AtStart(string text) => Leading().Match(text) is { Success: true } word ? word.Value : null;
 
     /// <summary>Whether the first word may be a unit, as in Cent Pfand, or start a name, as in Hundred club.</summary>
-    internal static bool MayStart(string text) => IsUnit(text.Split(' ')[0].TrimEnd('.', ',', ':', '!', ')'));
+    internal static bool MayStart(string text) => IsUnit(text.Split()[0].TrimEnd('.', ',', ':', '!', ')'));
 
     [GeneratedRegex($@"^({Units})\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Unit();

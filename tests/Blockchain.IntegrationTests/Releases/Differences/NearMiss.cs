@@ -85,6 +85,7 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
             "0.7.0", "1", Signed("s6 --strict", "ann,18,2020-01-05", "bo,-5,2020-01-06", "Suma Example,77,")).Was(
             "0.7.0", "0 ann 18.00", "A wrong or early total, under `--sign --strict`", "drops a payment as a total"),
         new("0.7.0", "0", Deposit($"--key s7 {Positions}", "Day,Who,Sum")),
+        new("0.7.0", "0", Deposit($"--key s9 {Positions}", "Day,Who,Dues,2020")),
         new NearMiss("0.7.0", "1", Deposit($"--key s8 {Positions}", "2020-01-05,19.00,ann", "2020-01-06,9.00,bo")).Was(
             "0.7.0", "0", "Positions that leave no row", "reports success for a statement that it did not book"),
         new("0.5.0", "1", Deposit("", "to,amount,key,date", "ann,20,T2,03/04/2020")),
