@@ -58,21 +58,20 @@ internal sealed class DepositOverlap
             .SelectMany(equal => match(equal, earlier[equal.Key]));
     }
 
-    /// <summary>A doubt about the first ready row that has an earlier deposit's account and amount, but no date.
-    /// </summary>
+    /// <summary>A doubt for each ready row that has an earlier deposit's account and amount, but no date.</summary>
     public IEnumerable<ListDoubt> FindIncomparable(List<DepositRowDto> rows, HashSet<string> repeated)
     {
         IEnumerable<Transfer> deposits =
             _earlier.Select(each => each.Deposit).Where(deposit => !repeated.Contains(deposit.PaymentKey));
-        IEnumerable<ListDoubt> doubts =
+        return
             from row in rows
             where row is { Status: RowStates.Ready, Date: null }
-            join deposit in deposits on (row.Id, row.Amount) equals (deposit.To, $"{deposit.Amount}")
+            join deposit in deposits on (row.Id, row.Amount) equals (deposit.To, $"{deposit.Amount}") into equal
+            where equal.Any()
             select new ListDoubt(
                 row.Line,
                 $"{row.Name} already has a deposit of {row.Amount}, and --strict needs a date to tell this row from "
                     + "it. If the file has dates, add --column date=HEADING.");
-        return doubts.Take(1);
     }
 
     private static IEnumerable<SharedRow> MatchUndated(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
@@ -97,12 +96,12 @@ internal sealed class DepositOverlap
 
     private IEnumerable<SharedRow> MatchDated(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
     {
-        HashSet<string> listed = [.. rows.Select(row => KeyForms.Retyped(row.Memo))];
+        HashSet<string> listed = [.. rows.Select(row => KeyForms.OfMemo(row.Memo))];
         HashSet<string> booked = [.. deposits.Select(MemoOf)];
         HashSet<string> keyed = [.. deposits.Where(each => each.PaymentKey.Length > 0).Select(MemoOf)];
         IEnumerable<(DatedRow Row, bool IsLikely)> ranked =
             from row in rows
-            let memo = KeyForms.Retyped(row.Memo)
+            let memo = KeyForms.OfMemo(row.Memo)
             let isLikely = _prefix is not null && keyed.Count > 0
                 && (memo.Length == 0 || keyed.Contains(memo) || keyed.Contains(string.Empty))
             orderby (!keyed.Contains(memo), !isLikely, row.IsReturned, !booked.Contains(memo))
@@ -111,7 +110,7 @@ internal sealed class DepositOverlap
             deposits.OrderBy(each => !listed.Contains(MemoOf(each))),
             (each, deposit) => new SharedRow(each.Row, deposit, IsDated: true) { IsLikely = each.IsLikely });
 
-        static string MemoOf(Transfer deposit) => KeyForms.Retyped(deposit.Memo);
+        static string MemoOf(Transfer deposit) => KeyForms.OfMemo(deposit.Memo);
     }
 }
 

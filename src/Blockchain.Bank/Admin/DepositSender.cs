@@ -4,7 +4,7 @@ using Blockchain.Host.Http;
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Sends the rows of a checked deposit list to the bank, in order.</summary>
-internal sealed class DepositSender(IBankControl bank, bool isConfirmed)
+internal sealed class DepositSender(IBankControl bank, bool isConfirmed, bool isStrict = false)
 {
     private bool _takesBatches = true;
 
@@ -12,7 +12,9 @@ internal sealed class DepositSender(IBankControl bank, bool isConfirmed)
     {
         DepositRowDto[] rows = [.. plan.Rows];
         Queue<int> ready = new(Enumerable.Range(0, rows.Length).Where(at => rows[at].Status == RowStates.Ready));
-        if (ready.Count > 0)
+
+        // Repeating a list is harmless, but one without any row may have been misread.
+        if (ready.Count > 0 || (isStrict && rows is []))
         {
             DepositPlanner.Errors.ThrowIfUnconfirmed(plan.Warnings, isConfirmed);
         }

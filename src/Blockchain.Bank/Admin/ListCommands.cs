@@ -51,7 +51,7 @@ internal static class ListCommands
             "deposit");
         if (!request.IsDryRun)
         {
-            list = await new DepositSender(bank, request.IsConfirmed).SendAsync(list, cancel);
+            list = await new DepositSender(bank, request.IsConfirmed, isStrict).SendAsync(list, cancel);
         }
 
         return new(list with { Warnings = [.. list.Warnings, .. list.Doubts ?? []] },

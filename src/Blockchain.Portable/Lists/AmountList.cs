@@ -122,12 +122,14 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
 
         string message = $"no row has an amount in column {header.Amount + 1}; line {header.Line} has "
             + $"'{FieldText.Excerpt(header.Record[header.Amount])}' there. Check the positions.";
-        if (IsTransfer(header.Record) || titles.Count(IsTransfer) > 1)
+        bool endsInAmount = HasAmount(header.Record);
+        bool hasTransfer = titles.Append(header.Record).Any(IsTransfer);
+        if (endsInAmount && hasTransfer && titles.Count > 0)
         {
             throw new InvalidDataException(message);
         }
 
-        return HasAmount(header.Record) || titles.Exists(IsTransfer) ? [new ListDoubt(header.Line, message)] : [];
+        return endsInAmount || hasTransfer ? [new ListDoubt(header.Line, message)] : [];
 
         static bool HasAmount(CsvRecord record) => record.Cells.Any(HeaderSearch.IsAmount);
 

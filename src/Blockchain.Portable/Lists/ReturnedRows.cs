@@ -8,8 +8,14 @@ internal static class ReturnedRows
     public static IEnumerable<ListDoubt> Find(
         ListHeader header, RowReader reader, ListLedger ledger, List<CsvRecord> payments, List<CsvRecord> opposite)
     {
+        // A statement with a column for each direction has its returns in one where no payment has an amount.
+        Lazy<int[]> outgoing = new(() =>
+        [
+            .. Enumerable.Range(0, header.Width).Where(column =>
+                header.RoleOf(column) is null && !payments.Exists(row => Magnitude(row[column]) > 0)),
+        ]);
         ILookup<(string?, decimal?), CsvRecord> returns = opposite
-            .SelectMany(row => AmountsOf(header, row), (row, amount) => (Row: row, Key: (NameOf(row), amount)))
+            .SelectMany(AmountsOf, (row, amount) => (Row: row, Key: (NameOf(row), amount)))
             .ToLookup(each => each.Key, each => each.Row);
         (CsvRecord Payment, CsvRecord Return)[] pairs = returns.Count == 0 ? [] :
         [
@@ -34,13 +40,11 @@ internal static class ReturnedRows
         string? NameOf(CsvRecord row) => ledger.NameOf(row[header.Party].Trim());
 
         (string?, decimal?) KeyOf(CsvRecord row) => (NameOf(row), Magnitude(row[header.Amount]));
-    }
 
-    // A statement with a column for each direction has the returned amount in an unused one.
-    private static IEnumerable<decimal?> AmountsOf(ListHeader header, CsvRecord row) =>
-        Magnitude(row[header.Amount]) is > 0 and var amount
+        IEnumerable<decimal?> AmountsOf(CsvRecord row) => Magnitude(row[header.Amount]) is > 0 and var amount
             ? [amount]
-            : row.Cells.Where((_, column) => header.RoleOf(column) is null).Select(Magnitude).Distinct();
+            : outgoing.Value.Select(column => Magnitude(row[column])).Distinct();
+    }
 
     private static decimal? Magnitude(string cell) => MemberCells.ValueOf(cell) is { } value ? Math.Abs(value) : null;
 

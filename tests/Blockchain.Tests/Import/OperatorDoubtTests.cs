@@ -101,6 +101,7 @@ public sealed class OperatorDoubtTests
     [InlineData("dues May", "\"dues  May \"")]
     [InlineData("dues\u00a0May", "dues May")]
     [InlineData("dues", "\" \"")]
+    [InlineData("ΜΑΙΟΣ", "Μαιος")]
     [InlineData("dues", "")]
     [InlineData("", "dues")]
     public async Task Two_lists_of_a_day_still_stop_unless_their_memos_differ(string first, string second)
@@ -164,8 +165,8 @@ public sealed class OperatorDoubtTests
 
         await DepositAsync(site, "to,amount,key\nbob,30,a", "--strict");
         await DepositAsync(site, "to,amount,key\nbob,30,a\nbob,30,b", "--strict");
-        await site.Awaiting(s => DepositAsync(s, "to,amount,key\nbob,1,c\nann,30,d", "--strict"))
-            .Should().ThrowAsync<ApiException>().WithMessage("*line 3: ann already has*--column date=*");
+        await site.Awaiting(s => DepositAsync(s, "to,amount,key\nbob,1,c\nann,30,d\nbob,30,e", "--strict"))
+            .Should().ThrowAsync<ApiException>().WithMessage("*line 3: ann already has*--column date=*line 4: bob*");
 
         (await site.BalancesAsync()).Should().Be("club 0.00, ann 30.00, bob 60.00");
     }
@@ -194,6 +195,30 @@ public sealed class OperatorDoubtTests
             "--column", "amount=In", "--sign", "positive", "--key", "k", "--strict");
 
         (await site.BalancesAsync()).Should().Be("club 0.00, ann 0.00, bob 47.00");
+    }
+
+    [Fact]
+    public async Task A_running_balance_is_no_return()
+    {
+        await using Site site = await StartAsync();
+
+        await DepositAsync(
+            site, "date,to,amount,Out,Balance\n2020-05-01,ann,30.00,,40.00\n2020-05-02,ann,,10.00,30.00",
+            "--sign", "positive", "--key", "k", "--strict");
+
+        (await site.BalancesAsync()).Should().Contain("ann 30.00");
+    }
+
+    [Fact]
+    public async Task Strict_stops_at_a_list_that_may_only_seem_empty()
+    {
+        const string Csv = "2020-05-01,A. Lee,30.00";
+        await using Site site = await StartAsync();
+        string[] options = ["--column", "to=#1", "--column", "amount=#2", "--key", "k"];
+
+        (await DepositAsync(site, Csv, options)).Doubts.Should().ContainMatch("*Check the positions*");
+        await site.Awaiting(s => DepositAsync(s, Csv, [.. options, "--strict"]))
+            .Should().ThrowAsync<ApiException>().WithMessage("*Check the positions*");
     }
 
     [Fact]

@@ -87,8 +87,8 @@ public sealed class SignedListTests : IDisposable
     [Theory]
     [InlineData("2026-05-01;bob;2,00;rent\n2026-05-02;carol;3,00;dues", false)]
     [InlineData("Date;Who;Sum;Text\n2026-05-01;bob;2,00;rent", false)]
-    [InlineData("2026-05-01;bob;2,00;rent\n2026-05-02;carol;3,00;dues\nend;of;this;file", false)]
-    [InlineData("5 Jan 2026;bob;2.00 EUR;rent", false)]
+    [InlineData("2026-05-01;bob;2,00;rent\n2026-05-02;Bank;-1,00;fee", false)]
+    [InlineData("5 Jan 2026;bob;2.00 EUR;rent\n6 Jan 2026;bob;3.00 EUR;dues", false)]
     [InlineData("Date;Who;Sum;Text", true)]
     [InlineData("Account;12345678;;Checking\nPeriod;2026;;January\nDate;Who;Text;Sum", true)]
     [InlineData("Balance;100,00;as of;May\nDate;Who;Sum;Text", true)]
@@ -101,6 +101,8 @@ public sealed class SignedListTests : IDisposable
 
     [Theory]
     [InlineData("Name,Dues,2026")]
+    [InlineData("Name,Dues,bob,2026")]
+    [InlineData("Opening;EUR;bob;100,00\nClosing;EUR;bob;100,00\nName;Sum;Text;Balance")]
     [InlineData("Name;Sum;Balance\nClosing balance;EUR;100,00")]
     [InlineData("Date;Name;Amount\n2026-05-03;bob;30,00\nEnd;of statement")]
     public async Task A_list_that_may_be_empty_or_have_wrong_positions_is_a_doubt(string csv)

@@ -176,8 +176,8 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
         && Ledger.Collections.FindHistory(row.From, row.To) is { } history
             ? history.FindExactPayment(failure, row.Amount, Ledger)
                 ?? history.FindExactPayment(failure, failure.Transfer.Amount, Ledger)
-                ?? history.FindPaymentWithMemo(failure, row, Ledger, KeyForms.Retyped)
-                ?? history.FindPaymentWithMemo(failure, failure.Transfer, Ledger, KeyForms.Retyped)
+                ?? history.FindPaymentWithMemo(failure, row, Ledger, KeyForms.OfMemo)
+                ?? history.FindPaymentWithMemo(failure, failure.Transfer, Ledger, KeyForms.OfMemo)
             : null;
 
     private SentSince SentSinceFailure(Transfer row)

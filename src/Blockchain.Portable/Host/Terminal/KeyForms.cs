@@ -39,6 +39,9 @@ public static class KeyForms
     /// <summary>Equal for keys that differ only invisibly, in letter case or in quotation marks.</summary>
     public static string Retyped(string key) => Visible(key).Replace("'", null).Replace("\"", null).ToLowerInvariant();
 
+    /// <summary>Equal for memos that differ only invisibly or in letter case.</summary>
+    internal static string OfMemo(string memo) => Visible(memo.ToUpperInvariant());
+
     /// <summary>Equal for keys that were retyped, or resaved by a spreadsheet.</summary>
     public static string Similar(string key) => Retyped(Resaved(key));
 
