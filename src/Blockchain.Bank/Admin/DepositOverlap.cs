@@ -42,20 +42,24 @@ internal sealed class DepositOverlap
     /// <param name="repeated">The keys of the list's other rows, whose deposits are accounted for.</param>
     public List<SharedRow> Find(List<DatedRow> rows, HashSet<string> repeated)
     {
-        ILookup<(int, Money, DateOnly?), Transfer> earlier = _earlier
-            .Where(each => rows.Count > 0 && !repeated.Contains(each.Deposit.PaymentKey))
-            .ToLookup(each => (each.Deposit.To, each.Deposit.Amount, each.Date), each => each.Deposit);
-        List<SharedRow> shared = [.. MatchBy(rows, row => (row.Account, row.Amount, row.Date), MatchDated)];
+        HashSet<DateOnly> days = [.. rows.Select(row => row.Date)];
+        var open = _earlier.Where(each => rows.Count > 0 && !repeated.Contains(each.Deposit.PaymentKey));
+        ILookup<(int, Money, DateOnly), Transfer> dated = open.Where(each => each.Date is { } day && days.Contains(day))
+            .ToLookup(each => (each.Deposit.To, each.Deposit.Amount, each.Date!.Value), each => each.Deposit);
+        List<SharedRow> shared =
+        [
+            .. rows.Where(row => dated.Contains(KeyOf(row))).GroupBy(KeyOf)
+                .SelectMany(equal => MatchDated(equal, dated[equal.Key])),
+        ];
         HashSet<int> matched = [.. shared.Select(each => each.Row.Line)];
-        IEnumerable<DatedRow> others = rows.Where(row => !matched.Contains(row.Line));
-        shared.AddRange(MatchBy(others, row => (row.Account, row.Amount, null), MatchUndated));
-        return [.. shared.OrderBy(each => each.Row.Line)];
+        List<Transfer> undated =
+            [.. from each in open where each.Date is null orderby each.Deposit.UnixMs select each.Deposit];
+        IEnumerable<DatedRow> others = rows.Where(row => undated.Count > 0 && !matched.Contains(row.Line));
+        (List<SharedRow> byDay, List<Transfer> left) = MatchByDay(others.Where(row => !row.IsReturned), undated);
+        List<SharedRow> returned = MatchByDay(others.Where(row => row.IsReturned), left).Shared;
+        return [.. shared.Concat(byDay).Concat(returned).OrderBy(each => each.Row.Line)];
 
-        IEnumerable<SharedRow> MatchBy(
-            IEnumerable<DatedRow> some, Func<DatedRow, (int, Money, DateOnly?)> keyOf,
-            Func<IEnumerable<DatedRow>, IEnumerable<Transfer>, IEnumerable<SharedRow>> match) => some
-            .Where(row => earlier.Contains(keyOf(row))).GroupBy(keyOf)
-            .SelectMany(equal => match(equal, earlier[equal.Key]));
+        static (int, Money, DateOnly) KeyOf(DatedRow row) => (row.Account, row.Amount, row.Date);
     }
 
     /// <summary>A doubt for each ready row that has an earlier deposit's account and amount, but no date.</summary>
@@ -74,24 +78,36 @@ internal sealed class DepositOverlap
                     + "it. If the file has dates, add --column date=HEADING.");
     }
 
-    private static IEnumerable<SharedRow> MatchUndated(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
+    // Money cannot have been booked before it arrived. The deposits are in the order of their booking.
+    private static (List<SharedRow> Shared, List<Transfer> Left) MatchByDay(
+        IEnumerable<DatedRow> rows, List<Transfer> deposits)
     {
-        SharedRow[] first = [.. MatchByDay(rows.Where(row => !row.IsReturned), deposits)];
-        IEnumerable<Transfer> left = deposits.ExceptBy(first.Select(each => each.Earlier.Id), each => each.Id);
-        return first.Concat(MatchByDay(rows.Where(row => row.IsReturned), left));
-    }
-
-    // Money cannot have been booked before it arrived.
-    private static IEnumerable<SharedRow> MatchByDay(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
-    {
-        Queue<DatedRow> open = new(rows.OrderBy(row => row.Date));
-        foreach (Transfer deposit in deposits.OrderBy(each => each.UnixMs))
+        Dictionary<(int, Money), Queue<DatedRow>> waiting = [];
+        foreach (DatedRow row in rows.OrderBy(row => row.Date.DayNumber))
         {
-            if (open.Count > 0 && open.Peek().Date <= DerivedKeys.DateOf(deposit))
+            if (!waiting.TryGetValue((row.Account, row.Amount), out Queue<DatedRow>? equal))
             {
-                yield return new SharedRow(open.Dequeue(), deposit, IsDated: false);
+                waiting[(row.Account, row.Amount)] = equal = [];
+            }
+
+            equal.Enqueue(row);
+        }
+
+        (List<SharedRow> shared, List<Transfer> left) = ([], []);
+        foreach (Transfer deposit in deposits)
+        {
+            if (waiting.GetValueOrDefault((deposit.To, deposit.Amount)) is { Count: > 0 } equal
+                && equal.Peek().Date <= DerivedKeys.DateOf(deposit))
+            {
+                shared.Add(new SharedRow(equal.Dequeue(), deposit, IsDated: false));
+            }
+            else
+            {
+                left.Add(deposit);
             }
         }
+
+        return (shared, left);
     }
 
     private IEnumerable<SharedRow> MatchDated(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
