@@ -12,8 +12,8 @@ public sealed class CopiedFolderTests
     [Fact]
     public async Task A_copy_that_starts_takes_over_and_the_earlier_process_leaves_it_the_link_to_the_bank()
     {
-        await using SmallNetwork network = await SmallNetwork.StartAsync();
         using TemporaryFolder elsewhere = new();
+        await using SmallNetwork network = await SmallNetwork.StartAsync();
         ClientHost original = await network.MemberAsync("one");
         await network.MemberAsync("two");
         Copy(ClientFolder.PathOf(network.DataDirectory, "one"), Path.Combine(elsewhere.Path, "clients", "one"));
