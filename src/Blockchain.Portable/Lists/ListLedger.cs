@@ -67,7 +67,7 @@ internal sealed class ListLedger
     {
         [var first, var second, ..] =>
             $"'{FieldText.Excerpt(cell)}' is the display name of both {first} and {second}. Write the account's name.",
-        _ when cell.Length == 0 => "the row names no account. Add one, or remove the row if it is no payment.",
+        _ when cell.Length == 0 => "the row names no account. Add one, or remove the row if it is not a payment.",
         _ => $"no account has the name, number or display name {FieldText.Excerpt(cell)}.",
     };
 }

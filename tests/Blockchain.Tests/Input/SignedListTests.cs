@@ -105,14 +105,16 @@ public sealed class SignedListTests : IDisposable
     [InlineData("Opening;EUR;bob;100,00\nClosing;EUR;bob;100,00\nName;Sum;Text;Balance")]
     [InlineData("Name;Sum;Balance\nClosing balance;EUR;100,00")]
     [InlineData("Date;Name;Amount\n2026-05-03;bob;30,00\nEnd;of statement")]
-    public async Task A_list_that_may_be_empty_or_have_wrong_positions_is_a_doubt(string csv)
+    [InlineData("2026-05-01;bob;2,00;rent\n2026-05-02;carol;3,00;dues\nend;of;this;file", 3)]
+    [InlineData("5 Jan 2026;bob;2.00 EUR;rent", 3)]
+    public async Task A_list_that_may_be_empty_or_have_wrong_positions_is_a_doubt(string csv, int to = 1)
     {
-        const string Options = "--column 'to=#1' --column 'amount=#2' --key k";
+        string options = $"--column 'to=#{to}' --column 'amount=#{to + 1}' --key k";
 
-        (int exit, string output) = await _alice.PayAsync($"{csv}\n", Options);
+        (int exit, string output) = await _alice.PayAsync($"{csv}\n", options);
 
         (exit, output.Contains("Check the positions")).Should().Be((0, true), output);
-        (await _alice.PayAsync($"{csv}\n", $"{Options} --strict")).Exit.Should().Be(1);
+        (await _alice.PayAsync($"{csv}\n", $"{options} --strict")).Exit.Should().Be(1);
     }
 
     [Theory]
