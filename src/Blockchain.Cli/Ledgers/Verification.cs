@@ -43,8 +43,11 @@ public sealed record SourceResult(
 
     /// <summary>Whether a ledger holds the receipt's transfer, none contradicts it, and the bank does not lack it.
     /// </summary>
-    internal bool IsInLedger => Report is { Holds: true } && Checks.Any(check => check.IsHeld)
-        && Checks.All(check => check.IsHeld || !check.IsFromBank);
+    internal bool IsInLedger => Checks.Any(check => check.IsHeld)
+        && Checks.All(check => check.IsHeld || !(check.IsFromBank || check.IsContradicted));
+
+    /// <summary>Whether it is a running bank that no longer has blocks which it signed in another source.</summary>
+    internal bool IsRolledBack { get; init; }
 
     /// <summary>How many blocks were read, without the unconfirmed and unfinished ones.</summary>
     internal long Length => Hashes.Count - (Authentication?.Unconfirmed ?? 0) - (Report?.Unfinished ?? 0);
@@ -80,8 +83,32 @@ public static class Verification
     public static Task<SourceResult> AuditAsync(LedgerSource source, string? bankKey, CancellationToken cancellation) =>
         AuditAsync(source, bankKey, new ParallelAudit(), distrustsClients: false, cancellation);
 
-    /// <summary>Audits and disposes of the sources, and checks each receipt against each ledger.</summary>
+    /// <summary>Audits and disposes of the sources, and checks them against the bank's signatures in the others.
+    /// </summary>
     internal static async Task<SourceResult[]> AuditAllAsync(
+        LedgerSource[] sources, string? bankKey, CancellationToken cancellation)
+    {
+        try
+        {
+            SourceResult[] results = SignedHistory.CheckReceipts(await AuditEachAsync(sources, bankKey, cancellation));
+            foreach ((int i, LedgerSource source) in sources.Index())
+            {
+                if (source is UrlSource running)
+                {
+                    results[i] = await SignedHistory.CheckBankAsync(running, results[i], results, cancellation);
+                }
+            }
+
+            return results;
+        }
+        finally
+        {
+            Array.ForEach(sources, source => source.Dispose());
+        }
+    }
+
+    /// <summary>Audits the sources, and checks each receipt against each ledger.</summary>
+    private static async Task<SourceResult[]> AuditEachAsync(
         LedgerSource[] sources, string? bankKey, CancellationToken cancellation)
     {
         // Receipts come first, so that only one ledger's state is in memory at a time.
@@ -89,7 +116,7 @@ public static class Verification
         List<int> receipts = [];
         foreach (int i in Enumerable.Range(0, sources.Length).OrderBy(i => sources[i] is not ReceiptSource))
         {
-            using LedgerSource source = sources[i];
+            LedgerSource source = sources[i];
             ParallelAudit audit = new();
             results[i] = await AuditAsync(source, bankKey, audit, distrustsClients: false, cancellation);
             if (results[i].Receipt is not null)

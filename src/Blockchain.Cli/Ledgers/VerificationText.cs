@@ -111,7 +111,8 @@ public static class VerificationText
     {
         string verdict = result switch
         {
-            { Report.Holds: false } => "BAD: a ledger contradicts this receipt",
+            _ when result.Checks.Any(check => check.IsContradicted) => "BAD: a ledger contradicts this receipt",
+            { Report.Fault: { } fork } => $"BAD: {fork.Explanation}. This receipt",
             { Checks.Count: > 0, IsInLedger: false } => "valid, but NOT CONFIRMED by the ledger",
             _ => "good",
         };
@@ -140,7 +141,14 @@ public static class VerificationText
         SourceResult[] read = [.. results.Where(result => result.Hashes.Count > 0)];
         if (read.Length < 2)
         {
-            return "Nothing to compare.";
+            return results.Any(each => each is { Receipt: not null, Report.Holds: false })
+                ? "The sources contradict each other. Keep them as evidence."
+                : "Nothing to compare.";
+        }
+
+        if (read.Any(result => result.IsRolledBack))
+        {
+            return "The bank has dropped blocks that it signed. Keep the other sources as evidence.";
         }
 
         // A fault need not be in the blocks.

@@ -55,7 +55,9 @@ public sealed class ReceiptForgerTests : IDisposable
         (isReal || isBank || alone.BankKey != real.BankKey).Should().BeTrue(story);
         if (receipt.Index < real.Blocks.Length)
         {
-            both[0].Report!.Holds.Should().Be(isTrue, story);
+            bool isFork = receipt.Following.Zip(real.Blocks.Skip(index + 1))
+                .Any(pair => !pair.First.Span.SequenceEqual(pair.Second.Canonical.Span));
+            (both[0].IsInLedger, both[0].Report!.Holds).Should().Be((isTrue, isTrue && !isFork), story);
         }
 
         if (!isTrue)
