@@ -17,13 +17,13 @@ internal static class HelpPages
           demo, ui                    Watch the protocol in a terminal or a browser
           lab, soak                   Check your own node; simulate faults
         Audit:
-          verify, diff, export        Verify, compare or write out ledgers
+          verify, diff, reconcile     Verify or compare ledgers; check the total
           statement, report, receipt  Show one account, all accounts or one transfer
         Operate:
           admin, closing-list         Control a bank; list accounts for its successor
           invite, token               Print the invitation or an HTTP bearer token
           backup, restore, copy       Back up, restore or migrate a ledger
-          fresh, completion           Start over; set up shell completion
+          export, fresh, completion   Export a ledger; start over; shell completion
         Open network (proof of work):
           open-demo, node, tracker    Run a demo, a full node or peer discovery
           wallet, vote, record        Send coins, cast ballots, store records

@@ -3,8 +3,9 @@ using System.Text.RegularExpressions;
 
 namespace Blockchain.Commands;
 
-/// <summary>Joins a line that ends in a backslash with the next, if that starts with an option. It reads a line ahead,
-/// so it is only for input that is complete: on a pipe, the writer may be waiting for an answer.</summary>
+/// <summary>Joins a line that ends in a backslash with the next, if that starts with an option. Comment lines between
+/// them are skipped. It reads ahead, so it is only for input that is complete: on a pipe, the writer may be waiting for
+/// an answer.</summary>
 internal sealed partial class ContinuedLines(TextReader source) : TextReader
 {
     private string? _next;
@@ -14,7 +15,7 @@ internal sealed partial class ContinuedLines(TextReader source) : TextReader
         string? line = _next ?? await source.ReadLineAsync(cancellationToken);
         _next = null;
         StringBuilder start = new();
-        while (line?.TrimEnd() is [.. var text, '\\'] && (_next = await source.ReadLineAsync(cancellationToken)) != null
+        while (line?.TrimEnd() is [.. var text, '\\'] && (_next = await SkipCommentsAsync(cancellationToken)) != null
             && Option().IsMatch(_next))
         {
             start.Append(text).Append(' ');
@@ -25,6 +26,18 @@ internal sealed partial class ContinuedLines(TextReader source) : TextReader
     }
 
     public override string? ReadLine() => ReadLineAsync(CancellationToken.None).AsTask().GetAwaiter().GetResult();
+
+    private async ValueTask<string?> SkipCommentsAsync(CancellationToken cancellation)
+    {
+        string? line;
+        do
+        {
+            line = await source.ReadLineAsync(cancellation);
+        }
+        while (line?.TrimStart() is ['#', ..]);
+
+        return line;
+    }
 
     // No command starts with a dash. A mistyped option is joined too, so that its command is refused.
     [GeneratedRegex(@"^\s*[\p{Pd}\u2212]{1,4}\p{L}")]

@@ -12,10 +12,13 @@ internal sealed record AdminConsole(TextWriter Notices, Func<string, Task<string
 
     public bool CanAsk => Ask is not null;
 
+    /// <summary>Whether a program reads the result. It is not asked about doubts, even at a terminal.</summary>
+    public bool IsScripted { get; init; }
+
     /// <summary>What a command does about its doubts. A dry run only reports them, as it does warnings.</summary>
     public DoubtAction ActionFor(Arguments arguments)
     {
-        Attendance attendance = CanAsk ? Attendance.Attended : Attendance.Unattended;
+        Attendance attendance = CanAsk && !IsScripted ? Attendance.Attended : Attendance.Unattended;
         bool isHarmless = arguments.Has("--yes") || arguments.Has("--dry-run");
         return new DoubtPolicy(arguments.Has(DoubtPolicy.StrictOption), isHarmless ? Attendance.Confirmed : attendance)
             .Action;

@@ -37,6 +37,7 @@ internal static class BookingCommands
         new("--date DATE", "Value date of the deposit, or of the file's rows that have none."),
         new($"{ListSyntax.DateOrder} dmy|mdy|ymd", "The order of day, month and year; admits two-digit years."),
         new(Strict, "Hold rows that may be deposited already or were returned, and stop at any other doubt."),
+        new($"{ExpectedTotal.Option} AMOUNT", "Book nothing unless all balances would then add up to this."),
         new(AllowSimilar, "Accept a deposit that seems to repeat an earlier one under another key."),
         .. AnyBooking,
     ];
@@ -118,6 +119,8 @@ internal static class BookingCommands
         ThrowIfInvalid(arguments.Fault?.Message ?? CellDate.CheckOrder(order));
         ThrowIfInvalid(CellDate.Parse(arguments["--date"] ?? "", CellDate.StyleOf(order, []), out DateOnly? day));
         string? date = day is null ? arguments["--date"] : $"{day:O}";
+        string? total = arguments[ExpectedTotal.Option];
+        ThrowIfInvalid(total is null ? null : MemberCells.ReadTotal(total, out _));
         if (arguments.Values is [var name, var text, ..])
         {
             return Deposit(arguments, name, text, date, line.Console);
@@ -132,7 +135,7 @@ internal static class BookingCommands
 
         ThrowIfInvalid(ListSyntax.Check(options, ListLayout.Deposits));
         ListRequest request = RequestOf(file, options, arguments, line.Console);
-        return ListCommands.Deposit(request, date, arguments.Has(AllowSimilar), arguments.Has(Strict));
+        return ListCommands.Deposit(request, date, arguments.Has(AllowSimilar), arguments.Has(Strict), total);
     }
 
     private static AdminAction Deposit(
@@ -154,6 +157,7 @@ internal static class BookingCommands
                 AllowSimilar = arguments.Has(AllowSimilar),
                 Date = date,
                 DryRun = arguments.Has(DryRun),
+                ExpectTotal = arguments[ExpectedTotal.Option],
             };
             if (arguments.FindDoubt(amountAt: 1) is { } doubt)
             {
@@ -172,6 +176,7 @@ internal static class BookingCommands
                         ? $"{result.Name} would receive a deposit of {amount}{details}"
                         : $"{result.Name} receives a deposit of {amount}   {Place(result)}{details}",
                     $"balance {(isPlanned ? "would be " : "")}{result.Balance}",
+                    .. result.Note is { } note ? [$"note: {note}"] : (string[])[],
                     .. result.DryRun ? ["dry run: nothing was deposited"] : (string[])[],
                     .. result.ClockWarning is { } warning ? [$"warning: {warning}"] : (string[])[],
                 ]);
@@ -194,7 +199,7 @@ internal static class BookingCommands
     {
         try
         {
-            return await bank.DepositAsync(deposit, cancel);
+            return await ListRequest.SendAsync(deposit.ExpectTotal != null, () => bank.DepositAsync(deposit, cancel));
         }
         catch (Exception error) when (IsUnanswered(error) && !deposit.DryRun)
         {

@@ -30,6 +30,17 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         return date;
     }
 
+    public static ExpectedTotal? ReadTotal(string? text)
+    {
+        if (text is null)
+        {
+            return null;
+        }
+
+        ThrowIfInvalid(MemberCells.ReadTotal(text, out Money total));
+        return new ExpectedTotal(total);
+    }
+
     public Task<BookingDto> DepositAsync(DepositBody body, CancellationToken cancel)
     {
         DepositRequest request = Read(body);
@@ -91,7 +102,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
     {
         ThrowIfInvalid(FieldText.ParseAmount(body.Amount, out Money amount)
             ?? FieldText.CheckMemo(body.Memo ?? string.Empty) ?? FieldText.CheckKey(body.Key));
-        return new DepositRequest(body, NewId(), amount, ReadDate(body.Date));
+        return new DepositRequest(body, NewId(), amount, ReadDate(body.Date)) { Total = ReadTotal(body.ExpectTotal) };
     }
 
     private static BookingDto WithConsequences(BookingDto closed, LedgerState ledger)
@@ -130,9 +141,10 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         Account account = find(bank, body.Account);
         DepositCheck check = request.Check(bank, account, bank.Ledger.KeyedDeposits);
         ThrowIfRefused(check.Refusal);
+        string? note = request.Total?.Check(bank.Ledger.Total, check.Repeats is null ? request.Amount.Minor / 100m : 0);
         if (check.Repeats is var (first, index))
         {
-            return Unchanged(account) with { Block = index, Txid = first.ToString(), DryRun = body.DryRun };
+            return Unchanged(account) with { Block = index, Txid = $"{first}", DryRun = body.DryRun, Note = note };
         }
 
         OperatorOrder.Deposit order = request.To(account);
@@ -140,10 +152,10 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         {
             FormatGuard.RequireConfirmation(bank, order.Format, body.Confirm);
             Money after = new(account.Balance.Minor + order.Amount.Minor);
-            return Unchanged(account) with { Balance = after.ToString(), DryRun = true };
+            return Unchanged(account) with { Balance = after.ToString(), DryRun = true, Note = note };
         }
 
-        return Book(bank, order, body.Confirm);
+        return Book(bank, order, body.Confirm) is { } booked ? booked with { Note = note } : null;
     }
 
     private DepositBatchDto? BookTogether(BankProcess bank, List<OperatorOrder.Deposit> orders)

@@ -24,7 +24,7 @@ internal sealed class DepositBatcher
         foreach (DepositRequest request in requests.Take(Size))
         {
             string form = KeyForms.Retyped(request.Key);
-            if (request.Body.DryRun || (request.Key.Length > 0 && !forms.Add(form))
+            if (request.Body.DryRun || request.Total is not null || (request.Key.Length > 0 && !forms.Add(form))
                 || FindOrder(bank, request, _earlier.GetValueOrDefault(form) ?? []) is not { } order)
             {
                 break;

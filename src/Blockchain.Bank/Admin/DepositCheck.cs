@@ -9,6 +9,9 @@ namespace Blockchain.Bank.Admin;
 /// <summary>What the ledger says about a deposit, on its own or in a list.</summary>
 internal sealed record DepositCheck
 {
+    /// <summary>The operator's time zone can be a day ahead of UTC.</summary>
+    public const int MaxDaysAhead = 1;
+
     /// <summary>The deposit that this one repeats, and its block; null if it is new.</summary>
     public (TransferId Id, long Block)? Repeats { get; private init; }
 
@@ -63,9 +66,9 @@ internal sealed record DepositCheck
             ? ("refused", $"the year of {order.ValueDate:O} is implausible. Give the day on which the money arrived.")
             : null;
 
-    // The operator's time zone can be a day ahead of UTC.
     private static (string, string)? FindFutureDate(OperatorOrder.Deposit order, long nowMs) =>
-        order.ValueDate?.DayNumber > DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber + (nowMs / 86_400_000) + 1
+        order.ValueDate?.DayNumber - MaxDaysAhead
+            > DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber + (nowMs / 86_400_000)
             ? ("refused", $"the date {order.ValueDate:O} is in the future. Give the day on which the money arrived.")
             : null;
 

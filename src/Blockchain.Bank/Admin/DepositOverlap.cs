@@ -9,6 +9,9 @@ namespace Blockchain.Bank.Admin;
 /// statement. Their keys differ, so only the account, amount and value date can show it.</summary>
 internal sealed class DepositOverlap
 {
+    // Less than the time between two monthly payments, even if a holiday has delayed the first.
+    private const int MaxDaysUntilBooked = 24;
+
     private readonly (Transfer Deposit, DateOnly? Date)[] _earlier;
     private readonly string? _prefix;
 
@@ -16,10 +19,16 @@ internal sealed class DepositOverlap
     public DepositOverlap(LedgerState ledger, string? prefix)
     {
         _prefix = prefix is null ? null : $"{prefix}:";
+        HashSet<TransferId> reversed =
+        [
+            .. ledger.Outflows.Select(each => each.RefundOf).OfType<TransferId>()
+                .Where(id => ledger.FindReversible(id)?.Remaining == Money.Zero),
+        ];
         _earlier =
         [
             .. from deposit in ledger.KeyedDeposits.Concat(ledger.UnkeyedDeposits)
                where _prefix is null || !deposit.PaymentKey.StartsWith(_prefix, StringComparison.Ordinal)
+               where !reversed.Contains(deposit.Id)
                select (deposit, ledger.FindValueDate(deposit.Id)),
         ];
     }
@@ -52,12 +61,15 @@ internal sealed class DepositOverlap
                 .SelectMany(equal => MatchDated(equal, dated[equal.Key])),
         ];
         HashSet<int> matched = [.. shared.Select(each => each.Row.Line)];
-        List<Transfer> undated =
-            [.. from each in open where each.Date is null orderby each.Deposit.UnixMs select each.Deposit];
-        IEnumerable<DatedRow> others = rows.Where(row => undated.Count > 0 && !matched.Contains(row.Line));
-        (List<SharedRow> byDay, List<Transfer> left) = MatchByDay(others.Where(row => !row.IsReturned), undated);
-        List<SharedRow> returned = MatchByDay(others.Where(row => row.IsReturned), left).Shared;
-        return [.. shared.Concat(byDay).Concat(returned).OrderBy(each => each.Row.Line)];
+        ILookup<(int, Money), Transfer> undated = open.Where(each => each.Date is null)
+            .ToLookup(each => (each.Deposit.To, each.Deposit.Amount), each => each.Deposit);
+        shared.AddRange(
+            from row in rows
+            where undated.Count > 0 && !matched.Contains(row.Line)
+            group row by (row.Account, row.Amount) into equal
+            from match in MatchByDay([.. equal], [.. undated[equal.Key]])
+            select match);
+        return [.. shared.OrderBy(each => each.Row.Line)];
 
         static (int, Money, DateOnly) KeyOf(DatedRow row) => (row.Account, row.Amount, row.Date);
     }
@@ -78,36 +90,44 @@ internal sealed class DepositOverlap
                     + "it. If the file has dates, add --column date=HEADING.");
     }
 
-    // Money cannot have been booked before it arrived. The deposits are in the order of their booking.
-    private static (List<SharedRow> Shared, List<Transfer> Left) MatchByDay(
-        IEnumerable<DatedRow> rows, List<Transfer> deposits)
+    /// <summary>Matches rows and undated deposits that all have one account and amount.</summary>
+    private static List<SharedRow> MatchByDay(DatedRow[] rows, List<Transfer> deposits)
     {
-        Dictionary<(int, Money), Queue<DatedRow>> waiting = [];
-        foreach (DatedRow row in rows.OrderBy(row => row.Date.DayNumber))
+        Array.Sort(rows, (a, b) => (a.Date, a.Line).CompareTo((b.Date, b.Line)));
+        deposits.Sort((a, b) => a.UnixMs.CompareTo(b.UnixMs));
+        List<SharedRow> shared = [];
+        bool[] isMatched = new bool[rows.Length];
+        Match(isReturned: false, isOld: false);
+        Match(isReturned: true, isOld: false);
+        Match(isReturned: false, isOld: true);
+        return shared;
+
+        void Match(bool isReturned, bool isOld)
         {
-            if (!waiting.TryGetValue((row.Account, row.Amount), out Queue<DatedRow>? equal))
+            (int at, List<Transfer> left) = (0, []);
+            foreach (Transfer deposit in deposits)
             {
-                waiting[(row.Account, row.Amount)] = equal = [];
+                DateOnly booked = DerivedKeys.DateOf(deposit);
+                DateOnly earliest = isOld ? DateOnly.MinValue : booked.AddDays(-MaxDaysUntilBooked);
+                while (at < rows.Length
+                    && (isMatched[at] || rows[at].IsReturned != isReturned || rows[at].Date < earliest))
+                {
+                    at++;
+                }
+
+                // Money cannot have been booked before it arrived.
+                if (at == rows.Length || rows[at].Date > booked.AddDays(DepositCheck.MaxDaysAhead))
+                {
+                    left.Add(deposit);
+                    continue;
+                }
+
+                isMatched[at] = true;
+                shared.Add(new SharedRow(rows[at], deposit, IsDated: false) { IsOld = isOld });
             }
 
-            equal.Enqueue(row);
+            deposits = left;
         }
-
-        (List<SharedRow> shared, List<Transfer> left) = ([], []);
-        foreach (Transfer deposit in deposits)
-        {
-            if (waiting.GetValueOrDefault((deposit.To, deposit.Amount)) is { Count: > 0 } equal
-                && equal.Peek().Date <= DerivedKeys.DateOf(deposit))
-            {
-                shared.Add(new SharedRow(equal.Dequeue(), deposit, IsDated: false));
-            }
-            else
-            {
-                left.Add(deposit);
-            }
-        }
-
-        return (shared, left);
     }
 
     private IEnumerable<SharedRow> MatchDated(IEnumerable<DatedRow> rows, IEnumerable<Transfer> deposits)
@@ -143,4 +163,8 @@ internal sealed record SharedRow(DatedRow Row, Transfer Earlier, bool IsDated)
     /// <summary>Whether it is a warning, and not just a doubt: the row has a derived key, and no memo tells it from a
     /// keyed deposit with its value date.</summary>
     public bool IsLikely { get; init; }
+
+    /// <summary>Whether it is only a remark: the deposit has no value date, and was booked long after the row's.
+    /// </summary>
+    public bool IsOld { get; init; }
 }

@@ -20,6 +20,7 @@ internal sealed class DepositPlanner
     private readonly DateOnly? _date;
     private readonly bool _allowSimilar;
     private readonly List<DatedRow> _dated = [];
+    private readonly List<string> _remarks = [];
     private List<DepositRowDto> _rows = [];
     private decimal _total;
     private byte _format;
@@ -42,11 +43,15 @@ internal sealed class DepositPlanner
         BankService service, DepositListBody body, CancellationToken cancel)
     {
         DateOnly? date = Bookkeeper.ReadDate(body.Date);
+        ExpectedTotal? expected = Bookkeeper.ReadTotal(body.ExpectTotal);
         string? prefix = body.Options?.KeyPrefix;
         OrderRunner orders = new(service);
         (ListLedger ledger, DepositOverlap? overlap) = await orders.RunAsync(
             bank => Tuple.Create(
-                new ListLedger(bank.Ledger.Accounts, bank.Ledger.KeyedDeposits),
+                new ListLedger(bank.Ledger.Accounts, bank.Ledger.KeyedDeposits)
+                {
+                    Withdrawals = [.. bank.Ledger.Outflows.Where(each => each.Terms is TransferTerms.Withdrawal)],
+                },
                 body is { AllowSimilar: true, Strict: false } ? null : new DepositOverlap(bank.Ledger, prefix)),
             cancel);
         AmountList list = Errors.Parse(() => AmountList.Parse(
@@ -68,6 +73,12 @@ internal sealed class DepositPlanner
 
         Errors.ThrowIfAny(planner._checker.Errors);
         string[] notes = [.. list.Notes, .. DescribeRepeats(list), .. planner.Screen(list, overlap, body.Strict)];
+        if (expected is not null)
+        {
+            Money current = await service.ReadAsync(bank => bank.Ledger.Total, cancel);
+            notes = [.. notes, expected.Check(current, planner._rows, list.LeftOut, [.. notes, .. planner._remarks])];
+        }
+
         string? objection = await service.ReadAsync(bank => FormatGuard.FindObjection(bank, planner._format), cancel);
 
         // The caller books the rows, and every release of it stops at a warning and asks about a remark.
@@ -79,7 +90,7 @@ internal sealed class DepositPlanner
             DryRun: true, [.. planner._rows], planner._total.ToString("0.00", CultureInfo.InvariantCulture),
             notes, objection is null ? warnings : [.. warnings, objection])
         {
-            Remarks = [.. list.Columns.RemarkLines, .. doubts ?? []],
+            Remarks = [.. list.Columns.RemarkLines, .. planner._remarks, .. doubts ?? []],
             Doubts = doubts,
         };
     }
@@ -121,14 +132,20 @@ internal sealed class DepositPlanner
         return notes;
     }
 
-    /// <returns>The doubts among some shared rows. The others become a warning.</returns>
+    /// <returns>The doubts among some shared rows. The others become a warning or a remark.</returns>
     private IEnumerable<ListDoubt> Review(List<SharedRow> shared, bool isStrict)
     {
         string advice = isStrict
             ? " If a held row is a further payment, deposit it singly, with the key, date and memo in its row."
             : " If they are the same, add --strict, which holds such rows and deposits the rest. If they are further "
                 + "deposits, add --allow-similar.";
-        ILookup<bool, SharedRow> byIsWarning = shared.ToLookup(each => each.IsLikely && !isStrict);
+        if (!_allowSimilar && shared.FindAll(each => each.IsOld) is [var first, ..] old)
+        {
+            _remarks.Add($"line {first.Row.Line}: {DepositOverlap.Describe(old)} That is weeks after the row's date, "
+                + "so the row counts as a further deposit.");
+        }
+
+        var byIsWarning = shared.Where(each => !each.IsOld).ToLookup(each => each.IsLikely && !isStrict);
         _checker.Warnings.AddRange(Describe(byIsWarning[true]).Select(each => each.Message));
         return Describe(byIsWarning[false]);
 

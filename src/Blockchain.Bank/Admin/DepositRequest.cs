@@ -8,6 +8,8 @@ namespace Blockchain.Bank.Admin;
 /// <summary>A deposit whose fields are valid, before the ledger has been consulted.</summary>
 internal sealed record DepositRequest(DepositBody Body, TransferId Id, Money Amount, DateOnly? Date)
 {
+    public ExpectedTotal? Total { get; init; }
+
     public string Key => Body.Key ?? string.Empty;
 
     public OperatorOrder.Deposit To(Account account) =>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
@@ -39,13 +40,15 @@ internal static class ListCommands
     /// <summary>Has the bank check the whole list, then deposits its rows in batches.</summary>
     /// <param name="date">The value date of rows that have none.</param>
     public static AdminAction Deposit(
-        ListRequest request, string? date, bool allowSimilar, bool isStrict) => async (bank, cancel) =>
+        ListRequest request, string? date, bool allowSimilar, bool isStrict, string? total) => async (bank, cancel) =>
     {
         (byte[] file, ListOptions? options) = await request.LoadAsync(
             (content, chosen) => AmountList.Parse(content, ListLayout.Deposits, chosen, ListLedger.Empty).Columns,
             cancel);
-        DepositListBody body = new(file, date, allowSimilar) { Options = options, Strict = isStrict };
-        DepositListDto list = await ListRequest.SendAsync(options, () => bank.CheckDepositsAsync(body, cancel));
+        DepositListBody body =
+            new(file, date, allowSimilar) { Options = options, Strict = isStrict, ExpectTotal = total };
+        DepositListDto list = await ListRequest.SendAsync(
+            options is not null || total is not null, () => bank.CheckDepositsAsync(body, cancel));
         await request.ReviewAsync(
             list.Remarks, list.Doubts, list.Warnings, list.Rows.Select(row => row.Status), () => Table(list),
             "deposit");
@@ -74,7 +77,7 @@ internal static class ListCommands
                 row.Collector is null ? "" : $"{row.Collector} {row.Allowance}", row.Status);
         }
 
-        return [.. table.Lines(), Summary(result.Total, result.Rows.Select(row => row.Status))];
+        return [.. table.Lines(), .. Summary(result.Total, result.Rows.ToLookup(r => r.Status, r => r.Balance))];
     }
 
     private static string[] Table(DepositListDto list)
@@ -89,14 +92,14 @@ internal static class ListCommands
                 $"{row.Line}", row.Name, row.Amount, row.Key, row.Status, $"{row.Block}", row.Date ?? "", row.Memo);
         }
 
-        return [.. table.Lines(), Summary(list.Total, list.Rows.Select(row => row.Status))];
+        return [.. table.Lines(), .. Summary(list.Total, list.Rows.ToLookup(row => row.Status, row => row.Amount))];
     }
 
     private static async Task<ImportDto> ImportAsync(IBankControl bank, ImportBody body, CancellationToken cancel)
     {
         try
         {
-            return await ListRequest.SendAsync(body.Options, () => bank.ImportAsync(body, cancel));
+            return await ListRequest.SendAsync(body.Options is not null, () => bank.ImportAsync(body, cancel));
         }
         catch (Exception error) when (BookingCommands.IsUnanswered(error))
         {
@@ -106,9 +109,15 @@ internal static class ListCommands
         }
     }
 
-    private static string Summary(string total, IEnumerable<string> states) =>
-        $"{total} in all: "
-            + string.Join(", ", states.CountBy(state => state).Select(each => $"{each.Value} {each.Key}"));
+    private static IEnumerable<string> Summary(string total, ILookup<string, string> amountsByStatus)
+    {
+        yield return $"{total} in all: " + string.Join(", ", amountsByStatus.Select(all => $"{all.Count()} {all.Key}"));
+        if (amountsByStatus.Count > 1)
+        {
+            yield return "by status: " + string.Join(", ", amountsByStatus.Select(all => FormattableString.Invariant(
+                $"{all.Key} {all.Sum(amount => decimal.Parse(amount, CultureInfo.InvariantCulture)):0.00}")));
+        }
+    }
 
     private static IEnumerable<string> Messages(string[] notes, string[] warnings) =>
         notes.Select(note => $"note: {note}").Concat(warnings.Select(warning => $"warning: {warning}"));

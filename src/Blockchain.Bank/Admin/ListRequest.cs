@@ -12,16 +12,18 @@ internal sealed record ListRequest(
     public DoubtAction OnDoubt { get; init; }
 
     /// <summary>Whether the plan must be reviewed before anything is booked.</summary>
-    public bool ReviewsFirst => OnDoubt != DoubtAction.Warn;
+    public bool ReviewsFirst => OnDoubt != DoubtAction.Warn || MayAsk;
 
-    /// <summary>Sends a list, and explains why an older bank refuses its options.</summary>
-    public static async Task<T> SendAsync<T>(ListOptions? options, Func<Task<T>> send)
+    private bool MayAsk => Console.CanAsk && !IsDryRun && !IsConfirmed;
+
+    /// <summary>Sends a request, and explains why an older bank refuses its options.</summary>
+    public static async Task<T> SendAsync<T>(bool hasOptions, Func<Task<T>> send)
     {
         try
         {
             return await send();
         }
-        catch (ApiException error) when (error.Status == 400 && options is not null)
+        catch (ApiException error) when (error.Status == 400 && hasOptions)
         {
             throw new CliException(
                 ExitCode.Failed,
@@ -64,14 +66,19 @@ internal sealed record ListRequest(
         string verb)
     {
         // The bank repeats its doubts among the remarks, for older callers.
-        Array.ForEach(Array.FindAll(remarks ?? [], line => doubts?.Contains(line) != true), Console.Notices.WriteLine);
+        remarks = Array.FindAll(remarks ?? [], line => doubts?.Contains(line) != true);
+        Array.ForEach(remarks, Console.Notices.WriteLine);
         bool wouldBook = warnings is [] && states.Contains(RowStates.Ready);
         if (doubts is [_, ..])
         {
             await Console.SettleAsync(wouldBook ? OnDoubt : DoubtAction.Warn, doubts, plan, verb);
         }
-        else if (ReviewsFirst && Console.CanAsk && remarks is [_, ..] && wouldBook
-            && !await Console.ConfirmAsync($"{verb} anyway?"))
+
+        // A job that has a terminal is asked only about unused columns. A person is not asked twice.
+        bool hasQuestion = OnDoubt != DoubtAction.Ask
+            ? remarks.Any(line => line.StartsWith(UnusedColumns.Subject, StringComparison.Ordinal))
+            : remarks is [_, ..] && doubts is not [_, ..];
+        if (MayAsk && hasQuestion && wouldBook && !await Console.ConfirmAsync($"{verb} anyway?"))
         {
             throw new CliException(ExitCode.Failed, $"{File} was not confirmed; nothing was booked.");
         }

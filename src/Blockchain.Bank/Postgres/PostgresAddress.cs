@@ -50,7 +50,7 @@ public sealed partial class PostgresAddress
                 + "sslmode=verify-full, or sslmode=prefer to accept this.";
 
     /// <summary>Whether a text means PostgreSQL, right or wrong, and not a folder or an address.</summary>
-    public static bool IsMeant(string text) => Host().IsMatch(text) || IsLibpq(text);
+    public static bool IsMeant(string text) => Host().IsMatch(text) || (IsLibpq(text) && !Path.Exists(text));
 
     /// <summary>Reads a text.</summary>
     /// <exception cref="FormatException">It is none; says why, and repeats nothing that may be a secret.</exception>

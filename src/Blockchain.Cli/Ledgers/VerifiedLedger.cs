@@ -19,6 +19,8 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
     /// <summary>Lines that say what is left out, and what the audit could not prove.</summary>
     public IReadOnlyList<string> Notes { get; private init; } = [];
 
+    public Recency Recency { get; private init; }
+
     /// <param name="bankKey">The expected hash of the bank's key; null for any.</param>
     /// <exception cref="IntegrityException">The ledger does not verify.</exception>
     /// <exception cref="CliException">The source is not a bank ledger.</exception>
@@ -49,6 +51,7 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
         VerifiedLedger ledger = new(source, audit.Ledger.Ledger, counted.Report.Count)
         {
             Caveat = source.PartialCopyNote ?? counted.Caveat,
+            Recency = Recency.Of(source, audit.Ledger.History.LatestMs(counted.Report.Count)),
             Notes = [.. notes.OfType<string>()],
         };
 

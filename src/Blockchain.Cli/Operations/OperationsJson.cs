@@ -9,4 +9,5 @@ namespace Blockchain.Cli.Operations;
     RespectRequiredConstructorParameters = true)]
 [JsonSerializable(typeof(BackupResult))]
 [JsonSerializable(typeof(LedgerDifference))]
+[JsonSerializable(typeof(Reconciliation))]
 internal sealed partial class OperationsJson : JsonSerializerContext;

@@ -68,7 +68,8 @@ internal static class AdminVerb
                 LedgerFolder folder = new(DataFolders.Find(context.Settings.Read(data)).Bank);
                 bool asJson = context.Settings.Read(json);
                 context.Settings.ThrowIfFaulty();
-                AdminAction action = command.Parse(context.Parsed.GetValue(words) ?? [], OpenConsole(context.Stopping));
+                AdminConsole console = OpenConsole(context.Stopping) with { IsScripted = asJson };
+                AdminAction action = command.Parse(context.Parsed.GetValue(words) ?? [], console);
                 AdminReply reply = await RunningBank.CallAsync(
                     folder, (bank, _) => action(bank, context.Stopping),
                     "Start it, or check --data. If it is running as a standby, use the active bank instead.",

@@ -19,6 +19,7 @@ public static class All
         ClientVerb.Create(),
         StatementVerb.Create(),
         ReportVerb.Create(),
+        ReconcileVerb.Create(),
         ExportVerb.Create(),
         ReceiptVerb.Create(),
         VerifyVerb.Create(),

@@ -31,6 +31,7 @@ internal sealed class ClientScript : IDisposable
         bool isComplete = manner.Commands is not null || StandardInput.IsFile();
         _script = new Script(isComplete ? new ContinuedLines(_input) : _input, Console.Out, Console.Error, options)
         {
+            IsScripted = manner.Commands is not null || manner.Json,
             ReadAnswer = Console.IsInputRedirected || Console.IsErrorRedirected
                 ? null
                 : cancellation => (_console ??= LineInput.OfConsole()).ReadLineAsync(cancellation).AsTask(),

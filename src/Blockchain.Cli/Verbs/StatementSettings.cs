@@ -10,10 +10,7 @@ namespace Blockchain.Cli.Verbs;
 /// <summary>The argument and options that <c>statement</c> and <c>report</c> share.</summary>
 internal sealed class StatementSettings
 {
-    private readonly Argument<string> _source = new("SOURCE")
-    {
-        Description = "An export, a client's name or folder, a stopped bank, an address, or a PostgreSQL store.",
-    };
+    private readonly Argument<string> _source = Source();
 
     private readonly Setting<string> _from = new(
         "--from", "First day (YYYY-MM-DD), month (YYYY-MM) or year (YYYY).", "DATE", null, text => text);
@@ -37,6 +34,11 @@ internal sealed class StatementSettings
         _source, _from.Option, _to.Option, _zone.Option, _format.Option, _bom, _bankKey.Option, _output.Option,
         _data.Option,
     ];
+
+    public static Argument<string> Source() => new("SOURCE")
+    {
+        Description = "An export, a client's name or folder, a stopped bank, an address, or a PostgreSQL store.",
+    };
 
     /// <summary>Reads the settings, and throws if these or any that were read before are invalid.</summary>
     public StatementJob Read(VerbContext context)

@@ -30,6 +30,9 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
     /// <summary>Where a person answers questions; null if there is none.</summary>
     public Func<CancellationToken, Task<string?>>? ReadAnswer { get; init; }
 
+    /// <inheritdoc cref="Command.IsScripted"/>
+    public bool IsScripted { get; init; }
+
     /// <summary>Runs to the end of the input, to <c>exit</c>, or to the first failure.</summary>
     /// <returns>The exit code of the first command that failed, else 0.</returns>
     public async Task<int> RunAsync(IScriptTarget target, CancellationToken cancellation)
@@ -90,7 +93,8 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
         {
             foreach (ReadResult read in CommandParser.Parse(line))
             {
-                _unrun.Enqueue(read);
+                Command? command = read.Command is { } parsed ? parsed with { IsScripted = IsScripted } : null;
+                _unrun.Enqueue(read with { Command = command });
                 if (read.Warning is not null)
                 {
                     Notice($"warning: {read.Warning}");

@@ -22,6 +22,8 @@ internal sealed record CommandRequest(
     string Source, bool Json, byte[]? File, [property: JsonPropertyName("warnings")] Attendance Attendance)
 {
     public const string Route = "/commands";
+
+    public bool IsScripted { get; init; }
 }
 
 /// <summary>A notice, or else the command's reply, which is last.</summary>

@@ -138,7 +138,7 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
             }
 
             command = command is Command.Pay pay ? pay with { Content = request.File ?? [] } : command;
-            command = command with { Attendance = request.Attendance };
+            command = command with { Attendance = request.Attendance, IsScripted = request.IsScripted };
             CommandRunner runner = new(app, notice => notices.TryWrite(notice));
             return await runner.WaitForMembershipAsync(command, cancellation)
                 ?? await runner.RunAsync(command, cancellation);

@@ -47,7 +47,9 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         try
         {
             using HttpResponseMessage response = await AwaitResponseAsync(
-                api.RunAsync(new(source, asJson, pay?.Content, command.Attendance), cancellation));
+                api.RunAsync(
+                    new(source, asJson, pay?.Content, command.Attendance) { IsScripted = command.IsScripted },
+                    cancellation));
             return response.StatusCode switch
             {
                 HttpStatusCode.OK =>

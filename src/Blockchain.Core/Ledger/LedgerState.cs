@@ -19,6 +19,7 @@ public sealed class LedgerState
     private readonly TransferIndex _transfers = new();
     private readonly KeyedTransferList _keyedDeposits = new();
     private readonly List<Transfer> _unkeyedDeposits = [];
+    private readonly List<Transfer> _outflows = [];
     private readonly Dictionary<TransferId, DateOnly> _valueDates = [];
     private readonly PagedList<Hash> _hashes = [];
 
@@ -87,6 +88,9 @@ public sealed class LedgerState
 
     /// <summary>The other deposits, in chain order. Opening balances are not among them.</summary>
     internal IReadOnlyList<Transfer> UnkeyedDeposits => _unkeyedDeposits;
+
+    /// <summary>The successful withdrawals and corrections, in chain order, each with the bank's time.</summary>
+    internal IReadOnlyList<Transfer> Outflows => _outflows;
 
     /// <summary>Sum of all deposits and opening balances, less the corrections.</summary>
     public Money Deposits { get; private set; }
@@ -263,6 +267,7 @@ public sealed class LedgerState
         _transfers.Save(snapshot);
         _keyedDeposits.Save(snapshot);
         snapshot.Each(_unkeyedDeposits, deposit => snapshot.Encoded(deposit.Write));
+        snapshot.Each(_outflows, outflow => snapshot.Encoded(outflow.Write));
         _hashes.Save(snapshot);
         _refundable.Save(snapshot);
         Bookings.Save(snapshot);
@@ -287,6 +292,7 @@ public sealed class LedgerState
         _transfers.Load(snapshot);
         _keyedDeposits.Load(snapshot);
         snapshot.Each(() => _unkeyedDeposits.Add(snapshot.Encoded(Transfer.Read)));
+        snapshot.Each(() => _outflows.Add(snapshot.Encoded(Transfer.Read)));
         _hashes.Load(snapshot);
         _refundable.Load(snapshot);
         Bookings.Load(snapshot);
@@ -460,6 +466,11 @@ public sealed class LedgerState
         else if (transfer.HasPayee)
         {
             _refundable[_hashes.Count] = new Refundable(transfer.From, transfer.To, transfer.Amount);
+        }
+
+        if (transfer.Terms is TransferTerms.Withdrawal or TransferTerms.Correction)
+        {
+            _outflows.Add(transfer with { UnixMs = Bookings.LatestMs });
         }
 
         if (transfer.Terms is TransferTerms.Withdrawal)

@@ -56,6 +56,11 @@ public sealed record DepositListBody(byte[] File, string? Date = null, bool Allo
     /// It is omitted when false, because a bank before 0.7.0 refuses it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Strict { get; init; }
+
+    /// <summary>What all balances must add up to afterward; omitted for no check. A bank before 0.9.0 refuses it.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ExpectTotal { get; init; }
 }
 
 /// <summary>A list of deposits that has no errors; the members are those of <see cref="ImportDto"/>.</summary>

@@ -18,6 +18,9 @@ public static class ExitCode
     /// <summary>Stored or received data contradict themselves.</summary>
     public const int Integrity = 4;
 
+    /// <summary>The ledger is valid, but its balances do not add up to the given amount.</summary>
+    public const int Unreconciled = 5;
+
     /// <summary>Interrupted by Ctrl-C.</summary>
     public const int Interrupted = 130;
 }

@@ -14,10 +14,26 @@ internal static partial class Secrets
 
     private const string Word = @"[\w\p{Pd}]";
 
+    // After a colon, except in a URL: the rest of a time of day, as in 2026-12-31T12:00@nas.
+    private const string Minutes =
+        @"(?<=(?:\b|[T_])\d\d:) (?<!\w\w://?[^/]{0,129}) \d\d (?::\d\d)? (?:Z|[+-][\d:]{2,5})? @";
+
+    // The encoding of exactly 16 bytes, unless it consists of words.
+    private const string Token = """
+        (?!(?>(?:[A-Z]?[a-z]{2,}(?:[A-Z][a-z]{2,})*|[A-Z]{2,}|\d+)(?:[-_]|(?![-\w])))+(?![-\w]))
+        (?=[-_a-z\d]*[A-Z]) (?=[-_A-Z\d]*[a-z]) [-_A-Za-z\d]{21}[AQgw]
+        """;
+
+    // Words and numbers, as in FC_Bayern_Fanclub_2026.
+    private const string Name = """
+        [a-z]*(?:[A-Z][a-z]+[-_]?)+\d*(?![-\w])
+        | (?>\d*\p{Lu}*\p{Ll}*(?:\p{Lu}\p{Ll}{2,})*\p{Lu}*\d*(?:[-_]|(?![-\w]))){1,64}(?![-\w])
+        """;
+
     // In every pattern, the group "s" is the secret. These are unmistakable anywhere in a text: a URL's password, a
     // connection string's, an invitation (a pin alone has 43 characters), a recovery text and a private key.
     private const string Anywhere = $$"""
-        (?::/|//) [^\s/@:"]{0,128} : (?<s>[^\s"]{1,1024}) @
+        (?::/|//(?<!/[\w.-]{1,255}//)) [^\s/@:"]{0,128} : (?!{{Minutes}}) (?<s>[^\s"]{1,1024}) @
         | (?i:password|passphrase) (?:=|\ =\ ?) (?<s>'(?:\\.|[^'"\\\n]){0,1024}'|[^\s;'"]*[^\s;'"\\])
         | (?:\#|%23) (?<s>claim:[^\s'"\\]+)
         | (?<=/|%2[Ff]|:\d{1,5}|//[\w.-]{1,256}) (?:\#|%23) (?<s>[\w%-]{46,})
@@ -30,12 +46,12 @@ internal static partial class Secrets
     // passwords with any characters, misspelled keywords, any URL fragment, and what may be a token or a bare key.
     private const string InValue = $$"""
         (?i:\b(?:pass?w\w*|pass|passphrase|pwd|psw|token)) \s*=\s* (?<s>[\s\S]+)
-        | (?:^-*|=) (?: https?:// | (?:\w+:?/+)? [^\s/:@]{1,128} : (?![/\\]) ) (?<s>[\s\S]{1,1024}) @
+        | (?:^-*|=) (?: https?:// | (?:\w+:?/+)? [^\s/:@]{1,128} : (?![/\\]|{{Minutes}}) ) (?<s>[\s\S]{1,1024}) @
         | (?::\d{1,5}/?|//[^\s/]{1,256}/?) \# (?<s>\S+)
         | (?:\#|%23) (?<s>[\w-]{64,})
         | (?<![^\s='"]) (?=(?:[-_a-z\d]*[A-Z]){2}) (?=(?:[-_A-Z\d]*[a-z]){2})
-          (?![a-z]*(?:[A-Z][a-z]+[-_]?)+\d*(?![-\w])) (?<s>-{0,2}[-\w]{21,23}|[-\w]{60,}) (?![^\s'";])
-        | (?<![^\s='"]) (?<s>-{0,2}[0-9a-f]{62,65}) (?![^\s'";])
+          (?!{{Name}}) (?<s>-{0,2}[-\w]{21,23}|[-\w]{60,}) (?![^\s'";])
+        | (?<![^\s='"]) (?<s>-{0,2}[0-9a-f]{62,65}|{{Token}}) (?![^\s'";])
         | {{Anywhere}}
         """;
 
@@ -61,9 +77,13 @@ internal static partial class Secrets
     /// <summary>Masks the secrets in a message that may repeat these values, or parts of them. An idempotency key
     /// may look like a token, and so may the name of a file.</summary>
     public static string Hide(string message, IReadOnlyList<string> values) => Hide(values
-        .Where((value, at) => !(at > 0 && values[at - 1] == "--key" && value.All(IsWordPart)) && !Path.Exists(value))
+        .Where((value, at) => !IsKey(value, values.ElementAtOrDefault(at - 1)) && !Path.Exists(value))
         .SelectMany(value => ValuePattern().Matches(value))
         .Aggregate(message, HideMatch));
+
+    private static bool IsKey(string value, string? before) =>
+        (value.Contains('=') ? value : $"{before}={value}").Split('=', 2) is [var option, var key]
+            && option.Equals("--key", StringComparison.OrdinalIgnoreCase) && key.All(IsWordPart);
 
     private static bool IsWordPart(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '_' or '-';
 

@@ -20,6 +20,9 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
     /// <summary>Its conflicts are also among the rows, as errors of the heading row.</summary>
     internal UnusedColumns Columns { get; private init; } = new();
 
+    /// <inheritdoc cref="RowFilter.SumLeftOut"/>
+    internal IEnumerable<string> LeftOut { get; private init; } = [];
+
     /// <summary>Reads a file.</summary>
     /// <exception cref="InvalidDataException">The file as a whole is unusable; the message says why.</exception>
     public static AmountList Parse(ReadOnlySpan<byte> content, ListLayout layout) =>
@@ -48,6 +51,8 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         (ListRow[] wrongTotals, ListDoubt[] doubtfulTotals) = damagedTotals is [] && checksTotals
             ? TotalRows.Check(header, totals, rows, opposite)
             : (damagedTotals, []);
+        bool areTotalsPlain = !totals.Exists(total => TotalRows.MayBePayment(header, total, transfers));
+        var returns = ReturnedRows.Find(header, reader, ledger, transfers, opposite);
         ListRow[] results =
         [
             .. byIsMisplaced[true].Select(title =>
@@ -63,9 +68,10 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             header is { IsInferred: true, IsInFile: true } ? $"line {header.Line} is read as the headings." : null,
             header.DescribeIgnored(),
             RowFilter.Note("lines read as totals, and not paid", totals),
+            .. areTotalsPlain ? Findings.Of(doubtfulTotals.Select(total => total.Message)).Lines : [],
             RowFilter.Describe(header, all, kept, skipsTotals: totals.Count > 0 && !checksTotals),
             RowFilter.Note("skipped lines whose amount is zero", byIsBlank[false]),
-            equal.Note,
+            equal.Note, returns.Note,
             isAssumed && transfers.TrueForAll(record => Ascii.IsValid(record[header.Memo]))
                 ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
                 : null,
@@ -74,10 +80,11 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         return new([.. results.OrderBy(row => row.Line)], [.. notes.OfType<string>()])
         {
             Columns = columns,
+            LeftOut = RowFilter.SumLeftOut(header, all),
             Doubts = all.Count == 0 ? CheckEmpty(header, titles, ledger) :
             [
-                .. doubtfulTotals, .. unmatched.Doubts, .. UnusedColumns.FindMoved(header),
-                .. ReturnedRows.Find(header, reader, ledger, transfers, opposite),
+                .. areTotalsPlain ? [] : doubtfulTotals, .. unmatched.Doubts, .. FindMoved(header, all, ledger),
+                .. returns.Doubts,
             ],
             Warnings = all.Count == 0 ? [] :
             [
@@ -89,6 +96,10 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             ],
         };
     }
+
+    private static IEnumerable<ListDoubt> FindMoved(ListHeader header, List<CsvRecord> rows, ListLedger ledger) =>
+        UnusedColumns.FindMoved(header, (column, chosen) => rows.Select(row => row[column].Trim())
+            .Any(cell => chosen == header.Party ? ledger.NameOf(cell) is not null : cell.Length > 0));
 
     // Choosing columns by the cells of the first transfer would leave that one out.
     private static void RequireHeadings(ListHeader header, List<CsvRecord> titles, ListLedger ledger)

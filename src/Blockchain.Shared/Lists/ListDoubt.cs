@@ -7,5 +7,8 @@ internal sealed record ListDoubt(int Line, string Text)
     /// </summary>
     public int[] Rows { get; init; } = [];
 
+    /// <summary>Whether <c>client -c</c> at a terminal asks about it too, as it does about a warning.</summary>
+    public bool AsksScripts { get; init; }
+
     public (int Line, string Text) Message => (Line, Text);
 }

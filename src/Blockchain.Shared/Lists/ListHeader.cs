@@ -163,13 +163,21 @@ internal sealed class ListHeader
     /// <summary>Whether the user gave a column its role.</summary>
     public bool IsChosen(int column) => _chosen.Contains(column);
 
-    /// <summary>A column whose heading names a role that was given to another by position; -1 for none.</summary>
-    public int FindDisplaced(string role)
+    /// <summary>The columns whose headings name a role that was given to another by position.</summary>
+    public IEnumerable<int> FindDisplaced(string role)
     {
         int holder = At(role);
-        return _positional.Contains(holder)
-            ? Named.FirstOrDefault(column => Fit(column) > Fit(holder) && !_ignored.Contains(column), -1)
-            : -1;
+
+        // In a bank statement, a deposit comes from the member and goes to the group.
+        if (!_positional.Contains(holder)
+            || (Layout == ListLayout.Deposits && holder == Party && _names.ElementAtOrDefault(holder) == "from"))
+        {
+            return [];
+        }
+
+        // Credit and Debit name an amount as well as "Original amount" does.
+        bool isSide = (ColumnWords.Of(HeadingOf(holder)) & (Sense.Incoming | Sense.Outgoing)) != 0;
+        return Named.Where(column => Fit(column) > Math.Max(Fit(holder), isSide ? 1 : 0) && !_ignored.Contains(column));
 
         // 'name' stands in for 'to' only where there is no such column. An amount may have a unit: Amount (EUR).
         int Fit(int column)

@@ -26,6 +26,9 @@ internal sealed class ListLedger
     /// <summary>The paid and pending transfers whose keys a list could repeat.</summary>
     public Transfer[] Keyed { get; }
 
+    /// <summary>The withdrawals whose payouts a list of deposits may show, in chain order.</summary>
+    public Transfer[] Withdrawals { get; init; } = [];
+
     public static bool IsNumber(string cell) => cell.Length > 0 && cell.All(char.IsAsciiDigit);
 
     public Transfer? FindKeyed(string key) =>

@@ -37,6 +37,17 @@ internal static partial class MemberCells
         return error;
     }
 
+    /// <summary>Reads a sum of balances like a balance. It may be larger than any one amount, but not blank.</summary>
+    public static string? ReadTotal(string text, out Money total)
+    {
+        decimal? minor = text.Any(char.IsAsciiDigit) && !Signed(text).Amount.IsAmbiguous ? ValueOf(text) * 100 : null;
+        bool isValid = minor is >= -Limits.IssuedMinor and <= Limits.IssuedMinor && minor % 1 == 0;
+        total = new Money(isValid ? (long)minor.GetValueOrDefault() : 0);
+        return isValid
+            ? null
+            : $"the total {FieldText.Excerpt(text)} is refused. Write it with two decimals, such as 1200.00 or -12.50.";
+    }
+
     public static string? ReadLimit(string cell, out Money limit) =>
         ReadMagnitude("limit", cell, Signed(cell).Amount, out limit)
             ?? (Signed(cell).IsNegative && limit != Money.Zero

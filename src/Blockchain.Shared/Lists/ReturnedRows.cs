@@ -3,9 +3,13 @@ namespace Blockchain.Host.Csv;
 /// <summary>Finds payments that a later row takes back, where <c>--sign</c> leaves that row out.</summary>
 internal static class ReturnedRows
 {
+    // A treasurer pays out, or books the payouts, once a month. A more distant withdrawal must not hide a return.
+    private const int MaxDaysFromPayout = 35;
+
     /// <summary>Pairs each row of the opposite sign with at most one payment of the same account and amount.</summary>
     /// <param name="opposite">The rows that <c>--sign</c> leaves out.</param>
-    public static IEnumerable<ListDoubt> Find(
+    /// <returns>The doubt, if any, and a note about the rows that are read as payouts.</returns>
+    public static (ListDoubt[] Doubts, string? Note) Find(
         ListHeader header, RowReader reader, ListLedger ledger, List<CsvRecord> payments, List<CsvRecord> opposite)
     {
         // A statement with a column for each direction has its returns in one where no payment has an amount.
@@ -17,18 +21,23 @@ internal static class ReturnedRows
         ILookup<(string?, decimal?), CsvRecord> returns = opposite
             .SelectMany(AmountsOf, (row, amount) => (Row: row, Key: (NameOf(row), amount)))
             .ToLookup(each => each.Key, each => each.Row);
+        ILookup<(string?, decimal?), DateOnly> withdrawn = ledger.Withdrawals.ToLookup(
+            each => (ledger.NameOf($"{each.From}"), (decimal?)each.Amount.Minor / 100), DerivedKeys.DateOf);
+        List<int> payouts = [];
         (CsvRecord Payment, CsvRecord Return)[] pairs = returns.Count == 0 ? [] :
         [
             .. payments.GroupBy(KeyOf).Where(equal => equal.Key is (not null, not null))
-                .SelectMany(equal => Pair(equal, returns[equal.Key], reader)).OrderBy(pair => pair.Payment.Line),
+                .SelectMany(equal => Pair(equal, returns[equal.Key], new(withdrawn[equal.Key]), reader, payouts))
+                .OrderBy(pair => pair.Payment.Line),
         ];
+        string? note = RowFilter.Note("lines read as payouts of withdrawals, and not as returns", payouts.Order());
         if (pairs is not [var (payment, back), .. var more])
         {
-            yield break;
+            return ([], note);
         }
 
         string others = RowFilter.Note(" The same applies to lines", more.Select(pair => pair.Payment)) ?? "";
-        yield return new ListDoubt(
+        var doubt = new ListDoubt(
             payment.Line,
             $"line {back.Line} may return this payment: it has the same account and amount, and is left out for its "
                 + "sign. If so, the payment must not be booked, or needs a refund if it already is. If not, remove "
@@ -36,6 +45,7 @@ internal static class ReturnedRows
         {
             Rows = [.. pairs.Select(pair => pair.Payment.Line)],
         };
+        return ([doubt], note);
 
         string? NameOf(CsvRecord row) => ledger.NameOf(row[header.Party].Trim());
 
@@ -50,18 +60,30 @@ internal static class ReturnedRows
 
     // A return takes the latest payment that is not after it. Without dates, the order of the rows says nothing.
     private static IEnumerable<(CsvRecord Payment, CsvRecord Return)> Pair(
-        IEnumerable<CsvRecord> payments, IEnumerable<CsvRecord> returns, RowReader reader)
+        IEnumerable<CsvRecord> payments, IEnumerable<CsvRecord> returns, Queue<DateOnly> withdrawn, RowReader reader,
+        List<int> payouts)
     {
         Queue<CsvRecord> later = new(payments.OrderBy(reader.DateOf));
         Stack<CsvRecord> earlier = [];
         foreach (CsvRecord back in returns.OrderBy(row => reader.DateOf(row) ?? DateOnly.MaxValue))
         {
+            while (withdrawn.Count > 0 && withdrawn.Peek().AddDays(MaxDaysFromPayout) < reader.DateOf(back))
+            {
+                withdrawn.Dequeue();
+            }
+
             while (later.Count > 0 && !(reader.DateOf(later.Peek()) > reader.DateOf(back)))
             {
                 earlier.Push(later.Dequeue());
             }
 
-            if (earlier.TryPop(out CsvRecord? payment))
+            // Each withdrawal explains one outgoing row as its payout.
+            if (withdrawn.Count > 0 && !(withdrawn.Peek().AddDays(-MaxDaysFromPayout) > reader.DateOf(back)))
+            {
+                withdrawn.Dequeue();
+                payouts.Add(back.Line);
+            }
+            else if (earlier.TryPop(out CsvRecord? payment))
             {
                 yield return (payment, back);
             }

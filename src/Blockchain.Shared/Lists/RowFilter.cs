@@ -39,7 +39,7 @@ internal static class RowFilter
             let text = $"no row has the value '{FieldText.Excerpt(value)}' under {header.Quoted(values.Key)}, "
                 + $"which has:  {new ListColumn(header, records, values.Key).Describe()}"
             select (IsNearMiss: Suggestion.Nearest(value, present.Except(values)) is not null, Text: text))
-            .ToLookup(each => each.IsNearMiss, each => new ListDoubt(header.Line, each.Text));
+            .ToLookup(each => each.IsNearMiss, each => new ListDoubt(header.Line, each.Text) { AsksScripts = true });
         return (byIsNearMiss[true].Select(each => each.Message), byIsNearMiss[false]);
     }
 
@@ -60,6 +60,13 @@ internal static class RowFilter
         return $"left out {others.Count} of {Count(all.Count)}{(skipsTotals ? ", so totals are not checked" : "")}. "
             + DescribeValues(header, others);
     }
+
+    /// <summary>The sum of the rows that each filter leaves out. Labeled totals are not counted.</summary>
+    public static IEnumerable<string> SumLeftOut(ListHeader header, List<CsvRecord> all) =>
+        from row in all
+        where !Matches(header, row) && !TotalRows.IsLabeled(header, row)
+        group row by HasSign(header, row) ? ListSyntax.Where : ListSyntax.Sign into rows
+        select $"left out by {rows.Key}:  {ListColumn.Sum(header, [.. rows])}";
 
     public static string Count(int rows) => rows == 1 ? "1 row" : $"{rows} rows";
 

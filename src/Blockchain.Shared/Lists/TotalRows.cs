@@ -16,6 +16,14 @@ internal static partial class TotalRows
     /// <summary>Whether a total could also be a transfer whose payee and key were forgotten.</summary>
     public static bool IsUnlabeled(ListHeader header, CsvRecord record) => LabelOf(header, record) is "";
 
+    public static bool IsLabeled(ListHeader header, CsvRecord record) => IsLabel(LabelOf(header, record) ?? "");
+
+    /// <summary>Whether a total may be a payment, because it is among them or its label may be a name.</summary>
+    public static bool MayBePayment(ListHeader header, CsvRecord total, List<CsvRecord> payments) =>
+        (payments is [var first, .., var last] && first.Line < total.Line && total.Line < last.Line)
+            || LabelOf(header, total)!.ToLowerInvariant().Split()
+                is ["" or "suma" or "summa"] or not ([_] or ["grand" or "sub", _]);
+
     public static bool IsLabel(string text) => Label().IsMatch(text);
 
     /// <summary>Reports each total that is wrong, and a transfer that the totals leave out. Beside rows of the opposite
@@ -43,7 +51,7 @@ internal static partial class TotalRows
         RunningSum kept = new(transfers.Select(row => (row.Line, AmountOf(row))));
         RunningSum leftOut = new(
             from row in opposite
-            where !IsOne(header, row) || IsUnlabeled(header, row)
+            where !IsLabeled(header, row)
             select (row.Line, Math.Abs(MemberCells.ValueOf(row[header.Amount]) ?? 0)));
         string advice = opposite is [] ? "" : " It is not booked. If it is a payment, name its account.";
         List<int> ofLeftOut = [];

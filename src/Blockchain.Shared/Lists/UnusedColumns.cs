@@ -5,6 +5,9 @@ namespace Blockchain.Host.Csv;
 /// <summary>The policy for the columns that a list has and a command does not use.</summary>
 internal sealed class UnusedColumns
 {
+    /// <summary>How each remark starts.</summary>
+    public const string Subject = "column";
+
     private const int MaxGroups = 4;
     private const int MaxValueLength = 80;
 
@@ -55,11 +58,11 @@ internal sealed class UnusedColumns
 
     /// <summary>A doubt for each position that may be out of date, because another column has the role's heading.
     /// </summary>
-    public static IEnumerable<ListDoubt> FindMoved(ListHeader header) =>
+    /// <param name="canReplace">Whether a column has any cell that would do in place of the chosen column's.</param>
+    public static IEnumerable<ListDoubt> FindMoved(ListHeader header, Func<int, int, bool>? canReplace = null) =>
         from role in header.Layout.Required.Union([header.Layout.Amount])
-        let displaced = header.FindDisplaced(role)
-        where displaced >= 0
         let holder = header.At(role)
+        from displaced in header.FindDisplaced(role).Where(column => canReplace?.Invoke(column, holder) ?? true).Take(1)
         select new ListDoubt(
             header.Line,
             $"'{role}' is read from {ListHeader.PositionOf(holder)}, which is {header.Quoted(holder)}, and not from "
@@ -113,7 +116,7 @@ internal sealed class UnusedColumns
     private void Add(ListColumn column)
     {
         ColumnEvidence evidence = new(column);
-        string subject = $"column {column.Header.Quoted(column.Index)}";
+        string subject = $"{Subject} {column.Header.Quoted(column.Index)}";
         if (evidence.FindRivalRole() is { } role)
         {
             Conflicts.Add(Rivalry(column, role));

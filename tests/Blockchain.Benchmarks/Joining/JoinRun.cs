@@ -14,6 +14,7 @@ internal sealed class JoinRun(JoinLedger ledger, JoinFigures figures, int rounds
     public const string Signatures = "signatures alone";
     public const string WebCryptoCpu = "WebCrypto, CPU s";
     public const string FirstPayment = "until it has paid, s";
+    public const string ReconcileRatio = "reconcile's time over it";
     public const string TrafficRatio = "traffic over the chain's size";
 
     private static readonly TimeSpan PartTimeout = TimeSpan.FromMinutes(45);
@@ -76,15 +77,34 @@ internal sealed class JoinRun(JoinLedger ledger, JoinFigures figures, int rounds
     private async Task ReportAsync(JoinBank bank, Action<string, double> record)
     {
         string address = await bank.StartAsync();
-        Stopwatch watch = Stopwatch.StartNew();
-        await using ChildProcess report =
-            bank.Contender.Program.Start("report", "report", address, "--format", "json", "--data", bank.Data);
-        string json = await report.ReadAsync(PartTimeout, cancel);
-        record("s", watch.Elapsed.TotalSeconds);
+        record("s", await TimeReportAsync());
         record(TrafficRatio, (double)bank.Bytes / ledger.Bytes);
-        if (JsonNode.Parse(json)?["accounts"]?.AsArray().Count != RealisticLedger.DefaultAccounts)
+        if (bank.Contender.IsRelease)
         {
-            throw new CliException(ExitCode.Failed, "the report does not list every account.");
+            return;
+        }
+
+        List<(double, double)> times = [];
+        while (times.Count < rounds)
+        {
+            // A difference is the slower case.
+            double own = await TimeAsync(json => (bool?)json["equal"] == false, "reconcile", address, "1", "--json");
+            times.Add((own, await TimeReportAsync()));
+        }
+
+        record(ReconcileRatio, Compared.Of(times).Ratio);
+
+        Task<double> TimeReportAsync() => TimeAsync(
+            json => json["accounts"]?.AsArray().Count == RealisticLedger.DefaultAccounts,
+            "report", address, "--format", "json");
+
+        async Task<double> TimeAsync(Func<JsonNode, bool> isRight, params string[] words)
+        {
+            Stopwatch watch = Stopwatch.StartNew();
+            await using ChildProcess run = bank.Contender.Program.Start(words[0], [.. words, "--data", bank.Data]);
+            return isRight(JsonNode.Parse(await run.ReadAsync(PartTimeout, cancel))!)
+                ? watch.Elapsed.TotalSeconds
+                : throw new CliException(ExitCode.Failed, $"the result of {words[0]} is wrong.");
         }
     }
 

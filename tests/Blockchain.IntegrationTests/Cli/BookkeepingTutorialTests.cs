@@ -70,13 +70,4 @@ public sealed partial class BookkeepingTutorialTests
 
     [GeneratedRegex("```console\n(.*?)\n```", RegexOptions.Singleline)]
     private static partial Regex Transcript();
-
-    private sealed class HledgerFactAttribute : FactAttribute
-    {
-        public HledgerFactAttribute()
-        {
-            string[] path = (Environment.GetEnvironmentVariable("PATH") ?? string.Empty).Split(Path.PathSeparator);
-            Skip = path.Any(folder => File.Exists(Path.Combine(folder, "hledger"))) ? null : "hledger is not installed";
-        }
-    }
 }

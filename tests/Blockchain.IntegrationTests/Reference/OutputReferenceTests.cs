@@ -84,7 +84,7 @@ public sealed class OutputReferenceTests
                 .Select(method => method.ReturnType.GenericTypeArguments[0])
                 .Except([typeof(SnapshotDto), typeof(DepositBatchDto)]),
             .. typeof(CommandLine).Assembly.GetTypes().Concat(typeof(Command).Assembly.GetTypes())
-                .Where(type => type.Name is "BackupResult" or "LedgerDifference"),
+                .Where(type => type.Name is "BackupResult" or "LedgerDifference" or "Reconciliation"),
         ];
 
         page.Set("client", ["Object", "Fields", "`command`"], Objects(client));

@@ -68,7 +68,8 @@ public sealed partial class ListAdviceTests
         await using Site site = await Site.StartAsync(options => options.Tls = false);
         await site.ImportAsync("name\nann\nbo\n");
         await site.RunListAsync<DepositListDto>("deposit", "name,amount\nbo,40\nann,25\n", "--key", "a");
-        string rows = $"bo,40,2025-11-28\nbo,40,2025-11-29\nann,25,{DateTime.UtcNow.AddDays(1):yyyy-MM-dd}\n";
+        DateOnly today = DateOnly.FromDateTime(DateTime.UtcNow);
+        string rows = $"bo,40,{today.AddDays(-9):O}\nbo,40,{today.AddDays(-8):O}\nann,25,{today.AddDays(-30):O}\n";
 
         DepositListDto second =
             await site.RunListAsync<DepositListDto>("deposit", $"name,amount,date\n{rows}", "--key", "b", "--strict");

@@ -20,6 +20,7 @@ public sealed class OperatorDoubtTests
         { "deposit", "to;key;Balance;Amount\nann;a;1;7", "--column|amount=#3", "is 'Balance', and not from 'Amount'" },
         { "deposit", "to;key;Balance;Amount (EUR)\nann;a;1;7", "--column|amount=#3", "not from 'Amount (EUR)'" },
         { "deposit", "to;key;Fee amount;Amount\nann;a;1;7", "--column|amount=#3", "not from 'Amount'" },
+        { "deposit", "Clerk;key;Amount;To\nann;a;1;bob", "--column|to=#1", "is 'Clerk', and not from 'To'" },
         { "import", "name,Status\ncy,active\ndi,left", "--where|Status=active|--where|Status=new", "no row has" },
         { "import", "name;limit2;Balance\ncy;1;7", "--column|balance=#2", "and not from 'Balance'" },
     };
@@ -62,6 +63,11 @@ public sealed class OperatorDoubtTests
     [InlineData("to;key;Amount;Amount\nann;a;1;7", "--column|amount=#3")]
     [InlineData("Name;key;Who;Amount\nA. Lee;a;ann;1", "--column|to=#3")]
     [InlineData("to;key;Price;Amount\nann;a;1;7", "--column|amount=#3|--yes")]
+    [InlineData("From;key;Amount;To\nann;a;1;club", "--column|to=#1")]
+    [InlineData("Payer;key;Amount;To\nann;a;1;Garden Club", "--column|to=#1")]
+    [InlineData("to;key;Credit;Original amount\nann;a;1;7", "--column|amount=#3")]
+    [InlineData("to;key;Value;Original amount\nann;a;1;", "--column|amount=#3")]
+    [InlineData("to;key;Amount\nann;a;1\n;b;-3\nTotal;;501", "--sign|positive")]
     public async Task The_operator_can_say_which_column_is_meant(string csv, string options)
     {
         await using Site site = await StartAsync();
@@ -115,6 +121,39 @@ public sealed class OperatorDoubtTests
             .Should().ThrowAsync<ApiException>().WithMessage("*--yes books the list despite*already has a deposit*");
     }
 
+    [Theory]
+    [InlineData("2020-05-11", "HELD")]
+    [InlineData("2020-04-16", "HELD")]
+    [InlineData("2020-04-15", "SUCCESS")]
+    public async Task An_undated_deposit_holds_a_row_from_24_days_before_it_to_the_next(string day, string status)
+    {
+        await using Site site = await StartAsync();
+        await site.AdminAsync("deposit", "ann", "30", "cash");
+
+        DepositListDto result =
+            await DepositAsync(site, $"date,to,amount\n2020-03-15,ann,30\n{day},ann,30", "--key", "k", "--strict");
+
+        result.Rows.Select(row => row.Status).Should().Equal("SUCCESS", status);
+        result.Remarks!.Count(remark => remark.Contains("already has")).Should().Be(status == "HELD" ? 0 : 1);
+    }
+
+    [Fact]
+    public async Task A_script_at_a_terminal_is_asked_only_about_unused_columns()
+    {
+        await using Site site = await StartAsync();
+        AdminConsole script = new(TextWriter.Null, _ => Task.FromResult<string?>("n")) { IsScripted = true };
+        string list = site.PathOf("list.csv");
+
+        await site.AdminAsync(script, "deposit", "ann", "30", "/", "3");
+        await File.WriteAllTextAsync(list, "date,to,amount\n2020-01-05,ann,30\n2020-01-05,bob,1\n2020-01-06,bob,-1\n");
+        await site.AdminAsync(script, "deposit", list, "--key", "a", "--sign", "+");
+        await File.WriteAllTextAsync(list, "to,amount,team\nann,2,red\nbob,2,blue\n");
+        await site.Awaiting(s => s.AdminAsync(script, "deposit", list, "--key", "b")).Should()
+            .ThrowAsync<CliException>().WithMessage("*not confirmed*");
+
+        (await site.BalancesAsync()).Should().Be("club 0.00, ann 60.00, bob 1.00");
+    }
+
     [Fact]
     public async Task Strict_holds_the_payment_that_a_later_row_returns()
     {
@@ -137,11 +176,11 @@ public sealed class OperatorDoubtTests
         await site.AdminAsync("deposit", "bob", "10", "dues");
 
         await DepositAsync(
-            site, "date,to,amount\n2020-01-05,bob,10\n2020-01-06,bob,-10\n2020-01-08,bob,10",
-            "--key", "jan", "--sign", "positive", "--strict");
+            site, "date,to,amount\n2020-05-05,bob,10\n2020-05-06,bob,-10\n2020-05-08,bob,10",
+            "--key", "may", "--sign", "positive", "--strict");
 
         (await site.BalancesAsync()).Should().EndWith("bob 10.00");
-        (await DepositAsync(site, "date,to,amount\n2020-01-05,bob,10\n2020-01-06,bob,-10", "--key", "x", "--sign", "+"))
+        (await DepositAsync(site, "date,to,amount\n2020-05-05,bob,10\n2020-05-06,bob,-10", "--key", "x", "--sign", "+"))
             .Doubts.Should().ContainMatch("*may return*").And.ContainMatch("*already has a deposit*");
     }
 
@@ -251,7 +290,8 @@ public sealed class OperatorDoubtTests
 
     private static async Task<Site> StartAsync()
     {
-        Site site = await Site.StartAsync(options => options.Tls = false);
+        Site site = new() { BankClock = new ShiftedClock(new DateTimeOffset(2020, 5, 10, 12, 0, 0, TimeSpan.Zero)) };
+        await site.StartBankAsync(options => options.Tls = false);
         await site.ImportAsync(Members);
         return site;
     }
@@ -277,5 +317,12 @@ public sealed class OperatorDoubtTests
         {
             return screen + error.Message;
         }
+    }
+
+    private sealed class ShiftedClock(DateTimeOffset start) : TimeProvider
+    {
+        private readonly TimeSpan _shift = start - System.GetUtcNow();
+
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + _shift;
     }
 }

@@ -29,6 +29,8 @@ internal sealed class InMemoryPayer : IDisposable
     /// <summary>What the user answers to a question; null if there is no terminal.</summary>
     public string? Answer { get; set; }
 
+    public bool IsScripted { get; set; }
+
     /// <summary>Every transfer in the bank's ledger, as "to|amount|key|memo".</summary>
     public string[] Recorded =>
     [
@@ -57,6 +59,7 @@ internal sealed class InMemoryPayer : IDisposable
         using StringWriter output = new() { NewLine = "\n" };
         Script script = new(input, output, output, new ScriptOptions(Json: false, KeepGoing: false))
         {
+            IsScripted = IsScripted,
             ReadAnswer = Answer is null ? null : _ => Task.FromResult<string?>(Answer),
         };
         int exit = await new LocalTarget(Session, script, TimeProvider.System).RunScriptAsync(default);

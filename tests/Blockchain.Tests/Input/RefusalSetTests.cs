@@ -7,8 +7,9 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Blockchain.Tests.Input;
 
-/// <summary>The checks that refuse input without <c>--strict</c> are a closed set, listed in refusals.txt. A new check
-/// needs a new message, or a wider pattern or word list, so those are what this test looks for.</summary>
+/// <summary>The checks that refuse input, or stop or hold it under <c>--strict</c>, are a closed set, listed in
+/// refusals.txt. A new check needs a new message, or a wider pattern, word list or window, so those are what this test
+/// looks for.</summary>
 public sealed partial class RefusalSetTests
 {
     private const int NamingWords = 9;
@@ -23,8 +24,9 @@ public sealed partial class RefusalSetTests
     private static readonly string[] OtherFiles =
         ["src/Blockchain.Portable/Client/AccountPage/ListEndpoint.cs", "src/Blockchain.Shared/Host/Secrets.cs"];
 
-    // Every constant of these is a word list or a part of a pattern.
-    private static readonly string[] WordLists = ["ColumnWords", "Currencies", "ScaleWords", "Secrets"];
+    // Every constant of these is a word list, a part of a pattern or a number of days.
+    private static readonly string[] WordLists =
+        ["ColumnWords", "Currencies", "DepositOverlap", "ReturnedRows", "ScaleWords", "Secrets"];
 
     [Fact]
     public void No_check_joins_or_leaves_the_list_unnoticed()
@@ -42,8 +44,8 @@ public sealed partial class RefusalSetTests
 
         Assert.True(
             found.Order().SequenceEqual(listed.Order()),
-            "Report a new check as a doubt (see DoubtPolicy). Only input that cannot have a right result may be "
-                + $"refused.\nNot in refusals.txt:\n{Lacking(found, listed)}\nGone:\n{Lacking(listed, found)}");
+            "The input rules are frozen. Only a new option, or input that cannot have a right result, may stop a "
+                + $"script.\nNot in refusals.txt:\n{Lacking(found, listed)}\nGone:\n{Lacking(listed, found)}");
 
         static string Lacking(string[] these, string[] those) =>
             string.Join('\n', these.Where(one => these.Count(one.Equals) > those.Count(one.Equals)));
@@ -52,9 +54,10 @@ public sealed partial class RefusalSetTests
     [Theory]
     [InlineData("""string? Check() => $"the row {Line} is " + "too long.";""", 1)]
     [InlineData("""[GeneratedRegex("cents?|pence")] partial Regex Unit();""", 1)]
-    [InlineData("""object Find() => new ListDoubt(1, "the row may be too long.");""", 0)]
-    [InlineData("""string FindDoubt() => "the amount may be a sum.";""", 0)]
-    public void A_new_message_or_pattern_is_an_entry_unless_it_is_a_doubt(string member, int entries) =>
+    [InlineData("""object Find() => new ListDoubt(1, "the row may be too long.");""", 2)]
+    [InlineData("""string FindDoubt() => "the amount may be a sum.";""", 1)]
+    [InlineData("""AdminParameter Yes = new("--yes", "Accept the warnings.");""", 0)]
+    public void A_new_message_or_pattern_is_an_entry_unless_it_is_help(string member, int entries) =>
         EntriesOf("Reader", $"partial class Reader {{ {member} }}").Should().HaveCount(entries);
 
     private static IEnumerable<string> EntriesOf(string file, string source)
@@ -78,6 +81,13 @@ public sealed partial class RefusalSetTests
             }
         }
 
+        // A doubt can borrow the message of another check.
+        foreach (SyntaxNode doubt in root.DescendantNodes().OfType<ObjectCreationExpressionSyntax>()
+            .Where(creation => $"{creation.Type}" == "ListDoubt"))
+        {
+            yield return $"{file}.{doubt.FirstAncestorOrSelf<MethodDeclarationSyntax>()?.Identifier} raises a doubt";
+        }
+
         if (WordLists.Contains(file))
         {
             IEnumerable<SyntaxToken> tokens =
@@ -86,11 +96,9 @@ public sealed partial class RefusalSetTests
         }
     }
 
-    // Doubts, and the help of commands, options and routes.
+    // The help of commands, options and routes.
     private static bool IsExempt(SyntaxNode node) => node switch
     {
-        MethodDeclarationSyntax method => method.Identifier.Text.Contains("Doubt"),
-        ObjectCreationExpressionSyntax creation => creation.Type.ToString() == "ListDoubt",
         FieldDeclarationSyntax field => Help().IsMatch(field.Declaration.Type.ToString()),
         PropertyDeclarationSyntax property => Help().IsMatch(property.Type.ToString()),
         ClassDeclarationSyntax type => type.Identifier.Text is "OwnerRoutes" or "HelpText",

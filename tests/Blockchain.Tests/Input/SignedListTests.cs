@@ -15,6 +15,7 @@ public sealed class SignedListTests : IDisposable
     [Theory]
     [InlineData("Suma Example;7,00;")]
     [InlineData("Suma Example;2,00;")]
+    [InlineData("Somme;7,00;")]
     [InlineData(";7,00;Total dues 2026")]
     public async Task An_outgoing_row_does_not_hide_that_a_payment_is_read_as_a_total(string row)
     {
@@ -82,6 +83,27 @@ public sealed class SignedListTests : IDisposable
         _alice.Answer = null;
         (await _alice.PayAsync(Csv, "--sign + --key k")).Exit.Should().Be(0);
         _alice.Recorded.Should().HaveCount(2);
+    }
+
+    [Theory]
+    [InlineData(1, 30, 35, 1)]
+    [InlineData(1, 30, -35, 1)]
+    [InlineData(1, 30, -36, 2)]
+    [InlineData(1, 30, 36, 2)]
+    [InlineData(1, 31, 0, 2)]
+    [InlineData(2, 30, 0, 2)]
+    public void A_recent_withdrawal_explains_one_outgoing_row(int account, int amount, int daysEarlier, int returned)
+    {
+        DateTimeOffset day = new DateTimeOffset(2026, 5, 9, 0, 0, 0, TimeSpan.Zero).AddDays(-daysEarlier);
+        ListLedger ledger = new([new(1, "ann", default, default), new(2, "bob", default, default)], [])
+        {
+            Withdrawals = [new(default, account, 0, new(amount * 100), "", day.ToUnixTimeMilliseconds())],
+        };
+
+        AmountList.Parse(
+            "to,amount,date\nann,30,2026-05-01\nann,30,2026-05-02\nann,-30,2026-05-09\nann,-30,2026-05-09\n"u8,
+            ListLayout.Deposits, new ListOptions { Sign = "+", KeyPrefix = "k" }, ledger)
+            .Doubts.Single().Rows.Should().HaveCount(returned);
     }
 
     [Theory]

@@ -9,7 +9,7 @@ public sealed class TypedDoubtTests : IDisposable
     public static TheoryData<string> DoubtfulMemos =>
     [
         "Hundred club", "Million mile run", "Thousands of thanks", "Cent Pfand", "/ 3 pizza", "/3", "+ 6", "x 4.50",
-        "- 5", "× 2", "+ $1", "rent \\", "rent\\", "Hundred\u00a0euros",
+        "- 5", "× 2", "+ $1", "rent \\", "rent\\", "Hundred\u00a0club",
     ];
 
     public void Dispose() => _alice.Dispose();
@@ -72,6 +72,21 @@ public sealed class TypedDoubtTests : IDisposable
     }
 
     [Fact]
+    public async Task A_script_at_a_terminal_is_warned_of_doubts_but_still_asked_about_warnings()
+    {
+        const string Returned = "to,amount,x\nbob,2,a\nbob,-2,a\n";
+        (_alice.Answer, _alice.IsScripted) = ("n", true);
+
+        (await _alice.RunAsync("t bob 1.00 - 2026 dues")).Output.Should().Match("warning: *SUCCESS*");
+        (await _alice.PayAsync(Returned, "--sign + --key a")).Output.Should().Match("*may return*SUCCESS*");
+        (await _alice.PayAsync(Returned, "--sign + --key b --strict")).Exit.Should().Be(1);
+        (await _alice.PayAsync($"{Returned}carol,1,b\n", "--sign + --key c --where x=a --where x=other"))
+            .Output.Should().Contain("pay anyway?");
+        (await _alice.PayAsync("to,amount\nbob,2\ncarol,\n", "--key d")).Output.Should().Contain("pay anyway?");
+        _alice.Recorded.Should().HaveCount(2);
+    }
+
+    [Fact]
     public async Task A_dry_run_and_a_repeat_do_not_ask()
     {
         await _alice.RunAsync("t bob 3 / 3 --key k");
@@ -98,6 +113,8 @@ public sealed class TypedDoubtTests : IDisposable
     [InlineData("t bob 5 \\\n–key k", "t bob 5  –key k")]
     [InlineData("t bob 5 a\\\nt bob 6 \\\n--key k", "t bob 5 a\\|t bob 6  --key k")]
     [InlineData("t bob 5 \\\n\n--key k\nt bob 6 \\", "t bob 5 \\||--key k|t bob 6 \\")]
+    [InlineData("t bob 5 \\\n # --key k \\\n# why\n--dry-run\nb", "t bob 5  --dry-run|b")]
+    [InlineData("# t bob 5 \\\n--key k\n# C:\\\nb", "# t bob 5  --key k|# C:\\|b")]
     public void Lines_are_joined_only_before_an_option(string text, string expected)
     {
         using ContinuedLines lines = new(new StringReader(text));

@@ -10,6 +10,7 @@ public sealed class SecretsTests
 {
     [Theory]
     [InlineData("postgres://bank:p@ss/w rd@db/ledger", "postgres://bank:***@db/ledger")]
+    [InlineData("postgres://app-01:12-3456@db/x", "postgres://app-01:***@db/x")]
     [InlineData("--store=Host=db;Password=a;b", "--store=Host=db;Password=***")]
     [InlineData("https://bank:8000/#cut-short", "https://bank:8000/#***")]
     [InlineData("-c=t bob 5; q3Zr8LmW0xT5vKc9HbYd2g", "-c=t bob 5; ***")]
@@ -26,7 +27,24 @@ public sealed class SecretsTests
     [InlineData("n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg")]
     [InlineData("/backups/12:00-root@db/bankkey-alice-2026-01-31.txt")]
     [InlineData("postgres://bank@db:5432/ledger")]
+    [InlineData("FC_Bayern_Fanclub_2026")]
+    [InlineData("TSV-1860-München-eV-U19")]
+    [InlineData("INV-2026-00017-AcmeGmbH")]
+    [InlineData("dir//2026-12-31T12:00@nas")]
+    [InlineData("/backups/postgres//bank:daily@nas")]
     public void Ordinary_input_is_left_alone(string value) => Secrets.HideInValue(value).Should().Be(value);
+
+    [Fact]
+    public void Random_tokens_are_masked()
+    {
+        Random random = new(1);
+        byte[] bytes = new byte[Host.Keys.Pin.RightBytes];
+        for (int i = 0; i < 20_000; i++)
+        {
+            random.NextBytes(bytes);
+            Assert.Equal(Secrets.Mask, Secrets.HideInValue(System.Buffers.Text.Base64Url.EncodeToString(bytes)));
+        }
+    }
 
     [Fact]
     public void A_short_password_does_not_mask_the_words_of_a_message() =>
@@ -50,6 +68,7 @@ public sealed class SecretsTests
         const string Key = "pi_3MtwBwLkdIwHu7ix28a";
 
         Secrets.Hide($"{Key} is taken", ["t", "bob", "5", "--key", Key]).Should().Be($"{Key} is taken");
+        Secrets.Hide($"{Key} is taken", ["t", "bob", "5", $"--key={Key}"]).Should().Be($"{Key} is taken");
         FieldText.Excerpt(Key).Should().Be(Key);
     }
 

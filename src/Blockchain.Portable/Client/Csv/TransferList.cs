@@ -12,6 +12,9 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
     /// <summary>Why the list may be incomplete, and the doubts about it. A client treats both alike.</summary>
     public IReadOnlyList<(int Line, string Text)> Warnings { get; private init; } = [];
 
+    /// <summary>How many of the <see cref="Warnings"/> a script is only warned of, even at a terminal.</summary>
+    public int Unasked { get; private init; }
+
     public UnusedColumns Columns { get; private init; } = new();
 
     public bool HasDisplayNames { get; private init; }
@@ -36,6 +39,7 @@ internal sealed record TransferList(IReadOnlyList<BatchRow> Rows, IReadOnlyList<
     private static TransferList Of(AmountList list) => new([.. list.Rows.Select(ToBatchRow)], list.Notes)
     {
         Warnings = [.. list.Warnings, .. list.Doubts.Select(doubt => doubt.Message)],
+        Unasked = list.Doubts.Count(doubt => !doubt.AsksScripts),
         Columns = list.Columns,
         HasDisplayNames = list.Rows.Any(row => row.Entry?.DisplayName is not null),
     };

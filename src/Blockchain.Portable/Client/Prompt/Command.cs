@@ -37,6 +37,10 @@ public abstract record Command
 
     internal Attendance Attendance { get; init; }
 
+    /// <summary>Whether it comes from <c>-c</c> or is run with <c>--json</c>. Such a command may have a terminal that
+    /// nobody watches, so no new question may be added to it.</summary>
+    internal bool IsScripted { get; init; }
+
     /// <summary>What the client must have before it runs the command.</summary>
     internal Requirement Requirement => this switch
     {

@@ -19,7 +19,7 @@ internal static class Confirmation
         {
             Command.Pay pay => ListCommand.LoadAndRunAsync(pay, list => run(list, list.Answers), dialog, cancellation),
             Command.CollectOwed retry => OwedCommand.ConfirmAndRunAsync(retry, run, dialog),
-            Command.Transfer or Command.Place when dialog is not null =>
+            Command.Transfer or Command.Place when dialog is not null && !command.IsScripted =>
                 AskAsync(attendance => run(command with { Attendance = attendance }, ""), dialog, "book it anyway?"),
             _ => run(command, string.Empty),
         };

@@ -22,6 +22,11 @@ public sealed record DepositBody(
     /// <summary>Whether only to check the deposit. A bank before 0.5.0 refuses it, and so books nothing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool DryRun { get; init; }
+
+    /// <summary>What all balances must add up to afterward; omitted for no check. A bank before 0.9.0 refuses it.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ExpectTotal { get; init; }
 }
 
 /// <summary>A credit limit; the members are those of <see cref="DepositBody"/>.</summary>
@@ -53,6 +58,10 @@ public sealed record BookingDto(
     /// <summary>True if nothing was booked, and the balance is what it would be; otherwise omitted.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool DryRun { get; init; }
+
+    /// <summary>How the sum of all balances compares with the expected total; omitted if none was given.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Note { get; init; }
 }
 
 /// <summary>The ledger's format after an upgrade.</summary>

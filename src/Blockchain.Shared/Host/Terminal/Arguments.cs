@@ -95,7 +95,8 @@ public sealed partial class Arguments
 
         (string amount, string next) = (_values[position].Text, _values[position + 1].Text);
         string words = string.Join(' ', _values.Skip(position + 1).Take(2).Select(word => word.Raw));
-        if (ScaleWords.AtStart(words) is { } unit && FieldText.ParseAmount(amount, out _) is null)
+        string? unit = ScaleWords.AtStart(words) ?? ScaleWords.BeforeCurrency(TextFrom(position + 1));
+        if (unit is not null && FieldText.ParseAmount(amount, out _) is null)
         {
             return new ParseFault(
                 $"the amount {FieldText.Excerpt($"{amount} {unit}")} is ambiguous. Write it as a plain number, "

@@ -11,6 +11,10 @@ public static partial class ScaleWords
     // These scale an amount that they follow. Elsewhere they are as likely to be initials, names or quantities.
     private const string Suffixes = @"[%\u2030\u00a2]|per ?cent|pct|bps|cts?|penny|(dozen|grand)s?|mi[lo]|ml?n|bn";
 
+    // Several countries share each of these, so they are not among the Currencies.
+    private static readonly string[] OtherCurrencies =
+        ["francs", "pesos", "kroner", "kronor", "crowns", "shillings", "dinars", "dirhams", "rubles"];
+
     /// <summary>Whether a cell of a list is the name of a unit.</summary>
     public static bool IsUnit(string cell) => Unit().IsMatch(cell);
 
@@ -19,7 +23,26 @@ public static partial class ScaleWords
     internal static string? AtStart(string text) => Leading().Match(text) is { Success: true } word ? word.Value : null;
 
     /// <summary>Whether the first word may be a unit, as in Cent Pfand, or start a name, as in Hundred club.</summary>
-    internal static bool MayStart(string text) => IsUnit(text.Split()[0].TrimEnd('.', ',', ':', '!', ')'));
+    internal static bool MayStart(string text) => IsUnit(WordsOf(text)[0]);
+
+    /// <summary>The first word if it is a unit before a currency, as in Thousand euros; otherwise null.</summary>
+    internal static string? BeforeCurrency(string text)
+    {
+        if (WordsOf($"{text} ") is not [var unit, var second, var third, ..] || !IsUnit(unit))
+        {
+            return null;
+        }
+
+        // Million Dollar Baby is a name.
+        bool isName = second is [>= 'A' and <= 'Z', >= 'a' and <= 'z', ..] && third is [>= 'A' and <= 'Z', ..];
+        return (IsCurrency(second) && !isName) || IsCurrency($"{second} {third}") ? unit : null;
+
+        static bool IsCurrency(string words) => OtherCurrencies.Contains(words, StringComparer.OrdinalIgnoreCase)
+            || (Currencies.Of(words) is { } code && !Currencies.IsWordlike(code));
+    }
+
+    private static string[] WordsOf(string text) =>
+        Array.ConvertAll(text.Split(), word => word.TrimEnd('.', ',', ':', '!', ')'));
 
     [GeneratedRegex($@"^({Units})\z", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Unit();

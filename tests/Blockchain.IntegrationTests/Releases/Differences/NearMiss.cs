@@ -3,17 +3,18 @@ namespace Blockchain.IntegrationTests.Releases.Differences;
 /// <summary>Input that comes close to a check, and what each release makes of it.</summary>
 /// <param name="Since">The first release that has its options.</param>
 /// <param name="Now">The exit codes, then the changes of the members' balances.</param>
-/// <param name="Steps">Each is <c>admin WORDS</c>, or the club's script after <c>-c</c>, <c>file</c> or <c>pipe</c>.
-/// A list follows its command's first line, and an underscore in a word is a space.</param>
+/// <param name="Steps">Each is <c>admin WORDS</c>, or the club's script after <c>-c</c>, <c>tty</c>, <c>file</c> or
+/// <c>pipe</c>, or <c>cy SCRIPT</c>. A list follows its command's first line, and an underscore in a word is a space.
+/// BLOCK is the one that the previous step printed.</param>
 internal sealed record NearMiss(string Since, string Now, params string[] Steps)
 {
     private const string Statement = "--column date=Day --sign positive";
     private const string Positions = "--column to=#2 --column amount=#3 --column date=#1";
 
-    /// <summary>Null if every release gives the same exit codes, balances and events.</summary>
-    public Difference? Difference { get; private init; }
+    /// <summary>Empty if every release gives the same exit codes, balances and events.</summary>
+    public Difference[] Differences { get; private init; } = [];
 
-    public static NearMiss[] All => [.. Typed, .. Retries, .. Filters, .. Overlaps, .. Statements];
+    public static NearMiss[] All => [.. Typed, .. Retries, .. Filters, .. Overlaps, .. Statements, .. Regressions];
 
     /// <summary>They fail once, before the debtor sends 12.00 with the memo "shirt".</summary>
     public static NearMiss[] Retries =>
@@ -65,7 +66,8 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
             "0.6.0", "0 0 ann 24.00", Stop.Overlap.Kind, Stop.Overlap.WrongResult),
         new("0.5.0", "0 0 ann 26.00", "admin deposit ann 13",
             Deposit("", "to,amount,key,date", "ann,13,T1,2020-01-05")),
-        new NearMiss("0.7.0", "0 0 ann 14.00", "admin deposit ann 14", Dated("o5 --strict", "ann,14,")).Was(
+        new NearMiss(
+            "0.7.0", "0 0 ann 14.00", "admin deposit ann 14", Signed("o5 --strict", $"ann,14,{Day(0)}")).Was(
             "0.7.0", "0 0 ann 28.00", "A deposit that was entered by hand, under `--strict`", "credits it twice"),
     ];
 
@@ -93,12 +95,45 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
             "0.5.0 0.6.0 0.7.0", "1", "A date such as `2019.04.17.`", "refuses a date that has one reading"),
     ];
 
+    private static NearMiss[] Regressions =>
+    [
+        new NearMiss("0.7.0", "0 0 0 bo 93.00", "admin deposit bo 31", Signed("u1 --strict", "bo,31,2020-01-05"),
+            Signed("u2 --strict", "bo,31,2020-02-05")).Was(
+            "0.8.0", "0 0 0 bo 31.00", "A row weeks before an undated deposit", "holds the dues of every month"),
+        new NearMiss("0.7.0", "0 0 bo 32.00", "admin deposit bo 32", Signed("u3 --strict", $"bo,32,{Day(1)}")).Was(
+            "0.7.0 0.8.0", "0 0 bo 64.00", "A slip of the previous day in UTC, under `--strict`", "credits it twice"),
+        new NearMiss("0.7.0", "0 0 0 cy 33.00", "admin deposit cy 33", "cy refund BLOCK",
+            Signed("u4 --strict", $"cy,33,{Day(0)}")).Was(
+            "0.8.0", "0 0 0", "A row that matches a reversed deposit", "holds the real payment"),
+        new NearMiss(
+            "0.7.0", "0 0", "cy withdraw 34", Signed("u5 --strict", $"cy,34,{Day(-9)}", $"cy,-34,{Day(0)}")).Was(
+            "0.8.0", "0 0 cy -34.00", "A payment before the payout of a withdrawal", "holds the real payment"),
+        new NearMiss("0.7.0", "0 0 0 bo 108.00",
+            Deposit($"--key u6 --strict {Positions}", "Date,From,Amount,To", "2020-01-05,bo,35.00,Garden Club"),
+            Deposit($"--key u7 --strict {Positions}", "Date,Account,Credit,Original amount", "2020-01-05,bo,36.00,"),
+            Signed("u8 --strict", "bo,37,2020-01-05", ",-3,2020-01-06", "Total,501,")).Was(
+            "0.8.0", "1 1 1", "`From` beside `To`, `Credit` beside `Original amount`, or a balance labeled `Total`",
+            "stops correct lists"),
+        new NearMiss("0.7.0", "0 bo 5.00", "tty t bo 5.00 - 2026 dues").Was(
+            "0.8.0", "1", "A doubt under `-c` or `--json` at a terminal", "asks a script"),
+        new NearMiss("0.7.0", "2", "-c t bo 2 Thousand euros").Was(
+            "0.8.0", "0 bo 2.00", "A capitalized number word before a currency", "pays 2.00 for 2,000"),
+        new("0.7.0", "0 bo 2.00", "-c t bo 2 Million Dollar Baby"),
+        new NearMiss("0.7.0", "0", "-c t bo 5 rent \\\n # --key k \\\n --dry-run")
+            .Was("0.7.0", "2 bo 5.00", "A line that ends in `\\`, before an option", "pays in a dry run")
+            .Was("0.8.0", "0 bo 5.00", "A comment line before a continued option", "pays in a dry run"),
+        new NearMiss("0.7.0", "0 0 0", "backup .//2026-12-31T12:00@nas", "backup service=bank", "verify service=bank")
+            .Was("0.8.0", "2 0 2", "A path that only resembles a password or connection string", "refuses it"),
+    ];
+
     public bool AppliesTo(string release) => string.CompareOrdinal(release, Since) >= 0;
 
     public override string ToString() => string.Join("\nthen ", Steps);
 
     private static string Deposit(string options, params string[] lines) =>
         $"admin deposit list.csv {options}\n{string.Join('\n', lines)}";
+
+    private static string Day(int fromToday) => $"{DateTime.UtcNow.AddDays(fromToday):yyyy-MM-dd}";
 
     private static string Dated(string prefix, string row) =>
         Deposit($"--key {prefix}", "to,amount,memo,date", $"{row},2020-01-05");
@@ -110,7 +145,7 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
         Deposit($"--key {prefix} {Statement}", ["to,amount,Day", .. rows]);
 
     private NearMiss Was(string releases, string then, string kind, string wrongResult) =>
-        this with { Difference = new(releases.Split(' '), then, kind, wrongResult) };
+        this with { Differences = [.. Differences, new(releases.Split(' '), then, kind, wrongResult)] };
 }
 
 /// <param name="Releases">Those that differ from this version, oldest first.</param>

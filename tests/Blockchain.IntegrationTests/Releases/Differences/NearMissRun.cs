@@ -1,5 +1,6 @@
 using System.Net.ServerSentEvents;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Blockchain.IntegrationTests.Faults;
 using Blockchain.IntegrationTests.Support;
 
@@ -13,6 +14,8 @@ internal sealed class NearMissRun(string[] program, TempFolder data)
     // Clocks, hashes, and what an earlier difference changes for all later input.
     private static readonly string[] Incomparable =
         ["clock", "hash", "txid", "txids", "index", "epoch", "balance", "balanceBefore"];
+
+    private string _printed = "";
 
     /// <returns>For each input, its exit codes and changes of balances, and the events of the club's client.</returns>
     public static async Task<Dictionary<NearMiss, (string Result, string Events)>> RecordAsync(
@@ -111,6 +114,13 @@ internal sealed class NearMissRun(string[] program, TempFolder data)
         {
             case "-c":
                 return await ExitCodeAsync(Start([.. client, "-c", text]));
+            case "cy":
+                string block = Regex.Match(_printed, @"block (\d+)").Groups[1].Value;
+                return await ExitCodeAsync(Start("client", "--name", "cy", "-c", text.Replace("BLOCK", block)));
+            case "tty":
+                string line = string.Join(' ', program.Concat([.. client, "-c", text]).Select(word => $"'{word}'"));
+                return await ExitCodeAsync(
+                    ProcessRunner.StartFile("script", data, new Dictionary<string, string>(), "-qec", line), "n\n");
             case "pipe":
                 return await ExitCodeAsync(Start(client), $"{text}\n");
             case "file":
@@ -124,12 +134,13 @@ internal sealed class NearMissRun(string[] program, TempFolder data)
         }
     }
 
-    private static async Task<int> ExitCodeAsync(ProcessRunner started, string? input = null)
+    private async Task<int> ExitCodeAsync(ProcessRunner started, string? input = null)
     {
         await using ProcessRunner process = started;
         await (input is null ? Task.CompletedTask : process.SendAsync(input));
         process.CloseInput();
-        return (await process.WaitForExitAsync(FaultNetwork.Patience)).ExitCode;
+        (int exitCode, _printed, _) = await process.WaitForExitAsync(FaultNetwork.Patience);
+        return exitCode;
     }
 
     private ProcessRunner Start(params string[] arguments) =>

@@ -90,7 +90,7 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
             result.Should().Be(input.Now, "this version ran {0}", input);
             foreach (var (release, run) in releases.Zip(runs).Where(each => each.Second.ContainsKey(input)))
             {
-                if (input.Difference is not { } listed || !listed.Releases.Contains(release.Name))
+                if (Array.Find(input.Differences, each => each.Releases.Contains(release.Name)) is not { } listed)
                 {
                     run[input].Should().Be((result, events), "{0} ran {1}", release.Name, input);
                     continue;
@@ -115,6 +115,27 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
     [CommitFact(ReleasedProgram.Commit080)]
     public Task A_list_that_0_8_0_booked_with_derived_keys_is_not_booked_again() =>
         ShouldNotBookAgainAsync(ReleasedProgram.Commit080, RepeatedInputs.WithDerivedKeys());
+
+    [CommitFact(ReleasedProgram.Commit080)]
+    public async Task An_older_bank_refuses_an_expected_total()
+    {
+        using TempFolder data = new();
+        await using ProcessRunner bank = ProcessRunner.StartFile(
+            "dotnet", data, new Dictionary<string, string>(),
+            await ReleasedProgram.BuildAsync(ReleasedProgram.Commit080), "bank", "--json", "--listen", "127.0.0.1:0");
+        await bank.WaitForOutputAsync("listening");
+        await File.WriteAllTextAsync(data.Sub("members.csv"), "name\nann\n");
+        await File.WriteAllTextAsync(data.Sub("list.csv"), "to,amount,key\nann,5,k\n");
+        await ProcessRunner.RunAsync(data, "admin", "import", "members.csv");
+
+        foreach (string[] words in (string[][])[["list.csv"], ["ann", "5"]])
+        {
+            $"{await ProcessRunner.RunAsync(data, ["admin", "deposit", .. words, "--expect-total", "5"])}"
+                .Should().Match("exit 1*too old*");
+        }
+
+        (await ProcessRunner.RunAsync(data, "admin", "deposit", "ann", "1")).Output.Should().Contain("balance 1.00");
+    }
 
     private static async Task ShouldNotBookAgainAsync(string commit, Input[] lists)
     {

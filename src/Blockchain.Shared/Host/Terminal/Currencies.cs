@@ -1,4 +1,4 @@
-namespace Blockchain.Host.Csv;
+namespace Blockchain.Host.Terminal;
 
 /// <summary>Recognizes currencies by ISO 4217 code, sign or common name.</summary>
 internal static class Currencies
