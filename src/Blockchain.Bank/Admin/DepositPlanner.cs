@@ -15,6 +15,8 @@ internal sealed class DepositPlanner
     // Work on the event loop is split, because payers wait for it.
     private const int RowsPerTurn = 64;
 
+    // Nothing is booked, so all rows can share one unused id.
+    private readonly TransferId _trialId = Bookkeeper.NewId();
     private readonly ListChecker _checker;
     private readonly ILookup<string, Transfer> _earlier;
     private readonly DateOnly? _date;
@@ -178,7 +180,7 @@ internal sealed class DepositPlanner
             return;
         }
 
-        OperatorOrder.Deposit order = new(account.Id, entry.Amount, Bookkeeper.NewId(), entry.Memo, entry.Key)
+        OperatorOrder.Deposit order = new(account.Id, entry.Amount, _trialId, entry.Memo, entry.Key)
         {
             ValueDate = entry.Date ?? _date,
         };
