@@ -128,7 +128,8 @@ public sealed class BenchTests : IDisposable
     public async Task Joining_counts_what_a_new_client_and_a_report_download()
     {
         RunResult result = await RunAsync(
-            "--join", "2000", "--parts", "terminal,report", "--peers", "none", "--json", "--data", _data.Path);
+            "--join", "2000", "--parts", "terminal,report", "--peers", "none", "--rounds", "1", "--json",
+            "--data", _data.Path);
 
         result.ExitCode.Should().Be(0, result.ToString());
         JsonElement figures = JsonElement.Parse(result.Lines[0]);
