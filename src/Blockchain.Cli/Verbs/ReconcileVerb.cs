@@ -87,12 +87,15 @@ internal sealed class ReconcileVerb
         settings.ThrowIfFaulty();
         using LedgerSource source =
             LedgerSources.FindOne(context.Parsed.GetRequiredValue(_source), DataFolders.Find(data));
-        VerifiedLedger ledger =
-            await VerifiedLedger.AuditAsync(await source.ResolveAsync(context.Stopping), key, context.Stopping);
+        LedgerSource found = await source.ResolveAsync(context.Stopping);
+
+        // Asked first, because a restore may end just after its incomplete ledger was read.
+        bool isRestoring = found is UrlSource { Kind: "bank" } bank && await bank.IsRestoringAsync(context.Stopping);
+        VerifiedLedger ledger = await VerifiedLedger.AuditAsync(found, key, context.Stopping);
         ledger.EnsureComplete();
         Recency recency = ledger.Recency with { Zone = zone };
         Reconciliation result = Reconciliation.Of(ledger, amount, recency);
-        if (source is UrlSource { Kind: "bank" } bank && await bank.IsRestoringAsync(context.Stopping))
+        if (isRestoring)
         {
             result = result with { Notes = [.. result.Notes, "the bank is being restored, and may still lack blocks"] };
         }

@@ -175,8 +175,9 @@ internal sealed class ListHeader
             return [];
         }
 
-        // Credit and Debit name an amount as well as "Original amount" does.
-        bool isSide = (ColumnWords.Of(HeadingOf(holder)) & (Sense.Incoming | Sense.Outgoing)) != 0;
+        // Credit and Debit name an amount as well as "Original amount" does. Only a payer books debits.
+        Sense sides = Layout == ListLayout.Payments ? Sense.Incoming | Sense.Outgoing : Sense.Incoming;
+        bool isSide = (ColumnWords.Of(HeadingOf(holder)) & sides) != 0;
         return Named.Where(column => Fit(column) > Math.Max(Fit(holder), isSide ? 1 : 0) && !_ignored.Contains(column));
 
         // 'name' stands in for 'to' only where there is no such column. An amount may have a unit: Amount (EUR).

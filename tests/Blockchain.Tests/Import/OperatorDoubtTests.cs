@@ -20,6 +20,7 @@ public sealed class OperatorDoubtTests
         { "deposit", "to;key;Balance;Amount\nann;a;1;7", "--column|amount=#3", "is 'Balance', and not from 'Amount'" },
         { "deposit", "to;key;Balance;Amount (EUR)\nann;a;1;7", "--column|amount=#3", "not from 'Amount (EUR)'" },
         { "deposit", "to;key;Fee amount;Amount\nann;a;1;7", "--column|amount=#3", "not from 'Amount'" },
+        { "deposit", "to;key;Debit;Credit amount\nann;a;1;7", "--column|amount=#3", "not from 'Credit amount'" },
         { "deposit", "Clerk;key;Amount;To\nann;a;1;bob", "--column|to=#1", "is 'Clerk', and not from 'To'" },
         { "import", "name,Status\ncy,active\ndi,left", "--where|Status=active|--where|Status=new", "no row has" },
         { "import", "name;limit2;Balance\ncy;1;7", "--column|balance=#2", "and not from 'Balance'" },

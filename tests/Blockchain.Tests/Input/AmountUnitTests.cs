@@ -50,6 +50,7 @@ public sealed class AmountUnitTests : IDisposable
     [InlineData("t bob 5 Pence family", "Pence family")]
     [InlineData("t bob 5 Million Mile Run", "Million Mile Run")]
     [InlineData("t bob 5 Million Dollar Baby", "Million Dollar Baby")]
+    [InlineData("t bob 5 Million Dollar raffle", "Million Dollar raffle")]
     [InlineData("t bob 5 Hundred cup final", "Hundred cup final")]
     [InlineData("t bob 5 Grand opening", "Grand opening")]
     [InlineData("t bob 5.00 dozen eggs", "dozen eggs")]

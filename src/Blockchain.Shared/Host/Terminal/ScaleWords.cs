@@ -33,8 +33,8 @@ public static partial class ScaleWords
             return null;
         }
 
-        // Million Dollar Baby is a name.
-        bool isName = second is [>= 'A' and <= 'Z', >= 'a' and <= 'z', ..] && third is [>= 'A' and <= 'Z', ..];
+        // Million Dollar Baby and Million Dollar raffle are names.
+        bool isName = second is [>= 'A' and <= 'Z', >= 'a' and <= 'z', ..] && third is not ("" or "for");
         return (IsCurrency(second) && !isName) || IsCurrency($"{second} {third}") ? unit : null;
 
         static bool IsCurrency(string words) => OtherCurrencies.Contains(words, StringComparer.OrdinalIgnoreCase)
