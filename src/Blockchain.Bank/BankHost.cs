@@ -1,4 +1,5 @@
 using Blockchain.Bank.Admin;
+using Blockchain.Bank.Failover;
 using Blockchain.Bank.Prompt;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
@@ -39,6 +40,9 @@ public sealed class BankHost : LoopHost
 
     /// <summary>Read it only while the loop is not running.</summary>
     internal Core.Ledger.LedgerState Ledger => _app.Services.GetRequiredService<BankStart>().Ledger;
+
+    /// <summary>Whether a failover has lost entries that the operator has not cleared.</summary>
+    internal bool HasLosses => _app.Services.GetService<LossMonitor>() is { Count: > 0 };
 
     /// <summary>Where the web listener listens; null if there is none.</summary>
     internal Uri? WebAddress => _web?.Address;

@@ -1,5 +1,7 @@
 using Blockchain.Bank.Admin;
+using Blockchain.Bank.Failover;
 using Blockchain.Bank.Forks;
+using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Bank.Web;
@@ -40,6 +42,12 @@ public static class BankServices
         services.AddSingleton<AdminCredential>();
         services.AddSingleton<BranchStore>();
         services.AddSingleton(Start);
+        if (taken?.Store is PostgresLedgerStore store)
+        {
+            services.AddSingleton(store.Shared.Losses).AddSingleton(taken.Losses).AddSingleton<LossMonitor>();
+            services.AddHostedService(static provider => provider.GetRequiredService<LossMonitor>());
+        }
+
         return services;
     }
 

@@ -1,7 +1,7 @@
+using Blockchain.Bank.Failover;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
-using Blockchain.Core.Ledger;
 using Blockchain.Host;
 using Blockchain.Host.Files;
 using Blockchain.Host.Keys;
@@ -10,7 +10,11 @@ using Microsoft.Extensions.Options;
 namespace Blockchain.Bank;
 
 /// <summary>A ledger that several banks can reach, taken by this one.</summary>
-public sealed record TakenLedger(ILedgerStore Store, BankReplay Replay);
+public sealed record TakenLedger(ILedgerStore Store, BankReplay Replay)
+{
+    /// <summary>The losses that this process knows of.</summary>
+    internal LossReports Losses { get; init; } = new(static _ => { });
+}
 
 /// <summary>A bank that waits for the ledger while another one has it. It does not listen, so that clients find the
 /// other one, and it replays along, so that it can go on at once.</summary>
@@ -40,15 +44,16 @@ public static class BankStandby
             TakenLedger taken = await TakeAsync(options, seen, tell, cancel);
             try
             {
-                await RecoverIfShorterAsync(taken.Store, seen);
-                return (build(taken with { Replay = seen.Replay }), taken.Store);
+                await RecoverAsync((PostgresLedgerStore)taken.Store, seen);
+                BankHost host = build(taken with { Replay = seen.Replay, Losses = seen.Losses });
+                seen.WriteEvents(host.Service.Log);
+                return (host, taken.Store);
             }
             catch (StoreFaultException lost) when (PostgresStandby.IsTransient(lost))
             {
                 taken.Store.Dispose();
                 tell($"has lost the ledger: {lost.Message}");
-                LedgerState read = seen.Replay.Ledger.Ledger;
-                seen.Remember(read, read.Count == taken.Store.Count ? read.Count : 0, isRestoring: true);
+                seen.DiscardReplay();
                 await Task.Delay(PostgresLedgerStore.Lease, cancel);
             }
             catch
@@ -59,18 +64,11 @@ public static class BankStandby
         }
     }
 
-    private static async Task RecoverIfShorterAsync(ILedgerStore store, SeenHistory seen)
+    private static async Task RecoverAsync(PostgresLedgerStore store, SeenHistory seen)
     {
-        bool wasShorter = seen.NeedsRestore || store.Count < seen.Count;
-
-        // Even a ledger that is whole now may lose these blocks in a later failover.
-        seen.Follow(store.Read, store.ReadPolicy);
-        if (seen.NeedsRestore)
-        {
-            seen.Restore(store);
-        }
-
-        if (wasShorter)
+        bool isRolledBack = seen.NeedsTakeover || store.Count < seen.Count;
+        seen.TakeOver(store, store.Shared);
+        if (isRolledBack)
         {
             // The last holder may still be answering reads.
             await Task.Delay(PostgresLedgerStore.Lease);
@@ -90,9 +88,9 @@ public static class BankStandby
 
         // Not --advertise: the banks of one ledger may have one name for their clients.
         string self = $"{Environment.MachineName}:{options.Listen[(options.Listen.LastIndexOf(':') + 1)..]}";
-        PostgresStandby standby = new(address, self, Follow, tell) { HasLostBlocks = () => seen.NeedsRestore };
+        PostgresStandby standby = new(address, self, Follow, tell) { IsRolledBack = () => seen.NeedsTakeover };
         PostgresLedgerStore store = await Task.Run(() => standby.TakeAsync(options.Restored, cancel), cancel);
-        store.Appended = seen.OnAppended;
+        (store.Appended, store.PolicyWritten) = (seen.OnAppended, seen.OnPolicyWritten);
         if (store.Count > 0 || (seen.Count == 0 && (options.NewLedger || !File.Exists(folder.Key))))
         {
             return new TakenLedger(store, seen.Replay);
@@ -109,7 +107,7 @@ public static class BankStandby
             // A restore that is stored goes on at any bank, so a later takeover must not begin another.
             options.Restored = options.Restored && !StoredPolicy.Parse(ledger.ReadPolicy()).AwaitsAllAccounts;
             bool isFirst = seen.Replay.Ledger.Ledger.Count == 0;
-            seen.Follow(ledger.Read, ledger.ReadPolicy);
+            seen.Follow((ISharedLedger)ledger);
             if (isFirst && seen.Replay.Ledger.Ledger.Count > 0)
             {
                 using KeyPair keys = BankKeys.LoadOrCreate(folder, isNew: false);

@@ -36,6 +36,9 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
     /// <summary>Whether the file has one JSON object per event, with all of its properties.</summary>
     public bool AsJson { get; init; }
 
+    /// <summary>Tells the faults that end a host but not the process. The framework would log them as fatal.</summary>
+    internal Func<Exception, bool> Survives { get; init; } = static _ => false;
+
     /// <summary>Opens the log of a host, until that host is disposed of. An earlier log is closed.</summary>
     /// <param name="logging">The host's: <c>builder.Logging</c>.</param>
     public void Configure(ILoggingBuilder logging, string file)
@@ -77,6 +80,7 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
         LoggerConfiguration configuration = new LoggerConfiguration()
             .MinimumLevel.Is(Convert(level))
             .MinimumLevel.Override(Platform, Convert(level > LogLevel.Warning ? level : LogLevel.Warning))
+            .Filter.ByExcluding(IsSurvived)
             .Filter.ByExcluding(IsPortInUse)
             .Filter.ByExcluding(IsUnhealthyProbe)
             .WriteTo.File(
@@ -113,6 +117,9 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
     // The framework logs an error for every probe of a process that is not ready. The cause has its own event.
     private static bool IsUnhealthyProbe(LogEvent entry) => entry is { Level: LogEventLevel.Error, Exception: null }
         && entry.Properties.ContainsKey("HealthStatus");
+
+    private bool IsSurvived(LogEvent entry) =>
+        entry.Exception is { } fault && Matching.FromSource($"{Platform}.Extensions.Hosting")(entry) && Survives(fault);
 
     private bool IsForPeople(LogEvent entry) =>
         entry.Level >= Convert(Spoken) && entry.Exception is null && !Matching.FromSource(Platform)(entry)

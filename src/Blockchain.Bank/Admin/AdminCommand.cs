@@ -14,7 +14,7 @@ internal sealed record AdminReply(object Json, params string[] Lines)
 }
 
 /// <summary>An admin command whose arguments have been parsed.</summary>
-internal delegate Task<AdminReply> AdminAction(IBankControl bank, CancellationToken cancel);
+internal delegate Task<AdminReply> AdminAction(IBankCommands bank, CancellationToken cancel);
 
 /// <summary>One command of <c>blockchain admin</c> and of the bank's prompt. Its parser, help, completion and reference
 /// all take the arguments and options from here.</summary>

@@ -27,6 +27,7 @@ internal static class AdminCommands
             "Allows or refuses new accounts.",
             static line => line.Words is [var word] ? Admission(word.ToLowerInvariant()) : null),
         .. RestoreCommands.All,
+        LossCommands.Clear,
         .. BookingCommands.All,
         .. ClockCommands.All,
     ];
@@ -136,6 +137,7 @@ internal static class AdminCommands
             $"lock       {(status.LockHolder is { } holder ? $"held by {holder}" : "free")}",
             $"awaited    {string.Join(", ", status.Awaited.DefaultIfEmpty("none"))}",
             .. RestoreNotes(status),
+            .. LossCommands.StatusLines(status.Lost ?? []),
             .. (status.ClockWarnings ?? []).Select(warning => $"warning    {warning}"),
             "",
             .. table.Lines(),

@@ -1,3 +1,4 @@
+using Blockchain.Bank.Failover;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Ledger;
@@ -10,8 +11,10 @@ namespace Blockchain.Bank.Admin;
 /// <param name="importer">Null if the caller has no access to the bank's key and folder.</param>
 /// <param name="revoker">Null in the same case.</param>
 /// <param name="forks">Null in the same case.</param>
+/// <param name="losses">Null unless the ledger is in PostgreSQL.</param>
 internal sealed class BankAdmin(
-    BankService service, Importer? importer = null, Revoker? revoker = null, ForkResolver? forks = null) : IBankControl
+    BankService service, Importer? importer = null, Revoker? revoker = null, ForkResolver? forks = null,
+    LossMonitor? losses = null) : IBankCommands
 {
     private static readonly StringComparer Names = StringComparer.OrdinalIgnoreCase;
 
@@ -19,8 +22,15 @@ internal sealed class BankAdmin(
     private readonly Timekeeper _time = new(service);
 
     /// <inheritdoc/>
-    public Task<BankStatusDto> GetStatusAsync(CancellationToken cancellationToken) =>
-        BankStatus.CollectAsync(service, cancellationToken);
+    public async Task<BankStatusDto> GetStatusAsync(CancellationToken cancellationToken) =>
+        await BankStatus.CollectAsync(service, cancellationToken) with
+        {
+            Lost = losses is null ? [] : await losses.ListAsync(cancellationToken),
+        };
+
+    /// <inheritdoc/>
+    public async Task<ClearedLossesDto> ClearLossesAsync(CancellationToken cancellationToken) =>
+        new(losses is null ? [] : await losses.ClearAsync(cancellationToken));
 
     /// <inheritdoc/>
     public Task<AccountChangeDto> EvictAsync(string account, CancellationToken cancellationToken) =>
@@ -58,7 +68,7 @@ internal sealed class BankAdmin(
             {
                 Warnings = warnings is [] ? null : warnings,
             };
-            return (new BankInput.SetPolicy(bank.Policy with { Suspended = after }), result);
+            return (service.Decide(PolicySettings.SuspensionOf(name), bank.Policy with { Suspended = after }), result);
         },
         cancellationToken);
 
@@ -75,7 +85,8 @@ internal sealed class BankAdmin(
         bank =>
         {
             service.Log.AdminCommand("admission", open ? "open" : "closed");
-            return (new BankInput.SetPolicy(bank.Policy with { IsAdmissionOpen = open }), new AdmissionDto(open));
+            BankPolicy policy = bank.Policy with { IsAdmissionOpen = open };
+            return (service.Decide(PolicySettings.Admission, policy), new AdmissionDto(open));
         },
         cancellationToken);
 

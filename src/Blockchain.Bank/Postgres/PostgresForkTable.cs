@@ -6,7 +6,7 @@ namespace Blockchain.Bank.Postgres;
 /// <summary>The fork reports that the banks of a ledger share. The table is created with the first one.</summary>
 /// <remarks>Writes use a connection of their own, so that a large report does not delay the heartbeat. They need no
 /// fencing: a report is valid whichever bank received it.</remarks>
-internal sealed class PostgresForkTable(PostgresAddress address, NpgsqlDataSource primary, PostgresLedger ledger)
+internal sealed class PostgresForkTable(PostgresAddress address, PostgresLedger ledger)
 {
     private readonly string _table = $"{address.QuotedSchema}.forks";
 
@@ -19,23 +19,10 @@ internal sealed class PostgresForkTable(PostgresAddress address, NpgsqlDataSourc
             : [];
 
     /// <exception cref="StoreFaultException">The row cannot be written.</exception>
-    public void Write(string name, string document)
-    {
-        using NpgsqlCommand write = primary.CreateCommand(
-            $"""
-            {ReplicatedCommit.Pin};
-            CREATE TABLE IF NOT EXISTS {_table} (name text PRIMARY KEY, document text NOT NULL);
-            INSERT INTO {_table} VALUES (@name, @document) ON CONFLICT (name) DO UPDATE SET document = excluded.document
-            """);
-        write.Parameters.AddWithValue("name", name);
-        write.Parameters.AddWithValue("document", document);
-        try
-        {
-            write.ExecuteNonQuery();
-        }
-        catch (NpgsqlException fault)
-        {
-            throw address.Explain(fault);
-        }
-    }
+    public void Write(string name, string document) => ledger.Write(
+        $"""
+        CREATE TABLE IF NOT EXISTS {_table} (name text PRIMARY KEY, document text NOT NULL);
+        INSERT INTO {_table} VALUES (@name, @document) ON CONFLICT (name) DO UPDATE SET document = excluded.document
+        """,
+        new NpgsqlParameter<string>("name", name), new NpgsqlParameter<string>("document", document));
 }

@@ -8,7 +8,7 @@ namespace Blockchain.Bank.Postgres;
 
 /// <summary>The tables of a ledger in PostgreSQL, and how they are read; FORMAT.md describes them. `verify` and
 /// `export` read with it, also while a bank runs, and <see cref="PostgresLedgerStore"/>.</summary>
-public sealed class PostgresLedger : ILedgerReader
+public sealed class PostgresLedger : ILedgerReader, ISharedLedger
 {
     /// <summary>The longest that a server is waited for, in seconds.</summary>
     internal const int Patience = 15;
@@ -39,6 +39,8 @@ public sealed class PostgresLedger : ILedgerReader
     /// <summary>Number of blocks, if none is missing.</summary>
     internal long Count =>
         Query($"SELECT coalesce(max(idx) + 1, 0) FROM {Schema}.ledger", static row => row.GetInt64(0))[0];
+
+    ILossTable ISharedLedger.Losses => new PostgresLossTable(_address, this);
 
     private string Schema => _address.QuotedSchema;
 
@@ -106,6 +108,10 @@ public sealed class PostgresLedger : ILedgerReader
     /// <inheritdoc/>
     public void Dispose() => Array.ForEach(_owned, static owned => owned.Dispose());
 
+    // A promoted replica and a restarted server both have another start time.
+    string ISharedLedger.ReadServerId() =>
+        Query("SELECT extract(epoch FROM pg_postmaster_start_time())::text", static row => row.GetString(0))[0];
+
     /// <summary>The checkpoint in a column; null for none.</summary>
     internal static Checkpoint? CheckpointOf(NpgsqlDataReader row, int column) =>
         row.GetValue(column) is byte[] stored ? StoredCheckpoint.Read(stored) : null;
@@ -160,6 +166,22 @@ public sealed class PostgresLedger : ILedgerReader
         catch (PostgresException absent) when (absent.SqlState is UndefinedTable or UndefinedSchema)
         {
             throw new StoreFaultException($"{_address}: there is no ledger. A bank with --store creates one.", absent);
+        }
+        catch (NpgsqlException fault)
+        {
+            throw _address.Explain(fault);
+        }
+    }
+
+    /// <summary>Commits statements that need no fencing.</summary>
+    /// <exception cref="StoreFaultException">They failed.</exception>
+    internal void Write(string text, params NpgsqlParameter[] parameters)
+    {
+        try
+        {
+            using NpgsqlCommand command = _command($"{ReplicatedCommit.Pin};\n{text}");
+            command.Parameters.AddRange(parameters);
+            command.ExecuteNonQuery();
         }
         catch (NpgsqlException fault)
         {

@@ -50,7 +50,7 @@ public sealed class PostgresLedgerStore : ILedgerStore
         (Count, Checkpoint, MayBeBackup) = (taken.Blocks, taken.Checkpoint, taken.IsBackup);
         NpgsqlDataSource primary = source.WithTargetSession(TargetSessionAttributes.Primary);
         _ledger = new PostgresLedger(address, primary.CreateCommand);
-        Forks = new PostgresForkTable(address, primary, _ledger);
+        Forks = new PostgresForkTable(address, _ledger);
         Readers = new SemaphoreSlim(Math.Max(1, address.MaxConnections / 2));
         _append = PostgresAppend.Prepare(address.QuotedSchema, writer);
         _beat = new Timer(_ => Beat(), null, BeatPeriod, BeatPeriod);
@@ -75,6 +75,11 @@ public sealed class PostgresLedgerStore : ILedgerStore
 
     /// <summary>Told of each durable batch, on the thread that has written it.</summary>
     internal Action<LedgerBatch>? Appended { get; set; }
+
+    /// <summary>Told of each durable policy, on the thread that has written it.</summary>
+    internal Action<string>? PolicyWritten { get; set; }
+
+    internal ISharedLedger Shared => _ledger;
 
     /// <summary>The share of the pool that HTTP requests may use at once.</summary>
     internal SemaphoreSlim Readers { get; }
@@ -148,6 +153,7 @@ public sealed class PostgresLedgerStore : ILedgerStore
             { CommandTimeout = 0 };
             write.Parameters.AddWithValue("policy", policy);
             Commit(write);
+            PolicyWritten?.Invoke(policy);
         }
     }
 

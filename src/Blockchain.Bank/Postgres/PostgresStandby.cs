@@ -26,9 +26,9 @@ public sealed class PostgresStandby(
     private string _told = string.Empty;
     private int _patience = ShortestPatience;
 
-    /// <summary>Whether the ledger lacks blocks that this bank has seen. It then takes the ledger at once, before a
-    /// bank that has not seen them can write, and its caller must let the last holder's lease expire.</summary>
-    internal Func<bool> HasLostBlocks { get; init; } = static () => false;
+    /// <summary>Whether the ledger lacks blocks or settings that this bank has seen. It then takes the ledger at
+    /// once, before a bank without them can write, and its caller must let the last holder's lease expire.</summary>
+    internal Func<bool> IsRolledBack { get; init; } = static () => false;
 
     /// <summary>Waits, and takes the ledger; makes one where there is none.</summary>
     /// <param name="isBackup">Whether the ledger was restored from a backup (rule 14).</param>
@@ -89,7 +89,7 @@ public sealed class PostgresStandby(
         while (row.Beat is not null && still.Elapsed < PostgresLedgerStore.Lease)
         {
             follow(ledger);
-            if (HasLostBlocks())
+            if (IsRolledBack())
             {
                 return row with { Preempts = true };
             }
@@ -128,7 +128,7 @@ public sealed class PostgresStandby(
             using NpgsqlCommand take = new(
                 $"""
                 UPDATE {address.QuotedSchema}.writer
-                SET epoch = epoch + 1, beat = 0, holder = $1, backup = backup OR {isBackup || HasLostBlocks()}
+                SET epoch = epoch + 1, beat = 0, holder = $1, backup = backup OR {isBackup || IsRolledBack()}
                 WHERE epoch = {seen.Epoch} AND (beat IS NOT DISTINCT FROM {beat} OR {seen.Preempts})
                 RETURNING epoch, blocks, checkpoint, backup
                 """,

@@ -126,4 +126,18 @@ internal sealed partial class BankLog(ILogger logger)
 
     [LoggerMessage(1020, LogLevel.Error, "cannot answer a request: {Reason}")]
     private partial void StoreFailed(string reason);
+
+    [LoggerMessage(1040, LogLevel.Warning, "lost the ledger and returned to standby: {Reason}")]
+    public partial void LedgerLost(string reason);
+
+    [LoggerMessage(1041, LogLevel.Warning, "rewrote the lost blocks {First} to {Last} after a failover")]
+    public partial void BlocksRewritten(long first, long last);
+
+    [LoggerMessage(1042, LogLevel.Warning, "restored settings that a failover lost: {Commands}")]
+    public partial void SettingsRestored(string commands);
+
+    [LoggerMessage(1043, LogLevel.Error,
+        "a failover lost {Count} confirmed entries: {Entries}. Review them with 'blockchain admin status', then run "
+            + "'blockchain admin clear-losses'.")]
+    public partial void EntriesLost(int count, string entries);
 }

@@ -7,12 +7,14 @@ namespace Blockchain.Bank.Service;
 /// <summary>Stores the policy whenever it has changed. It is cheap enough to call after every step.</summary>
 internal sealed class PolicyWriter(ILedgerStore store)
 {
+    private readonly string _term = OrderedPolicy.NewTerm();
     private BankPolicy? _stored;
     private ExceptionDispatchInfo? _failure;
 
     /// <remarks>After one failure every call fails, so the next step stops the bank even if a request handler caught
     /// the first exception.</remarks>
-    public void Save(BankPolicy policy)
+    /// <param name="repeated">A setting that counts as changed even if its value is the same.</param>
+    public void Save(BankPolicy policy, string? repeated = null)
     {
         _failure?.Throw();
         if (ReferenceEquals(policy, _stored))
@@ -22,7 +24,7 @@ internal sealed class PolicyWriter(ILedgerStore store)
 
         try
         {
-            StoredPolicy.Save(store, policy);
+            StoredPolicy.Save(store, policy, _term, repeated);
             _stored = policy;
         }
         catch (Exception fault)

@@ -16,7 +16,8 @@ internal sealed record StoredPolicy(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int[]? Format4Accounts = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? Revoked = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string[]? RevokedInvitations = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] StoredEvidence? Evidence = null)
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] StoredEvidence? Evidence = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PolicyChange?[]? Changes = null)
 {
     private const int Format = 1;
 
@@ -25,11 +26,14 @@ internal sealed record StoredPolicy(
     private const string Origin = "the policy stored with the ledger";
 
     /// <summary>Parses a stored policy; a ledger without one has the default.</summary>
-    public static BankPolicy Parse(string? text)
+    public static BankPolicy Parse(string? text) => ParseOrdered(text).Policy;
+
+    /// <summary>The same, with the changes that led to it.</summary>
+    public static OrderedPolicy ParseOrdered(string? text)
     {
         if (text is null)
         {
-            return BankPolicy.Default;
+            return new(BankPolicy.Default, []);
         }
 
         StoredPolicy stored = VersionedJson.Parse(text, StoreJson.Default.StoredPolicy, Format, ExtendedFormat, Origin);
@@ -48,7 +52,9 @@ internal sealed record StoredPolicy(
             };
         try
         {
-            return stored.Evidence?.AddTo(policy) ?? policy;
+            return new(
+                stored.Evidence?.AddTo(policy) ?? policy,
+                [.. (stored.Changes ?? []).Select(change => change ?? throw Host.Http.Parse.Fault("changes"))]);
         }
         catch (FormatFaultException fault)
         {
@@ -57,19 +63,24 @@ internal sealed record StoredPolicy(
     }
 
     /// <summary>The text to store.</summary>
-    public static string Serialize(BankPolicy policy)
+    public static string Serialize(BankPolicy policy) => Serialize(new OrderedPolicy(policy, []));
+
+    /// <summary>The same, with the changes. Older banks ignore those, so they do not raise the version.</summary>
+    public static string Serialize(OrderedPolicy ordered)
     {
+        BankPolicy policy = ordered.Policy;
         StoredPolicy stored = new(
             Format, policy.Deposit.Minor, policy.IsAdmissionOpen, [.. policy.Suspended], policy.AwaitsAllAccounts,
             [.. policy.UpgradedAccounts], policy.ReleasedAccounts.Count > 0 ? [.. policy.ReleasedAccounts] : null,
             policy.Format4Accounts.Count > 0 ? [.. policy.Format4Accounts] : null,
             policy.Revoked.Count > 0 ? [.. policy.Revoked] : null,
-            policy.RevokedInvitations.Count > 0 ? [.. policy.RevokedInvitations] : null, StoredEvidence.Of(policy));
+            policy.RevokedInvitations.Count > 0 ? [.. policy.RevokedInvitations] : null, StoredEvidence.Of(policy),
+            ordered.IsOrdered ? [.. ordered.Changes] : null);
         int version = stored is { Revoked: null, RevokedInvitations: null, Evidence: null } ? Format : ExtendedFormat;
         return JsonSerializer.Serialize(stored with { Version = version }, StoreJson.Default.StoredPolicy);
     }
 
-    /// <summary>Whether a store must raise its own format for this result of <see cref="Serialize"/>. The store's
+    /// <summary>Whether a store must raise its own format for a serialized policy. The store's
     /// format stops an older bank before it changes anything; the policy's stops a standby that already runs.</summary>
     public static bool IsExtended(string text) =>
         text.StartsWith($$"""{"version":{{ExtendedFormat}},""", StringComparison.Ordinal);
@@ -84,10 +95,21 @@ internal sealed record StoredPolicy(
     }
 
     /// <summary>Stores a policy unless the store already has it.</summary>
-    public static void Save(ILedgerStore store, BankPolicy policy)
+    /// <param name="term">The term in which to record its changes; null for a new one.</param>
+    /// <param name="repeated">A setting that counts as changed even if its value is the same.</param>
+    public static void Save(ILedgerStore store, BankPolicy policy, string? term = null, string? repeated = null)
+    {
+        string? stored = store.ReadPolicy();
+        Replace(store, stored, ParseOrdered(stored).Then(policy, term ?? OrderedPolicy.NewTerm(), repeated));
+    }
+
+    /// <summary>Stores a policy with its changes, unless the store already has it.</summary>
+    public static void Save(ILedgerStore store, OrderedPolicy policy) => Replace(store, store.ReadPolicy(), policy);
+
+    private static void Replace(ILedgerStore store, string? stored, OrderedPolicy policy)
     {
         string text = Serialize(policy);
-        if (text != (store.ReadPolicy() ?? Serialize(BankPolicy.Default)))
+        if (text != (stored ?? Serialize(BankPolicy.Default)))
         {
             store.WritePolicy(text);
         }

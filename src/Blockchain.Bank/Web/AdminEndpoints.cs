@@ -54,6 +54,8 @@ internal static class AdminEndpoints
             .WithSummary("The fork that has stopped the bank, with what each side has.");
         routes.MapPost(AdminRoutes.Resolve, admin.ResolveForkAsync).WithName("resolveFork")
             .WithSummary("Ends an ALARM by keeping the bank's history.");
+        routes.MapPost(AdminRoutes.ClearLosses, admin.ClearLossesAsync).WithName("clearLosses")
+            .WithSummary("Clears the reports of entries that a failover has lost.");
         routes.MapGet(AdminRoutes.Snapshot, admin.GetSnapshotAsync).WithName("getSnapshot")
             .WithSummary("Where a backup taken now ends.");
         routes.MapPost(AdminRoutes.Deposit, (DepositBody body, HttpRequest request, CancellationToken cancel) =>

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Blockchain.Bank.Failover;
 using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 
@@ -10,7 +11,7 @@ internal sealed class BankMetrics
     /// <summary>Name of the bank's meter.</summary>
     public const string Meter = "Blockchain.Bank";
 
-    public BankMetrics(IMeterFactory meters, BankService service, ILedgerStore store)
+    public BankMetrics(IMeterFactory meters, BankService service, ILedgerStore store, LossMonitor? losses = null)
     {
         Meter meter = meters.Create(Meter);
         meter.CreateObservableCounter(
@@ -28,5 +29,8 @@ internal sealed class BankMetrics
             description: "Connected followers outside the lock group.");
         meter.CreateObservableGauge(
             "blockchain_standby_banks", () => store.Standbys, description: "Standby banks.");
+        meter.CreateObservableGauge(
+            "blockchain_lost_entries", () => losses?.Count ?? 0,
+            description: "Confirmed entries that a failover has lost, until the operator clears them.");
     }
 }

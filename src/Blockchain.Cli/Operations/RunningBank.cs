@@ -12,13 +12,13 @@ internal static class RunningBank
     /// <param name="remedy">What to do if the bank is not running.</param>
     /// <exception cref="CliException">It is not running.</exception>
     public static async Task<T> CallAsync<T>(
-        LedgerFolder folder, Func<IBankControl, Uri, Task<T>> call, string remedy, TimeSpan? timeout = null)
+        LedgerFolder folder, Func<IBankCommands, Uri, Task<T>> call, string remedy, TimeSpan? timeout = null)
     {
         string message = $"no bank of version 0.4.0 or later is active in {folder.Path}. {remedy}";
         Uri address = AdminCredential.Find(folder) ?? throw new CliException(ExitCode.Unreachable, message);
         try
         {
-            return await call(Rest.ConnectWithTimeout<IBankControl>(address, AdminJson.Default, timeout), address);
+            return await call(Rest.ConnectWithTimeout<IBankCommands>(address, AdminJson.Default, timeout), address);
         }
         catch (Exception fault) when (fault is WrongKeyException or ApiException { Status: 403 }
             or HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError })

@@ -60,15 +60,6 @@ public sealed record BankPolicy(Money Deposit)
     public BankPolicy WithRestore(bool isAwaiting) =>
         this with { AwaitsAllAccounts = isAwaiting, ReleasedAccounts = [] };
 
-    /// <summary>This policy with everything that another one forbids.</summary>
-    internal BankPolicy WithRestrictionsOf(BankPolicy other) => this with
-    {
-        IsAdmissionOpen = IsAdmissionOpen && other.IsAdmissionOpen,
-        Suspended = [.. Suspended.Union(other.Suspended, StringComparer.OrdinalIgnoreCase)],
-        Revoked = [.. Revoked.Union(other.Revoked)],
-        RevokedInvitations = [.. RevokedInvitations.Union(other.RevokedInvitations)],
-    };
-
     /// <summary>The operator stops waiting for everyone.</summary>
     internal BankPolicy WithAllReleased() => WithRestore(isAwaiting: false) with { Missing = [] };
 

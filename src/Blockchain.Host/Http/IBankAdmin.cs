@@ -83,6 +83,9 @@ public static class AdminRoutes
     /// <summary>POST, with <c>?fork=</c>.</summary>
     public const string Resolve = "/admin/resolve";
 
+    /// <summary>POST.</summary>
+    internal const string ClearLosses = "/admin/clear-losses";
+
     /// <summary>POST, with a <see cref="DepositBody"/>.</summary>
     public const string Deposit = "/admin/deposit";
 
@@ -133,6 +136,9 @@ public sealed record BankStatusDto(
 
     /// <summary>Suspended names that no account has; null from a bank before 0.6.0.</summary>
     public string[]? SuspendedUnknown { get; init; }
+
+    /// <summary>Confirmed entries that a failover has lost; null from a bank before 0.9.0.</summary>
+    public LostEntryDto[]? Lost { get; init; }
 }
 
 /// <summary>One account in <see cref="BankStatusDto"/>.</summary>
@@ -201,6 +207,7 @@ public sealed record SnapshotDto(CheckpointDto Checkpoint, string Policy);
 [JsonSerializable(typeof(AdmissionDto))]
 [JsonSerializable(typeof(ReleaseDto))]
 [JsonSerializable(typeof(ForkDto))]
+[JsonSerializable(typeof(ClearedLossesDto))]
 [JsonSerializable(typeof(DepositBody))]
 [JsonSerializable(typeof(DepositBatchBody))]
 [JsonSerializable(typeof(DepositBatchDto))]

@@ -2,8 +2,7 @@ using Refit;
 
 namespace Blockchain.Host.Http;
 
-/// <summary>All of the operator's commands, including those added since <see cref="IBankOperator"/> was released.
-/// </summary>
+/// <summary>The operator's commands, including those added since <see cref="IBankOperator"/> was released.</summary>
 public interface IBankControl : IBankOperator
 {
     /// <summary>Ends a closed account's access, and replaces the general invitation, which its client stores.</summary>

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Blockchain.Benchmarks.Peers;
 using Blockchain.Host.Http;
 using Blockchain.IntegrationTests.Support;
@@ -52,6 +53,67 @@ public sealed class PromotionTests : IAsyncLifetime
             "a bank says what it has done",
             ProcessRunner.Patience);
         await RecoverAsync();
+        Log().Should().Contain("[1040 LedgerLost]").And.Contain("[1041 BlocksRewritten]").And.NotContain(" FTL ")
+            .And.NotContain("BackgroundService failed");
+    }
+
+    [PostgresFact]
+    public async Task A_suspension_survives_a_lagging_promotion_that_loses_no_block()
+    {
+        await StartAsync(isSynchronous: false);
+        _replication.Hold(Direction.Both);
+        await AdminAsync("suspend bob");
+        _banks.ForEach(bank => bank.Signal(UnixSignal.Stop));
+        await PromoteAsync();
+        _banks[0].Signal(UnixSignal.Continue);
+
+        await Conditions.UntilAsync(
+            async () => Log().Contains("[1042 SettingsRestored]") && await StatusAsync() is not null,
+            "the bank restores it",
+            ProcessRunner.Patience);
+
+        RunResult refused = await ProcessRunner.RunAsync(_homes, Client("bob", "-c", "t alice 1"));
+        refused.Output.Should().NotContain("SUCCESS");
+        refused.ToString().Should().Contain("suspended");
+        await AdminAsync("resume bob");
+        _banks[1].Signal(UnixSignal.Continue);
+        await WaitForStandbyAsync(_replica);
+        await PayAsync("alice", "bob 1");
+        await RunAsync(Client("bob", "-c", "t alice 1"));
+        (await StatusAsync())!.Lost.Should().BeEmpty();
+    }
+
+    [PostgresFact]
+    public async Task A_replaced_deposit_is_shown_until_the_operator_clears_it_and_payments_go_on()
+    {
+        await StartAsync(isSynchronous: false);
+        _replication.Hold(Direction.Both);
+        _banks[1].Signal(UnixSignal.Stop);
+        await AdminAsync("deposit alice 500 --key rent");
+        _banks[0].Signal(UnixSignal.Stop);
+        await PromoteAsync();
+        _banks[1].Signal(UnixSignal.Continue);
+        await _banks[1].WaitForOutputAsync("bank at http");
+        await PayAsync("carol", "bob 1");
+
+        _banks[0].Signal(UnixSignal.Continue);
+
+        await Conditions.UntilAsync(
+            () => Log().Contains("[1043 EntriesLost]"), "the active bank logs the report", ProcessRunner.Patience);
+        _banks.ForEach(bank => bank.Kill());
+        await StartBankAsync(_bankPorts[0], "bank at http");
+        await _banks[^1].WaitForErrorAsync("a failover lost");
+        (await AdminAsync("status")).Should().Match("*lost *block *500.00*key rent\n*'blockchain admin clear-losses'*");
+        (await ReadMetricsAsync()).Should().MatchRegex(@"\nblockchain_lost_entries\S* 1\b");
+        await PayAsync("alice", "bob 5");
+        await AdminAsync("deposit alice 500 --key rent");
+        (await StatusAsync())!.Lost.Should().ContainSingle().Which.Repeated.Should().BeTrue();
+        (await AdminAsync("clear-losses")).Should().Match("cleared *500.00*key rent  (already repeated)*");
+        (await StatusAsync())!.Lost.Should().BeEmpty();
+        await Conditions.UntilAsync(
+            async () => Regex.IsMatch(await ReadMetricsAsync(), @"\nblockchain_lost_entries\S* 0\b"),
+            "the metric is reset",
+            ProcessRunner.Patience);
     }
 
     [PostgresFact]
@@ -84,10 +146,8 @@ public sealed class PromotionTests : IAsyncLifetime
         _banks[0].Signal(UnixSignal.Terminate);
         await _banks[0].WaitForExitAsync();
         await StartBankAsync(_bankPorts[0], "bank at http");
-        foreach (string command in (string[])["deposit carol 7", "suspend carol"])
-        {
-            (await ProcessRunner.RunAsync(_office, ["admin", .. command.Split(' ')])).ExitCode.Should().Be(0);
-        }
+        await AdminAsync("deposit carol 7");
+        await AdminAsync("suspend carol");
 
         await PromoteAsync();
 
@@ -191,6 +251,22 @@ public sealed class PromotionTests : IAsyncLifetime
         await ProcessRunner.RunAsync(_office, "admin", "status", "--json") is { ExitCode: 0 } status
             ? JsonSerializer.Deserialize(status.Output, AdminJson.Default.BankStatusDto)
             : null;
+
+    private async Task<string> AdminAsync(string command)
+    {
+        RunResult result = await ProcessRunner.RunAsync(_office, ["admin", .. command.Split(' ')]);
+        result.ExitCode.Should().Be(0, $"{result}");
+        return result.Output;
+    }
+
+    private string Log() =>
+        string.Concat(Directory.GetFiles(_office.Sub("bank"), "bank*.log").Select(File.ReadAllText));
+
+    private async Task<string> ReadMetricsAsync()
+    {
+        using HttpClient http = new(new SocketsHttpHandler { UseProxy = false });
+        return await http.GetStringAsync(new Uri($"http://127.0.0.1:{_bankPorts[0]}/metrics"));
+    }
 
     private async Task PayAsync(string payer, string order) =>
         (await RunAsync(Client(payer, "-c", $"t {order} --key {payer}"))).Output.Should().Contain("SUCCESS");

@@ -83,6 +83,7 @@ public sealed class OutputReferenceTests
                 .Concat(typeof(IBankControl).GetMethods())
                 .Select(method => method.ReturnType.GenericTypeArguments[0])
                 .Except([typeof(SnapshotDto), typeof(DepositBatchDto)]),
+            typeof(ClearedLossesDto),
             .. typeof(CommandLine).Assembly.GetTypes().Concat(typeof(Command).Assembly.GetTypes())
                 .Where(type => type.Name is "BackupResult" or "LedgerDifference" or "Reconciliation"),
         ];

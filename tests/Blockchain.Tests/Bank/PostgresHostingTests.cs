@@ -2,6 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Blockchain.Bank;
+using Blockchain.Bank.Failover;
 using Blockchain.Bank.Postgres;
 using Blockchain.Bank.Store;
 using Blockchain.Benchmarks.Peers;

@@ -1,0 +1,46 @@
+using Blockchain.Bank.Store;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>How <c>status</c> shows the entries that a failover has lost, and the command that clears them.</summary>
+internal static class LossCommands
+{
+    private const int MaxShown = 20;
+
+    public static AdminCommand Clear { get; } = new(
+        "clear-losses", [], "--json", "Clears the list of entries that a failover has lost, and prints it.",
+        static line => line.Words is [] ? ClearAsync : null);
+
+    public static IEnumerable<string> StatusLines(LostEntryDto[] lost)
+    {
+        if (lost is [])
+        {
+            yield break;
+        }
+
+        yield return "warning    a failover lost these confirmed entries:";
+        foreach (LostEntryDto entry in lost.OrderBy(entry => entry.Repeated).Take(MaxShown))
+        {
+            yield return $"lost       {Describe(entry)}";
+        }
+
+        if (lost.Length > MaxShown)
+        {
+            yield return $"lost       {lost.Length - MaxShown} more, which 'blockchain admin status --json' lists";
+        }
+
+        yield return "next       repeat those that still apply, then run 'blockchain admin clear-losses'.";
+    }
+
+    private static async Task<AdminReply> ClearAsync(IBankCommands bank, CancellationToken cancel)
+    {
+        ClearedLossesDto result = await bank.ClearLossesAsync(cancel);
+        return result.Cleared is []
+            ? new(result, "there are no losses to clear")
+            : new(result, [.. result.Cleared.Select(entry => $"cleared  {Describe(entry)}")]);
+    }
+
+    private static string Describe(LostEntryDto entry) =>
+        LostEntry.Describe(entry.Block, entry.Text) + (entry.Repeated ? "  (already repeated)" : string.Empty);
+}
