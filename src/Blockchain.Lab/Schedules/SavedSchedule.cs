@@ -12,12 +12,12 @@ public sealed partial class SavedSchedule
 
     private static readonly ScheduleJson Json = new(new JsonSerializerOptions(JsonSerializerDefaults.Web)
     {
-        Converters = { new JsonStringEnumConverter<EventKind>(JsonNamingPolicy.CamelCase, allowIntegerValues: false) },
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
     });
 
     private readonly Content _content;
+    private readonly EventKind[] _kinds;
 
     private SavedSchedule(Content content)
     {
@@ -25,6 +25,7 @@ public sealed partial class SavedSchedule
         Level level = Level.All.FirstOrDefault(level => level.Name == content.Level)
             ?? throw new FormatException("its schedule has an unknown level");
         Level = level with { Checks = CheckNames.Parse(content.Checks) };
+        _kinds = [.. content.Events.Select(one => ParseKind(one.Kind))];
     }
 
     /// <summary>The level and properties that the schedule was found with.</summary>
@@ -65,8 +66,9 @@ public sealed partial class SavedSchedule
         CheckNames.Format(trial.Level.Checks),
         trial.Count,
         [
-            .. trial.Choices.Select(one =>
-                new Event(one.Kind, one.Client, one.From, one.Cause, one.Place, trial.MessageOf(one)?.Kind)),
+            .. trial.Choices.Select(one => new Event(
+                JsonNamingPolicy.CamelCase.ConvertName($"{one.Kind}"), one.Client, one.From, one.Cause, one.Place,
+                trial.MessageOf(one)?.Kind)),
         ]));
 
     /// <summary>Applies each event that is still possible, then lets the run finish on a reliable network.</summary>
@@ -82,7 +84,7 @@ public sealed partial class SavedSchedule
                 .Where(one => one.From == saved.From && one.To == saved.Client && one.Message?.Kind == saved.Message)
                 .MaxBy(one => (one.Cause == cause, one.Place == saved.Place));
             Choice choice = new(
-                saved.Kind, saved.Client, saved.From, match?.Cause ?? cause, match?.Place ?? saved.Place);
+                _kinds[index], saved.Client, saved.From, match?.Cause ?? cause, match?.Place ?? saved.Place);
             if (trial.Apply(choice))
             {
                 positions[index] = trial.Choices.Count - 1;
@@ -97,11 +99,17 @@ public sealed partial class SavedSchedule
         return (trial, positions.Count);
     }
 
+    // Enum.TryParse also accepts numbers and lists.
+    private static EventKind ParseKind(string name) =>
+        name.Trim().All(char.IsAsciiLetter) && Enum.TryParse(name, ignoreCase: true, out EventKind kind)
+            ? kind
+            : throw new FormatException("its schedule has an unknown kind of event");
+
     private sealed record Header(Content? Schedule = null);
 
     private sealed record Content(string Level, string Checks, int Clients, Event[] Events);
 
-    private sealed record Event(EventKind Kind, int Client, int From, int Cause, int Place, string? Message);
+    private sealed record Event(string Kind, int Client, int From, int Cause, int Place, string? Message);
 
     [JsonSerializable(typeof(Header))]
     private sealed partial class ScheduleJson : JsonSerializerContext;

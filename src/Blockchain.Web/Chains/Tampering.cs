@@ -7,7 +7,7 @@ using Blockchain.Host.Audit;
 namespace Blockchain.Web.Chains;
 
 /// <summary>How much whoever changes a block can do.</summary>
-[JsonConverter(typeof(JsonStringEnumConverter<TamperPower>))]
+[JsonConverter(typeof(TamperPowerConverter))]
 public enum TamperPower
 {
     /// <summary>Change a field in a file.</summary>

@@ -126,6 +126,16 @@ public sealed class StarvationTests : IDisposable
         Grade(PathOf("lamport.py"), saved.Level, saved).Summary.Should().Contain("2 of 2 events");
     }
 
+    [Theory]
+    [InlineData("leave,deliver")]
+    [InlineData("1")]
+    [InlineData("")]
+    public void A_saved_event_has_exactly_one_named_kind(string kind) => Assert.Throws<FormatException>(() =>
+        SavedSchedule.FromHeader($$$"""
+            {"schedule":{"level":"exclusion","checks":"safety","clients":2,"events":[
+            {"kind":"{{{kind}}}","client":1,"from":0,"cause":0,"place":0,"message":null}]}}
+            """)).Message.Should().Contain("kind of event");
+
     private static string PathOf(string node) => File.Exists(ExamTests.Node(node))
         ? ExamTests.Node(node)
         : Repository.PathOf("tests", "fixtures", "inputs", "lab", node);

@@ -1,5 +1,7 @@
+using System.Text.Json;
 using Blockchain.Core.Bytes;
 using Blockchain.Tests.Audit;
+using Blockchain.Web;
 using Blockchain.Web.Chains;
 
 namespace Blockchain.WebTests.Chains;
@@ -13,6 +15,30 @@ public sealed class TamperingTests
         SampleLedger ledger = SampleLedger.Create();
         _chains = [.. Enumerable.Range(0, 3).Select(
             holder => new HeldChain(holder, ledger.Blocks, ledger.CheckpointAt(10)))];
+    }
+
+    [Theory]
+    [InlineData("\"Hashes\"", TamperPower.Hashes)]
+    [InlineData("\"bank\"", TamperPower.Bank)]
+    [InlineData("2", TamperPower.Bank)]
+    [InlineData("\"Field,Hashes\"", null)]
+    [InlineData("\"9\"", null)]
+    [InlineData("9", null)]
+    [InlineData("1.5", null)]
+    [InlineData("null", null)]
+    [InlineData("[]", null)]
+    public void A_request_names_exactly_one_power(string power, TamperPower? expected)
+    {
+        string json = $$"""{"holder":1,"index":5,"to":3,"amount":"1","memo":"","power":{{power}}}""";
+        Func<TamperPower> read = () => JsonSerializer.Deserialize(json, UiJson.Default.TamperDto)!.Power;
+
+        if (expected is null)
+        {
+            read.Should().Throw<JsonException>();
+            return;
+        }
+
+        read().Should().Be(expected);
     }
 
     [Fact]

@@ -73,8 +73,8 @@ internal static class WatchText
         "transaction" => happened.Kind ?? string.Empty,
         "peer" => $"connected with {happened.Address ?? Unreached}",
         "gone" => $"{happened.Address ?? Unreached}: {happened.Reason}",
-        "refused" => Enum.TryParse(happened.Reason, out Refusal refusal)
-            ? refusal.Describe()
+        "refused" => Enum.GetNames<Refusal>().Contains(happened.Reason)
+            ? Enum.Parse<Refusal>(happened.Reason!).Describe()
             : happened.Reason ?? string.Empty,
         "returned" => "back in the mempool after a reorganization",
         "dropped" => happened.Reason ?? string.Empty,
