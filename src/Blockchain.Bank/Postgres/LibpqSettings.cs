@@ -32,12 +32,12 @@ internal static partial class LibpqSettings
         ("sslmode", "PGSSLMODE"), ("sslrootcert", "PGSSLROOTCERT"), ("channel_binding", "PGCHANNELBINDING"),
     ];
 
-    /// <param name="environment">Returns a variable, or null.</param>
     /// <exception cref="FormatException">The text is invalid. The message repeats no value.</exception>
-    public static NpgsqlConnectionStringBuilder Read(string text, Func<string, string?> environment)
+    public static (NpgsqlConnectionStringBuilder Settings, DatabaseServer[] Servers) Read(
+        string text, LibpqEnvironment environment, List<string> warnings)
     {
-        Dictionary<string, string> given =
-            Defaults.ToDictionary(each => each.Name, each => environment(each.Variable) ?? "");
+        Dictionary<string, string> given = Defaults.Where(each => environment[each.Variable] is not null)
+            .ToDictionary(each => each.Name, each => environment[each.Variable]!);
         bool followsPassword = false;
         foreach ((string name, string value) in LibpqSyntax.Split(text))
         {
@@ -49,9 +49,12 @@ internal static partial class LibpqSettings
             (given[name], followsPassword) = (value, name.EndsWith("password", StringComparison.Ordinal));
         }
 
-        string[] servers = Servers(given["host"].Split(','), given["port"].Split(','));
-        NpgsqlConnectionStringBuilder settings = new() { Host = string.Join(',', servers) };
-        given["sslmode"] = servers.All(PostgresAddress.IsSocket) ? "disable" : ChooseSslMode(given, environment);
+        DatabaseServer[] servers =
+            Servers(given.GetValueOrDefault("host", "").Split(','), given.GetValueOrDefault("port", "").Split(','));
+        bool usesTcp = !servers.All(server => server.IsSocket);
+        SecurityModes.CheckLibpq(given, usesTcp, environment, warnings);
+        NpgsqlConnectionStringBuilder settings = new() { Host = string.Join(',', servers.AsEnumerable()) };
+        given["sslmode"] = usesTcp ? ChooseSslMode(given, environment, warnings) : "disable";
         foreach ((string name, string value) in given.Where(each => each.Value != ""))
         {
             Set(settings, name, value);
@@ -65,7 +68,7 @@ internal static partial class LibpqSettings
 
         // libpq has no parameter for the schema.
         settings.SearchPath = SearchPath().Matches(settings.Options ?? "").LastOrDefault()?.Groups[1].Value;
-        return settings;
+        return (settings, servers);
     }
 
     // An unknown name may be the rest of a password that was not quoted.
@@ -74,7 +77,7 @@ internal static partial class LibpqSettings
             ? $"the parameter '{name}' is not supported. Use only host, port, {string.Join(", ", NpgsqlNames.Keys)}"
             : "a parameter is unknown. If it is part of the password, quote or percent-encode the password");
 
-    private static string[] Servers(string[] hosts, string[] ports)
+    private static DatabaseServer[] Servers(string[] hosts, string[] ports)
     {
         if ((ports.Length > 1 && ports.Length != hosts.Length)
             || !ports.All(port => port == "" || (ushort.TryParse(port, out ushort number) && number > 0)))
@@ -82,37 +85,31 @@ internal static partial class LibpqSettings
             throw new FormatException("'port' must be a number from 1 to 65535, or one such number for each host");
         }
 
-        return [.. hosts.Select((host, i) => Server(host == "" ? DefaultHost() : host, ports[i % ports.Length]))];
+        return
+        [
+            .. hosts.Select((host, i) =>
+                new DatabaseServer(host == "" ? DatabaseServer.DefaultHost : host, ports[i % ports.Length])),
+        ];
     }
 
-    private static string Server(string host, string port)
+    private static string ChooseSslMode(
+        Dictionary<string, string> given, LibpqEnvironment environment, List<string> warnings)
     {
-        if (port == "")
+        string root = given.GetValueOrDefault("sslrootcert", "");
+        bool hasDefaultRoot = environment.HasHome && File.Exists(environment.DefaultFile("root.crt"));
+        if (root == "system" && (hasDefaultRoot || environment["PGSSLROOTCERT"] is not null))
         {
-            return host;
+            warnings.Add("sslrootcert=system is ignored, because PGSSLROOTCERT or root.crt takes precedence.");
         }
 
-        return host.Contains(':') && !PostgresAddress.IsSocket(host) ? $"[{host}]:{port}" : $"{host}:{port}";
-    }
-
-    // libpq's default is chosen when it is compiled. Linux distributions use the first folder.
-    private static string DefaultHost() => OperatingSystem.IsWindows()
-        ? "localhost"
-        : Array.Find(["/var/run/postgresql"], Directory.Exists) ?? "/tmp";
-
-    private static string ChooseSslMode(Dictionary<string, string> given, Func<string, string?> environment)
-    {
-        string usualRoot = OperatingSystem.IsWindows()
-            ? $"{environment("APPDATA")}/postgresql/root.crt"
-            : $"{environment("HOME")}/.postgresql/root.crt";
-        return (given["sslmode"], given["sslrootcert"]) switch
+        return (given.GetValueOrDefault("sslmode", ""), root) switch
         {
             // Npgsql would take it for the name of a file.
-            (_, "system") when environment("PGSSLROOTCERT") == "system" =>
+            (_, "system") when environment["PGSSLROOTCERT"] == "system" =>
                 throw new FormatException("PGSSLROOTCERT=system is unsupported. Unset it and use sslrootcert=system"),
             ("" or "verify-full", "system") => "verify-full",
             (_, "system") => throw new FormatException("sslrootcert=system requires sslmode=verify-full"),
-            ("require" or "verify-ca", var root) when root != "" || File.Exists(usualRoot) => "verify-ca",
+            ("require" or "verify-ca", _) when root != "" || hasDefaultRoot => "verify-ca",
             ("verify-ca", _) => throw new FormatException("sslmode=verify-ca requires sslrootcert"),
             (var mode, _) => mode,
         };
@@ -131,8 +128,7 @@ internal static partial class LibpqSettings
         }
         catch (ArgumentException)
         {
-            string modes = name == "sslmode" ? ". Use disable, allow, prefer, require, verify-ca or verify-full" : "";
-            throw new FormatException($"'{name}' has an invalid value{modes}");
+            throw new FormatException($"'{name}' has an invalid value");
         }
     }
 

@@ -6,6 +6,7 @@ namespace Blockchain.Bank.Postgres;
 /// password can end up in any part, so no error quotes the text.</summary>
 internal static partial class LibpqSyntax
 {
+    private const int MaxUrlLength = 65_536;
     private const string EncodingHint = "In a password, write % as %25, / as %2F, @ as %40 and & as %26";
 
     public static bool IsUrl(string text) => Url().IsMatch(text);
@@ -13,7 +14,7 @@ internal static partial class LibpqSyntax
     /// <returns>In order. A later parameter overrides an earlier one with the same name.</returns>
     /// <exception cref="FormatException">The text is malformed.</exception>
     public static List<(string Name, string Value)> Split(string text) =>
-        IsUrl(text) ? SplitUrl(Url().Match(text).Groups) : SplitPairs(text);
+        IsUrl(text) ? SplitUrl(text.Trim()) : SplitPairs(text);
 
     private static List<(string, string)> SplitPairs(string text)
     {
@@ -29,9 +30,15 @@ internal static partial class LibpqSyntax
             .ToList();
     }
 
-    private static List<(string, string)> SplitUrl(GroupCollection url)
+    private static List<(string, string)> SplitUrl(string text)
     {
-        Match[] servers = [.. url["servers"].Value.Split(',').Select(server => Server().Match(server))];
+        if (text.Length > MaxUrlLength)
+        {
+            throw new FormatException($"the URL is longer than {MaxUrlLength} characters");
+        }
+
+        GroupCollection url = Url().Match(text).Groups;
+        Match[] servers = [.. url["servers"].Value.Split(',').Select(server => Server().Match(server.TrimEnd()))];
         if (!servers.All(server => server.Success) || url["dbname"].Value.Contains('@'))
         {
             throw new FormatException($"expected postgresql://USER:PASSWORD@HOST:PORT/DATABASE. {EncodingHint}");
@@ -64,11 +71,11 @@ internal static partial class LibpqSyntax
     // System.Uri accepts neither several hosts nor a socket's folder as the host.
     [GeneratedRegex(
         @"^\s*(?i:postgres(ql)?)://((?<user>[^:@/]*)(:(?<password>[^@/]*))?@)?(?<servers>[^/?]*)"
-            + @"(/(?<dbname>[^?]*?))?(\?(?<query>.*?))?\s*\z",
+            + @"(/(?<dbname>[^?]*))?(\?(?<query>.*))?\z",
         RegexOptions.Singleline)]
     private static partial Regex Url();
 
-    [GeneratedRegex(@"^(\[(?<host>[^\]@]+)\]|(?<host>[^:@\[]*?))(:(?<port>[0-9]*))?\s*\z")]
+    [GeneratedRegex(@"^(\[(?<host>[^\]@]+)\]|(?<host>[^:@\[]*))(:(?<port>[0-9]*))?\z")]
     private static partial Regex Server();
 
     [GeneratedRegex(

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Data.Common;
-using System.Net;
 using System.Text.RegularExpressions;
 using Blockchain.Host.Files;
 using Blockchain.Host.Links;
@@ -18,10 +16,12 @@ public sealed partial class PostgresAddress
 
     private const string UsualSchema = "blockchain";
     private readonly NpgsqlConnectionStringBuilder _text;
+    private readonly DatabaseServer[] _servers;
     private readonly int? _timeout;
 
-    private PostgresAddress(NpgsqlConnectionStringBuilder text, bool isLibpq)
+    private PostgresAddress(NpgsqlConnectionStringBuilder text, DatabaseServer[] servers, bool isLibpq)
     {
+        _servers = servers;
         (_text, Schema) = (text, text.SearchPath is { Length: > 0 } named ? named : UsualSchema);
         _timeout = isLibpq && IsGiven("Timeout") ? text.Timeout : null;
         MaxConnections = IsGiven("Maximum Pool Size") ? text.MaxPoolSize : Math.Max(PoolSize, text.MinPoolSize);
@@ -36,32 +36,29 @@ public sealed partial class PostgresAddress
     internal int MaxConnections { get; }
 
     /// <summary>What is insecure about this connection string; null for nothing.</summary>
-    public string? Warning => EncryptionWarning is null || PasswordWarning is null
-        ? EncryptionWarning ?? PasswordWarning
-        : $"{EncryptionWarning} Also, {PasswordWarning}";
+    public string? Warning { get; private init; }
 
-    private string? PasswordWarning { get; init; }
-
-    // Npgsql's default accepts any certificate and falls back to plain text.
-    private string? EncryptionWarning =>
-        _text.Host!.Split(',', StringSplitOptions.TrimEntries).All(IsLocal) || IsGiven("SSL Mode")
-            ? null
-            : $"the connection to {_text.Host} may be unencrypted, and the server is not authenticated. Add "
-                + "sslmode=verify-full, or sslmode=prefer to accept this.";
+    /// <summary>Null unless the string is in libpq's form and leaves the password to a file.</summary>
+    private PasswordFile? Passwords { get; init; }
 
     /// <summary>Whether a text means PostgreSQL, right or wrong, and not a folder or an address.</summary>
     public static bool IsMeant(string text) => Host().IsMatch(text) || (IsLibpq(text) && !Path.Exists(text));
 
     /// <summary>Reads a text.</summary>
     /// <exception cref="FormatException">It is none; says why, and repeats nothing that may be a secret.</exception>
-    public static PostgresAddress Parse(string text)
+    public static PostgresAddress Parse(string text) =>
+        Parse(text, new LibpqEnvironment(Environment.GetEnvironmentVariable));
+
+    /// <inheritdoc cref="Parse(string)"/>
+    internal static PostgresAddress Parse(string text, LibpqEnvironment environment)
     {
         bool isLibpq = IsLibpq(text);
-        NpgsqlConnectionStringBuilder read =
-            isLibpq ? LibpqSettings.Read(text, Environment.GetEnvironmentVariable) : ReadNpgsql(text);
+        List<string> warnings = [];
+        (NpgsqlConnectionStringBuilder read, DatabaseServer[] servers) =
+            isLibpq ? LibpqSettings.Read(text, environment, warnings) : ReadNpgsql(text, warnings);
         string? wrong = read switch
         {
-            { Host: null or "" } => "Host is missing. Example: Host=db1;Database=ledger;Username=bank",
+            _ when servers is [] => "Host is missing. Example: Host=db1;Database=ledger;Username=bank",
             { Password: not null } when !isLibpq =>
                 "other users could read a password given here. Use PGPASSWORD or PGPASSFILE instead",
             _ when Nested().IsMatch($"{read.Host} {read.Database} {read.Username}") =>
@@ -78,10 +75,17 @@ public sealed partial class PostgresAddress
             throw new FormatException(wrong);
         }
 
-        bool isVisible = read.Password is not null && Environment.GetCommandLineArgs().Any(word => word.Contains(text));
-        return new PostgresAddress(read, isLibpq)
+        SecurityModes.CheckEnvironment(read, environment, warnings);
+        warnings.AddRange(new ConnectionWarnings(read, servers, isLibpq, environment).Find());
+        if (read.Password is not null && Environment.GetCommandLineArgs().Any(word => word.Contains(text)))
         {
-            PasswordWarning = isVisible ? "other users can read a password on the command line. Use PGPASSFILE." : null,
+            warnings.Add("other users can read a password on the command line. Use PGPASSFILE.");
+        }
+
+        return new PostgresAddress(read, servers, isLibpq)
+        {
+            Warning = warnings is [] ? null : string.Join(" Also, ", warnings),
+            Passwords = isLibpq ? PasswordFile.For(read, environment) : null,
         }.Validate();
     }
 
@@ -96,9 +100,6 @@ public sealed partial class PostgresAddress
             + $"{PostgresFaults.RemedyFor(fault, Schema) ?? "Check the database server, then try again"}.",
         fault);
 
-    /// <summary>A path, or a name that starts with '@', is a Unix socket.</summary>
-    internal static bool IsSocket(string server) => Path.IsPathRooted(server) || server.StartsWith('@');
-
     /// <summary>Whether a prepared statement has vanished or already exists, as happens behind a pooler in
     /// transaction mode. Trying again cannot help.</summary>
     internal static bool IsPoolerFault(Exception fault) => fault.GetBaseException() is PostgresException
@@ -106,14 +107,92 @@ public sealed partial class PostgresAddress
         SqlState: PostgresErrorCodes.InvalidSqlStatementName or PostgresErrorCodes.DuplicatePreparedStatement,
     };
 
-    /// <summary>Connections to whichever of the servers takes writes at the time.</summary>
+    /// <summary>Connections to the one server that takes writes now. All are asked at once, and none is asked again for
+    /// each connection: one that is gone without a word would hold up every one of them.</summary>
     /// <param name="purpose">What the server calls them.</param>
     /// <param name="seconds">How long one may take to stand.</param>
-    /// <param name="server">The only server that counts; null for all.</param>
-    internal NpgsqlMultiHostDataSource Connect(string purpose, int seconds, string? server = null) =>
-        new NpgsqlSlimDataSourceBuilder(new NpgsqlConnectionStringBuilder(_text.ConnectionString)
+    internal async Task<NpgsqlMultiHostDataSource> FindAsync(string purpose, int seconds, CancellationToken cancel)
+    {
+        ConcurrentDictionary<string, Exception> faults = [];
+        try
         {
-            Host = server ?? _text.Host,
+            return (await FirstAnswer.TakeAsync(_servers, DialAsync, cancel)).Link;
+        }
+        catch (NpgsqlException) when (faults.Count > 1)
+        {
+            throw new NoPrimaryException(faults);
+        }
+
+        async Task<NpgsqlMultiHostDataSource> DialAsync(DatabaseServer server, CancellationToken stop)
+        {
+            try
+            {
+                return await LogInAsync(purpose, seconds, server, stop);
+            }
+            catch (Exception fault)
+            {
+                // Npgsql gives no cause if it has connected, and found that the server is not the primary.
+                if (fault is NpgsqlException { InnerException: null } and not PostgresException)
+                {
+                    throw faults[$"{server}"] = new ReplicaException();
+                }
+
+                faults[$"{server}"] = fault;
+                throw;
+            }
+        }
+    }
+
+    // Some password files work only by Npgsql's rules, and only the server can tell which reading is right.
+    private async Task<NpgsqlMultiHostDataSource> LogInAsync(
+        string purpose, int seconds, DatabaseServer server, CancellationToken cancel)
+    {
+        NpgsqlException? refusal = null;
+        try
+        {
+            if (!server.EndsInPort && Passwords?.Find(server) is not null)
+            {
+                return await OpenAsync(Connect(purpose, seconds, server, Passwords), cancel);
+            }
+        }
+        catch (NpgsqlException fault) when (PostgresFaults.IsLoginRefused(fault))
+        {
+            refusal = fault;
+        }
+
+        try
+        {
+            return await OpenAsync(Connect(purpose, seconds, server), cancel);
+        }
+        catch (NpgsqlException fault) when (refusal is not null && PostgresFaults.IsPasswordMissing(fault))
+        {
+            throw refusal;
+        }
+    }
+
+    private static async Task<NpgsqlMultiHostDataSource> OpenAsync(
+        NpgsqlMultiHostDataSource source, CancellationToken cancel)
+    {
+        try
+        {
+            await using NpgsqlConnection first =
+                await source.OpenConnectionAsync(TargetSessionAttributes.Primary, cancel);
+            return source;
+        }
+        catch
+        {
+            await source.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <param name="passwords">Read for each new connection. Null leaves the password to Npgsql.</param>
+    private NpgsqlMultiHostDataSource Connect(
+        string purpose, int seconds, DatabaseServer server, PasswordFile? passwords = null)
+    {
+        NpgsqlConnectionStringBuilder settings = new(_text.ConnectionString)
+        {
+            Passfile = passwords is null ? _text.Passfile : null,
 
             // Names are written in full, which holds behind a pooler, too.
             SearchPath = null,
@@ -125,55 +204,27 @@ public sealed partial class PostgresAddress
             TargetSessionAttributes = null,
             HostRecheckSeconds = 0,
             CancellationTimeout = -1,
-        }.ConnectionString).EnableArrays().EnableTransportSecurity().EnableIntegratedSecurity().BuildMultiHost();
-
-    /// <summary>The same for the one server that takes writes now. All are asked at once, and none is asked again for
-    /// each connection: one that is gone without a word would hold up every one of them.</summary>
-    internal async Task<NpgsqlMultiHostDataSource> FindAsync(string purpose, int seconds, CancellationToken cancel)
-    {
-        ConcurrentDictionary<string, Exception> faults = [];
-        try
+        };
+        server.ApplyTo(settings);
+        NpgsqlSlimDataSourceBuilder builder = new(settings.ConnectionString);
+        if (passwords is not null)
         {
-            return (await FirstAnswer.TakeAsync(_text.Host!.Split(','), OpenAsync, cancel)).Link;
-        }
-        catch (NpgsqlException) when (faults.Count > 1)
-        {
-            throw new NoPrimaryException(faults);
+            builder.UsePasswordProvider(_ => passwords.Find(server) ?? "", (_, _) => new(passwords.Find(server) ?? ""));
         }
 
-        async Task<NpgsqlMultiHostDataSource> OpenAsync(string server, CancellationToken stop)
-        {
-            NpgsqlMultiHostDataSource source = Connect(purpose, seconds, server);
-            try
-            {
-                await using NpgsqlConnection first =
-                    await source.OpenConnectionAsync(TargetSessionAttributes.Primary, stop);
-                return source;
-            }
-            catch (Exception fault)
-            {
-                await source.DisposeAsync();
-
-                // Npgsql gives no cause if it has connected, and found that the server is not the primary.
-                if (fault is NpgsqlException { InnerException: null } and not PostgresException)
-                {
-                    throw faults[server] = new ReplicaException();
-                }
-
-                faults[server] = fault;
-                throw;
-            }
-        }
+        return builder.EnableArrays().EnableTransportSecurity().EnableIntegratedSecurity().BuildMultiHost();
     }
 
     private static bool IsLibpq(string text) =>
         LibpqSyntax.IsUrl(text) || (LibpqPairs().IsMatch(text) && !Host().IsMatch(text, 1));
 
-    private static NpgsqlConnectionStringBuilder ReadNpgsql(string text)
+    private static (NpgsqlConnectionStringBuilder, DatabaseServer[]) ReadNpgsql(string text, List<string> warnings)
     {
+        NpgsqlConnectionStringBuilder read;
         try
         {
-            return new NpgsqlConnectionStringBuilder(LibpqSslMode().Replace(text, "$1$2"));
+            // After one pass, a keyword with an empty value is gone, but its property is zero and not the default.
+            read = new(new NpgsqlConnectionStringBuilder(LibpqSslMode().Replace(text, "$1$2")).ConnectionString);
         }
         catch (Exception fault) when (fault is ArgumentException or FormatException or InvalidCastException)
         {
@@ -183,6 +234,11 @@ public sealed partial class PostgresAddress
                 : "expected a list of NAME=VALUE, without a password";
             throw new FormatException($"{problem}. Example: Host=db1;Database=ledger;Username=bank");
         }
+
+        SecurityModes.CheckNpgsql(text, read, warnings);
+        string[] hosts =
+            $"{read.Host}".Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        return (read, [.. hosts.Select(host => new DatabaseServer(host))]);
     }
 
     // Npgsql checks ports and combinations of settings only when it builds a pool, which does not connect.
@@ -190,7 +246,7 @@ public sealed partial class PostgresAddress
     {
         try
         {
-            Connect("check", seconds: 1).Dispose();
+            Array.ForEach(_servers, server => Connect("check", seconds: 1, server).Dispose());
             return this;
         }
         catch (Exception fault) when (fault is FormatException or OverflowException or ArgumentOutOfRangeException)
@@ -203,12 +259,7 @@ public sealed partial class PostgresAddress
         }
     }
 
-    private bool IsGiven(string name) =>
-        new DbConnectionStringBuilder { ConnectionString = _text.ConnectionString }.ContainsKey(name);
-
-    private static bool IsLocal(string server) => IsSocket(server)
-        || server.Split(':')[0].Equals("localhost", StringComparison.OrdinalIgnoreCase)
-        || (IPEndPoint.TryParse(server, out IPEndPoint? endpoint) && IPAddress.IsLoopback(endpoint.Address));
+    private bool IsGiven(string name) => _text.Keys.Contains(name);
 
     [GeneratedRegex(@"(^|;)\s*(Host|Server)\s*=", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Host();
@@ -216,7 +267,7 @@ public sealed partial class PostgresAddress
     // It starts with a name of libpq's. Either Npgsql lacks that name, or a second pair follows without a semicolon.
     [GeneratedRegex(
         @"^\s*((dbname|hostaddr|service|password)\s*=|"
-            + @"(host|port|user|passfile|options|\w*(ssl|gss|_)\w+)\s*=[^;]*\s\w+\s*=)",
+            + @"(host|port|user|passfile|options|(?=\w*(ssl|gss|_)\w)\w+)\s*=[^;]*\s\w+\s*=)",
         RegexOptions.IgnoreCase)]
     private static partial Regex LibpqPairs();
 

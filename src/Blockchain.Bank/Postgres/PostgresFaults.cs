@@ -13,6 +13,17 @@ internal static class PostgresFaults
         var cause => cause.Message.TrimEnd('.'),
     };
 
+    /// <summary>Whether the password may be wrong. PgBouncer reports that as a protocol violation.</summary>
+    public static bool IsLoginRefused(Exception fault) => fault.GetBaseException() is PostgresException
+    {
+        SqlState: PostgresErrorCodes.InvalidPassword or PostgresErrorCodes.InvalidAuthorizationSpecification
+            or PostgresErrorCodes.ProtocolViolation,
+    };
+
+    /// <summary>Whether Npgsql has found no password, or could not parse the password file.</summary>
+    public static bool IsPasswordMissing(Exception fault) => fault.GetBaseException() is var cause
+        && (cause is FormatException || cause.Message.StartsWith("No password", StringComparison.Ordinal));
+
     /// <returns>Null if there is no specific one.</returns>
     public static string? RemedyFor(Exception fault, string schema) => fault.GetBaseException() switch
     {
@@ -24,8 +35,7 @@ internal static class PostgresFaults
         CryptographicException or FileNotFoundException or DirectoryNotFoundException =>
             "Check the certificate, key and password files that the connection string or the environment names",
         PostgresException { SqlState: PostgresErrorCodes.InvalidCatalogName } => "Create it, or correct its name",
-        NpgsqlException cause when cause.SqlState == PostgresErrorCodes.InvalidPassword
-            || cause.Message.StartsWith("No password", StringComparison.Ordinal) =>
+        NpgsqlException cause when cause.SqlState == PostgresErrorCodes.InvalidPassword || IsPasswordMissing(cause) =>
             "Check the user name, and the password in PGPASSWORD, PGPASSFILE or the connection string",
         PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege } =>
             $"The role must own the database, or the schema and its tables: CREATE SCHEMA {schema} AUTHORIZATION ROLE",

@@ -24,6 +24,7 @@ internal sealed class PostgresServer : IAsyncDisposable
     private readonly int _port;
     private readonly string? _user = Environment.UserName == RootUser ? FindUser() : null;
     private string[] _launcher = [];
+    private bool _hasSocket;
 
     private PostgresServer(string folder, int port)
     {
@@ -63,11 +64,13 @@ internal sealed class PostgresServer : IAsyncDisposable
     /// <param name="port">Where it listens; 0 for a free one.</param>
     /// <exception cref="CliException">There is none on this machine, or it does not start.</exception>
     /// <param name="launcher">A command prefix, such as one that enters a network namespace.</param>
+    /// <param name="hasSocket">Whether it also listens on a Unix socket in its folder.</param>
     public static Task<PostgresServer> StartAsync(
-        string folder, CancellationToken cancellation, int port = 0, string[]? launcher = null) =>
+        string folder, CancellationToken cancellation, int port = 0, string[]? launcher = null,
+        bool hasSocket = false) =>
         StartAsync(folder, port, server => server.RunAsync(
             server.Tool("initdb"), ["-D", server.Data, "-A", "trust", "-U", Owner, "--no-sync"], cancellation),
-            cancellation, launcher);
+            cancellation, launcher, hasSocket);
 
     /// <summary>Starts a copy of this one, and has each commit wait for it.</summary>
     /// <param name="folder">A folder for it, which must not exist.</param>
@@ -104,6 +107,9 @@ internal sealed class PostgresServer : IAsyncDisposable
         return command.ExecuteScalar();
     }
 
+    /// <summary>The path of one of its programs.</summary>
+    public string Tool(string name) => Path.Combine(_binaries, name);
+
     /// <summary>Makes a copy take writes.</summary>
     public Task PromoteAsync(CancellationToken cancellation) =>
         RunAsync(Tool("pg_ctl"), ["-D", Data, "-s", "-w", "promote"], cancellation);
@@ -136,9 +142,10 @@ internal sealed class PostgresServer : IAsyncDisposable
 
     private static async Task<PostgresServer> StartAsync(
         string folder, int port, Func<PostgresServer, Task> fill, CancellationToken cancellation,
-        string[]? launcher = null)
+        string[]? launcher = null, bool hasSocket = false)
     {
-        PostgresServer server = new(folder, port > 0 ? port : Ports.Free()) { _launcher = launcher ?? [] };
+        PostgresServer server =
+            new(folder, port > 0 ? port : Ports.Free()) { _launcher = launcher ?? [], _hasSocket = hasSocket };
         try
         {
             await server.StartAsync(fill, cancellation);
@@ -184,15 +191,14 @@ internal sealed class PostgresServer : IAsyncDisposable
         }
 
         await fill(this);
+        string sockets = _hasSocket ? _folder : "";
         string settings = string.Create(
             CultureInfo.InvariantCulture,
-            $"-p {_port} -c listen_addresses=127.0.0.1 -c unix_socket_directories='' -c max_connections=260");
+            $"-p {_port} -c listen_addresses=127.0.0.1 -c unix_socket_directories='{sockets}' -c max_connections=260");
         await RunAsync(
             Tool("pg_ctl"), ["-D", Data, "-s", "-l", Path.Combine(_folder, "log"), "-o", settings, "-w", "start"],
             cancellation);
     }
-
-    private string Tool(string name) => Path.Combine(_binaries, name);
 
     private async Task RunAsync(string path, IReadOnlyList<string> arguments, CancellationToken cancellation)
     {

@@ -32,16 +32,15 @@ public sealed class ConnectionStringTests
         PostgresAddress.IsMeant(text).Should().BeTrue();
         PostgresAddress.Parse(text).ToString().Should().StartWith($"PostgreSQL at {Sorted(expected)["Host"]},");
 
-        Sorted(LibpqSettings.Read(text, _ => null).ConnectionString).Should().Equal(Sorted(expected));
+        Sorted(LibpqSettings.Read(text, Variables(""), []).Settings.ConnectionString).Should().Equal(Sorted(expected));
     }
 
     [Fact]
     public void The_environment_supplies_what_a_URL_omits()
     {
-        Dictionary<string, string> environment =
-            new() { ["PGHOST"] = "db9", ["PGPORT"] = "9", ["PGDATABASE"] = "other", ["PGSSLMODE"] = "verify-full" };
+        LibpqEnvironment environment = Variables("PGHOST=db9 PGPORT=9 PGDATABASE=other PGSSLMODE=verify-full");
 
-        Sorted(LibpqSettings.Read("postgresql:///ledger", environment.GetValueOrDefault).ConnectionString)
+        Sorted(LibpqSettings.Read("postgresql:///ledger", environment, []).Settings.ConnectionString)
             .Should().Equal(Sorted("Host=db9:9;Database=ledger;SSL Mode=VerifyFull"));
     }
 
@@ -79,6 +78,15 @@ public sealed class ConnectionStringTests
     [InlineData("host=db1 sslmode=hunter2", "*'sslmode' has an invalid value*")]
     [InlineData("host=db1 sslmode=require sslrootcert=system", "*requires sslmode=verify-full*")]
     [InlineData("host=db1 target_session_attrs=standby", "*primary*")]
+    [InlineData("host=db1 sslmode=3", "*'sslmode' has an invalid value*")]
+    [InlineData("host=db1 sslmode=''", "*'sslmode' has an invalid value*")]
+    [InlineData("host=db1 channel_binding=prefer,require", "*'channel_binding' has an invalid value*")]
+    [InlineData("host=db1 sslnegotiation=7", "*'sslnegotiation' has an invalid value*")]
+    [InlineData("Host=db1;SSL Mode=9", "*'SSL Mode' has an invalid value*")]
+    [InlineData("Host=db1;sslmode=Require,VerifyFull", "*'SSL Mode' has an invalid value*")]
+    [InlineData("Host=db1;ChannelBinding=3", "*'Channel Binding' has an invalid value*")]
+    [InlineData("Host=db1;GSS Encryption Mode=-1", "*'GSS Encryption Mode' has an invalid value*")]
+    [InlineData("Host=,", "*Host is missing*")]
     [InlineData("Host=db1;Multiplexing=true", "*Multiplexing is not supported*")]
     [InlineData("Host=db1;SSL Negotiation=Direct", "*SSL*")]
     [InlineData("Host=db1:hunter2", "*NAME:PORT*")]
@@ -92,6 +100,69 @@ public sealed class ConnectionStringTests
         FluentActions.Invoking(() => PostgresAddress.Parse(text)).Should().Throw<FormatException>()
             .WithMessage(message).Which.ToString().Should().NotContain("hunter2");
     }
+
+    [Theory]
+    [InlineData("Host=db1;SSL Mode=5", "", "'SSL Mode' is a number or a list, and is read as verify-full*")]
+    [InlineData("Host=db1;sslmode=Allow,Prefer", "", "'SSL Mode' * read as require*")]
+    [InlineData("Host=/s;Require Auth=-1", "", "'Require Auth' contains a number*")]
+    [InlineData("Host=/s;Channel Binding=Require", "", "'Channel Binding' is ignored*")]
+    [InlineData("Host=db1;SSL Mode=Require;Root Certificate=ca", "", "'Root Certificate' is ignored*")]
+    [InlineData("Host=localhost;SSL Mode=;Root Certificate=ca", "", "'Root Certificate' is ignored*")]
+    [InlineData("Host=db1;SSL Mode=Require", "PGSSLROOTCERT=ca", "PGSSLROOTCERT is ignored*")]
+    [InlineData("Host=localhost;Check Certificate Revocation=true", "", "'Check Certificate Revocation' is ignored*")]
+    [InlineData("Host=localhost;Trust Server Certificate=false", "", "'Trust Server Certificate' is ignored*")]
+    [InlineData("host=localhost", "PGPORT=1 PGSSLMODE=require", "*Npgsql's form, which ignores PGPORT, PGSSLMODE.*")]
+    [InlineData("Host=/s", "PGSSLNEGOTIATION=9", "PGSSLNEGOTIATION has an invalid value*")]
+    [InlineData("postgres://localhost", "PGSSLMODE=", "PGSSLMODE has an invalid value*")]
+    [InlineData("postgres://db1?sslrootcert=system", "PGSSLROOTCERT=ca", "sslrootcert=system is ignored*")]
+    [InlineData("postgres://localhost?channel_binding=require", "PGREQUIREAUTH=gss", "PGREQUIREAUTH is ignored*")]
+    [InlineData("Host=/s", "PGHOSTADDR=::1 PGSSLCRLDIR=x", "PGHOSTADDR is not*Also, PGSSLCRLDIR is not*")]
+    public void A_setting_that_is_ignored_or_unclear_gets_a_warning(string text, string variables, string warning) =>
+        PostgresAddress.Parse(text, Variables(variables)).Warning.Should().Match(warning);
+
+    [Theory]
+    [InlineData("Host=db1:1,;Database=a;sslmode=verify-full;Root Certificate=ca", "PGPORT=2 PGDATABASE=b")]
+    [InlineData("Host=/s;Channel Binding=Require", "PGREQUIREAUTH=scram-sha-256 PGGSSENCMODE=disable")]
+    [InlineData("postgres://db1", "PGSSLMODE=require PGSSLROOTCERT=ca PGREQUIREAUTH=!md5,!Password PGSERVICE=")]
+    [InlineData("postgres://db1?sslmode=require", "PGSSLMODE=9")]
+    public void A_setting_that_is_applied_or_overridden_gets_no_warning(string text, string variables) =>
+        PostgresAddress.Parse(text, Variables(variables)).Warning.Should().BeNull();
+
+    [Theory]
+    [InlineData("PGSSLMODE")]
+    [InlineData("PGCHANNELBINDING")]
+    [InlineData("PGREQUIREAUTH")]
+    public void An_invalid_variable_is_refused_by_name(string name) =>
+        Assert.Throws<FormatException>(() => PostgresAddress.Parse("postgres://db1", Variables($"{name}=require,x")))
+            .Message.Should().StartWith($"{name} has an invalid value");
+
+    [Fact]
+    public void An_oversized_URL_is_refused_but_padding_is_not()
+    {
+        string spaces = new(' ', 100_000);
+
+        Assert.Throws<FormatException>(() => PostgresAddress.Parse($"postgres://db1{spaces}x/a{spaces}b"))
+            .Message.Should().Contain("longer than");
+        PostgresAddress.Parse($"{spaces}postgres://db1/a{spaces}").ToString().Should().EndWith("db1, database a");
+    }
+
+    [Theory]
+    [InlineData("localhost:5432:bank:bank:secret", null)]
+    [InlineData(@"\:\:1:5432:*:*:secret", "::1")]
+    [InlineData("db1x:*:*:*:other\n#db1:*:*:*:other\ndb1:1:*:*:other\ndb1:*:*:*:secret", "db1")]
+    public void A_password_file_is_matched_with_the_defaults_of_libpq(string lines, string? host)
+    {
+        using TemporaryFolder folder = new();
+        File.WriteAllText(folder.File("passwords"), lines);
+        LibpqEnvironment environment = Variables("PGUSER=bank");
+
+        PasswordFile.For(new() { Passfile = folder.File("passwords") }, environment)!
+            .Find(new DatabaseServer(host ?? DatabaseServer.DefaultHost)).Should().Be("secret");
+    }
+
+    private static LibpqEnvironment Variables(string pairs) => new($"HOME=/missing APPDATA=/missing {pairs}"
+        .Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(pair => pair.Split('='))
+        .ToDictionary(pair => pair[0], pair => pair[1]).GetValueOrDefault);
 
     private static SortedDictionary<string, string?> Sorted(string text)
     {
