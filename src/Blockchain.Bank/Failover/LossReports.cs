@@ -9,6 +9,9 @@ internal sealed class LossReports(Action<string> tell)
 {
     private const int MaxNamed = 10;
 
+    // A standby's statements time out after two seconds.
+    private const int MaxPerStatement = 1_024;
+
     private readonly Lock _gate = new();
     private readonly Dictionary<string, LostEntry> _known = [];
     private bool _hasUnsaved;
@@ -36,11 +39,12 @@ internal sealed class LossReports(Action<string> tell)
     {
         lock (_gate)
         {
-            if (_known.Count > 0 && (_hasUnsaved || mayBeRolledBack))
+            foreach (LostEntry[] entries in _hasUnsaved || mayBeRolledBack ? _known.Values.Chunk(MaxPerStatement) : [])
             {
-                table.Add(_known.Values);
-                _hasUnsaved = false;
+                table.Add(entries);
             }
+
+            _hasUnsaved = false;
         }
     }
 

@@ -18,11 +18,12 @@ internal sealed class RecentBlocks(int capacity)
 
     /// <summary>A range of a ledger's blocks.</summary>
     /// <returns>Null if some are no longer here.</returns>
-    public LedgerBatch? Find(LedgerState ledger, long from, long end) => FirstKept(ledger, from, end) > from
-        ? null
-        : new(from, [.. Range(from, end).Select(Decode)], [.. Range(from, end).Select(ledger.HashAt)], null);
+    public LedgerBatch? Find(LedgerState ledger, long from, long end) =>
+        end - from > capacity || FirstKept(ledger, from, end) > from
+            ? null
+            : new(from, [.. Range(from, end).Select(Decode)], [.. Range(from, end).Select(ledger.HashAt)], null);
 
-    /// <summary>The entries in a range of a ledger's blocks. A view is not an entry: it moves no money.</summary>
+    /// <summary>The entries in a range of a ledger's blocks. A view counts only if it upgrades the format.</summary>
     public IEnumerable<LostEntry> Describe(LedgerState ledger, long from, long end)
     {
         long kept = FirstKept(ledger, from, end);
@@ -35,10 +36,13 @@ internal sealed class RecentBlocks(int capacity)
         Wording names = Wording.With(ledger);
         foreach (long index in Range(kept, end))
         {
-            if (Decode(index) is not Block.View and var block)
+            Block block = Decode(index);
+            bool isView = block is Block.View;
+            if (!isView || (index > 0 && Find(ledger, index - 1, index)?.Blocks[0].Format < block.Format))
             {
                 Hash hash = ledger.HashAt(index);
-                yield return new($"{hash}", EntryText.Of(block, names), new(index, hash), block.Canonical.ToArray());
+                string text = isView ? $"the upgrade to block format {block.Format}" : EntryText.Of(block, names);
+                yield return new($"{hash}", text, new(index, hash), block.Canonical.ToArray());
             }
         }
     }

@@ -140,7 +140,13 @@ internal sealed class SeenHistory
             OnShorter(common, policy.Policy.AwaitsAllAccounts, mayBeRolledBack);
         }
 
+        bool wasNeeded = NeedsTakeover;
         _policy.Compare(policy, mayBeRolledBack, lacksBlocks: _state == State.Ahead);
+        if (NeedsTakeover && !wasNeeded)
+        {
+            _tell("has seen changes of settings that the database lacks, as after a failover to a lagging replica");
+        }
+
         Losses.Save(ledger.Losses, mayBeRolledBack);
         _serverId = serverId;
     }
@@ -160,17 +166,17 @@ internal sealed class SeenHistory
             return;
         }
 
-        // A report disappears once its block is back.
-        Losses.Add(_recent.Describe(_seen, stored, Count));
-        if (_state == State.AwaitingClients && !isRestoring && !mayBeRolledBack)
+        if (_state != State.AwaitingClients || mayBeRolledBack)
+        {
+            // A report disappears once its block is back.
+            Losses.Add(_recent.Describe(_seen, stored, Count));
+            _state = isRestoring ? State.AwaitingClients : State.Ahead;
+        }
+        else if (!isRestoring)
         {
             // The restore has ended, so nobody held the blocks, or the operator has given them up.
-            _tell($"gives up the blocks up to {Count - 1} that the restore has not recovered");
             Adopt(_seen, stored);
-            return;
         }
-
-        _state = isRestoring ? State.AwaitingClients : State.Ahead;
     }
 
     private void RestoreBlocks(ILedgerStore store)
@@ -241,7 +247,13 @@ internal sealed class SeenHistory
     private void Adopt(LedgerState ledger, long count)
     {
         long common = CountCommon(index => index < count && ledger.HashAt(index) == _seen.HashAt(index));
-        Losses.Add(_recent.Describe(_seen, common, Count));
+        if (common < Count)
+        {
+            _tell($"gives up the blocks {common} to {Count - 1}, which another bank has replaced or a restore has not "
+                + "recovered. A client that holds them will raise an ALARM");
+            Losses.Add(_recent.Describe(_seen, common, Count));
+        }
+
         if (count < Count)
         {
             // It may have passed over the blocks that now come next, without keeping them.

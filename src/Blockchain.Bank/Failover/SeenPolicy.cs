@@ -34,25 +34,27 @@ internal sealed class SeenPolicy(LossReports losses)
         };
         foreach (string setting in PolicySettings.Differing(known.Policy, stored.Policy))
         {
-            if (!unseen.Contains(setting) && (isComparable || IsLostRestriction(setting)))
+            if (IsProvenLost(setting) && !unseen.Contains(setting))
             {
                 merged = PolicySettings.Copy(setting, known.Policy, merged);
             }
-            else if (isComparable ? lost.Contains(setting) : mayBeRolledBack)
+            else if (isComparable ? lost.Contains(setting) : mayBeRolledBack || NeedsRewrite)
             {
-                Report(setting, known.Policy, stored.Policy);
+                Report(setting, known, stored);
             }
         }
 
-        _known = stored.With(merged, known.Changes.Where(change => isComparable && !unseen.Contains(change.Setting)));
+        _known = isComparable
+            ? stored.With(merged, known.Changes.Where(change => !unseen.Contains(change.Setting)))
+            : stored.Then(merged, OrderedPolicy.NewTerm(), repeated: null);
 
         // A lost change is written again even if it left the value as it is. Otherwise, a bank that had seen a
         // suspension, but not the resume after it, would restore the suspension.
         NeedsRewrite = StoredPolicy.Serialize(_known) != StoredPolicy.Serialize(stored);
 
-        // A bank older than 0.9.0 records no changes, so lost blocks are the only proof of a rollback.
-        bool IsLostRestriction(string setting) =>
-            lacksBlocks && !known.IsOrdered && PolicySettings.Restricts(known.Policy, setting);
+        // A bank older than 0.9.0 erases the changes, and lost blocks are then the only proof of a rollback.
+        bool IsProvenLost(string setting) =>
+            isComparable ? lost.Contains(setting) : lacksBlocks && PolicySettings.Restricts(known.Policy, setting);
     }
 
     /// <summary>Writes the merged policy to a store that this bank holds and has just compared.</summary>
@@ -71,11 +73,12 @@ internal sealed class SeenPolicy(LossReports losses)
         ];
     }
 
-    private void Report(string setting, BankPolicy known, BankPolicy stored) => losses.Add(
-    [
-        new LostEntry(
-            Guid.NewGuid().ToString("N"),
-            $"'{PolicySettings.Describe(known, setting)}' no longer applies. Repeat it, unless "
-                + $"'{PolicySettings.Describe(stored, setting)}' came later"),
-    ]);
+    private void Report(string setting, OrderedPolicy known, OrderedPolicy stored)
+    {
+        string id = known.Changes.LastOrDefault(change => change.Concerns(setting) && !stored.Includes(change))
+            is { } lost ? $"{lost.Term}.{lost.Revision}.{setting}" : $"{Guid.NewGuid():N}";
+        string text = $"'{PolicySettings.Describe(known.Policy, setting)}' no longer applies. Repeat it, unless "
+            + $"'{PolicySettings.Describe(stored.Policy, setting)}' came later";
+        losses.Add([new LostEntry(id, text)]);
+    }
 }

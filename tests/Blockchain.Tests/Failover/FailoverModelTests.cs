@@ -30,6 +30,17 @@ public sealed class FailoverModelTests
     }
 
     [Fact]
+    public void Beside_an_older_bank_a_confirmed_restriction_is_kept_or_reported()
+    {
+        foreach (int seed in Enumerable.Range(First, (Seeds + 2) / 3))
+        {
+            FailoverWorld world = new FailoverWorld(seed) { HasOlderBank = true }.Run();
+
+            world.Violations.Should().BeEmpty("seed {0} ran:\n{1}\n", seed, string.Join('\n', world.Trace));
+        }
+    }
+
+    [Fact]
     public void Without_lag_no_bank_reports_or_restores_anything()
     {
         foreach (int seed in Enumerable.Range(First, (Seeds + 2) / 3))

@@ -43,6 +43,10 @@ internal sealed class FailoverWorld
 
     public IEnumerable<string> Told => _banks.SelectMany(bank => bank.Told);
 
+    /// <summary>Whether a bank of 0.8.0 takes the ledger now and then, which erases the order of the policy. Only
+    /// restrictions are then certain to be kept or reported, and a later resume can be undone.</summary>
+    public bool HasOlderBank { get; init; }
+
     private BankPolicy Policy => StoredPolicy.Parse(_database.Now.Policy);
 
     public FailoverWorld Run()
@@ -78,6 +82,11 @@ internal sealed class FailoverWorld
                 _banks[bank].Stop();
                 _banks[bank] = new(_database, _capacity);
                 break;
+            case < 28 when HasOlderBank:
+                Trace.Add("an older bank takes over and stops");
+                _database.Take(_ => { }, _ => { }).Close();
+                _database.WritePolicy(StoredPolicy.Serialize(Policy));
+                break;
             case var _ when _isStalled[bank]:
                 break;
             case var _ when _banks[bank].IsActive:
@@ -88,7 +97,7 @@ internal sealed class FailoverWorld
                 break;
         }
 
-        foreach ((string setting, Choice choice) in _choices)
+        foreach ((string setting, Choice choice) in _choices.Where(each => IsGuaranteed(each.Value)))
         {
             if (choice.Position <= _database.Position && PolicySettings.Describe(Policy, setting) != choice.Command)
             {
@@ -195,7 +204,7 @@ internal sealed class FailoverWorld
         {
             bool isReported = Reported().Except(choice.EarlierReports)
                 .Any(id => _database.Now.Reports[id].Text.Contains($"'{choice.Command}'"));
-            if (PolicySettings.Describe(Policy, setting) != choice.Command && !isReported)
+            if (PolicySettings.Describe(Policy, setting) != choice.Command && !isReported && IsGuaranteed(choice))
             {
                 Violations.Add($"a confirmed setting is gone without a report: '{choice.Command}'");
             }
@@ -209,6 +218,9 @@ internal sealed class FailoverWorld
     private static bool Covers(LostEntry entry, BlockRef block) => entry.Block == block
         || (entry is { Canonical: null, Block: { } last } && block.Index <= last.Index
             && block.Index >= long.Parse(entry.Id.Split('-')[0], CultureInfo.InvariantCulture));
+
+    private bool IsGuaranteed(Choice choice) =>
+        !HasOlderBank || choice.Command.Contains("suspend") || choice.Command.Contains("closed");
 
     private string[] Reported() => [.. _database.Now.Reports.Keys];
 

@@ -74,12 +74,18 @@ internal sealed class ModelBank
         _ledger.Count.Should().Be(store.Count, "a bank serves the whole ledger");
         if (_ledger.Count == 0)
         {
-            Append(rules => rules.ChangeView([], [], [], Key.PublicKey, 0));
+            ChangeView();
             Append(rules => rules.ChangeView([], [], [new("alice", AlicesKey.PublicKey, default)], Key.PublicKey, 0));
         }
     }
 
     public void Stop() => _store?.Close();
+
+    public void ChangeView(byte format = 0) => Append(rules =>
+    {
+        rules.Upgrade(format);
+        return rules.ChangeView([], [], [], Key.PublicKey, 0);
+    });
 
     /// <returns>A deposit of that many cents, and the view that follows it.</returns>
     public LedgerBatch Deposit(int minor)

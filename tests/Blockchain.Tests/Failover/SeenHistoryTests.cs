@@ -155,7 +155,7 @@ public sealed class SeenHistoryTests
             Revoked = ["carol"],
         });
         (_first.IsActive, Reports.Any()).Should().Be((true, false));
-        _first.Told.Should().Equal(
+        _first.Told.Should().HaveCount(2).And.EndWith(
             "has restored settings that a failover lost: 'admin admission closed', 'bank --deposit 25.00', "
                 + "'admin suspend bob', 'admin revoke carol'");
     }
@@ -193,6 +193,35 @@ public sealed class SeenHistoryTests
 
         _second.Seen.NeedsTakeover.Should().BeFalse();
         Reports.Should().HaveCount(reports);
+    }
+
+    [Fact]
+    public void A_lost_suspension_is_reported_if_an_older_bank_takes_over_first()
+    {
+        _first.Suspend("bob");
+        _database.Promote(_start);
+        _first.Follow();
+        _database.WritePolicy(StoredPolicy.Serialize(BankPolicy.Default));
+
+        _first.Follow();
+
+        Reports.Should().ContainSingle().Which.Should().StartWith("'admin suspend bob' no longer applies");
+    }
+
+    [Fact]
+    public void A_replaced_view_is_reported_only_if_it_upgraded_the_format()
+    {
+        _first.ChangeView();
+        _first.ChangeView(format: 4);
+        _first.ChangeView();
+        _database.Promote(_start);
+        _second.Poll();
+        _second.Deposit(1);
+
+        _first.Poll();
+
+        Reports.Should().Equal("block 4  the upgrade to block format 4");
+        _first.Told[0].Should().Match("gives up the blocks 3 to 5*ALARM");
     }
 
     [Fact]
