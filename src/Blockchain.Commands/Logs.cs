@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net.Sockets;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -82,13 +83,19 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
             .MinimumLevel.Override(Platform, Convert(level > LogLevel.Warning ? level : LogLevel.Warning))
             .Filter.ByExcluding(IsSurvived)
             .Filter.ByExcluding(IsPortInUse)
-            .Filter.ByExcluding(IsUnhealthyProbe)
-            .WriteTo.File(
-                new WithoutSecrets(AsJson ? new JsonFormatter(renderMessage: true) : new LogLine()),
-                file,
-                fileSizeLimitBytes: MaxFileBytes,
-                rollOnFileSizeLimit: true,
+            .Filter.ByExcluding(IsUnhealthyProbe);
+        WithoutSecrets format = new(AsJson ? new JsonFormatter(renderMessage: true) : new LogLine());
+        if (FolderOwner.Guards(file))
+        {
+            configuration.WriteTo.Sink(new GuardedLogSink(format, file, MaxFileBytes, MaxFiles));
+        }
+        else
+        {
+            configuration.WriteTo.File(
+                format, file, fileSizeLimitBytes: MaxFileBytes, rollOnFileSizeLimit: true,
                 retainedFileCountLimit: MaxFiles);
+        }
+
         if (!interactive)
         {
             configuration.WriteTo.Conditional(

@@ -2,7 +2,6 @@ using System.CommandLine;
 using Blockchain.Commands.Processes;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
-using Blockchain.Host.Files;
 using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Commands;
@@ -78,11 +77,6 @@ public static class Verb
             {
                 // Cut short, whoever asked for it; verbs that run until they are stopped do not come here.
                 return ExitCode.Interrupted;
-            }
-            finally
-            {
-                FolderOwner.HandOver().ForEach(static path => Console.Error.WriteLine(
-                    $"warning: {path} could not be given to the data folder's owner. Use chown to do that."));
             }
         });
         return command;

@@ -101,7 +101,7 @@ internal sealed class BranchStore(LedgerFolder folder, ILedgerStore store)
         byte[] bytes = Encoding.UTF8.GetBytes(StoredBranch.Serialize(branch));
         try
         {
-            Directory.CreateDirectory(_folder);
+            FolderOwner.CreateFolder(_folder);
             DurableFile.Replace(PathOf(branch), bytes, isPrivate: true);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)

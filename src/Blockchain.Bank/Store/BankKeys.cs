@@ -48,7 +48,7 @@ internal static class BankKeys
             DurableFile.Replace(folder.Key, File.ReadAllBytes(folder.FirstKey), isPrivate: true);
         }
 
-        File.Delete(folder.FirstKey);
+        FolderOwner.Delete(folder.FirstKey);
     }
 
     /// <summary>Makes sure that the ledger is this key's.</summary>

@@ -54,7 +54,7 @@ public sealed class Invitation(LedgerFolder folder)
 
         try
         {
-            File.Delete(folder.WebSite);
+            FolderOwner.Delete(folder.WebSite);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

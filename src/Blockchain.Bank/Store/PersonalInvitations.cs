@@ -77,15 +77,13 @@ internal sealed class PersonalInvitations(LedgerFolder folder, KeyPair bank)
             {
                 if (line is not null)
                 {
-                    _ = OperatingSystem.IsWindows()
-                        ? Directory.CreateDirectory(directory)
-                        : Directory.CreateDirectory(directory, OwnerOnly);
+                    FolderOwner.CreateFolder(directory, OwnerOnly);
                     using FileStream file = PrivateFile.Create(path);
                     file.Write(Encoding.UTF8.GetBytes($"{line}\n"));
                 }
                 else if (File.Exists(path))
                 {
-                    File.Delete(path);
+                    FolderOwner.Delete(path);
                 }
             }
         }

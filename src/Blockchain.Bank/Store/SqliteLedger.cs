@@ -29,6 +29,7 @@ public sealed class SqliteLedger : ILedgerReader
     private SqliteLedger(LedgerFolder folder, string source, SqliteOpenMode mode)
     {
         _folder = folder;
+        FolderOwner.PrepareDatabase(folder.Database, isWritten: mode == SqliteOpenMode.ReadWriteCreate);
         _connection = new SqliteConnection(
             new SqliteConnectionStringBuilder { DataSource = source, Mode = mode, Pooling = false }.ToString());
         try

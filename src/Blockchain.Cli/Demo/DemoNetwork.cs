@@ -9,6 +9,7 @@ using Blockchain.Commands.Processes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Cli.Demo;
@@ -223,6 +224,8 @@ internal sealed class DemoNetwork : IAsyncDisposable
 
     private async Task LaunchBankAsync(int port, CancellationToken cancellation)
     {
+        // The children trust their data folder, which may be inside this process's.
+        FolderOwner.CreateFolder(_options.Data);
         _bank = ChildProcess.Start(
             "the bank",
             [

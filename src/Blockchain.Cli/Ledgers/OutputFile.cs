@@ -38,30 +38,31 @@ internal static class OutputFile
             inPlace ? Path.GetTempPath() : target.Directory.FullName, $"{target.Name}.{Path.GetRandomFileName()}");
         try
         {
-            await using (FileStream file = target.Exists ? PrivateFile.Create(temporary) : File.Create(temporary))
+            await using (FileStream file =
+                target.Exists ? PrivateFile.Create(temporary) : FolderOwner.Create(temporary))
             {
                 await write(file);
                 file.Flush(flushToDisk: true);
+                if (target.Exists && !inPlace && !OperatingSystem.IsWindows())
+                {
+                    File.SetUnixFileMode(file.SafeFileHandle, target.UnixFileMode);
+                }
             }
 
             if (inPlace)
             {
                 await using FileStream from = File.OpenRead(temporary);
-                await using FileStream to = new(path, FileMode.Create, FileAccess.Write, FileShare.ReadWrite);
+                await using FileStream to =
+                    FolderOwner.Open(path, FileMode.Create, FileAccess.Write, FileShare.ReadWrite);
                 await from.CopyToAsync(to);
                 return;
             }
 
-            if (target.Exists && !OperatingSystem.IsWindows())
-            {
-                File.SetUnixFileMode(temporary, target.UnixFileMode);
-            }
-
-            SharingRetry.Default.Run(() => File.Move(temporary, path, overwrite: true));
+            SharingRetry.Default.Run(() => FolderOwner.Move(temporary, path, overwrite: true));
         }
         finally
         {
-            File.Delete(temporary);
+            FolderOwner.Delete(temporary);
         }
     }
 

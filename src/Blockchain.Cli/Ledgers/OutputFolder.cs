@@ -20,20 +20,21 @@ internal static class OutputFolder
         string path, IEnumerable<(string Name, byte[] Content)> files, CancellationToken cancellation)
     {
         string target = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
-        DirectoryInfo temporary = Directory.CreateDirectory($"{target}.incomplete-{Path.GetRandomFileName()}");
+        DirectoryInfo temporary = FolderOwner.CreateFolder($"{target}.incomplete-{Path.GetRandomFileName()}");
         try
         {
             foreach ((string name, byte[] content) in files)
             {
-                await File.WriteAllBytesAsync(Path.Combine(temporary.FullName, name), content, cancellation);
+                await using FileStream file = FolderOwner.Create(Path.Combine(temporary.FullName, name));
+                await file.WriteAsync(content, cancellation);
             }
 
             ThrowIfTaken(path);
-            SharingRetry.Default.Run(() => Directory.Move(temporary.FullName, target));
+            SharingRetry.Default.Run(() => FolderOwner.MoveFolder(temporary.FullName, target));
         }
         catch
         {
-            temporary.Delete(recursive: true);
+            FolderOwner.DeleteFolder(temporary.FullName, recursive: true);
             throw;
         }
     }

@@ -32,7 +32,7 @@ internal sealed class PagePorts(string data)
 
         try
         {
-            Directory.CreateDirectory(_folder);
+            FolderOwner.CreateFolder(_folder);
             DurableFile.Replace(PathOf(name), Encoding.ASCII.GetBytes(port.ToString(CultureInfo.InvariantCulture)));
         }
         catch (Exception fault) when (fault is StoreFaultException or IOException or UnauthorizedAccessException)

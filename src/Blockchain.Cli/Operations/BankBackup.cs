@@ -37,7 +37,7 @@ internal static class BankBackup
                 target.Close();
             }
 
-            Array.ForEach(Directory.GetFiles(path, "lock*"), File.Delete);
+            Array.ForEach(Directory.GetFiles(path, "lock*"), FolderOwner.Delete);
             CopySecrets(bank, backup);
             AuditReport report = await BackupSource.AuditBankAsync(backup, new ParallelAudit(), cancel);
             return report.Fault is { } fault

@@ -35,7 +35,7 @@ internal static class RestoreTarget
         ILedgerStore? target = store is null ? null : await TakeAsync(store, isRepeat ? backup : null, cancel);
         try
         {
-            Directory.CreateDirectory(bank.Path);
+            FolderOwner.CreateFolder(bank.Path);
             DurableFile.Replace(bank.RestoreMarker, []);
             target ??= SqliteLedgerStore.Open(bank);
             if (!isRepeat && target.Count > 0)
@@ -57,7 +57,7 @@ internal static class RestoreTarget
     /// <summary>Lets a bank start in the folder.</summary>
     public static void Finish(LedgerFolder bank)
     {
-        File.Delete(bank.RestoreMarker);
+        FolderOwner.Delete(bank.RestoreMarker);
         DurableFile.FlushFolder(bank.Path);
     }
 

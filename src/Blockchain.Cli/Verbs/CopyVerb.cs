@@ -90,7 +90,7 @@ public static class CopyVerb
 
         // There is no --data here. A folder named "bank" is part of a data folder, even if it does not exist yet.
         DirectoryInfo place = new(folder.Path);
-        FolderOwner.Keep(place is { Exists: false, Name: "bank", Parent: { } data } ? data.FullName : folder.Path);
+        FolderOwner.Register(place is { Name: "bank", Parent: { } data } ? data.FullName : folder.Path);
         if (!isTarget)
         {
             folder.EnsureUnused();

@@ -58,10 +58,11 @@ public static class FreshVerb
 
         string stamp = time.GetLocalNow().ToString("yyyy-MM-dd-HHmmss", CultureInfo.InvariantCulture);
         string aside = Path.Combine(folders.Root, "before", stamp);
-        Directory.CreateDirectory(aside);
+        FolderOwner.CreateFolder(aside);
         foreach (string folder in found)
         {
-            SharingRetry.Default.Run(() => Directory.Move(folder, Path.Combine(aside, Path.GetFileName(folder))));
+            string target = Path.Combine(aside, Path.GetFileName(folder));
+            SharingRetry.Default.Run(() => FolderOwner.MoveFolder(folder, target));
         }
 
         return aside;

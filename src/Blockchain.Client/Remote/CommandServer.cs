@@ -7,6 +7,7 @@ using Blockchain.Client.Prompt;
 using Blockchain.Client.Web;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.Host.Terminal;
@@ -61,7 +62,7 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
     {
         try
         {
-            File.Delete(AddressFile);
+            FolderOwner.Delete(AddressFile);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -40,12 +40,7 @@ public sealed record DataFolders(string Root)
         string? named = option ?? Environment.GetEnvironmentVariable(Variable);
         DataFolders found =
             new(string.IsNullOrWhiteSpace(named) ? Default() : Path.GetFullPath(Secrets.CheckPath(named)));
-        if (!FolderOwner.Keep(found.Root))
-        {
-            // Root may own the data folder, and a service only its part.
-            Array.ForEach([found.Bank, found.Clients, found.Nodes], static part => FolderOwner.Keep(part));
-        }
-
+        FolderOwner.Register(found.Root);
         return found;
     }
 

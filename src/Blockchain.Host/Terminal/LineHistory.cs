@@ -104,7 +104,7 @@ public sealed class LineHistory
         _lines.AddRange(stored.Where(line => !line.Any(char.IsControl)).TakeLast(MaxLines));
         if (stored.Length > 2 * MaxLines)
         {
-            File.WriteAllLines(_path, _lines);
+            FolderOwner.WriteText(_path, string.Concat(_lines.Select(line => line + Environment.NewLine)));
         }
     }
 
@@ -117,13 +117,14 @@ public sealed class LineHistory
             return;
         }
 
-        Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(_path))!);
+        FolderOwner.CreateFolder(Path.GetDirectoryName(Path.GetFullPath(_path))!);
         if (!File.Exists(_path))
         {
             PrivateFile.Create(_path).Dispose();
         }
 
-        using StreamWriter writer = new(new FileStream(_path, FileMode.Append, FileAccess.Write, FileShare.ReadWrite));
+        using StreamWriter writer =
+            new(FolderOwner.Open(_path, FileMode.Append, FileAccess.Write, FileShare.ReadWrite));
         writer.Write(line + "\n");
     }
 

@@ -65,7 +65,7 @@ internal sealed class ChainRepair(string folder, ClientIdentity identity)
         }
 
         KeepEvidence(fetched is null ? _unreadable : [.. _unreadable, _chain, _markPath]);
-        _unreadable.ForEach(File.Delete);
+        _unreadable.ForEach(FolderOwner.Delete);
         if (losesHistory)
         {
             using IntentLog intents = IntentLog.Open(_intents, readable.Ledger, out _);
@@ -124,7 +124,7 @@ internal sealed class ChainRepair(string folder, ClientIdentity identity)
 
     private void KeepEvidence(List<string> files)
     {
-        string evidence = Directory.CreateDirectory(
+        string evidence = FolderOwner.CreateFolder(
             Path.Combine(folder, "evidence", $"damaged-{TimeProvider.System.GetUtcNow():yyyyMMdd-HHmmss}")).FullName;
         DownloadMark.Read(folder)?.Write(evidence);
         foreach (string file in files)

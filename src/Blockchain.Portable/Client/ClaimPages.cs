@@ -42,7 +42,7 @@ internal sealed class ClaimPages(string folder)
     /// <exception cref="StoreFaultException">It cannot be written.</exception>
     public void Keep(long from, IReadOnlyList<Block> page)
     {
-        Directory.CreateDirectory(folder);
+        FolderOwner.CreateFolder(folder);
         DurableFile.Replace(PathOf(from), BlockStream.Write(page));
     }
 
@@ -59,7 +59,7 @@ internal sealed class ClaimPages(string folder)
     {
         if (Exist)
         {
-            Directory.Delete(folder, recursive: true);
+            FolderOwner.DeleteFolder(folder, recursive: true);
         }
     }
 

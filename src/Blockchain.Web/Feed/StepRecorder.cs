@@ -1,3 +1,5 @@
+using Blockchain.Host.Files;
+
 namespace Blockchain.Web.Feed;
 
 /// <summary>Writes the steps that the page is told into a file, which <c>ui --open</c> shows again.</summary>
@@ -12,7 +14,8 @@ internal sealed class StepRecorder : IAsyncDisposable
     public StepRecorder(StepLog log, string path)
     {
         _log = log;
-        _file = new StreamWriter(path) { NewLine = "\n" };
+        _file = new StreamWriter(FolderOwner.Open(path, FileMode.Create, FileAccess.Write, FileShare.Read));
+        _file.NewLine = "\n";
         _file.WriteLine(log.Header);
         Completion = RecordAsync();
     }

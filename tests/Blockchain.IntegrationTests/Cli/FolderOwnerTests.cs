@@ -21,8 +21,12 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
     }
 
     [RootFact]
-    public async Task The_service_can_use_whatever_root_wrote_in_its_folder()
+    public async Task The_service_gets_whatever_root_wrote_in_its_folder_and_nothing_else()
     {
+        await ServiceUser.ShellAsync(_data, $"mkdir dumps && chown {Owner} dumps && touch -a -d @0 dumps");
+        await using ProcessRunner other = ProcessRunner.StartFile(
+            "sh", _data, new Dictionary<string, string>(), "-c",
+            "umask 077; for i in $(seq 2000); do mkdir other-$i; : >dumps/other-$i; sleep 0.2; done");
         string backup = _outside.Sub("backup");
         await using (ProcessRunner bank = await StartBankAsync())
         {
@@ -32,6 +36,7 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
             await RunAsync(["client", .. alice, "--history", _data.Sub("history.jsonl"), "-c", "t bob 1"]);
             await RunAsync(["client", "new-key", .. alice]);
             await RunAsync("backup", backup);
+            await RunAsync("backup", _data.Sub("backups", "monday"));
             await RunAsync("backup", _outside.Sub("alice"), "--name", "alice");
 
             await using ProcessRunner client = await service.StartAsync(_data, ["client", .. alice, "-c", "t bob 1"]);
@@ -49,38 +54,93 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
         await RunAsync("copy", backup, _data.Sub("bank"));
 
         (await ServiceUser.ShellAsync(_outside, "find . ! -uid 0")).Should().BeEmpty("root keeps its own output");
+        (await ServiceUser.ShellAsync(_data, "stat -c %X dumps")).Should().Equal(["0"], "nothing lists other folders");
+        (await ServiceUser.ShellAsync(_data, "stat -c %u other-* dumps/*")).Should().OnlyContain(user => user == "0");
+        other.HasExited.Should().BeFalse();
     }
 
     [RootFact]
-    public async Task A_server_that_root_runs_hands_over_its_files_before_it_ends()
+    public async Task A_server_that_root_runs_hands_over_each_file_as_it_creates_it()
     {
         await RunAsync("wallet", "new", "--plain");
         await using ProcessRunner node = ProcessRunner.Start(_data, "node", "--alone", "--listen", "127.0.0.1:0");
+        await node.WaitForOutputAsync("http://");
 
-        await Conditions.UntilAsync(
-            async () => File.Exists(_data.Sub("nodes", "node", "node.db")) && await ForeignAsync() is [],
-            "the node's files belong to the service", ProcessRunner.Patience);
-
+        (await ForeignAsync()).Should().BeEmpty();
+        File.Exists(_data.Sub("nodes", "node", "node.db-wal")).Should().BeTrue();
         node.HasExited.Should().BeFalse();
     }
 
     [RootFact]
-    public async Task Linked_files_and_older_files_of_root_are_not_handed_over()
+    public async Task Root_continues_a_full_log_in_the_next_file_and_keeps_four()
     {
-        await ServiceUser.ShellAsync(_data, "mkdir older && touch older/file secret && sleep 2");
-        await using ProcessRunner bank = ProcessRunner.Start(_data, Bank);
-        await bank.WaitForOutputAsync("https://");
-        await ServiceUser.ShellAsync(_outside, $"""
-            mkdir folder && touch file linked folder/file {_data.Sub("older", "new")} &&
-            ln -s "$PWD/file" "$PWD/folder" {_data.Path} && ln linked {_data.Path}
+        await ServiceUser.ShellAsync(_data, $"""
+            mkdir bank && cd bank && touch bank.log bank_001.log bank_002.log bank_old.log &&
+            truncate -s {(256 << 20) - 1} bank_003.log && chown -R {Owner} .
             """);
 
-        bank.Signal(UnixSignal.Terminate);
-        await bank.WaitForExitAsync();
+        await RunBankAsRootAsync();
 
-        (await ServiceUser.ShellAsync(_outside, "find . ! -uid 0")).Should().BeEmpty();
-        (await ForeignAsync()).Should().BeEquivalentTo(
-            "./older", "./older/file", "./older/new", "./secret", "./file", "./folder", "./linked");
+        Directory.GetFiles(_data.Sub("bank"), "*.log").Select(Path.GetFileName).Should().BeEquivalentTo(
+            "bank_001.log", "bank_002.log", "bank_003.log", "bank_004.log", "bank_old.log");
+        File.ReadAllText(_data.Sub("bank", "bank_004.log")).Should().NotBeEmpty();
+        (await ForeignAsync()).Should().BeEmpty();
+    }
+
+    [RootFact]
+    public async Task Root_writes_through_no_link_to_a_file()
+    {
+        await ServiceUser.ShellAsync(_outside, "touch empty && echo private >secret");
+        await ServiceUser.ShellAsync(_data, $"mkdir bank && chown {Owner} bank");
+        foreach ((string plant, string name) in ((string, string)[])
+            [("ln -s missing", "lock"), ("ln -s empty", "ledger.db"), ("ln secret", "ledger.db-wal")])
+        {
+            await PlantAsync(plant, name);
+            RunResult refused = await ProcessRunner.RunAsync(_data, Bank);
+            refused.ExitCode.Should().Be(1, refused.ToString());
+            refused.Errors.Should().Contain(_data.Sub("bank", name));
+            File.Delete(_data.Sub("bank", name));
+        }
+
+        await PlantAsync("ln -s secret", "bank.log");
+        await PlantAsync("ln -f secret", "lock.pid");
+        (await RunBankAsRootAsync()).Errors.Should().Contain("no log is written");
+        await PlantAsync("ln -sf secret", "invitation");
+        (await ProcessRunner.RunAsync(_data, "backup", _data.Sub("backup"))).Errors.Should().Contain("is a link");
+
+        (await ServiceUser.ShellAsync(_outside, "stat -c '%n %u %s' *")).Should().Equal("empty 0 0", "secret 0 8");
+
+        Task PlantAsync(string command, string name) => ServiceUser.ShellAsync(
+            _data, $"{command.Insert(command.LastIndexOf(' ') + 1, $"{_outside.Path}/")} bank/{name}");
+    }
+
+    [RootFact]
+    public async Task Root_only_reads_through_a_linked_folder_unless_the_data_folder_is_its_own()
+    {
+        await ServiceUser.ShellAsync(
+            _outside, $"chmod 755 . && mkdir disk && chown {Owner} disk && ln -s \"$PWD/disk\" {_data.Sub("bank")}");
+        await using ProcessRunner bank = await StartBankAsync();
+        string invitation = await RunAsync("invite");
+
+        RunResult refused = await ProcessRunner.RunAsync(_data, "invite", "--new");
+        refused.ExitCode.Should().Be(1, refused.ToString());
+        refused.Errors.Should().Contain($"{_data.Sub("bank")} is a link").And.Contain("as that user");
+        (await RunAsync("invite")).Should().Be(invitation);
+        await RunAsync("admin", "admission", "closed");
+        await RunAsync("backup", _outside.Sub("backup"));
+
+        await ServiceUser.ShellAsync(_data, "chown 0 . && chmod 755 .");
+        (await ProcessRunner.RunAsync(_data, "invite", "--new")).ExitCode.Should().Be(0);
+        await ServiceUser.ShellAsync(_data, $"chown {Owner} .");
+        bank.Kill();
+        await bank.WaitForExitAsync();
+        await RunAsync("verify", "bank");
+
+        // systemd links the data folder of a dynamic user.
+        await ServiceUser.ShellAsync(_outside, $"ln -s {_data.Path} state");
+        await RunAsync("wallet", "new", "--plain", "--data", _outside.Sub("state"));
+        await RunAsync("export", "bank", "--output", "ledger.jsonl", "--data", _outside.Sub("state"));
+        (await ServiceUser.ShellAsync(_outside, $"find disk ! -uid {ServiceUser.Id}")).Should().BeEmpty();
     }
 
     [RootFact]
@@ -127,8 +187,20 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
         }
     }
 
-    private Task<string[]> ForeignAsync() => ServiceUser.ShellAsync(
-        _data, $"find . -ignore_readdir_race ! -uid {ServiceUser.Id} -o ! -gid {ServiceUser.Id}");
+    /// <summary>Runs a bank that logs two events.</summary>
+    private async Task<RunResult> RunBankAsRootAsync()
+    {
+        await using ProcessRunner bank = ProcessRunner.Start(_data, Bank);
+        await bank.WaitForOutputAsync("https://");
+        await ProcessRunner.RunAsync(_data, "admin", "admission", "closed");
+        bank.Signal(UnixSignal.Terminate);
+        return await bank.WaitForExitAsync();
+    }
+
+    private Task<string[]> ForeignAsync() => ServiceUser.ShellAsync(_data, $"""
+        find . -ignore_readdir_race -name dumps -prune -o ! -name 'other-*' ! -type l \
+            '(' ! -uid {ServiceUser.Id} -o ! -gid {ServiceUser.Id} ')' -print
+        """);
 
     /// <summary>Runs a command as root, after which everything in the folder must belong to the service.</summary>
     private async Task<string> RunAsync(params string[] arguments)

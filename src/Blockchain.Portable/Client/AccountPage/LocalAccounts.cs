@@ -73,10 +73,10 @@ internal static class LocalAccounts
     {
         string folder = ClientFolder.PathOf(data, name);
         FolderLock.Take(folder).Dispose();
-        File.Delete(SnapshotFile.PathIn(folder));
-        string replaced = Directory.CreateDirectory(Path.Combine(data, "replaced")).FullName;
+        FolderOwner.Delete(SnapshotFile.PathIn(folder));
+        string replaced = FolderOwner.CreateFolder(Path.Combine(data, "replaced")).FullName;
         string target = Path.Combine(replaced, $"{name}-{TimeProvider.System.GetUtcNow():yyyyMMdd-HHmmss}");
-        SharingRetry.Default.Run(() => Directory.Move(folder, target));
+        SharingRetry.Default.Run(() => FolderOwner.MoveFolder(folder, target));
     }
 
     // With TLS, the key identifies the bank even after its address has changed.

@@ -37,35 +37,35 @@ internal static class BackupFolder
             throw new CliException(ExitCode.Failed, $"{path} already exists. Name a new or empty folder.");
         }
 
-        Directory.CreateDirectory(path);
+        FolderOwner.CreateFolder(path);
         try
         {
             Restrict(path, OwnerOnly | UnixFileMode.UserExecute);
         }
         catch (CliException) when (!existed)
         {
-            Directory.Delete(path);
+            FolderOwner.DeleteFolder(path, recursive: false);
             throw;
         }
 
         // Only one of two concurrent backups can create this, so neither cleans up the other's files.
         string claim = Path.Combine(path, BackupManifest.ClaimName);
-        File.Open(claim, FileMode.CreateNew).Dispose();
+        FolderOwner.Open(claim, FileMode.CreateNew, FileAccess.Write, FileShare.None).Dispose();
         try
         {
             BackupResult result = await fill();
             string[] files = [.. Directory.GetFiles(path).Where(file => file != claim).Order(StringComparer.Ordinal)];
             Array.ForEach(files, file => Restrict(file, OwnerOnly));
             BackupManifest.Write(path, result.Client, files);
-            File.Delete(claim);
+            FolderOwner.Delete(claim);
             return result;
         }
         catch
         {
-            Array.ForEach(Directory.GetFiles(path), File.Delete);
+            Array.ForEach(Directory.GetFiles(path), FolderOwner.Delete);
             if (!existed)
             {
-                Directory.Delete(path);
+                FolderOwner.DeleteFolder(path, recursive: false);
             }
 
             throw;
@@ -77,7 +77,11 @@ internal static class BackupFolder
     {
         if (File.Exists(source) && !File.Exists(target))
         {
-            DurableFile.Replace(target, File.ReadAllBytes(source), isPrivate: true);
+            // A copy that goes to the folder's owner must not reveal what a link leads to.
+            byte[] secret = FolderOwner.Guards(target)
+                ? FolderOwner.Open(source, FileMode.Open, static (file, _) => File.ReadAllBytes(file))
+                : File.ReadAllBytes(source);
+            DurableFile.Replace(target, secret, isPrivate: true);
         }
     }
 
@@ -98,15 +102,18 @@ internal static class BackupFolder
 
     private static void Restrict(string path, UnixFileMode mode)
     {
-        // On Windows, each secret gets its own access list when it is written.
-        if (OperatingSystem.IsWindows())
-        {
-            return;
-        }
-
         try
         {
-            File.SetUnixFileMode(path, mode);
+            FolderOwner.Open(path, FileMode.Open, (entry, _) =>
+            {
+                // On Windows, each secret gets its own access list when it is written.
+                if (!OperatingSystem.IsWindows())
+                {
+                    File.SetUnixFileMode(entry, mode);
+                }
+
+                return true;
+            });
         }
         catch (Exception fault) when (fault is UnauthorizedAccessException or IOException)
         {

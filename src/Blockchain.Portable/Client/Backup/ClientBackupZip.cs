@@ -91,14 +91,14 @@ internal static class ClientBackupZip
     // In the data folder, so that a crash leaves no key anywhere else.
     private static async Task<T> InScratchAsync<T>(string dataDirectory, Func<string, Task<T>> work)
     {
-        string scratch = Directory.CreateDirectory(Path.Combine(dataDirectory, $"backup-{Guid.NewGuid():N}")).FullName;
+        string scratch = FolderOwner.CreateFolder(Path.Combine(dataDirectory, $"backup-{Guid.NewGuid():N}")).FullName;
         try
         {
             return await work(scratch);
         }
         finally
         {
-            Directory.Delete(scratch, recursive: true);
+            FolderOwner.DeleteFolder(scratch, recursive: true);
         }
     }
 }

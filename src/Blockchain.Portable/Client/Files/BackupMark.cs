@@ -1,3 +1,4 @@
+using Blockchain.Host.Files;
 using Blockchain.Host.Keys;
 
 namespace Blockchain.Client.Files;
@@ -12,7 +13,7 @@ internal static class BackupMark
     {
         try
         {
-            File.WriteAllText(Path.Combine(folder, FileName), KeyOf(folder));
+            FolderOwner.WriteText(Path.Combine(folder, FileName), KeyOf(folder));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -51,7 +51,7 @@ internal static class ChainSwap
 
     private static void KeepEvidence(ClientFolder folder)
     {
-        DirectoryInfo evidence = Directory.CreateDirectory(EvidencePath(folder));
+        DirectoryInfo evidence = FolderOwner.CreateFolder(EvidencePath(folder));
         string copy = ClientFolder.ChainPath(evidence.FullName);
         Install(Stage(copy, Blocks(folder, 0, folder.Ledger.Count), folder.Ledger), copy);
         DownloadMark.Read(folder.Path)?.Write(evidence.FullName);
@@ -68,7 +68,7 @@ internal static class ChainSwap
     public static string Stage(string path, IEnumerable<Block> blocks, LedgerState ledger)
     {
         string staged = $"{path}.next";
-        File.Delete(staged);
+        FolderOwner.Delete(staged);
         using ChainFile file = ChainFile.Open(staged, null, out _);
         foreach (Block[] page in blocks.Chunk(Limits.FetchBlocks))
         {
@@ -82,7 +82,7 @@ internal static class ChainSwap
 
     public static void Install(string staged, string path)
     {
-        SharingRetry.Default.Run(() => File.Move(staged, path, overwrite: true));
+        SharingRetry.Default.Run(() => FolderOwner.Move(staged, path, overwrite: true));
         DurableFile.FlushRename(path, SharingRetry.Default);
     }
 }

@@ -278,7 +278,7 @@ public sealed class ClientFolder : IDisposable
     /// <summary>The bank has never heard of the next key: the client keeps the one that it has.</summary>
     public void DropNextKeys()
     {
-        System.IO.File.Delete(File(NextKeyName));
+        FolderOwner.Delete(File(NextKeyName));
         HasNextKeys = false;
     }
 
@@ -288,7 +288,7 @@ public sealed class ClientFolder : IDisposable
         Dispose();
         try
         {
-            Directory.Delete(Path, recursive: true);
+            FolderOwner.DeleteFolder(Path, recursive: true);
         }
         catch (IOException)
         {

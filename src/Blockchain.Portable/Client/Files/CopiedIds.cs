@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Files;
 
 namespace Blockchain.Client.Files;
 
@@ -37,7 +38,7 @@ internal sealed class CopiedIds
         string lines = string.Concat(ids.Where(id => _ids.TryAdd(id, true)).Select(id => $"\n{id}"));
         if (lines.Length > 0)
         {
-            File.AppendAllText(_path, lines);
+            FolderOwner.WriteText(_path, lines, FileMode.Append);
         }
     }
 }

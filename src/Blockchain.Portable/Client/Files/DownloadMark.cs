@@ -36,7 +36,7 @@ internal sealed record DownloadMark(long From, long Target)
         string path = PathIn(folder);
         try
         {
-            SharingRetry.Default.Run(() => File.Delete(path));
+            SharingRetry.Default.Run(() => FolderOwner.Delete(path));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -25,13 +25,13 @@ internal static class EarlierLedgers
         (string folder, string target) = (ClientFolder.PathOf(data, name), NextFolder(data, name));
         try
         {
-            DirectoryInfo clients = Directory.CreateDirectory(Path.GetDirectoryName(target)!);
+            DirectoryInfo clients = FolderOwner.CreateFolder(Path.GetDirectoryName(target)!);
             Array.ForEach([data, RootOf(data), clients.Parent!.FullName], DurableFile.FlushFolder);
 
             // Windows cannot move a folder while its lock file is open.
             FolderLock.Take(folder).Dispose();
-            File.Delete(SnapshotFile.PathIn(folder));
-            SharingRetry.Default.Run(() => Directory.Move(folder, target));
+            FolderOwner.Delete(SnapshotFile.PathIn(folder));
+            SharingRetry.Default.Run(() => FolderOwner.MoveFolder(folder, target));
             Array.ForEach([clients.FullName, Path.GetDirectoryName(folder)!], DurableFile.FlushFolder);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)

@@ -29,7 +29,7 @@ internal sealed class ForkMark(string folder)
             }
             else
             {
-                File.Delete(path);
+                FolderOwner.Delete(path);
             }
         }
         catch (Exception error) when (error is StoreFaultException or IOException or UnauthorizedAccessException)

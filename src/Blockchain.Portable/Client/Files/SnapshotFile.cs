@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Files;
 
 namespace Blockchain.Client.Files;
 
@@ -44,7 +45,7 @@ internal sealed class SnapshotFile(string folder, string build)
         ChainSnapshot? snapshot = TryRead();
         if (snapshot is null)
         {
-            File.Delete(_path);
+            FolderOwner.Delete(_path);
         }
 
         Count = snapshot?.Ledger.Count ?? 0;
@@ -58,7 +59,8 @@ internal sealed class SnapshotFile(string folder, string build)
         // A failed attempt counts too, so that it is not repeated at once.
         Count = snapshot.Ledger.Count;
         using FileStream chain = OpenChain();
-        using FileStream file = new(_path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, BufferBytes);
+        using FileStream file =
+            FolderOwner.Open(_path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, BufferBytes);
         SnapshotWriter writer = new(file.Write);
         writer.Text(build);
         writer.Value((snapshot.Ledger.Head, snapshot.End, Checksum(chain, snapshot.End)));

@@ -36,7 +36,7 @@ internal sealed class HistoryWriter : IDisposable
         _startedAt = time.GetTimestamp();
         try
         {
-            _file = new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read);
+            _file = FolderOwner.Open(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read);
             ReadOpen();
         }
         catch (StoreFaultException)

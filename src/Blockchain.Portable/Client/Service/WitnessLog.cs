@@ -2,6 +2,7 @@ using System.Globalization;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Files;
 using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Client.Service;
@@ -68,7 +69,7 @@ internal sealed partial class WitnessLog(string folder, LedgerState ledger, Time
     {
         try
         {
-            File.WriteAllText(Path.Combine(folder, FileName), string.Create(
+            FolderOwner.WriteText(Path.Combine(folder, FileName), string.Create(
                 CultureInfo.InvariantCulture, $"{last.By} {last.Block} {hash} {last.At:O}"));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -36,8 +36,8 @@ public sealed class DurableFile : IDisposable
         try
         {
             bool isNew = !File.Exists(path);
-            SafeFileHandle handle = File.OpenHandle(
-                path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read | FileShare.Delete);
+            SafeFileHandle handle = FolderOwner.Open(path, FileMode.OpenOrCreate, static (file, mode) =>
+                File.OpenHandle(file, mode, FileAccess.ReadWrite, FileShare.Read | FileShare.Delete));
             if (isNew)
             {
                 FlushFolder(System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(path))!);
@@ -63,16 +63,14 @@ public sealed class DurableFile : IDisposable
         string temporary = path + ".new";
         try
         {
-            using (FileStream stream = isPrivate ? PrivateFile.Create(temporary) : File.Create(temporary))
+            using (FileStream stream = isPrivate ? PrivateFile.Create(temporary) : FolderOwner.Create(temporary))
             {
                 stream.Write(bytes);
                 stream.Flush();
                 Flush(stream.SafeFileHandle, temporary);
             }
 
-            // Before the rename, because a running service may read the file at once.
-            FolderOwner.HandOver();
-            retry.Run(() => File.Move(temporary, path, overwrite: true));
+            retry.Run(() => FolderOwner.Move(temporary, path, overwrite: true));
             FlushRename(path, retry);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)

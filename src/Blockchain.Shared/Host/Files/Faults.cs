@@ -14,3 +14,6 @@ public sealed class IntegrityException(long index, string explanation) : Excepti
     /// <summary>Index of the first block that is wrong; -1 where it is no block.</summary>
     public long Index { get; } = index;
 }
+
+/// <summary>Root refuses to use an entry that the owner of a data folder may have planted.</summary>
+internal sealed class UntrustedPathException(string message) : IOException(message);

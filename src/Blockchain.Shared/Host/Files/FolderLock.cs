@@ -20,9 +20,10 @@ public sealed class FolderLock : IDisposable
     {
         try
         {
-            Directory.CreateDirectory(folder);
+            FolderOwner.CreateFolder(folder);
             string path = Path.Combine(folder, FileName);
-            FolderLock taken = new(new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None));
+            FolderLock taken =
+                new(FolderOwner.Open(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None));
             Name(Path.Combine(folder, HolderName));
             return taken;
         }
@@ -79,7 +80,7 @@ public sealed class FolderLock : IDisposable
     {
         try
         {
-            File.WriteAllText(path, Environment.ProcessId.ToString(CultureInfo.InvariantCulture));
+            FolderOwner.WriteText(path, Environment.ProcessId.ToString(CultureInfo.InvariantCulture));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -1,152 +1,185 @@
 using System.Collections.Concurrent;
-using System.Runtime.InteropServices;
-using Microsoft.Win32.SafeHandles;
 
 namespace Blockchain.Host.Files;
 
 /// <summary>
-/// Gives whatever root creates in another user's data folder to that user, on Linux. The process stays root, because it
-/// must reach its own input and output files, and systemd hides a dynamic user's folder under one that only root can
-/// enter. The owner can rearrange the folder at any time, so each entry is opened without following links, and then
-/// examined and changed through its descriptor.
+/// Creates, changes and deletes the entries of data folders. When root does that in another user's folder on Linux, the
+/// path is <i>guarded</i>: what this process creates goes to the owner of the containing folder, and no link is
+/// followed, because that user is not trusted. Any other path gets the plain operation. The process stays root to reach
+/// its own input and output files, and because systemd hides a dynamic user's folder under one that only root can
+/// enter.
 /// </summary>
 internal static class FolderOwner
 {
-    private const int OpenPath = 0x200000, CloseOnExec = 0x80000, EmptyPath = 0x1000;
-    private const uint BasicStatus = 0x7ff, BirthTime = 0x800;
-    private const int TypeMask = 0xf000, FolderType = 0x4000, FileType = 0x8000;
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+    private const UnixFileMode AnyFile = (UnixFileMode)0b110_110_110, AnyFolder = (UnixFileMode)0b111_111_111;
+    private const UnixFileMode SqliteFile = (UnixFileMode)0b110_100_100;
+    private static readonly ConcurrentDictionary<string, bool> DataFolders = [];
 
-    /// <summary>Each kept folder, with the Unix time from which its entries count as new.</summary>
-    private static readonly ConcurrentDictionary<string, long> Kept = [];
-
-    private static int NoFollow =>
-        RuntimeInformation.ProcessArchitecture is Architecture.Arm64 or Architecture.Arm ? 0x8000 : 0x20000;
-
-    /// <summary>Includes a folder in every later <see cref="HandOver()"/>, if this is root and another user owns it.
-    /// </summary>
-    /// <returns>Whether that is the case.</returns>
-    public static bool Keep(string folder)
+    /// <summary>Declares a data folder, which may itself be a link.</summary>
+    public static void Register(string folder)
     {
-        // Older C libraries lack statx.
-        if (!OperatingSystem.IsLinux() || !Environment.IsPrivilegedProcess
-            || !NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), nameof(statx), out _))
+        if (PinnedEntry.IsSupported && Environment.IsPrivilegedProcess)
         {
-            return false;
+            // Other arguments may name it by its real path, as every relative path inside it does.
+            using PinnedEntry? real = PinnedEntry.Open(folder, followsLink: true);
+            DataFolders[Full(folder)] = true;
+            DataFolders[(real is null ? null : new FileInfo(real.Path).LinkTarget) ?? Full(folder)] = true;
         }
-
-        using SafeFileHandle? handle = Open(folder, 0, out Status status);
-        if (handle is null || status.User == 0)
-        {
-            return false;
-        }
-
-        // File times come from a coarser clock, which can be in the previous second.
-        if (Kept.TryAdd(Path.GetFullPath(folder), DateTimeOffset.UtcNow.ToUnixTimeSeconds() - 1) && Kept.Count == 1)
-        {
-            _ = RepeatAsync();
-        }
-
-        return true;
     }
 
-    /// <summary>Gives root's new entries in the kept folders the owner of the folder that contains them.</summary>
-    /// <returns>The entries that could not be changed.</returns>
-    public static List<string> HandOver()
+    /// <summary>Whether the way from a data folder to the path leads through another user's folder.</summary>
+    public static bool Guards(string path) =>
+        OperatingSystem.IsLinux() && !DataFolders.IsEmpty && Path.GetDirectoryName(Full(path)) is { } parent
+        && DataFolders.Keys.Any(data => $"{parent}/".StartsWith($"{data}/", StringComparison.Ordinal))
+        && (Guards(parent) || UserOf(parent, followsLink: true) > 0);
+
+    /// <summary>Opens an entry, and creates it as a file if the mode says so.</summary>
+    /// <param name="open">Gets the path and the mode to use.</param>
+    /// <param name="permissions">For a guarded file, which exists before <paramref name="open"/> is called.</param>
+    public static T Open<T>(
+        string path, FileMode mode, Func<string, FileMode, T> open, UnixFileMode permissions = AnyFile)
     {
-        List<string> failed = [];
-        foreach ((string folder, long since) in Kept)
+        if (!Guards(path))
         {
-            using SafeFileHandle? handle = Open(folder, 0, out Status status);
-            if (handle is not null && status.User != 0)
+            return open(path, mode);
+        }
+
+        path = Full(path);
+        using PinnedEntry parent = OpenParent(path);
+        using PinnedEntry? created = mode == FileMode.Open ? null : parent.CreateFile(path, permissions);
+        if (created is not null)
+        {
+            HandOver(created, parent, path);
+            return open(created.Path, FileMode.Open);
+        }
+
+        using PinnedEntry existing =
+            OpenChild(parent, path) ?? throw new FileNotFoundException($"Could not find file '{path}'.");
+        return mode == FileMode.CreateNew ? throw new IOException($"The file '{path}' already exists.")
+            : open(existing.Path, mode);
+    }
+
+    public static FileStream Open(string path, FileMode mode, FileAccess access, FileShare share, int buffer = 4_096) =>
+        Open(path, mode, (file, how) => new FileStream(file, how, access, share, buffer));
+
+    public static FileStream Create(string path) => Open(path, FileMode.Create, FileAccess.ReadWrite, FileShare.None);
+
+    public static void WriteText(string path, string text, FileMode mode = FileMode.Create)
+    {
+        using StreamWriter writer = new(Open(path, mode, FileAccess.Write, FileShare.Read));
+        writer.Write(text);
+    }
+
+    /// <summary>Creates a folder and its missing parents.</summary>
+    public static DirectoryInfo CreateFolder(string path, UnixFileMode? permissions = null)
+    {
+        if (!Guards(path))
+        {
+            return permissions is { } mode && !OperatingSystem.IsWindows()
+                ? Directory.CreateDirectory(path, mode)
+                : Directory.CreateDirectory(path);
+        }
+
+        path = Full(path);
+        CreateFolder(Path.GetDirectoryName(path)!);
+        using PinnedEntry parent = OpenParent(path);
+        bool isNew = parent.CreateFolder(path, permissions ?? AnyFolder);
+        using PinnedEntry folder = OpenChild(parent, path) ?? throw NoFolder(path);
+        if (!Directory.Exists(folder.Path))
+        {
+            throw new IOException($"The file '{path}' already exists.");
+        }
+
+        // mkdir returns no descriptor, so the owner may have swapped the folder. An empty one gives nothing away.
+        if (isNew && !Directory.EnumerateFileSystemEntries(folder.Path).Any())
+        {
+            HandOver(folder, parent, path);
+        }
+
+        return new DirectoryInfo(path);
+    }
+
+    public static void Delete(string path) => InParent(path, File.Delete);
+
+    public static void DeleteFolder(string path, bool recursive) =>
+        InParent(path, folder => Directory.Delete(folder, recursive));
+
+    public static void Move(string from, string to, bool overwrite) =>
+        InParent(from, source => InParent(to, target => File.Move(source, target, overwrite)));
+
+    public static void MoveFolder(string from, string to) =>
+        InParent(from, source => InParent(to, target => Directory.Move(source, target)));
+
+    /// <summary>Call this before SQLite opens a database. As root, SQLite gives the journals to the database's owner,
+    /// even those that it did not create.</summary>
+    public static void PrepareDatabase(string path, bool isWritten)
+    {
+        if (!Guards(path))
+        {
+            return;
+        }
+
+        if (isWritten)
+        {
+            Open(path, FileMode.OpenOrCreate, static (_, _) => true, SqliteFile);
+        }
+
+        foreach (string journal in (string[])[$"{path}-wal", $"{path}-shm", $"{path}-journal"])
+        {
+            if (UserOf(journal, followsLink: false) is { } user && user != UserOf(path, followsLink: true))
             {
-                HandOver(handle, status, folder, since, failed);
+                throw new UntrustedPathException(
+                    $"{journal} has another owner than its database. Correct that with chown, or move the file away.");
             }
         }
-
-        return failed;
     }
 
-    // A server may be killed, and so never reach the end of its command.
-    private static async Task RepeatAsync()
+    private static void InParent(string path, Action<string> change)
     {
-        while (true)
-        {
-            await Task.Delay(Interval).ConfigureAwait(false);
-            HandOver();
-        }
+        using PinnedEntry? parent = Guards(path) ? OpenParent(Full(path)) : null;
+        change(parent?.Child(Full(path)) ?? path);
     }
 
-    private static void HandOver(SafeFileHandle folder, Status owner, string path, long since, List<string> failed)
+    private static PinnedEntry OpenParent(string path)
     {
-        foreach (string entry in List($"/proc/self/fd/{folder.DangerousGetHandle()}", path, failed))
-        {
-            using SafeFileHandle? handle = Open(entry, NoFollow, out Status status);
-            bool isFolder = (status.Mode & TypeMask) == FolderType;
-
-            // A file with a second hard link may also be outside the folder.
-            if (handle is null || !(isFolder || ((status.Mode & TypeMask) == FileType && status.Links == 1)))
-            {
-                continue;
-            }
-
-            string shown = Path.Combine(path, Path.GetFileName(entry));
-            bool isNew = status.User == 0 && ((status.Mask & BirthTime) != 0 ? status.Born : status.Modified) >= since;
-            if (isNew && fchownat(handle, [0], owner.User, owner.Group, EmptyPath) != 0)
-            {
-                failed.Add(shown);
-            }
-
-            if (isFolder && (isNew || status.User != 0))
-            {
-                HandOver(handle, isNew ? owner : status, shown, since, failed);
-            }
-        }
+        string folder = Path.GetDirectoryName(path)!;
+        using PinnedEntry? above = Guards(folder) ? OpenParent(folder) : null;
+        return (above is null ? PinnedEntry.Open(folder, followsLink: true) : OpenChild(above, folder))
+            ?? throw NoFolder(path);
     }
 
-    private static string[] List(string folder, string shown, List<string> failed)
+    private static PinnedEntry? OpenChild(PinnedEntry parent, string path)
     {
-        try
+        // A hard link may be the second name of a file outside the folder.
+        PinnedEntry? entry = PinnedEntry.Open(parent.Child(path), followsLink: false);
+        if (entry is null || !(entry.IsSymbolicLink || (entry.IsHardLinked && entry.User != parent.User)))
         {
-            return Directory.GetFileSystemEntries(folder);
+            return entry;
         }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
-        {
-            failed.Add(shown);
-            return [];
-        }
+
+        entry.Dispose();
+        throw new UntrustedPathException(
+            $"{path} is a link in another user's data folder, so root does not write through it. Run the command as "
+                + "that user, or replace the link with its target or a bind mount.");
     }
 
-    /// <returns>Null if nothing is there.</returns>
-    private static SafeFileHandle? Open(string path, int flags, out Status status)
+    private static void HandOver(PinnedEntry created, PinnedEntry parent, string path)
     {
-        status = default;
-        int descriptor = open(path, OpenPath | CloseOnExec | flags);
-        SafeFileHandle? handle = descriptor < 0 ? null : new(descriptor, ownsHandle: true);
-        if (handle is not null && statx(handle, [0], EmptyPath, BasicStatus | BirthTime, out status) == 0)
+        if (created.User == 0 && parent.User != 0 && !created.TryCopyOwner(parent))
         {
-            return handle;
+            Console.Error.WriteLine(
+                $"warning: {path} could not be given to the data folder's owner. Use chown to do that.");
         }
-
-        handle?.Dispose();
-        return null;
     }
 
-    /// <summary>Linux's <c>struct statx</c>, which is the same on every architecture.</summary>
-    [StructLayout(LayoutKind.Explicit, Size = 256)]
-    private readonly record struct Status(
-        [field: FieldOffset(0)] uint Mask, [field: FieldOffset(16)] uint Links, [field: FieldOffset(20)] uint User,
-        [field: FieldOffset(24)] uint Group, [field: FieldOffset(28)] ushort Mode, [field: FieldOffset(80)] long Born,
-        [field: FieldOffset(112)] long Modified);
+    private static uint? UserOf(string path, bool followsLink)
+    {
+        using PinnedEntry? entry = PinnedEntry.Open(path, followsLink);
+        return entry?.User;
+    }
 
-#pragma warning disable IDE1006 // The names are the platform's.
-    [DllImport("libc", CharSet = CharSet.Ansi, BestFitMapping = false, ThrowOnUnmappableChar = true)]
-    private static extern int open([MarshalAs(UnmanagedType.LPUTF8Str)] string path, int flags);
+    private static string Full(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
 
-    [DllImport("libc")]
-    private static extern int statx(SafeFileHandle handle, byte[] path, int flags, uint mask, out Status status);
-
-    [DllImport("libc")]
-    private static extern int fchownat(SafeFileHandle handle, byte[] path, uint user, uint group, int flags);
-#pragma warning restore IDE1006
+    private static DirectoryNotFoundException NoFolder(string path) =>
+        new($"Could not find a part of the path '{path}'.");
 }

@@ -7,23 +7,28 @@ namespace Blockchain.Host.Files;
 /// <summary>Files that only their owner can read: keys, tokens, invitations, and what somebody typed.</summary>
 public static class PrivateFile
 {
+    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
     /// <summary>Makes such a file, in the place of one that is there, and opens it for writing.</summary>
     public static FileStream Create(string path)
     {
         // Who could open the one before shall not read this one.
-        File.Delete(path);
+        FolderOwner.Delete(path);
         if (OperatingSystem.IsWindows())
         {
             return CreateOnWindows(path);
         }
 
-        return new FileStream(path, new FileStreamOptions
-        {
-            Mode = FileMode.CreateNew,
-            Access = FileAccess.Write,
-            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-        });
+        return FolderOwner.Open(path, FileMode.CreateNew, OpenOnUnix, OwnerOnly);
     }
+
+    [UnsupportedOSPlatform("windows")]
+    private static FileStream OpenOnUnix(string path, FileMode mode) => new(path, new FileStreamOptions
+    {
+        Mode = mode,
+        Access = FileAccess.Write,
+        UnixCreateMode = mode == FileMode.CreateNew ? OwnerOnly : null,
+    });
 
     // What the folder grants to others does not hold for the file.
     [SupportedOSPlatform("windows")]

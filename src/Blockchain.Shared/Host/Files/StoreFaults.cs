@@ -26,6 +26,7 @@ public static class StoreFaults
     {
         string cause = fault switch
         {
+            UntrustedPathException => fault.Message,
             UnauthorizedAccessException when platform == OSPlatform.Windows =>
                 $"{path} cannot be written: access is denied. Close any program that has it open, fix the "
                     + "permissions, or specify another data folder.",

@@ -166,10 +166,14 @@ internal sealed class WalletCheck(string folder, Func<Uri, INodeApi> connect, Ti
     {
         try
         {
-            Directory.CreateDirectory(folder);
+            FolderOwner.CreateFolder(folder);
             string temporary = $"{file}.{Environment.ProcessId}.new";
-            File.WriteAllBytes(temporary, headers.ToBytes());
-            SharingRetry.Default.Run(() => File.Move(temporary, file, overwrite: true));
+            using (FileStream stream = FolderOwner.Create(temporary))
+            {
+                stream.Write(headers.ToBytes());
+            }
+
+            SharingRetry.Default.Run(() => FolderOwner.Move(temporary, file, overwrite: true));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -87,7 +87,7 @@ internal static class NetworkNumbers
 
     /// <summary>Remembers the numbers for the next start.</summary>
     public static void Remember(NodeOptions options) =>
-        File.WriteAllText(Path.Combine(options.Folder, FileName), Genesis.TextOf(options.Parameters));
+        FolderOwner.WriteText(Path.Combine(options.Folder, FileName), Genesis.TextOf(options.Parameters));
 
     /// <summary>Name of the network that a folder was made for; null when it has none yet.</summary>
     public static string? NameIn(string folder) => Remembered(folder)?.Name;
@@ -173,7 +173,7 @@ internal static class NetworkNumbers
         }
 
         // The file goes first: after a crash, the database alone identifies the network.
-        File.Delete(Path.Combine(folder, FileName));
+        FolderOwner.Delete(Path.Combine(folder, FileName));
         tell($"this node had default consensus parameters and no blocks, so it adopts those chosen for the network "
             + $"'{chosen.Name}': {DifferenceOf(chosen, stored)}.");
         foreach (TransactionId id in store.ForgetNetwork())

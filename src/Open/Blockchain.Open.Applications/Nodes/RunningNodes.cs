@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
+using Blockchain.Host.Files;
 
 namespace Blockchain.Open.Applications.Nodes;
 
@@ -23,7 +24,7 @@ internal sealed class RunningNodes(string folder)
     public static IDisposable Tell(string node, Uri listening)
     {
         string path = Path.Combine(node, FileName);
-        File.WriteAllText(path, ReachedHere(listening).GetLeftPart(UriPartial.Authority));
+        FolderOwner.WriteText(path, ReachedHere(listening).GetLeftPart(UriPartial.Authority));
         return new Announcement(path);
     }
 
@@ -113,7 +114,7 @@ internal sealed class RunningNodes(string folder)
         {
             try
             {
-                File.Delete(path);
+                FolderOwner.Delete(path);
             }
             catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
             {

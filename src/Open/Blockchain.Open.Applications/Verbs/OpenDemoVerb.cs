@@ -3,6 +3,7 @@ using System.Globalization;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Blockchain.Host.Terminal;
 using Blockchain.Open.Applications.Demo;
 using Blockchain.Open.Applications.Voting;
@@ -71,6 +72,7 @@ internal static class OpenDemoVerb
         settings.ThrowIfFaulty();
         if (data is not null)
         {
+            FolderOwner.Register(data);
             return await RunAsync(context, options with { Data = Path.GetFullPath(data) });
         }
 

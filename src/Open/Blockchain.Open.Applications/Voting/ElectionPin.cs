@@ -22,7 +22,7 @@ internal sealed class ElectionPin(string data, string name, string? given)
         string file = FileOf(network);
         try
         {
-            Directory.CreateDirectory(Path.GetDirectoryName(file)!);
+            FolderOwner.CreateFolder(Path.GetDirectoryName(file)!);
             DurableFile.Replace(file, Encoding.ASCII.GetBytes(id));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or StoreFaultException)

@@ -27,7 +27,7 @@ internal sealed class ConfirmedLog(string data, Action<string> warn)
     /// <param name="topic">The wallet, election or other subject whose commands check it.</param>
     public void Add(BlockHash network, string topic, Transaction transaction, int height) => Attempt(() =>
     {
-        string file = Path.Combine(Directory.CreateDirectory(FolderOf(network, topic)).FullName, $"{transaction.Id}");
+        string file = Path.Combine(FolderOwner.CreateFolder(FolderOf(network, topic)).FullName, $"{transaction.Id}");
         if (!File.Exists(file))
         {
             string text = $"{height} {Convert.ToHexStringLower(transaction.Canonical.Span)}";
@@ -90,7 +90,7 @@ internal sealed class ConfirmedLog(string data, Action<string> warn)
         _reported.Add((entry.Id, isDropped));
         if (isDropped)
         {
-            Attempt(() => File.Delete(entry.File));
+            Attempt(() => FolderOwner.Delete(entry.File));
         }
     }
 
@@ -112,7 +112,7 @@ internal sealed class ConfirmedLog(string data, Action<string> warn)
         }
 
         Entry[] ordered = [.. entries.OrderBy(entry => entry.Height)];
-        Attempt(() => ordered.SkipLast(Capacity).ToList().ForEach(entry => File.Delete(entry.File)));
+        Attempt(() => ordered.SkipLast(Capacity).ToList().ForEach(entry => FolderOwner.Delete(entry.File)));
         return [.. ordered.TakeLast(Capacity)];
     }
 

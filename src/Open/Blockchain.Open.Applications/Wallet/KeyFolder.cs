@@ -31,7 +31,7 @@ internal sealed class KeyFolder(string folder, string kind)
         string temporary = $"{path}.{Guid.NewGuid():n}.new";
         try
         {
-            Directory.CreateDirectory(folder);
+            FolderOwner.CreateFolder(folder);
             using (FileStream stream = PrivateFile.Create(temporary))
             {
                 stream.Write(KeyFileText.Write(file));
@@ -40,12 +40,12 @@ internal sealed class KeyFolder(string folder, string kind)
 
             // On Unix, File.Move checks for the target and then renames, so two processes could both succeed.
             using FileStream exclusive = Lock($"{path}.lock");
-            SharingRetry.Default.Run(() => File.Move(temporary, path, overwrite: false));
+            SharingRetry.Default.Run(() => FolderOwner.Move(temporary, path, overwrite: false));
             DurableFile.FlushRename(path, SharingRetry.Default);
         }
         catch (IOException) when (File.Exists(path))
         {
-            File.Delete(temporary);
+            FolderOwner.Delete(temporary);
             throw Exists(name);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
@@ -115,8 +115,10 @@ internal sealed class KeyFolder(string folder, string kind)
         SpinWait.SpinUntil(TryOpen, TimeSpan.FromSeconds(2));
         return file ?? Open();
 
-        FileStream Open() =>
-            new(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None, 0, FileOptions.DeleteOnClose);
+        // DeleteOnClose goes by the path, which is not safe to use where it is guarded.
+        FileStream Open() => FolderOwner.Guards(path)
+            ? FolderOwner.Open(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None)
+            : new(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None, 0, FileOptions.DeleteOnClose);
 
         bool TryOpen()
         {

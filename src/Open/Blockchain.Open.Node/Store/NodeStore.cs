@@ -48,6 +48,7 @@ public sealed class NodeStore : INodeStore
         try
         {
             string path = Path.Combine(folder, FileName);
+            FolderOwner.PrepareDatabase(path, isWritten: true);
             connection = new SqliteConnection(new SqliteConnectionStringBuilder
             {
                 DataSource = path,
@@ -161,7 +162,7 @@ public sealed class NodeStore : INodeStore
         connection.Open();
         Execute(connection, "PRAGMA locking_mode=EXCLUSIVE");
         CheckFormat(connection, path);
-        File.Delete(SealOf(path));
+        FolderOwner.Delete(SealOf(path));
         Execute(connection, "PRAGMA journal_mode=WAL");
         Execute(connection, "PRAGMA synchronous=FULL");
         Execute(connection, "PRAGMA fullfsync=1");

@@ -43,6 +43,7 @@ public sealed class StoppedNode : IDisposable
         }
 
         string path = Path.Combine(folder, NodeStore.FileName);
+        FolderOwner.PrepareDatabase(path, isWritten: false);
         StoppedNode node = new(path, new FileInfo(path + "-wal") is { Exists: true, Length: > 0 });
         try
         {
