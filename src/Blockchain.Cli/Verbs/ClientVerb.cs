@@ -5,6 +5,7 @@ using Blockchain.Client.Service;
 using Blockchain.Commands;
 using Blockchain.Commands.Processes;
 using Blockchain.Commands.Settings;
+using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Keys;
@@ -145,7 +146,7 @@ public static class ClientVerb
             : host.Service.Trace.PrintAsync(Console.Error.WriteLine, CancellationToken.None);
         int? result = await BlockedOutput.RunAsync(
             () => manner.Stay
-                ? StayAsync(host, manner.Json, ended.Token)
+                ? StayAsync(host, manner, ended.Token)
                 : script?.RunOnAsync(host.Session, ended.Token)
                     ?? PromptAsync(host.Session, Path.Combine(options.DataDirectory, "history"), ended.Token),
             context.Stopping);
@@ -210,19 +211,19 @@ public static class ClientVerb
     }
 
     /// <summary>Keeps the chain and takes part in the agreement until told to stop.</summary>
-    private static async Task<int> StayAsync(ClientHost host, bool asJson, CancellationToken cancellation)
+    private static async Task<int> StayAsync(ClientHost host, ClientManner manner, CancellationToken cancellation)
     {
         using Broadcast<ClientEvent>.Listener events = host.Session.Events.Follow(IsReported);
         string address = host.Address.GetLeftPart(UriPartial.Authority);
         string name = host.Name;
-        Console.Out.WriteLine(asJson
+        Console.Out.WriteLine(manner.Json
             ? $"{{\"event\":\"listening\",\"address\":\"{address}\",\"name\":\"{name}\"}}"
             : $"client {name} at {address}");
         try
         {
             await foreach (ClientEvent happened in events.Reader.ReadAllAsync(cancellation))
             {
-                await JudgeAsync(happened, host.Session, asJson);
+                await JudgeAsync(happened, host.Session, manner);
             }
         }
         catch (OperationCanceledException)
@@ -238,11 +239,14 @@ public static class ClientVerb
         is ClientEvent.Installed or ClientEvent.Following or ClientEvent.BankUnreachable or ClientEvent.Held;
 
     /// <summary>A service has nobody who could do something about these; whoever starts it shall see its end.</summary>
-    private static async Task JudgeAsync(ClientEvent happened, IClientSession session, bool asJson)
+    private static async Task JudgeAsync(ClientEvent happened, IClientSession session, ClientManner manner)
     {
+        bool asJson = manner.Json;
         if ((asJson ? StopReason.Of(happened) : StopReason.Of(happened, session)) is { } stopped)
         {
-            throw new CliException(stopped.Exit, stopped.Lines[0]);
+            bool isSuspended =
+                happened is ClientEvent.JoinRefused { Reason: JoinRefusal.Suspended or JoinRefusal.Revoked };
+            throw new CliException(isSuspended ? manner.SuspendedExit : stopped.Exit, stopped.Lines[0]);
         }
 
         switch (happened)
