@@ -43,7 +43,8 @@ public sealed class SharingRetryTests
     [Fact]
     public void Every_rename_is_retried() =>
         Repository.Files("src", "*.cs").Where(path => !path.StartsWith("src/Blockchain.Lab/", StringComparison.Ordinal))
+            .Where(path => Path.GetFileName(path) != "FolderOwner.cs")
             .SelectMany(path => File.ReadLines(Repository.PathOf(path)))
-            .Where(line => Regex.IsMatch(line, @"\b(File|Directory)\.Move\("))
+            .Where(line => Regex.IsMatch(line, @"\b(File|Directory|FolderOwner)\.Move(Folder)?\("))
             .Should().NotBeEmpty().And.OnlyContain(line => line.Contains(".Run(() => "));
 }
