@@ -83,7 +83,7 @@ public static class BankStandby
         ThreadPool.SetMinThreads(LeastThreads, LeastThreads);
         LedgerFolder folder = new(options.Folder);
         folder.EnsureNoInterruptedRestore();
-        Directory.CreateDirectory(folder.Path);
+        FolderOwner.CreateFolder(folder.Path);
         PostgresAddress address = options.Store!;
 
         // Not --advertise: the banks of one ledger may have one name for their clients.

@@ -11,7 +11,7 @@ public sealed class DataFileTests
 
     // These write only to folders that the user names, or are themselves the exception for an unguarded path.
     private const string Exempt = @"Blockchain\.Lab[/\\]|[/\\](Lab\w+|Soak\w+|ExportedGradebook|VersionedSite"
-        + @"|ClientExport|LessonSite|FolderOwner|KeyFolder|BankStandby)\.cs$";
+        + @"|ClientExport|LessonSite|FolderOwner|KeyFolder)\.cs$";
 
     [Fact]
     public void Only_FolderOwner_writes_to_a_data_folder() =>
