@@ -17,7 +17,7 @@ internal static class BankKeys
     {
         if (Array.Find([folder.Key, folder.FirstKey], File.Exists) is { } known)
         {
-            return Load(known);
+            return Load(known, isCopied: known == folder.FirstKey);
         }
 
         return isNew ? KeyPair.Create() : throw Missing(folder);
@@ -45,7 +45,7 @@ internal static class BankKeys
         // A key that is there belongs to the ledger: it was checked, and may have come from a backup.
         if (!File.Exists(folder.Key))
         {
-            DurableFile.Replace(folder.Key, File.ReadAllBytes(folder.FirstKey), isPrivate: true);
+            DurableFile.Replace(folder.Key, FolderOwner.ReadToCopy(folder.FirstKey), isPrivate: true);
         }
 
         FolderOwner.Delete(folder.FirstKey);
@@ -67,11 +67,12 @@ internal static class BankKeys
         $"{folder.Key} is missing, and the ledger is bound to it. Restore it from a backup, or copy it from the other "
             + "bank of this ledger.");
 
-    private static KeyPair Load(string path)
+    private static KeyPair Load(string path, bool isCopied)
     {
         try
         {
-            return KeyPair.Load(File.ReadAllText(path));
+            return KeyPair.Load(
+                isCopied ? Encoding.ASCII.GetString(FolderOwner.ReadToCopy(path)) : File.ReadAllText(path));
         }
         catch (FormatFaultException fault)
         {

@@ -6,6 +6,7 @@ using System.Text.Json;
 using Blockchain.Bank.Web;
 using Blockchain.Client.Service;
 using Blockchain.Commands.Processes;
+using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
@@ -224,8 +225,8 @@ internal sealed class DemoNetwork : IAsyncDisposable
 
     private async Task LaunchBankAsync(int port, CancellationToken cancellation)
     {
-        // The children trust their data folder, which may be inside this process's.
-        FolderOwner.CreateFolder(_options.Data);
+        // The children trust their data folder, which may be inside this process's, and would race to create this one.
+        FolderOwner.CreateFolder(new DataFolders(_options.Data).Clients);
         _bank = ChildProcess.Start(
             "the bank",
             [

@@ -3,6 +3,7 @@ using Blockchain.Bank.Web;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Core.Bytes;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 
@@ -38,7 +39,7 @@ internal static class ClientExport
         // A site that was exported earlier already names the listener.
         config = config with { Api = config.Api ?? origin, IsClass = false };
         VersionedSite.Copy(source, folder);
-        File.WriteAllText(
+        FolderOwner.WriteText(
             Path.Join(folder, WebRoutes.Config), JsonSerializer.Serialize(config, WebJson.Default.ClientConfig));
         Console.Out.WriteLine($"Exported the browser client to {folder}");
         Console.Out.WriteLine("Serve it at the root of a site of its own, and start the bank with --web-origin SITE.");

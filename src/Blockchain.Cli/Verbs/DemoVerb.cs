@@ -6,6 +6,7 @@ using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Blockchain.Web;
 
 namespace Blockchain.Cli.Verbs;
@@ -72,6 +73,7 @@ public static class DemoVerb
         settings.ThrowIfFaulty();
         if (data is not null)
         {
+            FolderOwner.Register(data);
             return await RunAsync(context, options with { Data = Path.GetFullPath(data) });
         }
 
@@ -82,7 +84,7 @@ public static class DemoVerb
         }
         finally
         {
-            temporary.Delete(recursive: true);
+            FolderOwner.DeleteFolder(temporary.FullName, recursive: true);
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Blockchain.Core.Bytes;
+using Blockchain.Host.Files;
 
 namespace Blockchain.Cli.Verbs;
 
@@ -22,14 +23,16 @@ internal static partial class VersionedSite
             each => Path.GetExtension(each) is not (".br" or ".gz") || !HasUrls(each[..^3])))
         {
             (string original, string copy) = (Path.Combine(source, name), Path.Combine(target, name));
-            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            FolderOwner.CreateFolder(Path.GetDirectoryName(copy)!);
             if (HasUrls(name))
             {
-                File.WriteAllText(copy, QuotedUrl().Replace(File.ReadAllText(original), $"$&?v={$"{version}"[..16]}"));
+                string text = QuotedUrl().Replace(File.ReadAllText(original), $"$&?v={$"{version}"[..16]}");
+                FolderOwner.WriteText(copy, text);
             }
             else
             {
-                File.Copy(original, copy);
+                using FileStream file = FolderOwner.Create(copy);
+                file.Write(File.ReadAllBytes(original));
             }
         }
     }

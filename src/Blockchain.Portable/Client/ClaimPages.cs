@@ -29,7 +29,7 @@ internal sealed class ClaimPages(string folder)
                 // The data folder may be one in which the user has other downloads.
                 if ((current is null || claim.Name != NameOf(current)) && claim.GetFiles("0.page").Length > 0)
                 {
-                    claim.Delete(recursive: true);
+                    FolderOwner.DeleteFolder(claim.FullName, recursive: true);
                 }
             }
         }

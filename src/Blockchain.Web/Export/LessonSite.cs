@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using Blockchain.Host.Files;
 using Blockchain.Simulator.Lessons;
 using Blockchain.Web.Worlds;
 
@@ -22,7 +23,7 @@ public static class LessonSite
             throw new IOException($"{index} already exists and is not a lesson export. Choose another folder.");
         }
 
-        Directory.CreateDirectory(folder);
+        FolderOwner.CreateFolder(folder);
         foreach ((int position, Lesson lesson) in Lesson.All.Index())
         {
             JsonObject content = StandalonePage.Content(
@@ -30,10 +31,10 @@ public static class LessonSite
             content["lesson"] = JsonSerializer.SerializeToNode(LessonDto.From(lesson), LessonJson.Default.LessonDto);
             content["script"] = lesson.Text;
             content["next"] = Lesson.All[(position + 1) % Lesson.All.Count].Name;
-            File.WriteAllText(Path.Combine(folder, $"{lesson.Name}.html"), StandalonePage.Render(content));
+            FolderOwner.WriteText(Path.Combine(folder, $"{lesson.Name}.html"), StandalonePage.Render(content));
         }
 
-        File.WriteAllText(index, $"""
+        FolderOwner.WriteText(index, $"""
             <!doctype html>
             <html lang="en">
             <meta charset="utf-8">

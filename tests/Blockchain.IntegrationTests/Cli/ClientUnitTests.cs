@@ -29,6 +29,7 @@ public sealed class ClientUnitTests
 
         locked.ExitCode.Should().Be(1);
         final.Should().Contain($"{suspended.ExitCode}").And.NotContain("1");
+        (await ProcessRunner.RunAsync(data, service)).ExitCode.Should().Be(suspended.ExitCode, "a reboot starts it");
         (await ProcessRunner.RunAsync(data, [.. alice, "--stay"])).ExitCode.Should().Be(1, "that is the default");
     }
 }

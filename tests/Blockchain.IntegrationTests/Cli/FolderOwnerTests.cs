@@ -47,6 +47,9 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
         await RunAsync("verify", "bank", "alice");
         await RunAsync("export", "bank", "--output", _outside.Sub("ledger.jsonl"));
         await RunAsync("fresh");
+        await ServiceUser.ShellAsync(_data, $"ln -s {_outside.Path} linked");
+        (await ProcessRunner.RunAsync(_data, "restore", _data.Sub("linked", "backup"))).Errors.Should().Contain("link");
+        Directory.Exists(_data.Sub("bank")).Should().BeFalse("a restore is refused before it writes");
         await RunAsync("restore", backup);
         await RunAsync("restore", _outside.Sub("alice"), "--name", "alice");
         await (await StartBankAsync()).DisposeAsync();
@@ -93,12 +96,13 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
         await ServiceUser.ShellAsync(_outside, "touch empty && echo private >secret");
         await ServiceUser.ShellAsync(_data, $"mkdir bank && chown {Owner} bank");
         foreach ((string plant, string name) in ((string, string)[])
-            [("ln -s missing", "lock"), ("ln -s empty", "ledger.db"), ("ln secret", "ledger.db-wal")])
+            [("ln -s missing", "lock"), ("ln -s empty", "ledger.db"), ("ln secret", "ledger.db-wal"),
+                ("ln -s secret", "bank.first.key")])
         {
             await PlantAsync(plant, name);
             RunResult refused = await ProcessRunner.RunAsync(_data, Bank);
             refused.ExitCode.Should().Be(1, refused.ToString());
-            refused.Errors.Should().Contain(_data.Sub("bank", name));
+            refused.Errors.Should().Contain(_data.Sub("bank", name)).And.MatchRegex("is a link|another owner");
             File.Delete(_data.Sub("bank", name));
         }
 

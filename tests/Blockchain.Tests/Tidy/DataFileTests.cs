@@ -7,11 +7,11 @@ public sealed class DataFileTests
 {
     private const string DirectWrite = @"\bFile\.(Append|Copy|Create|Delete|Move|OpenWrite|Replace|Write)"
         + @"|\bDirectory\.(CreateDirectory|Delete|Move)\b|\.CreateSubdirectory\(|new StreamWriter\(\w+[,)]"
-        + @"|(new|new FileStream|File\.Open|File\.OpenHandle)\(\s*\w+, FileMode\.(?!Open\b)";
+        + @"|\.Delete\(recursive|(new|new FileStream|File\.Open|File\.OpenHandle)\(\s*\w+, FileMode\.(?!Open\b)";
 
     // These write only to folders that the user names, or are themselves the exception for an unguarded path.
-    private const string Exempt = @"Blockchain\.Lab[/\\]|[/\\](Lab\w+|Soak\w+|ExportedGradebook|VersionedSite"
-        + @"|ClientExport|LessonSite|FolderOwner|KeyFolder)\.cs$";
+    private const string Exempt = @"Blockchain\.Lab[/\\]|[/\\](Lab\w+|Soak\w+|ExportedGradebook"
+        + @"|FolderOwner|KeyFolder)\.cs$";
 
     [Fact]
     public void Only_FolderOwner_writes_to_a_data_folder() =>

@@ -77,11 +77,7 @@ internal static class BackupFolder
     {
         if (File.Exists(source) && !File.Exists(target))
         {
-            // A copy that goes to the folder's owner must not reveal what a link leads to.
-            byte[] secret = FolderOwner.Guards(target)
-                ? FolderOwner.Open(source, FileMode.Open, static (file, _) => File.ReadAllBytes(file))
-                : File.ReadAllBytes(source);
-            DurableFile.Replace(target, secret, isPrivate: true);
+            DurableFile.Replace(target, ReadSecret(source, target), isPrivate: true);
         }
     }
 
@@ -92,6 +88,12 @@ internal static class BackupFolder
         {
             throw WouldOverwrite(target);
         }
+
+        if (File.Exists(source) && !File.Exists(target))
+        {
+            // A link that root refuses must stop a restore before it has written anything.
+            ReadSecret(source, target);
+        }
     }
 
     /// <summary>The error for a restore that finds a file in its way.</summary>
@@ -99,6 +101,9 @@ internal static class BackupFolder
         ExitCode.Failed,
         $"{file} exists, and restore never overwrites data. Move {Path.GetDirectoryName(file)} aside, or choose "
             + "another folder with --data.");
+
+    private static byte[] ReadSecret(string source, string target) =>
+        FolderOwner.Guards(target) ? FolderOwner.ReadToCopy(source) : File.ReadAllBytes(source);
 
     private static void Restrict(string path, UnixFileMode mode)
     {

@@ -258,20 +258,20 @@ public sealed class ClientFolder : IDisposable
     /// <summary>Ends a rotation without destroying its key, which another copy of the ledger may hold.</summary>
     internal void SetNextKeysAside()
     {
-        byte[] key = System.IO.File.ReadAllBytes(File(NextKeyName));
+        byte[] key = FolderOwner.ReadToCopy(File(NextKeyName));
         DurableFile.Replace(File($"key.refused-{Incarnation}.pem"), key, isPrivate: true);
         DropNextKeys();
     }
 
     internal void KeepPreviousKeys() => DurableFile.Replace(
-        File($"key.previous-{Incarnation}.pem"), System.IO.File.ReadAllBytes(File(KeyName)), isPrivate: true);
+        File($"key.previous-{Incarnation}.pem"), FolderOwner.ReadToCopy(File(KeyName)), isPrivate: true);
 
     /// <summary>The bank has taken the next key: from here on it is the client's.</summary>
     /// <exception cref="StoreFaultException">The disk is full or broken.</exception>
     public void AdoptNextKeys()
     {
         string path = File(NextKeyName);
-        DurableFile.Replace(File(KeyName), System.IO.File.ReadAllBytes(path), isPrivate: true);
+        DurableFile.Replace(File(KeyName), FolderOwner.ReadToCopy(path), isPrivate: true);
         DropNextKeys();
     }
 

@@ -70,6 +70,10 @@ internal static class FolderOwner
         writer.Write(text);
     }
 
+    /// <summary>Reads a file whose copy will go to the folder's owner, who must not get what a link leads to.</summary>
+    public static byte[] ReadToCopy(string path) =>
+        Open(path, FileMode.Open, static (file, _) => File.ReadAllBytes(file));
+
     /// <summary>Creates a folder and its missing parents.</summary>
     public static DirectoryInfo CreateFolder(string path, UnixFileMode? permissions = null)
     {
@@ -91,9 +95,9 @@ internal static class FolderOwner
         }
 
         // mkdir returns no descriptor, so the owner may have swapped the folder. An empty one gives nothing away.
-        if (isNew && !Directory.EnumerateFileSystemEntries(folder.Path).Any())
+        if (isNew)
         {
-            HandOver(folder, parent, path);
+            HandOver(folder, parent, path, isOurs: !Directory.EnumerateFileSystemEntries(folder.Path).Any());
         }
 
         return new DirectoryInfo(path);
@@ -101,8 +105,25 @@ internal static class FolderOwner
 
     public static void Delete(string path) => InParent(path, File.Delete);
 
-    public static void DeleteFolder(string path, bool recursive) =>
-        InParent(path, folder => Directory.Delete(folder, recursive));
+    public static void DeleteFolder(string path, bool recursive)
+    {
+        // Directory.Delete descends by path, so it would follow a link that replaces a folder meanwhile.
+        bool descends = recursive && Guards(path);
+        DirectoryInfo top = new(path);
+        foreach (FileSystemInfo entry in descends && top.LinkTarget is null ? top.GetFileSystemInfos() : [])
+        {
+            if (entry is DirectoryInfo { LinkTarget: null })
+            {
+                DeleteFolder(entry.FullName, recursive: true);
+            }
+            else
+            {
+                Delete(entry.FullName);
+            }
+        }
+
+        InParent(path, folder => Directory.Delete(folder, recursive && !descends));
+    }
 
     public static void Move(string from, string to, bool overwrite) =>
         InParent(from, source => InParent(to, target => File.Move(source, target, overwrite)));
@@ -159,13 +180,13 @@ internal static class FolderOwner
 
         entry.Dispose();
         throw new UntrustedPathException(
-            $"{path} is a link in another user's data folder, so root does not write through it. Run the command as "
-                + "that user, or replace the link with its target or a bind mount.");
+            $"{path} is a link in another user's data folder, so root does not follow it. Run the command as that "
+                + "user, name the link's target, or replace the link with a bind mount.");
     }
 
-    private static void HandOver(PinnedEntry created, PinnedEntry parent, string path)
+    private static void HandOver(PinnedEntry created, PinnedEntry parent, string path, bool isOurs = true)
     {
-        if (created.User == 0 && parent.User != 0 && !created.TryCopyOwner(parent))
+        if (created.User == 0 && parent.User != 0 && !(isOurs && created.TryCopyOwner(parent)))
         {
             Console.Error.WriteLine(
                 $"warning: {path} could not be given to the data folder's owner. Use chown to do that.");

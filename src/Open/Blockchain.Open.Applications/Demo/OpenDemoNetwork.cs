@@ -3,6 +3,7 @@ using System.Text.Json;
 using Blockchain.Commands.Processes;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Blockchain.Open.Applications.Oracle;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Proof;
@@ -116,6 +117,9 @@ internal sealed class OpenDemoNetwork : IAsyncDisposable
         // The blocks of the slow node mostly come too late, so that those of the others must be enough.
         double hashes = WorkRate.Measure(NodeCount) * (NodeCount - 1) / NodeCount * _options.Spacing.TotalSeconds;
         CompactTarget bits = WorkRate.TargetOf(hashes, NetworkParameters.Open(Name).Limit);
+
+        // Nodes that raced to create it could leave it to root.
+        FolderOwner.CreateFolder(new DataFolders(_options.Data).Nodes);
         _nodeProcesses.AddRange(Enumerable.Range(0, NodeCount).Select(index => StartNode(index, bits)));
         foreach (ChildProcess process in _nodeProcesses)
         {

@@ -83,7 +83,7 @@ internal static class OpenDemoVerb
         }
         finally
         {
-            temporary.Delete(recursive: true);
+            FolderOwner.DeleteFolder(temporary.FullName, recursive: true);
         }
     }
 
