@@ -26,7 +26,7 @@ internal sealed class ConnectionWarnings(
     private bool MayUseTls => settings.SslMode != SslMode.Disable && !servers.All(server => server.IsSocket);
 
     public IEnumerable<string> Find() =>
-        [.. Encryption(), .. Variables(), .. Certificates(), .. ChannelBindings(), .. SharedSecrets()];
+        [.. Encryption(), .. Variables(), .. Certificates(), .. ChannelBindings(), .. Secrets()];
 
     // Npgsql's default accepts any certificate and falls back to plain text.
     private IEnumerable<string> Encryption()
@@ -75,9 +75,10 @@ internal sealed class ConnectionWarnings(
         {
             yield return $"{check} is ignored, because this SSL mode accepts any certificate. Use sslmode=verify-full.";
         }
-        else if (check == root && !environment.HasHome)
+        else if (settings is { SslMode: SslMode.VerifyCA, RootCertificate: null }
+            && environment["PGSSLROOTCERT"] is null && !File.Exists(root))
         {
-            yield return $"{root} is ignored, because HOME is not set.";
+            yield return "verify-ca without a root certificate accepts any public certificate. Use verify-full.";
         }
     }
 
@@ -110,23 +111,37 @@ internal sealed class ConnectionWarnings(
         }
     }
 
-    private IEnumerable<string> SharedSecrets()
+    private IEnumerable<string> Secrets()
     {
-        string key = settings.SslKey ?? environment["PGSSLKEY"] ?? environment.DefaultFile("postgresql.key");
-        string?[] files = [PasswordFile.For(settings, environment)?.Path, MayUseTls ? key : null];
+        PasswordFile? passwords = PasswordFile.For(settings, environment);
+        if (isLibpq && settings.Database is null && passwords is { IsEmpty: false }
+            && servers.Any(server => !server.EndsInPort && passwords.Find(server) is null))
+        {
+            yield return $"{passwords.Path} has no line for this database, so another one's password may be sent. "
+                + "Specify dbname.";
+        }
 
-        // systemd shares a credential with its service through an ACL, which shows in the group's bits.
-        return files.OfType<string>()
-            .Where(file => IsShared(file) && Path.GetDirectoryName(file) != environment["CREDENTIALS_DIRECTORY"])
-            .Select(file => $"other users can access {file}. Restrict it with chmod 600.");
+        // libpq lets a group read a key, which is how root shares one with a service.
+        string key = settings.SslKey ?? environment["PGSSLKEY"] ?? environment.DefaultFile("postgresql.key");
+        (string? Path, UnixFileMode Forbidden)[] files =
+            [(passwords?.Path, Shared), (MayUseTls ? key : null, Shared & ~UnixFileMode.GroupRead)];
+        foreach ((string? file, UnixFileMode forbidden) in files)
+        {
+            // systemd shares a credential with its service through an ACL, which shows in the group's bits.
+            if (file is not null && Allows(file, forbidden)
+                && Path.GetDirectoryName(file) != environment["CREDENTIALS_DIRECTORY"])
+            {
+                yield return $"other users can access {file}. Restrict it with chmod 600.";
+            }
+        }
     }
 
-    private static bool IsShared(string file)
+    private static bool Allows(string file, UnixFileMode mode)
     {
         try
         {
             return !OperatingSystem.IsWindows() && new FileInfo(file) is { Exists: true, Length: > 0 }
-                && (File.GetUnixFileMode(file) & Shared) != 0;
+                && (File.GetUnixFileMode(file) & mode) != 0;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
         {

@@ -22,7 +22,7 @@ internal sealed partial record DatabaseServer(string Host, string Port = "")
         || Host.Split(':')[0].Equals("localhost", StringComparison.OrdinalIgnoreCase)
         || (IPEndPoint.TryParse(Host, out IPEndPoint? endpoint) && IPAddress.IsLoopback(endpoint.Address));
 
-    public bool EndsInPort => Port == "" && HostAndPort().IsMatch(Host) && !(IsSocket && Directory.Exists(Host));
+    public bool EndsInPort => Port == "" && HostAndPort().IsMatch(Host);
 
     public override string ToString() => Port switch
     {

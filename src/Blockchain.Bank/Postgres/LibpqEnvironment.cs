@@ -4,16 +4,10 @@ namespace Blockchain.Bank.Postgres;
 /// <param name="variable">Returns a variable, or null.</param>
 internal sealed class LibpqEnvironment(Func<string, string?> variable)
 {
-    /// <summary>Whether Npgsql finds the default files. Unlike libpq, it does not consult the user database.</summary>
-    public bool HasHome => this[HomeVariable] is not null;
-
     public string DefaultPasswordFile =>
         OperatingSystem.IsWindows() ? DefaultFile("pgpass.conf") : Path.Combine(Home, ".pgpass");
 
-    private static string HomeVariable => OperatingSystem.IsWindows() ? "APPDATA" : "HOME";
-
-    private string Home => this[HomeVariable] ?? Environment.GetFolderPath(
-        Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify);
+    private string Home => this[OperatingSystem.IsWindows() ? "APPDATA" : "HOME"] ?? "/";
 
     /// <summary>Null if the variable is unset or empty.</summary>
     public string? this[string name] => variable(name) is { Length: > 0 } value ? value : null;

@@ -96,7 +96,7 @@ internal static partial class LibpqSettings
         Dictionary<string, string> given, LibpqEnvironment environment, List<string> warnings)
     {
         string root = given.GetValueOrDefault("sslrootcert", "");
-        bool hasDefaultRoot = environment.HasHome && File.Exists(environment.DefaultFile("root.crt"));
+        bool hasDefaultRoot = File.Exists(environment.DefaultFile("root.crt"));
         if (root == "system" && (hasDefaultRoot || environment["PGSSLROOTCERT"] is not null))
         {
             warnings.Add("sslrootcert=system is ignored, because PGSSLROOTCERT or root.crt takes precedence.");

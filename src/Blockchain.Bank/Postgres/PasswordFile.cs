@@ -7,6 +7,8 @@ namespace Blockchain.Bank.Postgres;
 /// malformed line, and lets an omitted database match any line.</summary>
 internal sealed record PasswordFile(string Path, string Database, string User)
 {
+    public bool IsEmpty => Read() is "";
+
     /// <returns>Null if the connection string or the environment has a password.</returns>
     public static PasswordFile? For(NpgsqlConnectionStringBuilder settings, LibpqEnvironment environment)
     {

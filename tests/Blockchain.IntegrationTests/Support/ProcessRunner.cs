@@ -86,6 +86,10 @@ public sealed class ProcessRunner : IAsyncDisposable
         start.Environment.Remove("BLOCKCHAIN_NATIVE");
         start.Environment["DOTNET_CLI_TELEMETRY_OPTOUT"] = "1";
 
+        // A developer's settings for PostgreSQL could lead to another server.
+        start.Environment.Keys.Where(name => name.StartsWith("PG", StringComparison.Ordinal)).ToList()
+            .ForEach(name => start.Environment.Remove(name));
+
         // These processes end before it pays to compile their code a second time, better: that takes a third of their
         // processor time, and what the runtime learns for it a fifth.
         start.Environment["DOTNET_TC_CallCountingDelayMs"] = "5000";

@@ -104,6 +104,7 @@ public sealed class ConnectionStringTests
     [Theory]
     [InlineData("Host=db1;SSL Mode=5", "", "'SSL Mode' is a number or a list, and is read as verify-full*")]
     [InlineData("Host=db1;sslmode=Allow,Prefer", "", "'SSL Mode' * read as require*")]
+    [InlineData("Host=db1;sslmode=verify-ca", "", "verify-ca without a root certificate*")]
     [InlineData("Host=/s;Require Auth=-1", "", "'Require Auth' contains a number*")]
     [InlineData("Host=/s;Channel Binding=Require", "", "'Channel Binding' is ignored*")]
     [InlineData("Host=db1;SSL Mode=Require;Root Certificate=ca", "", "'Root Certificate' is ignored*")]

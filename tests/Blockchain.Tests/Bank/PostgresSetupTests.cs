@@ -142,7 +142,7 @@ public sealed class PostgresSetupTests(PostgresFixture server)
     [InlineData("Host=db1;sslmode=prefer", false)]
     [InlineData("Host=localhost:5433,127.0.0.1,[::1]:5432,/run/postgresql", false)]
     public void A_remote_server_without_an_SSL_mode_gets_a_warning(string text, bool warns) =>
-        (PostgresAddress.Parse(text).Warning is not null).Should().Be(warns);
+        (PostgresAddress.Parse(text, new LibpqEnvironment(_ => null)).Warning is not null).Should().Be(warns);
 
     private static Task<PostgresLedgerStore> TakeAsync(string text) =>
         new PostgresStandby(PostgresAddress.Parse(text), "test", _ => { }, _ => { })
