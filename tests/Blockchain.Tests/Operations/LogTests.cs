@@ -93,6 +93,10 @@ public sealed class LogTests
             log.WriteFailure("too many connections", TimeProvider.System);
             log.WriteFailure("too many connections", TimeProvider.System);
             log.InvitationUnreadable("access is denied");
+            log.LedgerLost("another bank has taken the ledger over");
+            log.BlocksRewritten(3, 4);
+            log.SettingsRestored("'admin suspend bob'");
+            log.EntriesLost(1, "block 3");
         }
 
         return File.ReadAllLines(folder.File("log"));
