@@ -1,4 +1,5 @@
 using Blockchain.Bank.Store;
+using Blockchain.Host;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Bank.Admin;
@@ -30,11 +31,21 @@ internal static class LossCommands
             yield return $"lost       {lost.Length - MaxShown} more, which 'blockchain admin status --json' lists";
         }
 
-        yield return "next       repeat those that still apply, then run 'blockchain admin clear-losses'.";
+        yield return "next       repeat each one that you still want, and only once.";
+        yield return "next       'blockchain admin clear-losses' then clears this list.";
+        if (lost.Any(entry => entry.Block is not null))
+        {
+            yield return "warning    a client that holds a lost block will raise an ALARM.";
+        }
     }
 
     private static async Task<AdminReply> ClearAsync(IBankCommands bank, CancellationToken cancel)
     {
+        if ((await bank.GetStatusAsync(cancel)).Lost is null)
+        {
+            throw new CliException(ExitCode.Failed, "the active bank is older than 0.9.0, and keeps no such list.");
+        }
+
         ClearedLossesDto result = await bank.ClearLossesAsync(cancel);
         return result.Cleared is []
             ? new(result, "there are no losses to clear")

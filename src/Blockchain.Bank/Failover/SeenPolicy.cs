@@ -52,9 +52,11 @@ internal sealed class SeenPolicy(LossReports losses)
         // suspension, but not the resume after it, would restore the suspension.
         NeedsRewrite = StoredPolicy.Serialize(_known) != StoredPolicy.Serialize(stored);
 
-        // A bank older than 0.9.0 erases the changes, and lost blocks are then the only proof of a rollback.
-        bool IsProvenLost(string setting) =>
-            isComparable ? lost.Contains(setting) : lacksBlocks && PolicySettings.Restricts(known.Policy, setting);
+        // A bank older than 0.9.0 records no changes, so lost blocks are the only proof that its policy is lost. If one
+        // has erased the changes that this bank knew, it has served since, and may have taken a resume.
+        bool IsProvenLost(string setting) => isComparable
+            ? lost.Contains(setting)
+            : lacksBlocks && !known.IsOrdered && PolicySettings.Restricts(known.Policy, setting);
     }
 
     /// <summary>Writes the merged policy to a store that this bank holds and has just compared.</summary>
@@ -77,7 +79,7 @@ internal sealed class SeenPolicy(LossReports losses)
     {
         string id = known.Changes.LastOrDefault(change => change.Concerns(setting) && !stored.Includes(change))
             is { } lost ? $"{lost.Term}.{lost.Revision}.{setting}" : $"{Guid.NewGuid():N}";
-        string text = $"'{PolicySettings.Describe(known.Policy, setting)}' no longer applies. Repeat it, unless "
+        string text = $"'{PolicySettings.Describe(known.Policy, setting)}' is not in effect. Repeat it, unless "
             + $"'{PolicySettings.Describe(stored.Policy, setting)}' came later";
         losses.Add([new LostEntry(id, text)]);
     }

@@ -35,7 +35,9 @@ internal static class PostgresFaults
         CryptographicException or FileNotFoundException or DirectoryNotFoundException =>
             "Check the certificate, key and password files that the connection string or the environment names",
         PostgresException { SqlState: PostgresErrorCodes.InvalidCatalogName } => "Create it, or correct its name",
-        NpgsqlException cause when cause.SqlState == PostgresErrorCodes.InvalidPassword || IsPasswordMissing(cause) =>
+        var cause when IsPasswordMissing(cause) =>
+            "Set PGPASSWORD, or check that PGPASSFILE has a line HOST:PORT:DATABASE:USER:PASSWORD for this connection",
+        NpgsqlException { SqlState: PostgresErrorCodes.InvalidPassword } =>
             "Check the user name, and the password in PGPASSWORD, PGPASSFILE or the connection string",
         PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege } =>
             $"The role must own the database, or the schema and its tables: CREATE SCHEMA {schema} AUTHORIZATION ROLE",

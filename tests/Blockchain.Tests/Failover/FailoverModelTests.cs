@@ -21,7 +21,7 @@ public sealed class FailoverModelTests
         [
             "has written the lost blocks*", "cannot write the lost blocks*", "gives up the blocks*",
             "has restored settings*", "reports*alice receives*", "reports*too old to list*",
-            "reports*no longer applies*",
+            "reports*is not in effect*",
         ];
         foreach (string outcome in Seeds < 300 ? [] : outcomes)
         {

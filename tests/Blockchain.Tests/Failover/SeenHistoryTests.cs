@@ -173,7 +173,7 @@ public sealed class SeenHistoryTests
 
         (_second.IsActive, Policy.Suspended.Count).Should().Be((true, 0));
         Reports.Should().Equal(
-            "'admin suspend bob' no longer applies. Repeat it, unless 'admin resume bob' came later");
+            "'admin suspend bob' is not in effect. Repeat it, unless 'admin resume bob' came later");
     }
 
     [Theory]
@@ -205,7 +205,22 @@ public sealed class SeenHistoryTests
 
         _first.Follow();
 
-        Reports.Should().ContainSingle().Which.Should().StartWith("'admin suspend bob' no longer applies");
+        Reports.Should().ContainSingle().Which.Should().StartWith("'admin suspend bob' is not in effect");
+    }
+
+    [Fact]
+    public void A_resume_at_an_older_bank_is_not_undone_with_lost_blocks()
+    {
+        _first.Suspend("carol");
+        int replicated = _database.Position;
+        _first.Deposit(9_00);
+        _database.Promote(replicated);
+        _database.WritePolicy(StoredPolicy.Serialize(BankPolicy.Default));
+
+        _first.Poll();
+
+        (_first.IsActive, Policy.Suspended.Count).Should().Be((true, 0));
+        Reports.Should().ContainSingle().Which.Should().StartWith("'admin suspend carol' is not in effect");
     }
 
     [Fact]
@@ -244,7 +259,7 @@ public sealed class SeenHistoryTests
         _second.Poll();
 
         Policy.Should().BeEquivalentTo(lost with { Suspended = ["Bob", "dave", "alice"], AwaitsAllAccounts = true });
-        Reports.Should().ContainSingle().Which.Should().StartWith("'admin resume dave' no longer applies");
+        Reports.Should().ContainSingle().Which.Should().StartWith("'admin resume dave' is not in effect");
     }
 
     [Fact]

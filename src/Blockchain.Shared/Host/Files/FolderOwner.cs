@@ -181,7 +181,7 @@ internal static class FolderOwner
         entry.Dispose();
         throw new UntrustedPathException(
             $"{path} is a link in another user's data folder, so root does not follow it. Run the command as that "
-                + "user, name the link's target, or replace the link with a bind mount.");
+                + "user, or replace the link with a bind mount.");
     }
 
     private static void HandOver(PinnedEntry created, PinnedEntry parent, string path, bool isOurs = true)
