@@ -42,6 +42,12 @@ internal static partial class Secrets
         | PRIVATE\ KEY----- (?<s>[\w\s+/=\\]*[\w=])
         """;
 
+    // Every match of Anywhere contains one of these. Each starts with a rare character, so a search skips most text.
+    private const string Hint = """
+        / (?<=[:/]/) | = (?<=(?i:password|passphrase)\ ?=) | \# (?:claim:|[\w%-]{46}) | %23
+        | \p{Pd}\w{5}\p{Pd} | [Yy] (?<=(?i:BANKKEY)) | -----
+        """;
+
     // A value that the user gave has a known end, and masking too much of it does little harm. So this also takes
     // passwords with any characters, misspelled keywords, any URL fragment, and what may be a token or a bare key.
     private const string InValue = $$"""
@@ -69,7 +75,8 @@ internal static partial class Secrets
         url.UserInfo.Length == 0 ? url : new UriBuilder(url) { UserName = null, Password = null }.Uri;
 
     /// <summary>Masks the unmistakable secrets in any text.</summary>
-    public static string Hide(string text) => AnywherePattern().Replace(text, Masked);
+    public static string Hide(string text) =>
+        HintPattern().IsMatch(text) ? AnywherePattern().Replace(text, Masked) : text;
 
     /// <summary>Masks whatever may be a secret in one value or line that the user gave.</summary>
     public static string HideInValue(string value) => ValuePattern().Replace(value, Masked);
@@ -80,6 +87,12 @@ internal static partial class Secrets
         .Where((value, at) => !IsKey(value, values.ElementAtOrDefault(at - 1)) && !Path.Exists(value))
         .SelectMany(value => ValuePattern().Matches(value))
         .Aggregate(message, HideMatch));
+
+    [GeneratedRegex(Anywhere, RegexOptions.IgnorePatternWhitespace | RegexOptions.CultureInvariant)]
+    internal static partial Regex AnywherePattern();
+
+    [GeneratedRegex(Hint, RegexOptions.IgnorePatternWhitespace | RegexOptions.CultureInvariant)]
+    internal static partial Regex HintPattern();
 
     private static bool IsKey(string value, string? before) =>
         (value.Contains('=') ? value : $"{before}={value}").Split('=', 2) is [var option, var key]
@@ -95,9 +108,6 @@ internal static partial class Secrets
     private static string Masked(Match found) => found.Value
         .Remove(found.Groups["s"].Index - found.Index, found.Groups["s"].Length)
         .Insert(found.Groups["s"].Index - found.Index, Mask);
-
-    [GeneratedRegex(Anywhere, RegexOptions.IgnorePatternWhitespace | RegexOptions.CultureInvariant)]
-    private static partial Regex AnywherePattern();
 
     [GeneratedRegex(InValue, RegexOptions.IgnorePatternWhitespace | RegexOptions.CultureInvariant)]
     private static partial Regex ValuePattern();

@@ -47,6 +47,33 @@ public sealed class SecretsTests
     }
 
     [Fact]
+    public void The_fast_path_skips_no_text_that_has_a_secret()
+    {
+        string[] parts =
+        [
+            ":/", "//", "/", ":", ":80", "@", "bank", " ", "\n", "\\n", "'", "=", " =", "PassWord", "passphrase", "#",
+            "%23", "%2F", "/#", "claim:", new('x', 46), "%", "-", "BANKKEY", "ban\u212Akey", " 05Q7M X2K9D", "-R4TVB",
+            "PRIVATE KEY-----", string.Concat(Enumerable.Repeat("8HZ3N-", 5)),
+            string.Concat(Enumerable.Repeat("8HZ3\u00C4\u2013", 5)),
+        ];
+        Random random = new(1);
+
+        string[] secrets =
+        [
+            .. Enumerable.Range(0, 100_000).Select(i => string.Concat(random.GetItems(parts, 2 + (i % 7))))
+                .Where(text => Secrets.AnywherePattern().IsMatch(text)),
+        ];
+
+        secrets.Length.Should().BeGreaterThan(1_000);
+        secrets.Where(text => Secrets.Hide(text) == text).Should().BeEmpty();
+    }
+
+    [Fact]
+    public void An_ordinary_log_line_takes_the_fast_path() => Secrets.HintPattern()
+        .IsMatch("2026-12-31 12:00:00.000 INF @7 paid 5.00 to bob-2 at the bank, block #12 [2006 TransferSettled]")
+        .Should().BeFalse();
+
+    [Fact]
     public void A_short_password_does_not_mask_the_words_of_a_message() =>
         Secrets.Hide("the bank is down", ["postgres://bank:bank@db/ledger"]).Should().Be("the bank is down");
 
