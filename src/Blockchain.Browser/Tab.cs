@@ -39,7 +39,7 @@ internal static partial class Tab
 
         // The bank must never hear of a key that a reload would lose.
         Transport.Current = new WebTransport(new Uri(listener), pin, store.CommitAsync);
-        TabPlatform platform = new(new Uri(bank).To(pin, []), store);
+        TabPlatform platform = new(new Uri(bank).To(pin, []), store, TellCurrent);
         _client = new MemberClient(new ClientOptions { DataDirectory = data }, platform, CancellationToken.None);
         _api = new PageApi(_client);
     }
@@ -84,4 +84,7 @@ internal static partial class Tab
 
     [JSImport("tellProgress", "progress")]
     private static partial void TellProgress(double verified, double total);
+
+    [JSImport("tellCurrent", "progress")]
+    private static partial void TellCurrent();
 }

@@ -11,7 +11,7 @@ namespace Blockchain.Browser;
 
 /// <summary>Runs a client that has no endpoint, so the bank relays its messages.</summary>
 /// <param name="bank">The address that the installed program uses.</param>
-internal sealed class TabPlatform(Uri bank, IFolderStore store) : IPagePlatform
+internal sealed class TabPlatform(Uri bank, IFolderStore store, Action? onCurrent = null) : IPagePlatform
 {
     // A snapshot holds values as they lie in memory, so it fits only the code that wrote it: the same builds of Core,
     // Shared and Portable.
@@ -37,6 +37,7 @@ internal sealed class TabPlatform(Uri bank, IFolderStore store) : IPagePlatform
 
         async Task<string> BeginAsync(IHost host)
         {
+            host.Services.GetRequiredService<ClientService>().OnCurrent = onCurrent;
             await store.CommitAsync();
             await host.StartAsync(cancel);
             return string.Empty;

@@ -68,6 +68,26 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    public async Task A_damaged_file_in_the_cache_is_fetched_again()
+    {
+        string name = Path.GetFileName(
+            Directory.GetFiles(Path.Combine(Site, "_framework"), "Blockchain.Core.*.wasm").Single());
+        _network.Plan(name, Fault.Empty);
+        await _phone.OpenAsync($"http://class.test:{_network.Port}/client.json");
+        foreach (string cache in (string[])["reload", "only-if-cached"])
+        {
+            (await _phone.Page.EvaluateAsync<string>(
+                "async ([url, cache]) => (await fetch(url, { cache, mode: 'same-origin' })).text()",
+                new[] { $"/_framework/{name}", cache })).Should().BeEmpty();
+        }
+
+        await _phone.Page.GotoAsync(_bank.Link);
+
+        await _phone.SeeAsync(Welcome);
+        _phone.ExpectNoErrors();
+    }
+
+    [TabFact]
     public async Task Scripts_that_fail_to_download_reload_the_page_and_keep_the_invitation()
     {
         _network.Plan("/tab/halted.js", Fault.Busy);

@@ -31,6 +31,19 @@ public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    public async Task A_return_visit_is_up_to_date_without_the_next_poll()
+    {
+        await _bob.Page.AddInitScriptAsync("""
+            const schedule = setTimeout;
+            globalThis.setTimeout = (work, ms, ...rest) => ms === 1000 ? 0 : schedule(work, ms, ...rest);
+            """);
+
+        await _bob.Page.ReloadAsync();
+
+        await _bob.SeeAsync("Up to date.");
+    }
+
+    [TabFact]
     public Task Failed_downloads_are_reported_until_one_succeeds() =>
         ExpectBehindAsync(route => route.FulfillAsync(new() { Status = 502 }), "New records cannot be downloaded");
 

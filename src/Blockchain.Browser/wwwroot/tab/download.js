@@ -14,10 +14,22 @@ export class DownloadError extends Error {
 /**
  * @typedef {object} Options
  * @property {RequestCache} [cache] For the first attempt. Later ones replace a cached error or damaged file.
+ * @property {string} [integrity] A cached copy with this hash is used without any attempt.
  * @property {(body: ArrayBuffer) => Promise<boolean>} [isIntact]
  * @property {(bytes: number) => void} [onProgress] Counts this attempt's bytes, after decompression.
  * @property {(cause: string) => void} [onRetry]
  */
+
+/** A Blob would send the bytes through another process. @param {Uint8Array[]} chunks */
+function concatenate(chunks) {
+    const whole = new Uint8Array(chunks.reduce((sum, chunk) => sum + chunk.length, 0));
+    let offset = 0;
+    for (const chunk of chunks) {
+        whole.set(chunk, offset);
+        offset += chunk.length;
+    }
+    return whole.buffer;
+}
 
 /** @param {string} url @param {Options} options */
 async function attempt(url, { cache, isIntact, onProgress }) {
@@ -30,14 +42,14 @@ async function attempt(url, { cache, isIntact, onProgress }) {
             const state = status === 429 ? "is busy" : status >= 500 ? "is not available" : "did not send a file";
             throw new DownloadError(`The server ${state} (status ${status}).`);
         }
-        const [reader, chunks] = [body.getReader(), /** @type {BlobPart[]} */ ([])];
+        const [reader, chunks] = [body.getReader(), /** @type {Uint8Array[]} */ ([])];
         for (let bytes = 0, next = await reader.read(); !next.done; next = await reader.read()) {
             lastReceived = performance.now();
             chunks.push(next.value);
             bytes += next.value.length;
             onProgress?.(bytes);
         }
-        const whole = await new Blob(chunks).arrayBuffer();
+        const whole = concatenate(chunks);
         if (await isIntact?.(whole) === false) {
             throw new DownloadError("A file arrived damaged.");
         }
@@ -50,12 +62,23 @@ async function attempt(url, { cache, isIntact, onProgress }) {
     }
 }
 
+/** The browser checks the hash itself, which is faster than streaming the file through this script.
+ * @param {string} url @param {Options} options @returns {Promise<ArrayBuffer | null>} Null if missing or damaged. */
+async function readCached(url, { integrity, onProgress }) {
+    const signal = AbortSignal.timeout(STALL_MS);
+    const body = await fetch(url, { cache: "only-if-cached", mode: "same-origin", integrity, signal })
+        .then(file => file.ok ? file.arrayBuffer() : null).catch(() => null);
+    onProgress?.(body?.byteLength ?? 0);
+    return body;
+}
+
 /** Retries with a growing, random delay, so that a class does not retry in step.
  * @param {string} url @param {Options} [options] @returns {Promise<Response>} */
 export async function fetchFile(url, options = {}) {
+    const cached = options.integrity ? await readCached(url, options) : null;
     for (let failures = 0; ; failures++) {
         try {
-            return new Response(await attempt(url, failures ? { ...options, cache: "reload" } : options),
+            return new Response(cached ?? await attempt(url, failures ? { ...options, cache: "reload" } : options),
                 { headers: url.endsWith(".wasm") ? { "Content-Type": "application/wasm" } : {} });
         } catch (error) {
             if (failures + 1 === ATTEMPTS) {

@@ -174,6 +174,27 @@ async function identifyBank(tellLoading) {
     return config;
 }
 
+/** @param {any} data From the worker. @param {Loader["tellLoading"]} tellLoading */
+function receive(data, tellLoading) {
+    heardMs = performance.now();
+    if (data.loading) {
+        tellLoading(data.loading, data.fraction);
+    } else if (data.halt) {
+        halt(data.halt);
+    } else if (data.isDownloaded) {
+        // The page's scripts arrive while the runtime starts. A failure is handled where they are needed.
+        import("../member/app.js").catch(() => {});
+    } else if (data.isCurrent) {
+        host.onCurrent();
+    } else if (data.progress) {
+        import("../member/opening.js").then(opening => opening.tellProgress(data.progress));
+    } else if (data.response) {
+        const { status, type, body } = data.response;
+        waiting.get(data.id)?.(new Response(body, { status, headers: { "Content-Type": type } }));
+        waiting.delete(data.id);
+    }
+}
+
 /** @param {Loader} loader */
 async function start({ loadScripts, tellLoading }) {
     if (isStorageBlocked()) {
@@ -190,24 +211,7 @@ async function start({ loadScripts, tellLoading }) {
             ? resolve(isHalted || halt({ reason: "failed", detail: message }))
             : reject(new TypeError("the worker's scripts did not arrive"));
     });
-    worker.onmessage = ({ data }) => {
-        heardMs = performance.now();
-        if (data.loading) {
-            return tellLoading(data.loading, data.fraction);
-        }
-        if (data.halt) {
-            return halt(data.halt);
-        }
-        if (data.progress) {
-            return import("../member/opening.js").then(opening => opening.tellProgress(data.progress));
-        }
-        if (data.signatures) {
-            return;
-        }
-        const { status, type, body } = data.response;
-        waiting.get(data.id)?.(new Response(body, { status, headers: { "Content-Type": type } }));
-        waiting.delete(data.id);
-    };
+    worker.onmessage = ({ data }) => receive(data, tellLoading);
     Object.assign(host, {
         isTab: true, fetch: request, invitation: sessionStorage.getItem(INVITATION), isInsecure: !isSecureContext,
         warnings: [
@@ -221,9 +225,6 @@ async function start({ loadScripts, tellLoading }) {
     Promise.all([markup, config]).then(([element]) => glance(element), () => {});
     await loadScripts(workerScripts);
     worker.postMessage({ config: await config });
-
-    // The page's scripts arrive while the runtime starts. A failure is handled where they are needed.
-    import("../member/app.js").catch(() => {});
     const [body] = await Promise.all([markup, openStored()]);
     const app = await loadScripts(import("../member/app.js"));
     if (!isHalted) {

@@ -46,6 +46,8 @@ function countSignature() {
 /** @param {number} verified @param {number} total */
 const tellProgress = (verified, total) => postMessage({ progress: { verified, total } });
 
+const tellCurrent = () => postMessage({ isCurrent: true });
+
 /** @param {unknown} error @param {string[]} [accounts] */
 const halt = (error, accounts) => postMessage({
     halt: error instanceof DownloadError
@@ -60,25 +62,40 @@ async function stop(error) {
     await tab.StopAsync();
 }
 
+let loadedBytes = 0;
+let shownPercent = 0;
+let pendingFiles = 0;
+
 /** @param {string} cause */
-const onRetry = cause => postMessage({ loading: `${cause} Trying again…` });
+function onRetry(cause) {
+    shownPercent = -1;
+    postMessage({ loading: `${cause} Trying again…` });
+}
 
 /** @param {ArrayBuffer} bytes */
 const toBase64 = bytes => btoa(String.fromCharCode(...new Uint8Array(bytes)));
 
-let loadedBytes = 0;
+/** @param {number} bytes */
+function countBytes(bytes) {
+    loadedBytes += bytes;
+    const percent = Math.min(Math.floor(100 * loadedBytes / WASM_BYTES), 99);
+    if (percent !== shownPercent) {
+        shownPercent = percent;
+        postMessage({ loading: `Loading: ${percent}%`, fraction: percent / 100 });
+    }
+}
 
 /** @param {string} url @param {string} hash As in an `integrity` attribute, with which `fetch` reports no progress. */
-function fetchWasm(url, hash) {
+async function fetchWasm(url, hash) {
     let counted = 0;
-    return fetchFile(url, {
+    pendingFiles++;
+    const file = await fetchFile(url, {
         cache: "force-cache",
+        integrity: hash,
         onRetry,
         onProgress(bytes) {
-            loadedBytes += Math.max(0, bytes - counted);
+            countBytes(Math.max(0, bytes - counted));
             counted = Math.max(counted, bytes);
-            const fraction = Math.min(loadedBytes / WASM_BYTES, 0.99);
-            postMessage({ loading: `Loading: ${Math.floor(100 * fraction)}%`, fraction });
         },
 
         // Plain HTTP has no Web Crypto.
@@ -86,6 +103,10 @@ function fetchWasm(url, hash) {
             ? hash === `sha256-${toBase64(await crypto.subtle.digest("SHA-256", body))}`
             : WebAssembly.validate(body),
     });
+    if (--pendingFiles === 0) {
+        postMessage({ isDownloaded: true });
+    }
+    return file;
 }
 
 /** @returns {Promise<any>} */
@@ -116,7 +137,7 @@ async function start() {
     const [runtime, stored] = await Promise.all([createRuntime(), store.take()]);
     folder = new Folder(runtime.Module.FS, stored);
     runtime.setModuleImports("store", { commit });
-    runtime.setModuleImports("progress", { countSignature, tellProgress });
+    runtime.setModuleImports("progress", { countSignature, tellProgress, tellCurrent });
     runtime.setModuleImports("signatures", { isAvailable, verify });
     await runtime.runMain(undefined, [ROOT, api ?? location.origin, bank, pin]);
     return (await runtime.getAssemblyExports("Blockchain.Browser")).Blockchain.Browser.Tab;

@@ -152,7 +152,7 @@ internal sealed class MemberClient(ClientOptions options, IPagePlatform platform
         }
     }
 
-    public async Task<PageState> ReadAsync(bool isWatched, CancellationToken cancel)
+    public async Task<PageState> ReadAsync(bool isWatched, bool isLocal, CancellationToken cancel)
     {
         Stage? stage = _stage;
         try
@@ -168,7 +168,7 @@ internal sealed class MemberClient(ClientOptions options, IPagePlatform platform
                 return new PageState(Stopped: new(host.FolderName, "key-unconfirmed", warning, folder));
             }
 
-            RunningState running = await RunningStates.ReadAsync(host, isWatched);
+            RunningState running = await RunningStates.ReadAsync(host, isWatched, isLocal);
             return new PageState(Running: running with
             {
                 HasPageMoved = platform.HasPageMoved(host.FolderName),

@@ -56,8 +56,8 @@ internal sealed class PageApi(MemberClient client)
     /// <returns>Null if there is no such route.</returns>
     public async Task<ApiResponse?> HandleAsync(string method, string path, ApiRequest request) => (method, path) switch
     {
-        ("GET", "/page/state") =>
-            ApiResponse.Ok(await client.ReadAsync(request.Parameter<bool>("hidden") != true, request.Aborted)),
+        ("GET", "/page/state") => ApiResponse.Ok(await client.ReadAsync(
+            request.Parameter<bool>("hidden") != true, request.Parameter<bool>("local") == true, request.Aborted)),
         ("POST", "/page/invitation") =>
             ApiResponse.Ok(await _setup.InspectAsync((await ReadSetupAsync(request)).Invitation)),
         ("POST", "/page/claim") => ApiResponse.Ok(await ClaimAsync(await ReadSetupAsync(request))),

@@ -15,12 +15,13 @@ internal static class RunningStates
     private static readonly TimeSpan AlarmCheckInterval = TimeSpan.FromSeconds(10);
 
     /// <param name="isWatched">Whether the tab is visible.</param>
-    public static async Task<RunningState> ReadAsync(RunningClient host, bool isWatched)
+    /// <param name="isLocal">Whether to answer without asking the bank. The state is then never current.</param>
+    public static async Task<RunningState> ReadAsync(RunningClient host, bool isWatched, bool isLocal)
     {
         ClientApplication app = host.Application;
         (IClientSession session, ClientStatus status) = (app.Session, await app.Queries.StatusAsync());
         TimeSpan idleAge = isWatched ? AlarmCheckInterval : TimeSpan.MaxValue;
-        BankRefusal? refusal = await session.Internals.ProbeBankAsync(
+        BankRefusal? refusal = isLocal ? null : await session.Internals.ProbeBankAsync(
             status is { Phase: ClientPhase.Following, IsReady: true } ? idleAge : BankProbe.Fresh);
 
         // The evidence comes first, so the balance is at least as new as it says.
@@ -36,7 +37,7 @@ internal static class RunningStates
 
         // A restored bank gives a link at once, but answers no join until it has all its blocks.
         bool isCurrent = freshness.IsCurrent && session.BankReachable && status.IsReady && refusal is null
-            && !isIncomplete && (isWaiting || status.Phase != ClientPhase.Joining);
+            && !isLocal && !isIncomplete && (isWaiting || status.Phase != ClientPhase.Joining);
         return new RunningState(
             session.Name, account, status.Settled, isCurrent, session.BankReachable,
             session.BankReachable ? reason : session.BankTrouble,

@@ -52,6 +52,7 @@ internal sealed partial class ClientService(
     private ITimer _ticks = null!;
     private bool _isIdle;
     private bool _isStrict;
+    private bool _isCurrent;
     private volatile bool _isMember;
     private long _visits;
 
@@ -64,6 +65,9 @@ internal sealed partial class ClientService(
 
     /// <summary>Receives each step of the algorithm on the loop, so it must not wait.</summary>
     public Action<ClientStep>? OnStep { get; set; }
+
+    /// <summary>Called on the loop each time the client has caught up with the bank.</summary>
+    public Action? OnCurrent { get; set; }
 
     public DelayLine Delays => delays;
 
@@ -195,6 +199,14 @@ internal sealed partial class ClientService(
             // Waking up is most of what an idle follower costs.
             _isIdle = _process.IsIdle;
             _ticks.Change(_isIdle ? IdleTickEvery : TimeSpan.Zero, _isIdle ? IdleTickEvery : TickEvery);
+        }
+
+        bool wasCurrent = _isCurrent;
+        _isCurrent = OnCurrent is not null && _process is { IsReady: true, Phase: not ClientPhase.Joining }
+            && _freshness.Read(_process).IsCurrent;
+        if (_isCurrent && !wasCurrent)
+        {
+            OnCurrent?.Invoke();
         }
     }
 

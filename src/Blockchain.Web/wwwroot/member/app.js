@@ -54,6 +54,9 @@ let screen = null;
 let drawn = "";
 let drawings = 0;
 let polls = 0;
+let isPolling = false;
+/** Whether the answer to the poll in progress may be out of date when it arrives. */
+let isOutdated = false;
 
 const openAccount = () => !lecture.isOver && state?.running?.account && bind(state.running.account)
     ? /** @type {Open} */ (state.running) : null;
@@ -147,16 +150,32 @@ async function draw(now) {
     }
 }
 
+/** @param {State | Error} answer */
+function pauseAfter(answer) {
+    if (answer instanceof Error || !answer.running || answer.running.isCurrent) {
+        return POLL_MS;
+    }
+    if (isOutdated) {
+        return 0;
+    }
+    return answer.running.account === null ? STARTING_POLL_MS : POLL_MS;
+}
+
 async function refresh() {
     const [own, askedMs] = [++polls, Date.now()];
+
+    // A tab's first screen does not wait for the bank.
+    const isLocal = host.isTab && own === 1;
     const path = document.hidden ? "/page/state?hidden=true" : "/page/state";
+    [isPolling, isOutdated] = [true, isLocal];
     /** @type {State | Error} */
-    const answer = await get(path, AbortSignal.timeout(TIMEOUT_MS)).catch(error => error);
+    const answer = await get(isLocal ? "/page/state?local=true" : path, AbortSignal.timeout(TIMEOUT_MS))
+        .catch(error => error);
     if (own !== polls) {
         return;
     }
-    const isStarting = !(answer instanceof Error) && answer.running?.account === null;
-    setTimeout(() => own === polls && refresh(), isStarting ? STARTING_POLL_MS : POLL_MS);
+    isPolling = false;
+    setTimeout(() => own === polls && refresh(), pauseAfter(answer));
     if (answer instanceof Error) {
         document.body.classList.add("lost");
         if (!state && !isGlanceShown()) {
@@ -191,6 +210,13 @@ async function refresh() {
     }
 }
 
+function onCurrent() {
+    isOutdated = true;
+    if (!isPolling && !state?.running?.isCurrent) {
+        refresh();
+    }
+}
+
 const navigate = () => signIn().then(refresh);
 
 /** A tab imports this module while its client starts, and calls this afterward. */
@@ -210,6 +236,7 @@ export function start() {
         recoverDrafts().then(() => {
             addEventListener("hashchange", navigate);
             document.addEventListener("visibilitychange", refresh);
+            host.onCurrent = onCurrent;
             navigate();
         });
     }

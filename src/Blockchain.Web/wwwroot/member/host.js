@@ -13,6 +13,9 @@ export const host = {
     /** Sends a request to the client. @type {(path: string, options: RequestInit) => Promise<Response>} */
     fetch: (path, options) => fetch(path, options),
 
+    /** A tab calls this when its client has caught up with the bank. */
+    onCurrent: () => {},
+
     /** The invitation in the link that opened the page. @type {string | null} */
     invitation: null,
 
