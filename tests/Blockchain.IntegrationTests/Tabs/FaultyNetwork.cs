@@ -25,9 +25,14 @@ internal sealed class FaultyNetwork : IDisposable
         Unavailable = 503,
         Cut,
         Stall,
+
+        /// <summary>A successful response with <see cref="Replacement"/> as its body.</summary>
+        Replaced,
     }
 
     public int Port => ((IPEndPoint)_listener.LocalEndpoint).Port;
+
+    public byte[] Replacement { get; set; } = [];
 
     public int PlannedFaults
     {
@@ -86,6 +91,13 @@ internal sealed class FaultyNetwork : IDisposable
         }
     }
 
+    private byte[] ResponseFor(Fault fault)
+    {
+        (int status, byte[] body) = fault == Fault.Replaced ? (200, Replacement) : ((int)fault, []);
+        string head = $"HTTP/1.1 {status} {fault}\r\nContent-Length: {body.Length}\r\n\r\n";
+        return [.. Encoding.ASCII.GetBytes(head), .. body];
+    }
+
     private async Task ServeAsync(TcpClient browser, int port)
     {
         using TcpClient near = browser, far = new();
@@ -101,8 +113,7 @@ internal sealed class FaultyNetwork : IDisposable
                 (fault, passed) = (TakeFault(Encoding.ASCII.GetString(buffer, 0, count).Split('\r')[0]), 0);
                 await (fault is Fault.None or Fault.Cut or Fault.Stall
                     ? far.GetStream().WriteAsync(buffer.AsMemory(0, count))
-                    : near.GetStream().WriteAsync(
-                        Encoding.ASCII.GetBytes($"HTTP/1.1 {(int)fault} {fault}\r\nContent-Length: 0\r\n\r\n")));
+                    : near.GetStream().WriteAsync(ResponseFor(fault)));
             }
         }
 

@@ -70,21 +70,26 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
     [TabFact]
     public async Task A_damaged_file_in_the_cache_is_fetched_again()
     {
-        string name = Path.GetFileName(
-            Directory.GetFiles(Path.Combine(Site, "_framework"), "Blockchain.Core.*.wasm").Single());
-        _network.Plan(name, Fault.Empty);
+        string path = Directory.GetFiles(Path.Combine(Site, "_framework"), "Blockchain.Core.*.wasm").Single();
+        (string name, byte[] damaged) = (Path.GetFileName(path), await File.ReadAllBytesAsync(path));
+        int middle = damaged.Length / 2, intact = damaged[middle];
+        damaged[middle] ^= 1;
+        _network.Replacement = damaged;
+        _network.Plan(name, Fault.Replaced);
         await _phone.OpenAsync($"http://class.test:{_network.Port}/client.json");
-        foreach (string cache in (string[])["reload", "only-if-cached"])
-        {
-            (await _phone.Page.EvaluateAsync<string>(
-                "async ([url, cache]) => (await fetch(url, { cache, mode: 'same-origin' })).text()",
-                new[] { $"/_framework/{name}", cache })).Should().BeEmpty();
-        }
+        await ReadMiddleAsync("reload");
+        (await ReadMiddleAsync("only-if-cached")).Should().Be(damaged[middle]);
 
         await _phone.Page.GotoAsync(_bank.Link);
 
         await _phone.SeeAsync(Welcome);
+        (await ReadMiddleAsync("only-if-cached")).Should().Be(intact);
         _phone.ExpectNoErrors();
+
+        Task<int> ReadMiddleAsync(string cache) => _phone.Page.EvaluateAsync<int>($$"""
+            fetch("/_framework/{{name}}", { cache: "{{cache}}", mode: "same-origin" })
+                .then(file => file.arrayBuffer()).then(bytes => new Uint8Array(bytes)[{{middle}}])
+            """);
     }
 
     [TabFact]

@@ -76,9 +76,13 @@ async function readCached(url, { integrity, onProgress }) {
  * @param {string} url @param {Options} [options] @returns {Promise<Response>} */
 export async function fetchFile(url, options = {}) {
     const cached = options.integrity ? await readCached(url, options) : null;
+
+    // Plain HTTP has no Web Crypto, so `isIntact` could accept the copy that the browser has just rejected.
+    const isDamaged = options.integrity && !cached && !crypto.subtle && await readCached(url, {}) !== null;
     for (let failures = 0; ; failures++) {
         try {
-            return new Response(cached ?? await attempt(url, failures ? { ...options, cache: "reload" } : options),
+            const cache = failures || isDamaged ? "reload" : options.cache;
+            return new Response(cached ?? await attempt(url, { ...options, cache }),
                 { headers: url.endsWith(".wasm") ? { "Content-Type": "application/wasm" } : {} });
         } catch (error) {
             if (failures + 1 === ATTEMPTS) {
