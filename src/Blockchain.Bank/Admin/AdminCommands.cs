@@ -137,7 +137,7 @@ internal static class AdminCommands
             $"lock       {(status.LockHolder is { } holder ? $"held by {holder}" : "free")}",
             $"awaited    {string.Join(", ", status.Awaited.DefaultIfEmpty("none"))}",
             .. RestoreNotes(status),
-            .. LossCommands.StatusLines(status.Lost ?? []),
+            .. LossCommands.StatusLines(status),
             .. (status.ClockWarnings ?? []).Select(warning => $"warning    {warning}"),
             "",
             .. table.Lines(),

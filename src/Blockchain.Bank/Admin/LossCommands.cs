@@ -13,9 +13,9 @@ internal static class LossCommands
         "clear-losses", [], "--json", "Clears the list of entries that a failover has lost, and prints it.",
         static line => line.Words is [] ? ClearAsync : null);
 
-    public static IEnumerable<string> StatusLines(LostEntryDto[] lost)
+    public static IEnumerable<string> StatusLines(BankStatusDto status)
     {
-        if (lost is [])
+        if (status.Lost is not [_, ..] lost)
         {
             yield break;
         }
@@ -29,6 +29,12 @@ internal static class LossCommands
         if (lost.Length > MaxShown)
         {
             yield return $"lost       {lost.Length - MaxShown} more, which 'blockchain admin status --json' lists";
+        }
+
+        // During a restore, clients may still supply the blocks.
+        if (status.State != BankStates.Serving)
+        {
+            yield break;
         }
 
         yield return "next       repeat each one that you still want, and only once.";

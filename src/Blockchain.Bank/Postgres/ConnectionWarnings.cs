@@ -121,7 +121,7 @@ internal sealed class ConnectionWarnings(
                 + "Specify dbname.";
         }
 
-        // libpq lets a group read a key, which is how root shares one with a service.
+        // Root shares a key with a service by letting its group read it.
         string key = settings.SslKey ?? environment["PGSSLKEY"] ?? environment.DefaultFile("postgresql.key");
         (string? Path, UnixFileMode Forbidden)[] files =
             [(passwords?.Path, Shared), (MayUseTls ? key : null, Shared & ~UnixFileMode.GroupRead)];

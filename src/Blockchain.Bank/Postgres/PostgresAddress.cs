@@ -162,9 +162,7 @@ public sealed partial class PostgresAddress
 
         try
         {
-            // Without a name, Npgsql would go on to another database's password.
-            string? database = refusal is null ? null : Passwords?.Database;
-            return await OpenAsync(Connect(purpose, seconds, server, database: database), cancel);
+            return await OpenAsync(Connect(purpose, seconds, server), cancel);
         }
         catch (NpgsqlException fault) when (refusal is not null && PostgresFaults.IsPasswordMissing(fault))
         {
@@ -190,11 +188,10 @@ public sealed partial class PostgresAddress
 
     /// <param name="passwords">Read for each new connection. Null leaves the password to Npgsql.</param>
     private NpgsqlMultiHostDataSource Connect(
-        string purpose, int seconds, DatabaseServer server, PasswordFile? passwords = null, string? database = null)
+        string purpose, int seconds, DatabaseServer server, PasswordFile? passwords = null)
     {
         NpgsqlConnectionStringBuilder settings = new(_text.ConnectionString)
         {
-            Database = database ?? _text.Database,
             Passfile = passwords is null ? _text.Passfile : null,
 
             // Names are written in full, which holds behind a pooler, too.

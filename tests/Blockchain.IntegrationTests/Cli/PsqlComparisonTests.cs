@@ -123,7 +123,10 @@ public sealed class PsqlComparisonTests : IAsyncLifetime
         new("postgresql://bank@127.0.0.1:{port}", Result.BothConnect, Passwords: "*:*:x:*:x\n*:*:bank:*:example"),
         new(Bank.Replace("bank", "spaced"), Result.BothConnect, Passwords: "*:*:*:*:example \n"),
         new("host={dir}/p:r:i port={port} user=bank", Result.BothConnect, Passwords: "{dir}/p:r:i:*:*:*:example"),
-        new("postgresql://bank@127.0.0.1:{port}", Result.BothFail, Passwords: "*:*:x:*:example\n*:*:bank:*:x"),
+        new("postgresql://bank@127.0.0.1:{port}", Result.OnlyProgram, Passwords: "*:*:x:*:example\n*:*:bank:*:x")
+        {
+            Manual = "match any database",
+        },
         new("postgresql://bank@127.0.0.1:{port}", Result.OnlyProgram, "dbname", Passwords: "*:*:x:*:example"),
         new($"{Bank}?passfile=link.pgpass", Result.BothConnect),
         new(Bank, Result.BothFail, "password authentication failed", Passwords: "bad\n*:*:*:*:wrong"),
