@@ -20,8 +20,17 @@ public sealed class ReplaceKeyTests(Chromium browser)
         await RestoreAsync(await maria.DownloadAsync("Save a backup", other), other);
         await maria.PressAsync("I have it in a safe place");
         await maria.SeeAsync("Your key is backed up.");
-        (await PayAsync(other, "copy before")).ExitCode.Should().Be(0, "the copy works until the key is replaced");
-        await maria.OnAsync("Your account was opened somewhere else");
+
+        // The copy works until the key is replaced. It supersedes the page's client only while it is running.
+        await using (ProcessRunner copy = ProcessRunner.Start(other, "client", "--name", "maria"))
+        {
+            await copy.SendLineAsync("t bob 1 \"copy before\"");
+            await copy.WaitForOutputAsync("SUCCESS");
+            await maria.OnAsync("Your account was opened somewhere else");
+            copy.CloseInput();
+            (await copy.WaitForExitAsync()).ExitCode.Should().Be(0);
+        }
+
         await maria.PressAsync("Try again");
 
         await maria.PressAsync("Replace my key");
@@ -48,6 +57,25 @@ public sealed class ReplaceKeyTests(Chromium browser)
         (await PayAsync(newer, "new backup")).ExitCode.Should().Be(0);
         (await club.MemosOfAsync("maria")).Should().Equal("copy before", "new key", "new backup");
         maria.ExpectNoErrors();
+    }
+
+    [BrowserFact]
+    public async Task A_page_that_misses_the_whole_run_of_a_copy_goes_on()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        using TempFolder other = new();
+        await maria.GoAsync("Settings", "Settings");
+        await RestoreAsync(await maria.DownloadAsync("Save a backup", other), other);
+
+        maria.Process.Signal(UnixSignal.Stop);
+        RunResult copy = await PayAsync(other, "copy");
+        maria.Process.Signal(UnixSignal.Continue);
+
+        copy.ExitCode.Should().Be(0, copy.ToString());
+        (await maria.SendAsync("POST /transfers", """{"to": "bob", "amount": "1", "memo": "page"}"""))
+            .Body.Should().Contain("SUCCESS");
+        (await club.MemosOfAsync("maria")).Should().Equal("copy", "page");
     }
 
     [BrowserFact]
