@@ -37,9 +37,18 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
     public Block? Add(RawBlock record)
     {
         long expected = Hashes.Count;
-        _head = Hash.Link(_head, record.Canonical.Span);
-        Hashes.Add(_head);
+        Link(record.Canonical.Span);
         return Fault is null ? Judge(record, expected) : null;
+    }
+
+    /// <summary>Takes the next block, which has been decoded already and comes without a hash.</summary>
+    internal void Add(Block block)
+    {
+        Link(block.Canonical.Span);
+        if (Fault is null)
+        {
+            Append(Hashes.Count - 1, block);
+        }
     }
 
     /// <summary>Says that a claim does not hold. Claims are made before anything behind them is judged, so the earliest
@@ -127,6 +136,12 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
         Withdrawals = Ledger.Withdrawals,
     };
 
+    private void Link(ReadOnlySpan<byte> canonical)
+    {
+        _head = Hash.Link(_head, canonical);
+        Hashes.Add(_head);
+    }
+
     private Block? Judge(RawBlock record, long expected)
     {
         if (record.Index != expected)
@@ -212,19 +227,20 @@ public sealed class LedgerAudit(ISignatureScheme signatures, Action<RequestClaim
             return;
         }
 
-        RequestClaim claim = new(
-            Ledger.Count - _request.Count, SignedRequest.Of(_request), Ledger.LedgerId,
-            Ledger.Find(_request[0].Key.Token.Client)!.PublicKey, Counts);
         if (later is not null)
         {
-            later(claim);
+            later(Claim());
         }
-        else if (!claim.Holds(signatures))
+        else if (!_request[0].GetRequiredSignature(Ledger.LedgerId, _request).IsValid(Ledger, signatures))
         {
-            Reject(claim);
+            Reject(Claim());
         }
 
         _request.Clear();
+
+        RequestClaim Claim() => new(
+            Ledger.Count - _request.Count, SignedRequest.Of(_request), Ledger.LedgerId,
+            Ledger.Find(_request[0].Key.Token.Client)!.PublicKey, Counts);
     }
 
     private void CheckCheckpoint(Checkpoint checkpoint)

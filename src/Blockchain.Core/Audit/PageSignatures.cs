@@ -4,7 +4,8 @@ using Blockchain.Core.Ledger;
 namespace Blockchain.Core.Audit;
 
 /// <summary>A signature, with the bytes that it signs and the key that has probably made it.</summary>
-internal sealed record SignedMessage(PublicKey Key, byte[] Bytes, Signature Signature);
+/// <param name="Digest">The hash of <paramref name="Bytes"/>.</param>
+internal sealed record SignedMessage(PublicKey Key, byte[] Bytes, Hash Digest, Signature Signature);
 
 /// <summary>Lists the signatures of downloaded blocks, so that a host can verify them in a batch. It only predicts
 /// what settling them will check: whatever it misses or gets wrong is then checked one by one.</summary>
@@ -34,16 +35,20 @@ internal static class PageSignatures
             NoteKey(block, newKeys);
             if (block is OperatorBlock order)
             {
-                messages.Add(new SignedMessage(bankKey, order.WriteSigned(ledgerId).Finish(), order.Signature));
+                byte[] bytes = order.WriteSigned(ledgerId).Finish();
+                messages.Add(new SignedMessage(bankKey, bytes, Hash.Of(bytes), order.Signature));
             }
-            else if (block is Block.Payment { Owner: { } owner, Key.Token: var token } && IsWholeRequest(page, place)
-                && FindKey(token.Client) is { } key)
+            else if (block is Block.Payment { Owner: { } owner } payment && IsWholeRequest(page, place)
+                && FindKey(payment.Key.Token.Client) is { } key)
             {
-                int start = place;
-                CanonicalWriter signed = SignedRequest.WriteSigned(
-                    ledgerId, block.Epoch, token, owner.Transfers,
-                    i => ((Block.Payment)page[start + i]).Transfer.Digest());
-                messages.Add(new SignedMessage(key, signed.Finish(), owner.Signature));
+                Block[] request = new Block[owner.Transfers];
+                for (int i = 0; i < request.Length; i++)
+                {
+                    request[i] = page[place + i];
+                }
+
+                (byte[] bytes, Hash digest) = payment.PrepareSigned(ledgerId, request);
+                messages.Add(new SignedMessage(key, bytes, digest, owner.Signature));
                 place += owner.Transfers - 1;
             }
         }

@@ -259,6 +259,8 @@ public abstract class Block
         private readonly StrongBox<OwnerSignature>? _owner;
         private readonly long _bookedMs;
 
+        private RequestDigest? _signed;
+
         /// <summary>Makes the block of one transfer of a request.</summary>
         /// <param name="epoch">The view of the request.</param>
         /// <param name="owner">The request's signature, in the block with place 0 only.</param>
@@ -329,12 +331,31 @@ public abstract class Block
         public override RequiredSignature GetRequiredSignature(Hash ledger, IReadOnlyList<Block> group)
         {
             Payment first = (Payment)group[0];
-            Hash digest = first.Format == 1
-                ? SignedRequest.Of([.. group.Cast<Payment>()]).Digest(ledger)
-                : SignedRequest.Digest(
-                    ledger, first.Epoch, first.Key.Token, group.Count, i => ((Payment)group[i]).Transfer.Digest());
-            return new RequiredSignature(first.Key.Token.Client, digest, first.Owner!.Value.Signature);
+            return new RequiredSignature(
+                first.Key.Token.Client, first.DigestOf(ledger, group), first.Owner!.Value.Signature);
         }
+
+        /// <summary>The bytes that the owner signs for the request that starts with this block, and their digest,
+        /// which <see cref="GetRequiredSignature"/> then reuses. Not for format 1.</summary>
+        internal (byte[] Bytes, Hash Digest) PrepareSigned(Hash ledger, Block[] group)
+        {
+            byte[] bytes = WriteSigned(ledger, group).Finish();
+            _signed = new RequestDigest(ledger, group, Hash.Of(bytes));
+            return (bytes, _signed.Digest);
+        }
+
+        private Hash DigestOf(Hash ledger, IReadOnlyList<Block> group)
+        {
+            if (Format == 1)
+            {
+                return SignedRequest.Of([.. group.Cast<Payment>()]).Digest(ledger);
+            }
+
+            return _signed?.Find(ledger, group) ?? WriteSigned(ledger, group).FinishHash();
+        }
+
+        private CanonicalWriter WriteSigned(Hash ledger, IReadOnlyList<Block> group) => SignedRequest.WriteSigned(
+            ledger, Epoch, Key.Token, group.Count, i => ((Payment)group[i]).Transfer.Digest());
 
         /// <summary>The blocks that the bank has made of a request.</summary>
         /// <param name="epoch">The view of the request.</param>

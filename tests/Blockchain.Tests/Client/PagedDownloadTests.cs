@@ -219,7 +219,30 @@ public sealed class PagedDownloadTests : IDisposable
         }
 
         PageSignatures.Collect(_client.Ledger, _blocks[3..5], _blocks[5..])
-            .Select(each => (each.Key, Hash.Of(each.Bytes))).Should().Equal(required);
+            .Select(each => (each.Key, Hash.Of(each.Bytes), each.Digest))
+            .Should().Equal(required.Select(each => (each.Item1, each.Item2, each.Item2)));
+    }
+
+    [Fact]
+    public void The_digest_of_a_batch_is_reused_only_for_the_same_blocks_and_ledger()
+    {
+        Start();
+        Block.Payment single = _blocks.OfType<Block.Payment>().First();
+        (Token token, Transfer own) = (single.Key.Token, single.Transfer);
+        Transfer forged = own with { Memo = "forged" };
+        Block[] request = Request(own, own);
+        ((Block.Payment)request[0]).PrepareSigned(_hashes[0], request);
+
+        DigestOf(_hashes[0], request).Should().Be(SignedRequest.Digest(_hashes[0], 1, token, [own, own]));
+        DigestOf(_hashes[1], request).Should().Be(SignedRequest.Digest(_hashes[1], 1, token, [own, own]));
+        DigestOf(_hashes[0], request[..1]).Should().Be(SignedRequest.Digest(_hashes[0], 1, token, [own]));
+        DigestOf(_hashes[0], [request[0], Request(own, forged)[1]])
+            .Should().Be(SignedRequest.Digest(_hashes[0], 1, token, [own, forged]));
+
+        Block[] Request(params Transfer[] transfers) => Block.Payment.OfRequest(
+            1, token, transfers, [Outcome.Success, Outcome.Success], single.Owner!.Value.Signature);
+
+        static Hash DigestOf(Hash ledger, Block[] group) => group[0].GetRequiredSignature(ledger, group)!.Digest;
     }
 
     private void Start(

@@ -87,7 +87,7 @@ internal sealed class VerifiedLedger(Uri bank, Hash bankPin)
         {
             foreach (Block block in step)
             {
-                Audit.Add(new RawBlock(State.Count, block.Canonical, null));
+                Audit.Add(block);
             }
 
             ThrowIf(Audit.Fault);

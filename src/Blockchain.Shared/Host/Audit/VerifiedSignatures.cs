@@ -43,7 +43,7 @@ internal sealed class VerifiedSignatures(ISignatureScheme? single = null) : ISig
         {
             if (isValid[i])
             {
-                _valid[Hash.Of(messages[i].Bytes)] = (messages[i].Key, messages[i].Signature);
+                _valid[messages[i].Digest] = (messages[i].Key, messages[i].Signature);
             }
         }
     }
@@ -72,7 +72,7 @@ internal sealed class VerifiedSignatures(ISignatureScheme? single = null) : ISig
     {
         try
         {
-            return scheme.Verify(message.Key, Hash.Of(message.Bytes), message.Signature);
+            return scheme.Verify(message.Key, message.Digest, message.Signature);
         }
         catch (PlatformNotSupportedException)
         {
