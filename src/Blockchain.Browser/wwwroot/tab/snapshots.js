@@ -44,12 +44,24 @@ async function requireRoom(bytes) {
     await deleteProbe();
 }
 
+/** A tab holds a copy of a new Blob until the browser has taken it over, so this passes one megabyte at a time. If the
+ * bytes change meanwhile, a newer snapshot follows. @param {Uint8Array} bytes */
+async function toBlob(bytes) {
+    const parts = [];
+    for (let offset = 0; offset < bytes.length; offset += MEGABYTE) {
+        const part = new Blob([/** @type {BlobPart} */ (bytes.subarray(offset, offset + MEGABYTE))]);
+        await part.slice(0, 1).arrayBuffer();
+        parts.push(part);
+    }
+    return new Blob(parts);
+}
+
 /** @param {string} key @param {Uint8Array | null} bytes */
 async function replace(key, bytes) {
     if (!bytes || !hasRoom) {
         return transact("readwrite", snapshots => snapshots.delete(key));
     }
-    const blob = new Blob([/** @type {BlobPart} */ (bytes)]);
+    const blob = await toBlob(bytes);
 
     // The chain, which is larger than its snapshot, may double before the next one.
     await requireRoom(RESERVE_BYTES + 3 * blob.size);
