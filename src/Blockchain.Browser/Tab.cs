@@ -33,6 +33,7 @@ internal static partial class Tab
         }
 
         IndexedDbStore store = new();
+        Sha256.Substitute = ScriptSha256.HashData;
         PlatformEcdsa.Substitute = static () => new ManagedEcdsa { Verifying = CountSignature };
         VerifiedSignatures.Platform = WebCrypto.IsAvailable() ? WebCrypto.VerifyAsync : null;
         VerifiedLedger.Progress = static (verified, total) => TellProgress(verified, total);

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using Blockchain.Core.Bytes;
 using Blockchain.Host.Files;
@@ -9,6 +10,9 @@ namespace Blockchain.Bank.Web;
 
 /// <summary>Serves the browser client's static site. It is read once, so that no request reaches the file system, and
 /// an upgrade on disk cannot mix two versions.</summary>
+/// <remarks>Every file is also served under <c>/v/VERSION</c>, where browsers cache it for good. The page at <c>/</c>
+/// links there, and the scripts refer to each other by relative URLs, so a return visit asks for none of them.
+/// </remarks>
 internal sealed partial class BrowserFiles
 {
     private const string Variable = "BLOCKCHAIN_BROWSER_FILES";
@@ -17,6 +21,7 @@ internal sealed partial class BrowserFiles
 
     private readonly FileExtensionContentTypeProvider _types = new();
     private readonly Dictionary<string, Content> _files = [];
+    private readonly PathString _versioned;
 
     /// <exception cref="StoreFaultException">A file cannot be read.</exception>
     public BrowserFiles(string folder)
@@ -27,14 +32,22 @@ internal sealed partial class BrowserFiles
             EnumerationOptions visible = new() { RecurseSubdirectories = true, IgnoreInaccessible = false };
             foreach (string path in Directory.EnumerateFiles(folder, "*", visible))
             {
-                byte[] bytes = File.ReadAllBytes(path);
                 string name = Path.GetRelativePath(folder, path).Replace(Path.DirectorySeparatorChar, '/');
-                _files[$"/{name}"] = new Content(bytes, new EntityTagHeaderValue($"\"{Hash.Of(bytes)}\""));
+                _files[$"/{name}"] = new Content(File.ReadAllBytes(path));
             }
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             throw new StoreFaultException($"cannot read the browser client in {folder}: {fault.Message}", fault);
+        }
+
+        Hash version = _files.OrderBy(file => file.Key, StringComparer.Ordinal).Aggregate(
+            Hash.Empty, (hash, file) => Hash.Link(hash, Encoding.UTF8.GetBytes($"{file.Key} {file.Value.Tag}")));
+        _versioned = $"/v/{$"{version}"[..16]}";
+        if (_files.TryGetValue($"/{Index}", out Content? page))
+        {
+            string linked = LinkedFile().Replace(Encoding.UTF8.GetString(page.Bytes), $"{_versioned}$&");
+            _files["/"] = new Content(Encoding.UTF8.GetBytes(linked));
         }
     }
 
@@ -52,7 +65,8 @@ internal sealed partial class BrowserFiles
     public Task ServeAsync(HttpContext context, RequestDelegate next)
     {
         HttpRequest request = context.Request;
-        string path = request.Path.Value is null or "/" ? $"/{Index}" : request.Path.Value;
+        bool isVersioned = request.Path.StartsWithSegments(_versioned, out PathString rest) && rest != "/";
+        string path = (isVersioned ? rest : request.Path).Value ?? "/";
         if (context.GetEndpoint() is not null || request.Method is not ("GET" or "HEAD")
             || !_files.ContainsKey(path))
         {
@@ -64,7 +78,8 @@ internal sealed partial class BrowserFiles
         IHeaderDictionary headers = context.Response.Headers;
         headers.ContentEncoding = encoding;
         headers.Append(HeaderNames.Vary, HeaderNames.AcceptEncoding);
-        headers.CacheControl = Fingerprinted().IsMatch(path) ? "max-age=31536000, immutable" : "no-cache";
+        bool isImmutable = isVersioned || Fingerprinted().IsMatch(path);
+        headers.CacheControl = isImmutable ? "max-age=31536000, immutable" : "no-cache";
         Content content = _files[path + suffix];
 
         // A stream is sent in pieces. An array would be copied whole into the buffer of every slow connection.
@@ -79,9 +94,13 @@ internal sealed partial class BrowserFiles
     [GeneratedRegex(@"\A/_framework/.+\.[a-z0-9]{10}\.[a-z]+\z")]
     private static partial Regex Fingerprinted();
 
+    // Not the manifest, whose URL identifies an installed page.
+    [GeneratedRegex("""(?<=")/[\w./-]+\.(js|css|html|svg)(?=")""")]
+    private static partial Regex LinkedFile();
+
     private string TypeOf(string path)
     {
-        if (!_types.TryGetContentType(path, out string? type))
+        if (!_types.TryGetContentType(path == "/" ? Index : path, out string? type))
         {
             return "application/octet-stream";
         }
@@ -89,5 +108,8 @@ internal sealed partial class BrowserFiles
         return type.StartsWith("text/", StringComparison.Ordinal) ? $"{type}; charset=utf-8" : type;
     }
 
-    private sealed record Content(byte[] Bytes, EntityTagHeaderValue Tag);
+    private sealed record Content(byte[] Bytes)
+    {
+        public EntityTagHeaderValue Tag { get; } = new($"\"{Hash.Of(Bytes)}\"");
+    }
 }

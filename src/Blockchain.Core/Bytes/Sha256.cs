@@ -32,11 +32,21 @@ internal static unsafe class Sha256
     // OpenSSL 3 calls these functions old, so a library may come without them.
     private static readonly bool IsFound = Init != null && Update != null && Final != null;
 
+    /// <summary>A faster implementation for a platform without OpenSSL; null for the runtime's. A tab sets it.
+    /// </summary>
+    public static Action<ReadOnlySpan<byte>, Span<byte>>? Substitute { get; set; }
+
     /// <summary>Writes the 32 bytes of the digest to <paramref name="digest"/>.</summary>
     [SkipLocalsInit]
     public static void HashData(ReadOnlySpan<byte> data, Span<byte> digest)
     {
         Invariant.Holds(digest.Length >= Hash.Size, "a digest has 32 bytes");
+        if (Substitute is { } substitute)
+        {
+            substitute(data, digest);
+            return;
+        }
+
         if (!IsFound || data.Length > LongestHere)
         {
             SHA256.HashData(data, digest);

@@ -13,6 +13,11 @@ internal sealed class Phone(Chromium browser) : PageDriver, IAsyncDisposable
 {
     private IBrowserContext? _context;
 
+    /// <summary>An expression that imports the page's own instance of a script, whose URL has the site's version.
+    /// </summary>
+    public static string Import(string name) =>
+        $"import(new URL('../member/{name}', document.querySelector('script[type=module]').src))";
+
     public TempFolder Profile { get; } = new();
 
     /// <summary>The host and port of every request.</summary>

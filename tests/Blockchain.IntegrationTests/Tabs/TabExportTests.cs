@@ -39,6 +39,35 @@ public sealed class TabExportTests(Chromium browser)
         bob.ExpectNoErrors();
     }
 
+    [TabFact]
+    public async Task A_return_visit_asks_the_bank_for_no_script_until_an_upgrade()
+    {
+        using FaultyNetwork network = new();
+        await using WebBank bank = await WebBank.CreateAsync("--web-url", $"http://class.test:{network.Port}");
+        _ = network.ForwardAsync(bank.WebPort);
+        await using Phone bob = new(browser);
+        await bob.JoinAsync(bank, "bob");
+        string site = bob.Origin;
+        await bob.QuitAsync();
+        network.Plan(".js ", FaultyNetwork.Fault.None);
+        network.Plan(".wasm ", FaultyNetwork.Fault.None);
+
+        await bob.OpenAsync(site);
+
+        await bob.SeeAsync("Up to date.");
+        network.PlannedFaults.Should().Be(2);
+        await bob.QuitAsync();
+
+        await bank.RestartAsync(CreateNextRelease(bank.Office.Sub("next")));
+        await bob.OpenAsync(site);
+
+        await bob.Page.WaitForFunctionAsync("() => globalThis.renewed?.length === 3");
+        await bob.PayAliceAsync("upgraded");
+        (await bob.Page.Workers.Single().EvaluateAsync<string[]>("renewed")).Should().BeEquivalentTo(Changed[3..]);
+        network.PlannedFaults.Should().Be(1, "the .wasm files have not changed");
+        bob.ExpectNoErrors();
+    }
+
     private static string CreateNextRelease(string folder)
     {
         string source = Environment.GetEnvironmentVariable("BLOCKCHAIN_BROWSER_FILES")!;
@@ -52,9 +81,9 @@ public sealed class TabExportTests(Chromium browser)
         foreach (string name in Changed)
         {
             File.AppendAllText(Path.Combine(folder, name), $"\n;(globalThis.renewed ??= []).push('{name}');");
+            File.Delete(Path.Combine(folder, $"{name}.gz"));
         }
 
-        File.Delete(Path.Combine(folder, "_framework", "dotnet.js.gz"));
         return folder;
     }
 

@@ -140,7 +140,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await _rude.GoAsync("Algorithm", "Algorithm");
         await _rude.RunAsync($"t ben 1 {RudeMemo}");
         await _rude.Page.EvaluateAsync($$"""
-            import("/member/api.js").then(api => api.post("/display-name", { text: "{{RudeMemo}}", key: "name" }))
+            {{Phone.Import("api.js")}}.then(api => api.post("/display-name", { text: "{{RudeMemo}}", key: "name" }))
             """);
         await _rude.GoAsync("Class", Rude);
         await _rude.SeeAsync("9.00");

@@ -72,7 +72,7 @@ public sealed class TabLedgerTests(Chromium browser)
         await bob.OnAsync("Your account is ready");
         (await bob.Page.Workers.Single().EvaluateAsync<int>("downloads")).Should().BeGreaterThan(3);
         string entries = await bob.Page.EvaluateAsync<string>(
-            "import('/member/api.js').then(api => api.get('/page/entries?account=carol')).then(JSON.stringify)");
+            $"{Phone.Import("api.js")}.then(api => api.get('/page/entries?account=carol')).then(JSON.stringify)");
         entries.Should().Contain("genuine");
     }
 

@@ -120,10 +120,10 @@ public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
         _bank.Network.Refuse(true);
         _bank.Network.Cut();
         await _bob.SeeAsync("Offline.");
-        await _bob.Page.EvaluateAsync("""
+        await _bob.Page.EvaluateAsync($$"""
             async () => {
-                const { Failure } = await import("/member/api.js");
-                const { failure } = await import("/member/parts.js");
+                const { Failure } = await {{Phone.Import("api.js")}};
+                const { failure } = await {{Phone.Import("parts.js")}};
                 document.querySelector("main [role=alert]").append(failure(new Failure("the bank is busy.", 503)));
             }
             """);

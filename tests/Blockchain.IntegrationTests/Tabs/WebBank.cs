@@ -10,6 +10,7 @@ internal sealed class WebBank : IAsyncDisposable
 {
     private readonly int _port = Ports.Free();
     private readonly string[] _options;
+    private readonly Dictionary<string, string> _environment = [];
     private ProcessRunner? _process;
 
     /// <summary>Creates no ledger, and starts nothing.</summary>
@@ -60,10 +61,19 @@ internal sealed class WebBank : IAsyncDisposable
         return bank;
     }
 
+    /// <summary>Stops the bank, and starts it with the browser client in this folder.</summary>
+    public async Task RestartAsync(string files)
+    {
+        await StopAsync();
+        _environment["BLOCKCHAIN_BROWSER_FILES"] = files;
+        await StartAsync();
+    }
+
     public async Task StartAsync()
     {
         _process = ProcessRunner.Start(
-            Office, ["bank", "--json", "--listen", $"127.0.0.1:{_port}", "--web", $"127.0.0.1:{WebPort}", .. _options]);
+            Office, _environment,
+            ["bank", "--json", "--listen", $"127.0.0.1:{_port}", "--web", $"127.0.0.1:{WebPort}", .. _options]);
         JsonNode listening = JsonNode.Parse(await _process.WaitForOutputAsync("\"address\""))!;
         Address = _options.Contains("--tls")
             ? (await File.ReadAllTextAsync(Office.Sub("bank", "invitation"))).Trim()

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text.RegularExpressions;
 using Blockchain.Cli;
 using Blockchain.Cli.Verbs;
 using Blockchain.Host.Http;
@@ -16,6 +17,34 @@ public sealed class WebSiteTests : IAsyncLifetime
     public Task InitializeAsync() => Task.CompletedTask;
 
     public Task DisposeAsync() => _bank.DisposeAsync().AsTask();
+
+    [Fact]
+    public async Task The_first_page_links_to_a_version_that_changes_with_any_file()
+    {
+        const string Page = """<link href="/manifest.webmanifest"><script src="/member/app.js"></script>""";
+        await using WebBank same = new(), changed = new();
+        await File.AppendAllTextAsync(Path.Combine(changed.Options.Files, WebBank.Module), "!");
+
+        string script = await LinkedScriptAsync(_bank);
+
+        using HttpResponseMessage answer = await _bank.SendAsync($"GET {script}");
+        (await answer.Content.ReadAsStringAsync()).Should().Be("member/app.js");
+        $"{answer.Headers.CacheControl}".Should().Be("max-age=31536000, immutable");
+        (await LinkedScriptAsync(same)).Should().Be(script);
+        (await LinkedScriptAsync(changed)).Should().NotBe(script);
+        (await changed.StatusAsync($"GET {script}")).Should().Be(404, "a page must not mix two versions");
+        (await _bank.StatusAsync($"GET {script.Replace("member/app.js", "")}")).Should().Be(404);
+
+        static async Task<string> LinkedScriptAsync(WebBank bank)
+        {
+            await File.WriteAllTextAsync(Path.Combine(bank.Options.Files, "index.html"), Page);
+            await bank.StartAsync();
+            using HttpResponseMessage first = await bank.SendAsync("GET /");
+            string page = await first.Content.ReadAsStringAsync();
+            Regex.Replace(page, "(?<=src=\")/v/[0-9a-f]{16}", "").Should().Be(Page).And.NotBe(page);
+            return page.Split('"')[3];
+        }
+    }
 
     [Fact]
     public async Task Files_have_their_type_encoding_and_lifetime()

@@ -202,7 +202,7 @@ async function start({ loadScripts, tellLoading }) {
     }
     takeInvitation();
     addEventListener("hashchange", () => takeInvitation() && location.reload());
-    worker = new Worker("/tab/worker.js", { type: "module" });
+    worker = new Worker(new URL("./worker.js", import.meta.url), { type: "module" });
     const workerScripts = new Promise((resolve, reject) => {
         worker.addEventListener("message", resolve, { once: true });
 
@@ -219,7 +219,7 @@ async function start({ loadScripts, tellLoading }) {
             "A private window forgets your key when you close it.",
         ],
     });
-    const markup = fetchFile("/member/index.html")
+    const markup = fetchFile(new URL("../member/index.html", import.meta.url).href)
         .then(async file => new DOMParser().parseFromString(await file.text(), "text/html").body);
     const config = identifyBank(tellLoading);
     Promise.all([markup, config]).then(([element]) => glance(element), () => {});
