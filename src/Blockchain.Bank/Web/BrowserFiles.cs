@@ -78,8 +78,13 @@ internal sealed partial class BrowserFiles
         IHeaderDictionary headers = context.Response.Headers;
         headers.ContentEncoding = encoding;
         headers.Append(HeaderNames.Vary, HeaderNames.AcceptEncoding);
-        bool isImmutable = isVersioned || Fingerprinted().IsMatch(path);
-        headers.CacheControl = isImmutable ? "max-age=31536000, immutable" : "no-cache";
+        headers.CacheControl = path switch
+        {
+            // A restored tab would reuse a stored page without asking, and with it all of an old version.
+            "/" => "no-store",
+            _ when isVersioned || Fingerprinted().IsMatch(path) => "max-age=31536000, immutable",
+            _ => "no-cache",
+        };
         Content content = _files[path + suffix];
 
         // A stream is sent in pieces. An array would be copied whole into the buffer of every slow connection.

@@ -85,7 +85,8 @@ internal sealed class TabBrowser(IBrowserContext context, string name) : IAsyncD
     public Task<double[]> PayAsync(int count, string payee = TabBank.Payee) => Page.EvaluateAsync<double[]>(
         """
         async ([to, amount, count, timeout]) => {
-            const { post } = await import(new URL("../member/api.js", document.querySelector("script[type=module]").src));
+            const { src } = document.querySelector("script[type=module]");
+            const { post } = await import(new URL("../member/api.js", src));
             const times = [];
             while (times.length < count) {
                 const [key, start] = [crypto.getRandomValues(new Uint32Array(4)).join("-"), performance.now()];

@@ -52,7 +52,7 @@ public sealed class WebSiteTests : IAsyncLifetime
         const string Module = WebBank.Module, Wasm = "application/wasm|max-age=31536000, immutable";
         await _bank.StartAsync();
 
-        (await GetAsync("")).Should().Be("index.html||text/html; charset=utf-8|no-cache");
+        (await GetAsync("")).Should().Be("index.html||text/html; charset=utf-8|no-store");
         (await GetAsync("_framework/dotnet.js")).Should().EndWith("|text/javascript; charset=utf-8|no-cache");
         (await GetAsync("_framework/icudt.dat")).Should().Contain("application/octet-stream");
         (await GetAsync("manifest.webmanifest")).Should().Contain("application/manifest+json");

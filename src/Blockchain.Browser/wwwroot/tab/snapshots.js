@@ -45,7 +45,7 @@ async function requireRoom(bytes) {
 }
 
 /** A tab holds a copy of a new Blob until the browser has taken it over, so this passes one megabyte at a time. If the
- * bytes change meanwhile, a newer snapshot follows. @param {Uint8Array} bytes */
+ * bytes change meanwhile, the result fails its checksum, and a newer snapshot follows. @param {Uint8Array} bytes */
 async function toBlob(bytes) {
     const parts = [];
     for (let offset = 0; offset < bytes.length; offset += MEGABYTE) {

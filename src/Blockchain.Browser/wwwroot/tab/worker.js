@@ -65,6 +65,7 @@ async function stop(error) {
 
 let loadedBytes = 0;
 let shownPercent = 0;
+let pendingFiles = 0;
 
 /** @param {string} cause */
 function onRetry(cause) {
@@ -87,9 +88,10 @@ function countBytes(bytes) {
 
 /** Its URL lacks the site's version, so a file that an upgrade does not change stays cached.
  * @param {string} name @param {string} hash As in an `integrity` attribute, with which `fetch` reports no progress. */
-function fetchWasm(name, hash) {
+async function fetchWasm(name, hash) {
     let counted = 0;
-    return fetchFile(`/_framework/${name}`, {
+    pendingFiles++;
+    const file = await fetchFile(`/_framework/${name}`, {
         cache: "force-cache",
         integrity: hash,
         onRetry,
@@ -103,6 +105,10 @@ function fetchWasm(name, hash) {
             ? hash === `sha256-${toBase64(await crypto.subtle.digest("SHA-256", body))}`
             : WebAssembly.validate(body),
     });
+    if (--pendingFiles === 0) {
+        postMessage({ isDownloaded: true });
+    }
+    return file;
 }
 
 /** @returns {Promise<any>} */
@@ -110,29 +116,15 @@ const createRuntime = () => new Promise((resolve, reject) => {
     // The runtime would repeat a failed download and hide its cause, so it is left waiting.
     const fail = (/** @type {unknown} */ error) => new Promise(() => reject(error));
 
-    /** The files that the runtime has yet to ask for. @type {Map<string, Promise<Response>>} */
-    const files = new Map();
+    // It imports its two scripts without a retry, so they are put into the browser's cache first.
+    /** @param {{ resources: Record<string, { name: string }[]> }} config */
+    const cacheScripts = ({ resources }) => Promise.all([...resources.jsModuleNative, ...resources.jsModuleRuntime]
+        .map(({ name }) => new URL(`../_framework/${name}${location.search}`, import.meta.url))
+        .map(url => fetchFile(url.href, { onRetry }).catch(fail)));
 
-    /** @param {{ resources: Record<string, { name: string, hash: string }[]> }} config */
-    function download({ resources }) {
-        // The runtime imports its two scripts without a retry, so they are put into the browser's cache first.
-        const scripts = [...resources.jsModuleNative, ...resources.jsModuleRuntime]
-            .map(({ name }) => new URL(`../_framework/${name}${location.search}`, import.meta.url))
-            .map(url => fetchFile(url.href, { onRetry }).catch(fail));
-        for (const { name, hash } of [...resources.wasmNative, ...resources.coreAssembly, ...resources.assembly]) {
-            files.set(name, fetchWasm(name, hash).catch(fail));
-        }
-        Promise.all(files.values()).then(() => postMessage({ isDownloaded: true }));
-        return Promise.all(scripts);
-    }
-
-    /** @param {string} _type @param {string} name */
-    function take(_type, name) {
-        const file = files.get(name);
-        files.delete(name);
-        return file;
-    }
-    dotnet.withOnConfigLoaded(download).withResourceLoader(take).create().then(resolve, reject);
+    /** @param {string} _type @param {string} name @param {string} _url @param {string} hash */
+    const load = (_type, name, _url, hash) => name.endsWith(".wasm") ? fetchWasm(name, hash).catch(fail) : undefined;
+    dotnet.withOnConfigLoaded(cacheScripts).withResourceLoader(load).create().then(resolve, reject);
 });
 
 /** The page's first message has the contents of client.json.
@@ -140,22 +132,19 @@ const createRuntime = () => new Promise((resolve, reject) => {
 const configured = new Promise(resolve =>
     addEventListener("message", ({ data }) => resolve(data.config), { once: true }));
 
-async function takeStore() {
-    store = await Store.open(`bank-${(await configured).pin}`, stop);
-    return store.take();
-}
-
 /** @returns {Promise<Record<string, (...parameters: unknown[]) => any>>} The exports of Tab.cs. */
 async function start() {
     postMessage({ loading: "Loading: 0%", fraction: 0 });
-    const [runtime, stored, { bank, pin, api }] = await Promise.all([createRuntime(), takeStore(), configured]);
+    const { bank, pin, api } = await configured;
+    store = await Store.open(`bank-${pin}`, stop);
+    const [runtime, stored] = await Promise.all([createRuntime(), store.take()]);
     folder = new Folder(runtime.Module.FS, stored);
     runtime.setModuleImports("store", { commit });
     runtime.setModuleImports("progress", { countSignature, tellProgress, tellCurrent });
     runtime.setModuleImports("signatures", { isAvailable, verify });
     runtime.setModuleImports("sha256", {
-        /** Addresses arrive as signed integers. @param {number} source @param {number} length @param {number} target */
-        compute: (source, length, target) => sha256(runtime.localHeapViewU8(), source >>> 0, length, target >>> 0),
+        /** @param {number} source @param {number} length @param {number} target */
+        compute: (source, length, target) => sha256(runtime.localHeapViewU8(), source, length, target),
     });
     await runtime.runMain(undefined, [ROOT, api ?? location.origin, bank, pin]);
     return (await runtime.getAssemblyExports("Blockchain.Browser")).Blockchain.Browser.Tab;
