@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;
 using Fault = Blockchain.IntegrationTests.Tabs.FaultyNetwork.Fault;
 
@@ -46,6 +47,26 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
         await _phone.SeeAsync("Loading: ");
         await _phone.SeeAsync(Welcome);
         ExpectedWasmBytes().Should().BeApproximately(SizeOfWasm(_ => true), 1e6, "the bar should end near 100%");
+    }
+
+    [TabFact(WebKit.Program)]
+    public async Task WebKit_shows_the_progress_of_its_first_request_for_a_file()
+    {
+        using FaultyNetwork network = new();
+        await using WebBank bank = await WebBank.CreateAsync("--web-url", $"http://127.0.0.1:{network.Port}");
+        _ = network.ForwardAsync(bank.WebPort);
+        network.Plan(Runtime, Fault.Stall, times: 2);
+        double others = SizeOfWasm(file => !file.Contains("CoreLib", StringComparison.Ordinal)) / ExpectedWasmBytes();
+        await using WebKit tab = new();
+
+        await tab.OpenAsync(bank.Link);
+
+        await Conditions.UntilAsync(
+            async () => double.Parse(
+                await tab.EvaluateAsync("document.querySelector('progress').value"), CultureInfo.InvariantCulture)
+                > others + 0.01,
+            "the bar includes part of the stalled file", ProcessRunner.Patience);
+        network.PlannedFaults.Should().Be(1);
     }
 
     [TabFact]

@@ -160,7 +160,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
 
         string[] kept = await _bob.Page.EvaluateAsync<string[]>($$"""
             async () => {
-                const [{ remember }, known] = [await {{Phone.Import("last-known.js")}}, {{Stored}}];
+                const [{ remember }, known] = [await import("/member/last-known.js"), {{Stored}}];
                 const states = {
                     opening: { running: {} },
                     alarm: { stopped: { cause: "alarm" } },

@@ -62,12 +62,24 @@ async function attempt(url, { cache, isIntact, onProgress }) {
     }
 }
 
+/** @param {string} url @param {string} [integrity] */
+const fetchCached = (url, integrity) =>
+    fetch(url, { cache: "only-if-cached", mode: "same-origin", integrity, signal: AbortSignal.timeout(STALL_MS) });
+
+/** @type {Promise<boolean> | undefined} */
+let probe;
+
+/** WebKitGTK downloads what its cache lacks, which would show no progress and time out on a slow link. */
+const honorsCacheOnly = () => probe ??= fetchCached(`/icon.svg?${Math.random()}`)
+    .then(file => file.status === 504, error => error instanceof TypeError);
+
 /** The browser checks the hash itself, which is faster than streaming the file through this script.
  * @param {string} url @param {Options} options @returns {Promise<ArrayBuffer | null>} Null if missing or damaged. */
 async function readCached(url, { integrity, onProgress }) {
-    const signal = AbortSignal.timeout(STALL_MS);
-    const body = await fetch(url, { cache: "only-if-cached", mode: "same-origin", integrity, signal })
-        .then(file => file.ok ? file.arrayBuffer() : null).catch(() => null);
+    if (!await honorsCacheOnly()) {
+        return null;
+    }
+    const body = await fetchCached(url, integrity).then(file => file.ok ? file.arrayBuffer() : null).catch(() => null);
     onProgress?.(body?.byteLength ?? 0);
     return body;
 }
