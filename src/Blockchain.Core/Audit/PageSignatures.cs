@@ -35,8 +35,8 @@ internal static class PageSignatures
             NoteKey(block, newKeys);
             if (block is OperatorBlock order)
             {
-                byte[] bytes = order.WriteSigned(ledgerId).Finish();
-                messages.Add(new SignedMessage(bankKey, bytes, Hash.Of(bytes), order.Signature));
+                (byte[] bytes, Hash digest) = order.PrepareSigned(ledgerId);
+                messages.Add(new SignedMessage(bankKey, bytes, digest, order.Signature));
             }
             else if (block is Block.Payment { Owner: { } owner } payment && IsWholeRequest(page, place)
                 && FindKey(payment.Key.Token.Client) is { } key)

@@ -259,7 +259,7 @@ public abstract class Block
         private readonly StrongBox<OwnerSignature>? _owner;
         private readonly long _bookedMs;
 
-        private RequestDigest? _signed;
+        private PreparedDigest? _prepared;
 
         /// <summary>Makes the block of one transfer of a request.</summary>
         /// <param name="epoch">The view of the request.</param>
@@ -340,8 +340,8 @@ public abstract class Block
         internal (byte[] Bytes, Hash Digest) PrepareSigned(Hash ledger, Block[] group)
         {
             byte[] bytes = WriteSigned(ledger, group).Finish();
-            _signed = new RequestDigest(ledger, group, Hash.Of(bytes));
-            return (bytes, _signed.Digest);
+            _prepared = new PreparedDigest(ledger, group, Hash.Of(bytes));
+            return (bytes, _prepared.Digest);
         }
 
         private Hash DigestOf(Hash ledger, IReadOnlyList<Block> group)
@@ -351,7 +351,7 @@ public abstract class Block
                 return SignedRequest.Of([.. group.Cast<Payment>()]).Digest(ledger);
             }
 
-            return _signed?.Find(ledger, group) ?? WriteSigned(ledger, group).FinishHash();
+            return _prepared?.Find(ledger, group) ?? WriteSigned(ledger, group).FinishHash();
         }
 
         private CanonicalWriter WriteSigned(Hash ledger, IReadOnlyList<Block> group) => SignedRequest.WriteSigned(

@@ -6,6 +6,8 @@ namespace Blockchain.Core.Ledger;
 /// <summary>An <see cref="OperatorOrder"/> signed by the bank: kind DEPOSIT, LIMIT or CLOSE.</summary>
 public sealed class OperatorBlock : Block
 {
+    private PreparedDigest? _prepared;
+
     /// <summary>Creates the block, in the first format that has its order.</summary>
     public OperatorBlock(int epoch, BlockKey key, long unixMs, OperatorOrder order, Signature signature)
         : base(epoch, key)
@@ -43,16 +45,14 @@ public sealed class OperatorBlock : Block
     private protected override byte KindCode => Order.Kind.Code;
 
     /// <summary>What the bank signs: the ledger's id and every byte of the block before the signature.</summary>
-    public Hash Digest(Hash ledger) => WriteSigned(ledger).FinishHash();
+    public Hash Digest(Hash ledger) => _prepared?.Find(ledger, [this]) ?? WriteSigned(ledger).FinishHash();
 
-    /// <summary>The bytes behind that digest, in a writer that the caller finishes.</summary>
-    internal CanonicalWriter WriteSigned(Hash ledger)
+    /// <summary>The bytes that the bank signs, and their digest, which <see cref="Digest"/> then reuses.</summary>
+    internal (byte[] Bytes, Hash Digest) PrepareSigned(Hash ledger)
     {
-        CanonicalWriter writer = CanonicalWriter.Take();
-        writer.Raw("blockchain/order/1"u8);
-        writer.Hash(ledger);
-        writer.Raw(Canonical.Span[..^Signature.Size]);
-        return writer;
+        byte[] bytes = WriteSigned(ledger).Finish();
+        _prepared = new PreparedDigest(ledger, [this], Hash.Of(bytes));
+        return (bytes, _prepared.Digest);
     }
 
     /// <summary>The same block with a new signature.</summary>
@@ -68,5 +68,14 @@ public sealed class OperatorBlock : Block
         writer.U64(UnixMs);
         Order.Write(writer);
         writer.Signature(Signature);
+    }
+
+    private CanonicalWriter WriteSigned(Hash ledger)
+    {
+        CanonicalWriter writer = CanonicalWriter.Take();
+        writer.Raw("blockchain/order/1"u8);
+        writer.Hash(ledger);
+        writer.Raw(Canonical.Span[..^Signature.Size]);
+        return writer;
     }
 }

@@ -40,7 +40,7 @@ public sealed record SignedRequest(int Epoch, Token Token, IReadOnlyList<Transfe
     public static Hash Digest(Hash ledger, int epoch, Token token, IReadOnlyList<Hash> transfers) =>
         Digest(ledger, epoch, token, transfers.Count, i => transfers[i]);
 
-    internal static Hash Digest(Hash ledger, int epoch, Token token, int count, Func<int, Hash> digestAt) =>
+    private static Hash Digest(Hash ledger, int epoch, Token token, int count, Func<int, Hash> digestAt) =>
         WriteSigned(ledger, epoch, token, count, digestAt).FinishHash();
 
     /// <summary>The bytes that a client signs, in a writer that the caller finishes.</summary>

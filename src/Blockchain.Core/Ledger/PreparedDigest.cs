@@ -2,8 +2,8 @@ using Blockchain.Core.Bytes;
 
 namespace Blockchain.Core.Ledger;
 
-/// <summary>The digest of a request, with what it was computed from.</summary>
-internal sealed record RequestDigest(Hash Ledger, Block[] Group, Hash Digest)
+/// <summary>The signed digest of a <see cref="BlockGroup"/>, with what it was computed from.</summary>
+internal sealed record PreparedDigest(Hash Ledger, Block[] Group, Hash Digest)
 {
     /// <returns>Null unless these are the very same blocks: a later page can replace part of a request.</returns>
     public Hash? Find(Hash ledger, IReadOnlyList<Block> group)
