@@ -92,7 +92,7 @@ need_browser() {
     notices=src/Blockchain.Cli/THIRD-PARTY-NOTICES.txt
     browser_sources=$(checksums src/Blockchain.Browser src/Blockchain.Portable src/Blockchain.Shared \
         src/Blockchain.Core src/Blockchain.Payments src/Blockchain.Web/wwwroot src/Directory.Build.props \
-        scripts/common.sh src/Blockchain.Cli/Notices.targets "$notices")
+        scripts/common.sh scripts/Bundler.cs src/Blockchain.Cli/Notices.targets "$notices")
     ! is_browser_built || return 0
     need_sdk
     lock_build

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;
 using Fault = Blockchain.IntegrationTests.Tabs.FaultyNetwork.Fault;
@@ -40,13 +39,12 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
         await OpenAsync();
 
         // The bar includes the part of this file that has arrived.
-        double others = SizeOfWasm(file => !file.Contains("CoreLib", StringComparison.Ordinal)) / ExpectedWasmBytes();
+        double others = ShareOfOtherFiles();
         await _phone.Page.WaitForFunctionAsync(
             "others => document.querySelector('progress').value > others + 0.01", others);
         (await _phone.Page.EvaluateAsync<double>("document.querySelector('progress').value")).Should().BeLessThan(0.99);
         await _phone.SeeAsync("Loading: ");
         await _phone.SeeAsync(Welcome);
-        ExpectedWasmBytes().Should().BeApproximately(SizeOfWasm(_ => true), 1e6, "the bar should end near 100%");
     }
 
     [TabFact(WebKit.Program)]
@@ -56,7 +54,7 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
         await using WebBank bank = await WebBank.CreateAsync("--web-url", $"http://127.0.0.1:{network.Port}");
         _ = network.ForwardAsync(bank.WebPort);
         network.Plan(Runtime, Fault.Stall, times: 2);
-        double others = SizeOfWasm(file => !file.Contains("CoreLib", StringComparison.Ordinal)) / ExpectedWasmBytes();
+        double others = ShareOfOtherFiles();
         await using WebKit tab = new();
 
         await tab.OpenAsync(bank.Link);
@@ -78,6 +76,7 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
         _network.Plan("/_framework/Blockchain.Core.", Fault.NotFound);
         _network.Plan("/_framework/Blockchain.Portable.", Fault.Empty);
         _network.Plan(Runtime, Fault.Cut, times: 3);
+        _network.Plan(Damage(_network, "bundle."), Fault.None);
 
         await OpenAsync();
 
@@ -91,26 +90,40 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
     [TabFact]
     public async Task A_damaged_file_in_the_cache_is_fetched_again()
     {
-        string path = Directory.GetFiles(Path.Combine(Site, "_framework"), "Blockchain.Core.*.wasm").Single();
-        (string name, byte[] damaged) = (Path.GetFileName(path), await File.ReadAllBytesAsync(path));
-        int middle = damaged.Length / 2, intact = damaged[middle];
-        damaged[middle] ^= 1;
-        _network.Replacement = damaged;
-        _network.Plan(name, Fault.Replaced);
+        string name = Damage(_network, "Blockchain.Core.");
+        int middle = _network.Replacement.Length / 2, damaged = _network.Replacement[middle];
         await _phone.OpenAsync($"http://class.test:{_network.Port}/client.json");
         await ReadMiddleAsync("reload");
-        (await ReadMiddleAsync("only-if-cached")).Should().Be(damaged[middle]);
+        (await ReadMiddleAsync("only-if-cached")).Should().Be(damaged);
 
         await _phone.Page.GotoAsync(_bank.Link);
 
         await _phone.SeeAsync(Welcome);
-        (await ReadMiddleAsync("only-if-cached")).Should().Be(intact);
+        (await ReadMiddleAsync("only-if-cached")).Should().Be(damaged ^ 1);
         _phone.ExpectNoErrors();
 
         Task<int> ReadMiddleAsync(string cache) => _phone.Page.EvaluateAsync<int>($$"""
             fetch("/_framework/{{name}}", { cache: "{{cache}}", mode: "same-origin" })
                 .then(file => file.arrayBuffer()).then(bytes => new Uint8Array(bytes)[{{middle}}])
             """);
+    }
+
+    [TabFact(WebKit.Program)]
+    public async Task WebKit_fetches_a_damaged_file_again()
+    {
+        using FaultyNetwork network = new();
+
+        // This is loopback too, but not a secure context.
+        await using WebBank bank = await WebBank.CreateAsync("--web-url", $"http://[::ffff:7f00:1]:{network.Port}");
+        _ = network.ForwardAsync(bank.WebPort);
+        network.Plan(Damage(network, "bundle."), Fault.None);
+        await using WebKit tab = new();
+
+        await tab.OpenAsync(bank.Link);
+
+        await tab.SeeAsync(Welcome);
+        (await tab.EvaluateAsync("typeof crypto.subtle")).Should().Be("undefined");
+        network.PlannedFaults.Should().Be(0);
     }
 
     [TabFact]
@@ -146,8 +159,10 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
     [TabFact]
     public async Task A_later_visit_to_a_new_ledger_downloads_nothing_large()
     {
+        _network.Plan(".wasm ", Fault.None, times: 16);
         await _phone.JoinAsync(_bank, "bob");
         await _phone.QuitAsync();
+        _network.PlannedFaults.Should().BePositive("the small assemblies come in one bundle");
         _network.TakeBytes().Should().BeGreaterThan(3_000_000);
         await _bank.StartSuccessorAsync();
 
@@ -159,13 +174,23 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
 
     private static string Site => Environment.GetEnvironmentVariable("BLOCKCHAIN_BROWSER_FILES")!;
 
-    private static double SizeOfWasm(Func<string, bool> isCounted) =>
-        Directory.GetFiles(Path.Combine(Site, "_framework"), "*.wasm").Where(isCounted)
-            .Sum(file => new FileInfo(file).Length);
+    private static FileInfo[] WasmFiles(string prefix) =>
+        new DirectoryInfo(Path.Combine(Site, "_framework")).GetFiles($"{prefix}*.wasm");
 
-    private static double ExpectedWasmBytes() => double.Parse(
-        Regex.Match(File.ReadAllText(Path.Combine(Site, "tab", "worker.js")), "WASM_BYTES = (.+);").Groups[1].Value,
-        CultureInfo.InvariantCulture);
+    private static double ShareOfOtherFiles() =>
+        1 - ((double)WasmFiles("System.Private.CoreLib.").Single().Length / WasmFiles("").Sum(file => file.Length));
+
+    /// <summary>The next response for this file has a flipped bit in the middle, but is still valid WebAssembly.
+    /// </summary>
+    /// <returns>The file's name.</returns>
+    private static string Damage(FaultyNetwork network, string prefix)
+    {
+        FileInfo file = WasmFiles(prefix).Single();
+        network.Replacement = File.ReadAllBytes(file.FullName);
+        network.Replacement[file.Length / 2] ^= 1;
+        network.Plan(file.Name, Fault.Replaced);
+        return file.Name;
+    }
 
     private async Task OpenAsync()
     {

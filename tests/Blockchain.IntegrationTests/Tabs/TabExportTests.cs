@@ -56,10 +56,11 @@ public sealed class TabExportTests(Chromium browser)
 
         await bob.SeeAsync("Up to date.");
         network.PlannedFaults.Should().Be(2);
-        await bob.QuitAsync();
+        await bob.Page.GotoAsync($"{site}/client.json");
 
+        // Going back, like restoring a tab, uses any stored page without revalidating it.
         await bank.RestartAsync(CreateNextRelease(bank.Office.Sub("next")));
-        await bob.OpenAsync(site);
+        await bob.Page.GoBackAsync();
 
         await bob.Page.WaitForFunctionAsync("() => globalThis.renewed?.length === 3");
         await bob.PayAliceAsync("upgraded");

@@ -73,6 +73,31 @@ public sealed class TabFolderTests(Chromium browser)
         return `idle ${idle}; appended ${[folder.takeChanges().size, bytes]}`;
         """)).Should().Be("idle 0,0; appended 1,15");
 
+    [TabFact]
+    public async Task A_snapshot_that_changes_while_it_is_saved_is_replaced_by_the_newer_one() => (await RunAsync("""
+        const { loadSnapshot, saveSnapshot } = await import("/tab/snapshots.js");
+        const write = (megabytes, value) => {
+            const bytes = new Uint8Array(megabytes << 20).fill(value);
+            open("/data/snapshot", stream => fs.write(stream, bytes, 0, bytes.length, 0));
+            saveSnapshot("test", folder.takeChanges().get("0:/data/snapshot"));
+        };
+
+        // After the first megabyte, the file outgrows the buffer that is being saved.
+        const slice = Blob.prototype.slice;
+        Blob.prototype.slice = function (...range) {
+            Blob.prototype.slice = slice;
+            write(7, 2);
+            saveSnapshot("last", new Uint8Array(1));
+            return this.slice(...range);
+        };
+        write(3, 1);
+        for (let tries = 0; tries < 600 && !await loadSnapshot("last"); tries++) {
+            await new Promise(done => setTimeout(done, 100));
+        }
+        const saved = await loadSnapshot("test");
+        return `${saved.length / (1 << 20)} MB of ${[...new Set(saved)]}`;
+        """)).Should().Be("7 MB of 2");
+
     private async Task<string> RunAsync(string script)
     {
         await using WebBank bank = await WebBank.CreateAsync();

@@ -14,7 +14,6 @@ export class DownloadError extends Error {
 /**
  * @typedef {object} Options
  * @property {RequestCache} [cache] For the first attempt. Later ones replace a cached error or damaged file.
- * @property {string} [integrity] A cached copy with this hash is used without any attempt.
  * @property {(body: ArrayBuffer) => Promise<boolean>} [isIntact]
  * @property {(bytes: number) => void} [onProgress] Counts this attempt's bytes, after decompression.
  * @property {(cause: string) => void} [onRetry]
@@ -62,40 +61,12 @@ async function attempt(url, { cache, isIntact, onProgress }) {
     }
 }
 
-/** @param {string} url @param {string} [integrity] */
-const fetchCached = (url, integrity) =>
-    fetch(url, { cache: "only-if-cached", mode: "same-origin", integrity, signal: AbortSignal.timeout(STALL_MS) });
-
-/** @type {Promise<boolean> | undefined} */
-let probe;
-
-/** WebKitGTK downloads what its cache lacks, which would show no progress and time out on a slow link. */
-const honorsCacheOnly = () => probe ??= fetchCached(`/icon.svg?${Math.random()}`)
-    .then(file => file.status === 504, error => error instanceof TypeError);
-
-/** The browser checks the hash itself, which is faster than streaming the file through this script.
- * @param {string} url @param {Options} options @returns {Promise<ArrayBuffer | null>} Null if missing or damaged. */
-async function readCached(url, { integrity, onProgress }) {
-    if (!await honorsCacheOnly()) {
-        return null;
-    }
-    const body = await fetchCached(url, integrity).then(file => file.ok ? file.arrayBuffer() : null).catch(() => null);
-    onProgress?.(body?.byteLength ?? 0);
-    return body;
-}
-
 /** Retries with a growing, random delay, so that a class does not retry in step.
- * @param {string} url @param {Options} [options] @returns {Promise<Response>} */
+ * @param {string} url @param {Options} [options] @returns {Promise<ArrayBuffer>} */
 export async function fetchFile(url, options = {}) {
-    const cached = options.integrity ? await readCached(url, options) : null;
-
-    // Plain HTTP has no Web Crypto, so `isIntact` could accept the copy that the browser has just rejected.
-    const isDamaged = options.integrity && !cached && !crypto.subtle && await readCached(url, {}) !== null;
     for (let failures = 0; ; failures++) {
         try {
-            const cache = failures || isDamaged ? "reload" : options.cache;
-            return new Response(cached ?? await attempt(url, { ...options, cache }),
-                { headers: url.endsWith(".wasm") ? { "Content-Type": "application/wasm" } : {} });
+            return await attempt(url, failures ? { ...options, cache: "reload" } : options);
         } catch (error) {
             if (failures + 1 === ATTEMPTS) {
                 throw error;

@@ -169,7 +169,7 @@ function glance(body) {
 async function identifyBank(tellLoading) {
     const file = await fetchFile(
         "/client.json", { cache: "no-cache", onRetry: cause => tellLoading(`${cause} Trying again…`) });
-    const config = await file.json();
+    const config = JSON.parse(new TextDecoder().decode(file));
     Object.assign(host, { pin: config.pin, isClass: Boolean(config.isClass) });
     return config;
 }
@@ -220,7 +220,7 @@ async function start({ loadScripts, tellLoading }) {
         ],
     });
     const markup = fetchFile(new URL("../member/index.html", import.meta.url).href)
-        .then(async file => new DOMParser().parseFromString(await file.text(), "text/html").body);
+        .then(file => new DOMParser().parseFromString(new TextDecoder().decode(file), "text/html").body);
     const config = identifyBank(tellLoading);
     Promise.all([markup, config]).then(([element]) => glance(element), () => {});
     await loadScripts(workerScripts);

@@ -1,5 +1,5 @@
-// SHA-256 (FIPS 180-4), for ScriptSha256.cs. The runtime's own is interpreted, and WebCrypto's is asynchronous, which
-// does not suit a chain whose every link depends on the one before.
+// SHA-256 (FIPS 180-4), for ScriptSha256.cs and for downloads over plain HTTP, which has no WebCrypto. The runtime's
+// own is interpreted, and WebCrypto's is asynchronous, which does not suit a hash chain.
 
 const BLOCK_BYTES = 64;
 
@@ -46,9 +46,10 @@ function compress(bytes, offset) {
     state[4] += e, state[5] += f, state[6] += g, state[7] += h;
 }
 
-/** Hashes `length` bytes at `source`, and writes the digest at `target`.
- * @param {Uint8Array} memory @param {number} source @param {number} length @param {number} target */
-export function sha256(memory, source, length, target) {
+/** Hashes `length` bytes of `memory` at `source`, and writes the digest to `output` at `target`.
+ * @param {Uint8Array} memory @param {number} source @param {number} length @param {number} target
+ * @param {Uint8Array} [output] */
+export function sha256(memory, source, length, target, output = memory) {
     const rest = length % BLOCK_BYTES, restOffset = source + length - rest;
     state.set(INITIAL);
     for (let offset = source; offset < restOffset; offset += BLOCK_BYTES) {
@@ -68,6 +69,6 @@ export function sha256(memory, source, length, target) {
     }
 
     for (let i = 0; i < 32; i++) {
-        memory[target + i] = state[i >> 2] >>> 24 - 8 * (i & 3);
+        output[target + i] = state[i >> 2] >>> 24 - 8 * (i & 3);
     }
 }

@@ -1,4 +1,5 @@
 // Runs the client in a Web Worker, where it neither blocks the page nor has its timers throttled.
+import { BUNDLE, BUNDLED, WASM_BYTES } from "../_framework/bundle.js";
 import { dotnet } from "../_framework/dotnet.js";
 import { DownloadError, fetchFile } from "./download.js";
 import { Folder, ROOT } from "./folder.js";
@@ -13,10 +14,9 @@ import "./snapshots.js";
 /**
  * @typedef {{ id: number, method: string, path: string, query: string[], headers: string[], body: Uint8Array }} Call
  * @typedef {{ reason: string, detail: string, accounts?: string[] }} Halt
+ * @typedef {{ name: string, hash: string, buffer?: Promise<ArrayBuffer>, pendingDownload?: object }} Asset A file in
+ * the runtime's manifest. Its hash is written as in an `integrity` attribute.
  */
-
-/** The approximate size of the .wasm files, for the progress bar. The runtime's manifest has no sizes. */
-const WASM_BYTES = 11.6e6;
 
 /** @type {Store} */
 let store;
@@ -65,7 +65,6 @@ async function stop(error) {
 
 let loadedBytes = 0;
 let shownPercent = 0;
-let pendingFiles = 0;
 
 /** @param {string} cause */
 function onRetry(cause) {
@@ -73,8 +72,16 @@ function onRetry(cause) {
     postMessage({ loading: `${cause} Trying again…` });
 }
 
-/** @param {ArrayBuffer} bytes */
-const toBase64 = bytes => btoa(String.fromCharCode(...new Uint8Array(bytes)));
+/** @param {ArrayBuffer} file */
+async function integrityOf(file) {
+    const digest = new Uint8Array(32);
+    if (crypto.subtle) {
+        digest.set(new Uint8Array(await crypto.subtle.digest("SHA-256", file)));
+    } else {
+        sha256(new Uint8Array(file), 0, file.byteLength, 0, digest);
+    }
+    return `sha256-${btoa(String.fromCharCode(...digest))}`;
+}
 
 /** @param {number} bytes */
 function countBytes(bytes) {
@@ -86,45 +93,51 @@ function countBytes(bytes) {
     }
 }
 
-/** Its URL lacks the site's version, so a file that an upgrade does not change stays cached.
- * @param {string} name @param {string} hash As in an `integrity` attribute, with which `fetch` reports no progress. */
-async function fetchWasm(name, hash) {
+/** Its URL lacks the site's version, so a file that an upgrade does not change stays cached. The hash is checked here,
+ * because `fetch` reports no progress if it is given one. @param {Asset} asset */
+function fetchWasm({ name, hash }) {
     let counted = 0;
-    pendingFiles++;
-    const file = await fetchFile(`/_framework/${name}`, {
+    return fetchFile(`/_framework/${name}`, {
         cache: "force-cache",
-        integrity: hash,
+        isIntact: async file => await integrityOf(file) === hash,
         onRetry,
         onProgress(bytes) {
             countBytes(Math.max(0, bytes - counted));
             counted = Math.max(counted, bytes);
         },
-
-        // Plain HTTP has no Web Crypto.
-        isIntact: async body => crypto.subtle
-            ? hash === `sha256-${toBase64(await crypto.subtle.digest("SHA-256", body))}`
-            : WebAssembly.validate(body),
     });
-    if (--pendingFiles === 0) {
-        postMessage({ isDownloaded: true });
+}
+
+/** Starts the downloads of the runtime's files, so that it fetches none itself.
+ * @param {Record<string, Asset[]>} resources @param {(error: unknown) => Promise<never>} fail */
+function supplyAssets({ jsModuleNative, jsModuleRuntime, wasmNative: [native], coreAssembly, assembly }, fail) {
+    // It imports its two scripts without a retry, so it must wait until they are in the browser's cache.
+    const scripts = [...jsModuleNative, ...jsModuleRuntime].map(({ name }) =>
+        fetchFile(new URL(`../_framework/${name}${location.search}`, import.meta.url).href, { onRetry }));
+
+    const response = fetchWasm(native)
+        .then(file => new Response(file, { headers: { "Content-Type": "application/wasm" } }), fail);
+    native.pendingDownload = { name: native.name, url: native.name, response };
+
+    const bundle = fetchWasm(BUNDLE).then(file => WebAssembly.compile(file));
+    const unpack = async (/** @type {Asset} */ { name }) => WebAssembly.Module.customSections(await bundle, name)[0];
+    const assemblies = [...coreAssembly, ...assembly];
+    for (const asset of assemblies) {
+        asset.buffer = (BUNDLED.has(asset.name) ? unpack(asset) : fetchWasm(asset)).catch(fail);
     }
-    return file;
+    Promise.all([response, ...assemblies.map(asset => asset.buffer)]).then(() => postMessage({ isDownloaded: true }));
+    return Promise.all(scripts).catch(fail);
 }
 
 /** @returns {Promise<any>} */
 const createRuntime = () => new Promise((resolve, reject) => {
     // The runtime would repeat a failed download and hide its cause, so it is left waiting.
-    const fail = (/** @type {unknown} */ error) => new Promise(() => reject(error));
+    /** @param {unknown} error @returns {Promise<never>} */
+    const fail = error => new Promise(() => reject(error));
 
-    // It imports its two scripts without a retry, so they are put into the browser's cache first.
-    /** @param {{ resources: Record<string, { name: string }[]> }} config */
-    const cacheScripts = ({ resources }) => Promise.all([...resources.jsModuleNative, ...resources.jsModuleRuntime]
-        .map(({ name }) => new URL(`../_framework/${name}${location.search}`, import.meta.url))
-        .map(url => fetchFile(url.href, { onRetry }).catch(fail)));
-
-    /** @param {string} _type @param {string} name @param {string} _url @param {string} hash */
-    const load = (_type, name, _url, hash) => name.endsWith(".wasm") ? fetchWasm(name, hash).catch(fail) : undefined;
-    dotnet.withOnConfigLoaded(cacheScripts).withResourceLoader(load).create().then(resolve, reject);
+    /** @param {{ resources: Record<string, Asset[]> }} config */
+    const onConfigLoaded = ({ resources }) => supplyAssets(resources, fail);
+    dotnet.withOnConfigLoaded(onConfigLoaded).create().then(resolve, reject);
 });
 
 /** The page's first message has the contents of client.json.
