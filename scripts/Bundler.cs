@@ -9,7 +9,7 @@
 using System.IO.Compression;
 using System.Security.Cryptography;
 
-// An interrupted download starts over, so the bundle should be no larger than the runtime's largest file.
+// An interrupted download starts over, so this keeps the bundle smaller than the runtime's largest file.
 const int MaxMemberBytes = 200_000;
 
 DirectoryInfo folder = new(Environment.GetEnvironmentVariable("FRAMEWORK_FOLDER")!);

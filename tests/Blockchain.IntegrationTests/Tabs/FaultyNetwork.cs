@@ -26,7 +26,7 @@ internal sealed class FaultyNetwork : IDisposable
         Cut,
         Stall,
 
-        /// <summary>A successful response with <see cref="Replacement"/> as its body.</summary>
+        /// <summary>A cacheable response with <see cref="Replacement"/> as its body.</summary>
         Replaced,
     }
 
@@ -93,8 +93,10 @@ internal sealed class FaultyNetwork : IDisposable
 
     private byte[] ResponseFor(Fault fault)
     {
-        (int status, byte[] body) = fault == Fault.Replaced ? (200, Replacement) : ((int)fault, []);
-        string head = $"HTTP/1.1 {status} {fault}\r\nContent-Length: {body.Length}\r\n\r\n";
+        const string Cacheable = "Cache-Control: max-age=3600, immutable\r\nContent-Type: text/javascript\r\n";
+        (int status, string headers, byte[] body) =
+            fault == Fault.Replaced ? (200, Cacheable, Replacement) : ((int)fault, "", []);
+        string head = $"HTTP/1.1 {status} {fault}\r\n{headers}Content-Length: {body.Length}\r\n\r\n";
         return [.. Encoding.ASCII.GetBytes(head), .. body];
     }
 

@@ -131,7 +131,9 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
     {
         _network.Plan("/tab/halted.js", Fault.Busy);
         _network.Plan("/tab/store.js", Fault.Unavailable);
-        _network.Plan("/member/pay.js", Fault.Unavailable);
+
+        // The second reload first refreshes every script.
+        _network.Plan("/member/pay.js", Fault.Unavailable, times: 2);
 
         await OpenAsync();
 
@@ -143,9 +145,20 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    public Task A_damaged_script_of_the_page_does_not_stay_cached() =>
+        RecoverFromAsync("/tab/main.js", "Reload the page");
+
+    [TabFact]
+    public Task A_damaged_script_of_the_worker_does_not_stay_cached() => RecoverFromAsync("/tab/store.js", null);
+
+    [TabFact]
+    public Task A_damaged_script_of_the_runtime_does_not_stay_cached() =>
+        RecoverFromAsync("/dotnet.runtime.", "Try again");
+
+    [TabFact]
     public async Task A_download_that_keeps_failing_names_its_cause()
     {
-        _network.Plan(Runtime, Fault.Busy, times: 6);
+        _network.Plan(WasmFiles("bundle.").Single().Name, Fault.Busy, times: 6);
 
         await OpenAsync();
 
@@ -163,6 +176,7 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
         await _phone.JoinAsync(_bank, "bob");
         await _phone.QuitAsync();
         _network.PlannedFaults.Should().BePositive("the small assemblies come in one bundle");
+        WasmFiles("").MaxBy(file => file.Length)!.Name.Should().NotStartWith("bundle.", "a cut file starts over");
         _network.TakeBytes().Should().BeGreaterThan(3_000_000);
         await _bank.StartSuccessorAsync();
 
@@ -190,6 +204,25 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
         network.Replacement[file.Length / 2] ^= 1;
         network.Plan(file.Name, Fault.Replaced);
         return file.Name;
+    }
+
+    /// <param name="advice">What the page says; null if it reloads itself.</param>
+    private async Task RecoverFromAsync(string script, string? advice)
+    {
+        _network.Replacement = new byte[200];
+        _network.Plan(script, Fault.Replaced);
+        _network.Plan(script, Fault.None);
+
+        await OpenAsync();
+        if (advice is not null)
+        {
+            await _phone.SeeAsync(advice);
+            await Conditions.UntilAsync(() => _network.PlannedFaults == 0, "it is refreshed", ProcessRunner.Patience);
+            await _phone.Page.ReloadAsync();
+        }
+
+        await _phone.SeeAsync(Welcome);
+        _network.PlannedFaults.Should().Be(0);
     }
 
     private async Task OpenAsync()

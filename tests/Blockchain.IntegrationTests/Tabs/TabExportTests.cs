@@ -7,7 +7,7 @@ namespace Blockchain.IntegrationTests.Tabs;
 public sealed class TabExportTests(Chromium browser)
 {
     private static readonly string[] Changed =
-        ["dom.js", "member/app.js", "tab/main.js", "tab/worker.js", "_framework/dotnet.js"];
+        ["dom.js", "member/app.js", "tab/main.js", "tab/worker.js", "_framework/bundle.js", "_framework/dotnet.js"];
 
     [TabFact("nginx")]
     public async Task A_visit_after_an_upgrade_runs_only_new_code()
@@ -49,23 +49,24 @@ public sealed class TabExportTests(Chromium browser)
         await bob.JoinAsync(bank, "bob");
         string site = bob.Origin;
         await bob.QuitAsync();
+        network.Plan("/dotnet.runtime.", FaultyNetwork.Fault.None);
         network.Plan(".js ", FaultyNetwork.Fault.None);
         network.Plan(".wasm ", FaultyNetwork.Fault.None);
 
         await bob.OpenAsync(site);
 
         await bob.SeeAsync("Up to date.");
-        network.PlannedFaults.Should().Be(2);
+        network.PlannedFaults.Should().Be(3);
         await bob.Page.GotoAsync($"{site}/client.json");
+        await bank.RestartAsync(CreateNextRelease(bank.Office.Sub("next")));
 
         // Going back, like restoring a tab, uses any stored page without revalidating it.
-        await bank.RestartAsync(CreateNextRelease(bank.Office.Sub("next")));
         await bob.Page.GoBackAsync();
 
         await bob.Page.WaitForFunctionAsync("() => globalThis.renewed?.length === 3");
         await bob.PayAliceAsync("upgraded");
         (await bob.Page.Workers.Single().EvaluateAsync<string[]>("renewed")).Should().BeEquivalentTo(Changed[3..]);
-        network.PlannedFaults.Should().Be(1, "the .wasm files have not changed");
+        network.PlannedFaults.Should().Be(2, "the runtime and the .wasm files have not changed");
         bob.ExpectNoErrors();
     }
 

@@ -35,8 +35,14 @@ public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
     {
         await _bob.Page.AddInitScriptAsync("""
             const schedule = setTimeout;
-            globalThis.setTimeout = (work, ms, ...rest) => ms === 1000 ? 0 : schedule(work, ms, ...rest);
+            globalThis.setTimeout = (work, ms, ...rest) =>
+                ms === 1000 ? void (globalThis.awaitsPoll = true) : schedule(work, ms, ...rest);
             """);
+        await _bob.Page.Context.RouteAsync("**/join", async route =>
+        {
+            await _bob.Page.WaitForFunctionAsync("() => globalThis.awaitsPoll");
+            await route.ContinueAsync();
+        });
 
         await _bob.Page.ReloadAsync();
 

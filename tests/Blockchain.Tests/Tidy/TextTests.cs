@@ -23,7 +23,7 @@ public sealed partial class TextTests
     ];
 
     private static IEnumerable<string> Sources =>
-        Repository.Files("src", "*.cs").Concat(Repository.Files("tests", "*.cs"));
+        new[] { "src", "tests", "scripts" }.SelectMany(folder => Repository.Files(folder, "*.cs"));
 
     private static IEnumerable<string> Texts =>
         Repository.Files("src").Concat(Repository.Files("tests")).Concat(Repository.Files("scripts"))

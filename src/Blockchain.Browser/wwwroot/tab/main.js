@@ -10,6 +10,7 @@ import { haltedScreen } from "./halted.js";
 /**
  * @typedef {object} Loader What the start screen's script provides.
  * @property {<T>(scripts: Promise<T>) => Promise<T>} loadScripts
+ * @property {() => Promise<void>} refreshScripts
  * @property {(text: string, fraction?: number) => void} tellLoading
  */
 
@@ -27,6 +28,8 @@ let isHalted = false;
 let unsaved = new Set();
 /** @type {Worker} */
 let worker;
+/** Null once it has been called. @type {Loader["refreshScripts"] | null} */
+let refreshScripts = null;
 const startScreen = document.body;
 
 /** Rejects once the worker has been silent since a request timed out. One that verifies a long chain only reports its
@@ -63,6 +66,9 @@ function halt(cause) {
     endGlance();
     if (cause.reason === "lost") {
         forget();
+    } else if (cause.reason === "failed" || cause.reason === "download") {
+        refreshScripts?.();
+        refreshScripts = null;
     }
     unsaved = new Set(cause.reason === "lost" ? cause.accounts : []);
     addEventListener("beforeunload", event => unsaved.size > 0 && event.preventDefault());
@@ -196,7 +202,9 @@ function receive(data, tellLoading) {
 }
 
 /** @param {Loader} loader */
-async function start({ loadScripts, tellLoading }) {
+async function start(loader) {
+    const { loadScripts, tellLoading } = loader;
+    refreshScripts = loader.refreshScripts;
     if (isStorageBlocked()) {
         return halt({ reason: "unavailable", detail: "" });
     }

@@ -4,6 +4,9 @@ const RELOADS = 5;
 const STALL_MS = 60_000;
 const OUTDATED = "outdated";
 
+/** Matches the URL of a script, or the bare name by which the runtime's loader refers to one. */
+const SCRIPT = /"(?:(\.{0,2}\/[\w./-]+\.js(?:\?v=\w+)?)|(dotnet\.\w+\.\w{10}\.js))"/g;
+
 /** @param {number} milliseconds */
 const sleep = milliseconds => new Promise(resolve => setTimeout(resolve, milliseconds));
 
@@ -13,6 +16,19 @@ function tellLoading(text, fraction) {
     if (fraction !== undefined) {
         document.querySelector("#loading progress")?.setAttribute("value", `${fraction}`);
     }
+}
+
+/** Downloads a file again, with all scripts that it leads to. They have no hashes, so a damaged one shows only as a
+ * failed start, and a reload would take it from the cache again.
+ * @param {string} [url] @param {Set<string>} [seen] @returns {Promise<void>} */
+async function refreshScripts(url = location.origin, seen = new Set()) {
+    if (seen.has(url)) {
+        return;
+    }
+    seen.add(url);
+    const text = await fetch(url, { cache: "reload" }).then(file => file.ok ? file.text() : "").catch(() => "");
+    await Promise.all([...text.matchAll(SCRIPT)]
+        .map(([, path, name]) => refreshScripts(new URL(path ?? `/_framework/${name}`, url).href, seen)));
 }
 
 /** Waits for scripts. A browser remembers a failed import until the page is reloaded, so a retry is a reload.
@@ -30,6 +46,11 @@ async function loadScripts(scripts) {
     tellLoading("A script did not arrive. Trying again…");
     for (let reloads = history.state?.reloads ?? 0; reloads < RELOADS; reloads++) {
         await sleep(2 ** reloads * (500 + 1000 * Math.random()));
+
+        // Most failures pass, and a busy server does not need more requests.
+        if (reloads === 1) {
+            await Promise.race([refreshScripts(), sleep(STALL_MS)]);
+        }
 
         // Reloading without a server would leave the browser's own error page, which does not retry.
         const probe = fetch("/", { cache: "no-store" }).catch(() => {});
@@ -58,10 +79,12 @@ reloadIfOutdated().catch(console.warn);
 
 // The start screen is gone if check.js has found that this browser cannot run the client.
 if (document.querySelector("#loading")) {
-    loadScripts(import("./main.js")).then(main => main.run({ loadScripts, tellLoading })).catch(error => {
+    const loader = { loadScripts, refreshScripts, tellLoading };
+    loadScripts(import("./main.js")).then(main => main.run(loader)).catch(error => {
+        refreshScripts();
         document.querySelector("#loading progress")?.remove();
         tellLoading(error.name === "DownloadError"
             ? `${error.message} Reload the page to try again.`
-            : `This page needs a current browser. ${error}`);
+            : `Reload the page. If that does not help, it needs a current browser. ${error}`);
     });
 }

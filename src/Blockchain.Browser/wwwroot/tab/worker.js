@@ -93,11 +93,14 @@ function countBytes(bytes) {
     }
 }
 
-/** Its URL lacks the site's version, so a file that an upgrade does not change stays cached. The hash is checked here,
- * because `fetch` reports no progress if it is given one. @param {Asset} asset */
+/** These names contain a hash. Without the site's version, a file that an upgrade does not change stays cached.
+ * @param {string} name */
+const assetUrl = name => `/_framework/${name}`;
+
+/** Checks the hash itself, because `fetch` reports no progress if it is given one. @param {Asset} asset */
 function fetchWasm({ name, hash }) {
     let counted = 0;
-    return fetchFile(`/_framework/${name}`, {
+    return fetchFile(assetUrl(name), {
         cache: "force-cache",
         isIntact: async file => await integrityOf(file) === hash,
         onRetry,
@@ -112,12 +115,11 @@ function fetchWasm({ name, hash }) {
  * @param {Record<string, Asset[]>} resources @param {(error: unknown) => Promise<never>} fail */
 function supplyAssets({ jsModuleNative, jsModuleRuntime, wasmNative: [native], coreAssembly, assembly }, fail) {
     // It imports its two scripts without a retry, so it must wait until they are in the browser's cache.
-    const scripts = [...jsModuleNative, ...jsModuleRuntime].map(({ name }) =>
-        fetchFile(new URL(`../_framework/${name}${location.search}`, import.meta.url).href, { onRetry }));
+    const scripts = [...jsModuleNative, ...jsModuleRuntime].map(({ name }) => fetchFile(assetUrl(name), { onRetry }));
 
     const response = fetchWasm(native)
         .then(file => new Response(file, { headers: { "Content-Type": "application/wasm" } }), fail);
-    native.pendingDownload = { name: native.name, url: native.name, response };
+    native.pendingDownload = { name: native.name, url: assetUrl(native.name), response };
 
     const bundle = fetchWasm(BUNDLE).then(file => WebAssembly.compile(file));
     const unpack = async (/** @type {Asset} */ { name }) => WebAssembly.Module.customSections(await bundle, name)[0];
@@ -137,7 +139,10 @@ const createRuntime = () => new Promise((resolve, reject) => {
 
     /** @param {{ resources: Record<string, Asset[]> }} config */
     const onConfigLoaded = ({ resources }) => supplyAssets(resources, fail);
-    dotnet.withOnConfigLoaded(onConfigLoaded).create().then(resolve, reject);
+
+    /** @param {string} _type @param {string} name */
+    const locate = (_type, name) => assetUrl(name);
+    dotnet.withOnConfigLoaded(onConfigLoaded).withResourceLoader(locate).create().then(resolve, reject);
 });
 
 /** The page's first message has the contents of client.json.
