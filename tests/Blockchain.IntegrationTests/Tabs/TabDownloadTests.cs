@@ -145,15 +145,34 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
-    public Task A_damaged_script_of_the_page_does_not_stay_cached() =>
-        RecoverFromAsync("/tab/main.js", "Reload the page");
+    public async Task A_damaged_script_of_the_page_is_gone_after_the_advised_reload()
+    {
+        await OpenWithDamagedAsync("/tab/main.js");
+        await _phone.SeeAsync("Reload the page");
+
+        await _phone.Page.ReloadAsync();
+
+        await _phone.SeeAsync(Welcome);
+    }
 
     [TabFact]
-    public Task A_damaged_script_of_the_worker_does_not_stay_cached() => RecoverFromAsync("/tab/store.js", null);
+    public async Task A_damaged_script_of_the_worker_is_replaced()
+    {
+        await OpenWithDamagedAsync("/tab/store.js");
+
+        await _phone.SeeAsync(Welcome);
+        _network.PlannedFaults.Should().Be(0);
+    }
 
     [TabFact]
-    public Task A_damaged_script_of_the_runtime_does_not_stay_cached() =>
-        RecoverFromAsync("/dotnet.runtime.", "Try again");
+    public async Task A_damaged_script_of_the_runtime_is_replaced_on_a_retry()
+    {
+        await OpenWithDamagedAsync("/dotnet.runtime.");
+
+        await _phone.PressAsync("Try again");
+
+        await _phone.SeeAsync(Welcome);
+    }
 
     [TabFact]
     public async Task A_download_that_keeps_failing_names_its_cause()
@@ -206,23 +225,11 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
         return file.Name;
     }
 
-    /// <param name="advice">What the page says; null if it reloads itself.</param>
-    private async Task RecoverFromAsync(string script, string? advice)
+    private Task OpenWithDamagedAsync(string script)
     {
         _network.Replacement = new byte[200];
         _network.Plan(script, Fault.Replaced);
-        _network.Plan(script, Fault.None);
-
-        await OpenAsync();
-        if (advice is not null)
-        {
-            await _phone.SeeAsync(advice);
-            await Conditions.UntilAsync(() => _network.PlannedFaults == 0, "it is refreshed", ProcessRunner.Patience);
-            await _phone.Page.ReloadAsync();
-        }
-
-        await _phone.SeeAsync(Welcome);
-        _network.PlannedFaults.Should().Be(0);
+        return OpenAsync();
     }
 
     private async Task OpenAsync()

@@ -39,6 +39,24 @@ public sealed class TabExportTests(Chromium browser)
         bob.ExpectNoErrors();
     }
 
+    [TabFact("nginx")]
+    public async Task A_damaged_script_of_an_export_is_replaced()
+    {
+        using FaultyNetwork network = new() { Replacement = new byte[200] };
+        await using WebBank bank = await WebBank.CreateAsync("--web-origin", $"http://files.test:{network.Port}");
+        await ExportAsync(bank, Environment.GetEnvironmentVariable("BLOCKCHAIN_BROWSER_FILES")!);
+        int port = Ports.Free();
+        await using ProcessRunner nginx = await Nginx.ServeAsync(bank.Office, port, bank.Office.Sub("site"));
+        _ = network.ForwardAsync(port);
+        network.Plan("/member/pay.js?v=", FaultyNetwork.Fault.Replaced);
+        await using Phone bob = new(browser);
+        await bob.OpenAsync(bank.Link);
+
+        await bob.PressAsync("Try again");
+
+        await bob.SeeAsync("Choose an account name");
+    }
+
     [TabFact]
     public async Task A_return_visit_asks_the_bank_for_no_script_until_an_upgrade()
     {

@@ -18,8 +18,9 @@ const REASONS = {
         + "other tabs and apps. An iPhone or iPad needs iOS 16.4 or later, with Lockdown Mode off.", "Try again"],
 };
 
-/** @param {import("./worker.js").Halt} halt @param {(name: string) => void} onSaved */
-export function haltedScreen({ reason, detail, accounts = [] }, onSaved) {
+/** @param {import("./worker.js").Halt} halt @param {(name: string) => void} onSaved
+ * @param {() => Promise<void>} refreshScripts */
+export function haltedScreen({ reason, detail, accounts = [] }, onSaved, refreshScripts) {
     const [title, text, button] = REASONS[reason];
     const isElsewhere = reason === "elsewhere";
     const cause = reason === "download" ? `${detail} ` : "";
@@ -27,6 +28,12 @@ export function haltedScreen({ reason, detail, accounts = [] }, onSaved) {
         onSaved(name);
         result.replaceChildren(note("good", "Your key is backed up."));
     }));
+    async function retry() {
+        if (reason === "failed" || reason === "download") {
+            await refreshScripts();
+        }
+        location.reload();
+    }
     return h("main", {}, page(title, note(isElsewhere ? "plain" : "bad", cause + text), !isElsewhere && backups,
-        actions(action(button, async () => location.reload())), reason === "failed" && hint(detail)));
+        actions(action(button, retry)), reason === "failed" && hint(detail)));
 }

@@ -28,8 +28,8 @@ let isHalted = false;
 let unsaved = new Set();
 /** @type {Worker} */
 let worker;
-/** Null once it has been called. @type {Loader["refreshScripts"] | null} */
-let refreshScripts = null;
+/** @type {Loader["refreshScripts"]} */
+let refreshScripts;
 const startScreen = document.body;
 
 /** Rejects once the worker has been silent since a request timed out. One that verifies a long chain only reports its
@@ -66,13 +66,10 @@ function halt(cause) {
     endGlance();
     if (cause.reason === "lost") {
         forget();
-    } else if (cause.reason === "failed" || cause.reason === "download") {
-        refreshScripts?.();
-        refreshScripts = null;
     }
     unsaved = new Set(cause.reason === "lost" ? cause.accounts : []);
     addEventListener("beforeunload", event => unsaved.size > 0 && event.preventDefault());
-    document.body.replaceChildren(haltedScreen(cause, name => unsaved.delete(name)));
+    document.body.replaceChildren(haltedScreen(cause, name => unsaved.delete(name), refreshScripts));
 }
 
 /** @type {typeof host.fetch} */

@@ -4,8 +4,8 @@ const RELOADS = 5;
 const STALL_MS = 60_000;
 const OUTDATED = "outdated";
 
-/** Matches the URL of a script, or the bare name by which the runtime's loader refers to one. */
-const SCRIPT = /"(?:(\.{0,2}\/[\w./-]+\.js(?:\?v=\w+)?)|(dotnet\.\w+\.\w{10}\.js))"/g;
+/** Matches the URL of a part of the page, or the bare name by which the runtime's loader refers to a script. */
+const LINK = /"(?:(\.{0,2}\/[\w./-]+\.(?:js|css|html)(?:\?v=\w+)?)|(dotnet\.\w+\.\w{10}\.js))"/g;
 
 /** @param {number} milliseconds */
 const sleep = milliseconds => new Promise(resolve => setTimeout(resolve, milliseconds));
@@ -18,18 +18,26 @@ function tellLoading(text, fraction) {
     }
 }
 
-/** Downloads a file again, with all scripts that it leads to. They have no hashes, so a damaged one shows only as a
- * failed start, and a reload would take it from the cache again.
- * @param {string} [url] @param {Set<string>} [seen] @returns {Promise<void>} */
-async function refreshScripts(url = location.origin, seen = new Set()) {
-    if (seen.has(url)) {
-        return;
+/** Bypasses the cache for all that the first page leads to. It fetches one file at a time and stops at the first
+ * failure, so that it does not add to an overload. */
+async function fetchLinkedFiles() {
+    const urls = new Set([location.origin]);
+    for (const url of urls) {
+        const file = await fetch(url, { cache: "reload", mode: "same-origin" });
+        if (!file.ok) {
+            return;
+        }
+
+        // A tab uses only the body of the account page, and none of its links.
+        const text = await file.text();
+        for (const [, path, name] of new URL(url).pathname.endsWith(".html") ? [] : text.matchAll(LINK)) {
+            urls.add(new URL(path ?? `/_framework/${name}`, url).href);
+        }
     }
-    seen.add(url);
-    const text = await fetch(url, { cache: "reload" }).then(file => file.ok ? file.text() : "").catch(() => "");
-    await Promise.all([...text.matchAll(SCRIPT)]
-        .map(([, path, name]) => refreshScripts(new URL(path ?? `/_framework/${name}`, url).href, seen)));
 }
+
+/** Scripts have no hashes, so a damaged one shows only as a failed start, and a reload would use it again. */
+const refreshScripts = () => Promise.race([fetchLinkedFiles().catch(console.warn), sleep(STALL_MS)]);
 
 /** Waits for scripts. A browser remembers a failed import until the page is reloaded, so a retry is a reload.
  * @template T @param {Promise<T>} scripts Rejects with a TypeError if a download fails, as `import` does.
@@ -49,7 +57,7 @@ async function loadScripts(scripts) {
 
         // Most failures pass, and a busy server does not need more requests.
         if (reloads === 1) {
-            await Promise.race([refreshScripts(), sleep(STALL_MS)]);
+            await refreshScripts();
         }
 
         // Reloading without a server would leave the browser's own error page, which does not retry.
@@ -80,8 +88,8 @@ reloadIfOutdated().catch(console.warn);
 // The start screen is gone if check.js has found that this browser cannot run the client.
 if (document.querySelector("#loading")) {
     const loader = { loadScripts, refreshScripts, tellLoading };
-    loadScripts(import("./main.js")).then(main => main.run(loader)).catch(error => {
-        refreshScripts();
+    loadScripts(import("./main.js")).then(main => main.run(loader)).catch(async error => {
+        await refreshScripts();
         document.querySelector("#loading progress")?.remove();
         tellLoading(error.name === "DownloadError"
             ? `${error.message} Reload the page to try again.`
