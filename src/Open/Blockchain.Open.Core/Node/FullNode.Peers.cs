@@ -13,7 +13,10 @@ public sealed partial class FullNode
 
     private void OnConnected(NodeInput.PeerConnected connected)
     {
-        NodePeer peer = new(connected.Peer, connected.Outgoing, connected.Address, _clockMs);
+        NodePeer peer = new(connected.Peer, connected.Outgoing, connected.Address, _clockMs)
+        {
+            AdvertisedWork = Tip.Work,
+        };
         if (!_peers.TryAdd(connected.Peer, peer))
         {
             return;
@@ -149,6 +152,11 @@ public sealed partial class FullNode
         if (peer.Work > Tip.Work)
         {
             AskHeaders(peer);
+        }
+        else if (Tip.Work > peer.AdvertisedWork)
+        {
+            // The tip moved during the handshake, when this peer got no announcements.
+            AnnounceTip();
         }
 
         foreach (PoolEntry entry in Mempool.Entries)

@@ -40,6 +40,9 @@ public sealed class NodePeer
     /// <summary>Work of the best chain that it is known or says to have.</summary>
     public Work Work { get; internal set; }
 
+    /// <summary>The work that this node stated in its own hello.</summary>
+    internal Work AdvertisedWork { get; init; }
+
     internal ulong Agent { get; set; }
 
     internal long HeardMs { get; set; }

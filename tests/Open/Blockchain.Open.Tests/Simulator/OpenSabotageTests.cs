@@ -18,13 +18,13 @@ public sealed class OpenSabotageTests
     [InlineData("maturity", "^invalid block: .* the reward is too young")]
     [InlineData("undo", "^(state|crash|valid block|invalid block): ")]
     [InlineData("return", "^lost transaction: .* is nowhere")]
-    [InlineData("losing", "^lost transaction: .* is nowhere", 2_100)]
-    public void Taking_a_rule_out_is_found(string without, string violation, ulong first = 1)
+    [InlineData("losing", "^lost transaction: .* is nowhere")]
+    public void Taking_a_rule_out_is_found(string without, string violation)
     {
         RuleWords.TryParseWithout(without, OpenRules.All, out OpenRules rules).Should().BeTrue();
 
         OpenSoakReport report = OpenSoak.Run(
-            new OpenSoakOptions { First = first, Last = first + Seeds - 1, Rules = rules });
+            new OpenSoakOptions { First = 1, Last = Seeds, Rules = rules });
 
         report.Failure.Should().NotBeNull($"without {without} something must break within {Seeds} seeds");
         report.Failure!.Violation.Should().MatchRegex(violation);

@@ -49,6 +49,19 @@ public sealed class ServingTests
             .Should().HaveCount(3);
     }
 
+    [Fact]
+    public void A_block_that_is_found_during_the_handshake_is_announced_after_it()
+    {
+        Work work = _node.Node.Tip.Work;
+        Block block = Make.Chain(_node.Node.Tip, 1, [[]])[0];
+        _node.Step(new NodeInput.PeerConnected(_peer, false, "peer"));
+        _node.Step(new NodeInput.BlockMined(block));
+
+        Hear(new NodeMessage.Hello(FullNode.ProtocolVersion, Make.Network, 99, "", 0, work))
+            .OfType<NodeOutput.Send>().Select(send => send.Message).OfType<NodeMessage.InventoryOf>()
+            .SelectMany(inventory => inventory.Blocks).Should().Equal(block.Hash);
+    }
+
     [Slow]
     [Fact]
     public void An_answer_has_so_many_bytes_at_most_and_names_what_it_leaves_out()
