@@ -45,6 +45,8 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
         (await _phone.Page.EvaluateAsync<double>("document.querySelector('progress').value")).Should().BeLessThan(0.99);
         await _phone.SeeAsync("Loading: ");
         await _phone.SeeAsync(Welcome);
+        (await File.ReadAllTextAsync(Path.Combine(Site, "_framework", "bundle.js"))).Should()
+            .Contain($"WASM_BYTES = {WasmFiles("").Sum(file => file.Length)};", "the bar should end at 100%");
     }
 
     [TabFact(WebKit.Program)]
