@@ -126,7 +126,7 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
             .Was("0.8.0", "2 0 2", "A path that only resembles a password or connection string", "refuses it"),
     ];
 
-    public bool AppliesTo(string release) => string.CompareOrdinal(release, Since) >= 0;
+    public bool AppliesTo(string release) => Version.Parse(release) >= Version.Parse(Since);
 
     public override string ToString() => string.Join("\nthen ", Steps);
 
