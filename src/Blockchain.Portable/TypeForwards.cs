@@ -1,4 +1,5 @@
-// Programs compiled against earlier releases look for these types in this assembly.
+// Programs compiled against earlier releases look for these types in this assembly, or in Blockchain.Host, which
+// also compiles this file.
 using System.Runtime.CompilerServices;
 
 [assembly: TypeForwardedTo(typeof(Blockchain.Commands.Failures))]

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
@@ -68,7 +67,7 @@ public sealed class DemoVerbTests : IDisposable
         clients.Should().HaveCount(3);
         foreach (Uri process in clients.Append(bank))
         {
-            await UntilRefusedAsync(process);
+            await Conditions.UntilRefusedAsync(process);
         }
     }
 
@@ -85,7 +84,7 @@ public sealed class DemoVerbTests : IDisposable
         demo.Signal(UnixSignal.Interrupt);
 
         (await demo.WaitForExitAsync()).ExitCode.Should().Be(130);
-        await UntilRefusedAsync(bank);
+        await Conditions.UntilRefusedAsync(bank);
         Directory.GetDirectories(_data.Path, "blockchain-demo-*").Should().BeEmpty();
     }
 
@@ -127,30 +126,6 @@ public sealed class DemoVerbTests : IDisposable
             .. view.RootElement.GetProperty("members").EnumerateArray()
                 .Select(member => new Uri(member.GetProperty("endpoint").GetString()!)),
         ];
-    }
-
-    private static async Task UntilRefusedAsync(Uri process)
-    {
-        Stopwatch watch = Stopwatch.StartNew();
-        while (await IsListeningAsync(process))
-        {
-            watch.Elapsed.Should().BeLessThan(ProcessRunner.Patience, "every process ends with the demonstration");
-            await Task.Delay(TimeSpan.FromMilliseconds(50));
-        }
-    }
-
-    private static async Task<bool> IsListeningAsync(Uri process)
-    {
-        using TcpClient client = new();
-        try
-        {
-            await client.ConnectAsync(process.Host, process.Port);
-            return true;
-        }
-        catch (SocketException)
-        {
-            return false;
-        }
     }
 
     private ProcessRunner Start(params string[] more)

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using System.Net.Sockets;
 using System.Text.RegularExpressions;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests;
@@ -47,7 +45,7 @@ public sealed partial class OpenDemoTests : IDisposable
         processes.Should().HaveCount(4);
         foreach (Uri process in processes)
         {
-            await UntilRefusedAsync(process);
+            await Conditions.UntilRefusedAsync(process);
         }
     }
 
@@ -83,30 +81,6 @@ public sealed partial class OpenDemoTests : IDisposable
 
         result.ExitCode.Should().Be(2, result.ToString());
         result.Errors.Split('\n').Should().ContainSingle().Which.Should().StartWith($"blockchain: {option}");
-    }
-
-    private static async Task UntilRefusedAsync(Uri process)
-    {
-        Stopwatch watch = Stopwatch.StartNew();
-        while (await IsListeningAsync(process))
-        {
-            watch.Elapsed.Should().BeLessThan(ProcessRunner.Patience, "every process ends with the demonstration");
-            await Task.Delay(TimeSpan.FromMilliseconds(50));
-        }
-    }
-
-    private static async Task<bool> IsListeningAsync(Uri process)
-    {
-        using TcpClient client = new();
-        try
-        {
-            await client.ConnectAsync(process.Host, process.Port);
-            return true;
-        }
-        catch (SocketException)
-        {
-            return false;
-        }
     }
 
     private ProcessRunner Start(params string[] more)

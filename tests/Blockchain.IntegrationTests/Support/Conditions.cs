@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net.Sockets;
 using Blockchain.Host.Http;
 
 namespace Blockchain.IntegrationTests.Support;
@@ -45,4 +46,22 @@ public static class Conditions
     /// <summary>The same for a condition that needs no waiting to look at.</summary>
     public static Task<TimeSpan> UntilAsync(Func<bool> holds, string what, TimeSpan deadline) =>
         UntilAsync(() => Task.FromResult(holds()), what, deadline);
+
+    /// <summary>Waits until nothing listens at an address.</summary>
+    public static Task UntilRefusedAsync(Uri process) =>
+        UntilAsync(async () => !await IsListeningAsync(process), $"{process} stops listening", ProcessRunner.Patience);
+
+    private static async Task<bool> IsListeningAsync(Uri process)
+    {
+        using TcpClient client = new();
+        try
+        {
+            await client.ConnectAsync(process.Host, process.Port);
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
 }

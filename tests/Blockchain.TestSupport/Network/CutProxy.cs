@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using System.Text;
 
 namespace Blockchain.IntegrationTests.Support;
 
@@ -54,6 +56,15 @@ public sealed class CutProxy : IAsyncDisposable
         _accepting = AcceptAsync();
     }
 
+    /// <summary>Forwards a free loopback port to another.</summary>
+    public CutProxy(int targetPort)
+        : this(new(IPAddress.Loopback, 0), new(IPAddress.Loopback, targetPort), seed: 0)
+    {
+    }
+
+    /// <summary>Sees each chunk in either direction as Latin-1 text, and returns what to forward.</summary>
+    public Func<string, string>? Edit { get; set; }
+
     /// <summary>Where it listens.</summary>
     public IPEndPoint EndPoint => (IPEndPoint)_listener.LocalEndpoint;
 
@@ -85,6 +96,19 @@ public sealed class CutProxy : IAsyncDisposable
                 return Volatile.Read(ref _waitingBytes) + _sockets.Sum(socket => socket.Available);
             }
         }
+    }
+
+    /// <summary>Collects the chunks from now on, as they are before the current <see cref="Edit"/>.</summary>
+    public IEnumerable<string> Record()
+    {
+        ConcurrentQueue<string> chunks = new();
+        Func<string, string>? edit = Edit;
+        Edit = text =>
+        {
+            chunks.Enqueue(text);
+            return edit?.Invoke(text) ?? text;
+        };
+        return chunks;
     }
 
     /// <summary>Cuts every connection that stands. New ones are taken.</summary>
@@ -206,7 +230,10 @@ public sealed class CutProxy : IAsyncDisposable
                 Interlocked.Add(ref _waitingBytes, -count);
                 int added = direction == Direction.Back ? count : 0;
                 long total = Interlocked.Add(ref _bytesBack, added);
-                await to.SendAsync(buffer.AsMemory(0, count), _stop.Token);
+                Memory<byte> chunk = Edit is { } edit
+                    ? Encoding.Latin1.GetBytes(edit(Encoding.Latin1.GetString(buffer, 0, count)))
+                    : buffer.AsMemory(0, count);
+                await to.SendAsync(chunk, _stop.Token);
                 if (total / CutEveryBytes > (total - added) / CutEveryBytes)
                 {
                     Cut();

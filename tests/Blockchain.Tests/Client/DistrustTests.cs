@@ -6,6 +6,7 @@ using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Keys;
+using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.Tests.Client;
 
@@ -25,7 +26,7 @@ public sealed class DistrustTests
         await using SmallNetwork network = await SmallNetwork.StartAsync();
         ClientHost alice = await network.ClientAsync(network.Options("alice") with { Follow = ownerFollows });
         await SmallNetwork.UntilAsync(alice, process => process.IsReady);
-        await using WireRecorder wire = new(network.Bank.Address.Port);
+        await using CutProxy wire = new(network.Bank.Address.Port);
         wire.Edit = text => text.Replace("\"id\":2,\"ledger\"", $"\"id\":{assigned},\"ledger\"");
 
         ClientHost bob = await network.ClientAsync(Through(wire, network, "bob") with { Follow = follows });
@@ -41,7 +42,7 @@ public sealed class DistrustTests
         await using SmallNetwork network = await SmallNetwork.StartAsync();
         await (await network.MemberAsync("alice")).DisposeAsync();
         await (await network.MemberAsync("bob")).DisposeAsync();
-        await using WireRecorder wire = new(network.Bank.Address.Port);
+        await using CutProxy wire = new(network.Bank.Address.Port);
         wire.Edit = text => text.Replace("\"id\":2,\"ledger\"", "\"id\":1,\"ledger\"");
 
         ClientHost bob = await network.ClientAsync(Through(wire, network, "bob"));
@@ -129,17 +130,18 @@ public sealed class DistrustTests
     {
         await using SmallNetwork network = await SmallNetwork.StartAsync();
         ClientHost alice = await network.MemberAsync("alice");
-        await using WireRecorder wire = new(network.Bank.Address.Port);
+        await using CutProxy wire = new(network.Bank.Address.Port);
         ClientHost bob = await network.ClientAsync(Through(wire, network, "bob") with { Follow = true });
         await SmallNetwork.UntilAsync(bob, process => process.IsReady);
         await SmallNetwork.UntilAsync(alice, process => process.Ledger.Accounts.Count == 2);
         wire.Edit = text => text.Replace("\"balance\":\"1", "\"balance\":\"9");
+        IEnumerable<string> heard = wire.Record();
 
         await SmallNetwork.PayAsync(alice, 2, 5_00);
 
         (await bob.Session.BalanceAsync(2, default)).Balance.Should().Be("15.00");
         (await bob.Session.BalancesAsync(default)).Select(account => account.Balance).Should().Equal("5.00", "15.00");
-        wire.Heard.Should().Contain("\"balance\":\"15.00\"", "the bank was asked");
+        string.Concat(heard).Should().Contain("\"balance\":\"15.00\"", "the bank was asked");
     }
 
     [Theory]
@@ -239,6 +241,6 @@ public sealed class DistrustTests
         Path.Combine(ClientFolder.PathOf(network.DataDirectory, from), "key.pem"),
         Path.Combine(ClientFolder.PathOf(network.DataDirectory, to), "key.pem"), overwrite: true);
 
-    private static ClientOptions Through(WireRecorder wire, SmallNetwork network, string name) =>
-        network.Options(name) with { Bank = new Uri($"http://127.0.0.1:{wire.Port}") };
+    private static ClientOptions Through(CutProxy wire, SmallNetwork network, string name) =>
+        network.Options(name) with { Bank = new Uri($"http://127.0.0.1:{wire.EndPoint.Port}") };
 }

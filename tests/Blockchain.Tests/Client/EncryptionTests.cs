@@ -15,6 +15,7 @@ using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
+using Blockchain.IntegrationTests.Support;
 using Blockchain.Tests.Bank;
 
 namespace Blockchain.Tests.Client;
@@ -38,16 +39,18 @@ public sealed class EncryptionTests : IAsyncLifetime
     [Fact]
     public async Task Whoever_listens_on_the_wire_reads_no_name_amount_or_memo()
     {
-        await using WireRecorder wire = new(_network.Bank.Address.Port);
+        await using CutProxy wire = new(_network.Bank.Address.Port);
+        IEnumerable<string> heard = wire.Record();
         await _network.MemberAsync("bob");
-        ClientHost alice = await _network.ClientAsync(_network.Options("alice") with { Bank = At(wire.Port) });
+        ClientHost alice =
+            await _network.ClientAsync(_network.Options("alice") with { Bank = At(wire.EndPoint.Port) });
         await SmallNetwork.UntilAsync(alice, process => process.ConnectedPeers.Contains(1));
         await SmallNetwork.UntilAsync(alice, process => process.Phase == ClientPhase.Member);
 
         (await SmallNetwork.PayAsync(alice, 1, 777, "for the zebra")).Block.Outcome.Should().Be(Outcome.Success);
 
-        wire.Heard.Length.Should().BeGreaterThan(1_000);
-        wire.Heard.Should().NotContainAny("alice", "bob", "7.77", "zebra", "HTTP/1.1");
+        string.Concat(heard).Length.Should().BeGreaterThan(1_000);
+        string.Concat(heard).Should().NotContainAny("alice", "bob", "7.77", "zebra", "HTTP/1.1");
     }
 
     [Theory]
@@ -102,15 +105,16 @@ public sealed class EncryptionTests : IAsyncLifetime
     {
         ClientHost alice = await _network.ClientAsync(_network.Options("alice") with { Advertise = Between });
         await SmallNetwork.UntilAsync(alice, process => process.Phase == ClientPhase.Member);
-        await using WireRecorder wire = new(
-            alice.Address.Port, new IPEndPoint(IPAddress.Parse(Between), alice.Address.Port));
+        await using CutProxy wire = new(
+            new(IPAddress.Parse(Between), alice.Address.Port), new(IPAddress.Loopback, alice.Address.Port), seed: 0);
+        IEnumerable<string> heard = wire.Record();
         ClientHost bob = await _network.MemberAsync("bob");
         await SmallNetwork.UntilAsync(bob, process => process.ConnectedPeers.Contains(1));
 
         await SmallNetwork.PayAsync(bob, 1, 777, "for the zebra");
 
-        wire.Heard.Length.Should().BeGreaterThan(1_000);
-        wire.Heard.Should().NotContainAny("alice", "bob", "7.77", "zebra", "HTTP/1.1");
+        string.Concat(heard).Length.Should().BeGreaterThan(1_000);
+        string.Concat(heard).Should().NotContainAny("alice", "bob", "7.77", "zebra", "HTTP/1.1");
     }
 
     [Fact]
