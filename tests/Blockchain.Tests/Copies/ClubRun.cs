@@ -1,6 +1,7 @@
 using Blockchain.Client.Application;
 using Blockchain.Client.Files;
 using Blockchain.Core;
+using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
@@ -21,6 +22,15 @@ internal enum Situation
     /// <summary>The bank runs on a backup, and waits for the members that have the later blocks.</summary>
     Restored,
     Forked,
+
+    /// <summary>Cut off, while a bank with an unrelated, longer ledger answers at the address.</summary>
+    OtherLedger,
+
+    /// <summary>Cut off, while a restored copy of the bank answers at the address, with other recent blocks.</summary>
+    Diverged,
+
+    /// <summary>Started for a script, so it catches up over HTTP and joins only to write.</summary>
+    OneShot,
 }
 
 /// <summary>A club with a seeded history, of which the club's own client may lack the later part.</summary>
@@ -33,6 +43,8 @@ internal sealed class ClubRun : IDisposable
     private const int Bob = 3;
     private const int Cy = 4;
     private const int StepMs = 100;
+
+    private static readonly Hash OtherHash = Hash.Of("another history"u8);
 
     private readonly TestNetwork _network = new(clients: 0);
     private readonly FakeTimeProvider _time = new();
@@ -66,6 +78,8 @@ internal sealed class ClubRun : IDisposable
 
     public LedgerState Ledger => _network.Bank.Ledger;
 
+    public long NowMs => _network.NowMs;
+
     private TestClient Client => _network.Clients[Club - 1];
 
     public void Dispose() => _folder.Dispose();
@@ -79,10 +93,16 @@ internal sealed class ClubRun : IDisposable
             case Situation.Current:
                 Play();
                 break;
-            case Situation.CutOff:
+            case Situation.CutOff or Situation.OtherLedger or Situation.Diverged:
                 // In the variant, the others act only once the request is waiting.
                 Disconnect(Club);
                 Play(isVariant ? 0 : int.MaxValue);
+                Session.OtherBank = situation switch
+                {
+                    Situation.OtherLedger => NetworkSession.Describe(Client.Stored[0], OtherHash, 1_000, OtherHash),
+                    Situation.Diverged => NetworkSession.Describe(Client.Stored[0], Ledger.LedgerId, known, OtherHash),
+                    _ => null,
+                };
                 break;
             case Situation.Unaware:
                 Client.IsOffline = _network.Paused.Add(Club);
@@ -99,6 +119,9 @@ internal sealed class ClubRun : IDisposable
             case Situation.Forked:
                 Disconnect(Club);
                 Play();
+                break;
+            case Situation.OneShot:
+                StartWithoutJoining();
                 break;
         }
     }
@@ -128,6 +151,8 @@ internal sealed class ClubRun : IDisposable
 
     public void Heal()
     {
+        Session.OtherBank = null;
+        Session.Join();
         Client.CanFetch = Session.BankReachable = true;
         for (int id = Club; id <= Cy; id++)
         {
@@ -210,6 +235,25 @@ internal sealed class ClubRun : IDisposable
         Session.UnfinishedDownload = isOffline || _random.Next(2) == 0 ? new DownloadMark(0, Ledger.Count) : null;
         _network.Restart(Club);
         RunFor(500, () => false);
+    }
+
+    private void StartWithoutJoining()
+    {
+        Disconnect(Club);
+        _network.Kill(Club);
+        Play();
+        Client.DefersJoin = true;
+        _network.Restart(Club);
+
+        // The ledger grows between the client's download and its answer, by a view change that moves no money.
+        Session.AfterCatchUp = () =>
+        {
+            long count = Ledger.Count;
+            _network.Kill(Cy);
+            _network.Restart(Cy);
+            _network.Feed(Cy, new ClientInput.Enroll());
+            Until(() => Ledger.Count > count);
+        };
     }
 
     private void Restore(int known, bool isClubBehind)

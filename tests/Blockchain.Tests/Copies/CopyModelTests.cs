@@ -38,6 +38,10 @@ public sealed class CopyModelTests
     [InlineData("Http POST /owed/collect {}", Situation.Unaware)]
     [InlineData("Http GET /transfers?key=big", Situation.Downloading)]
     [InlineData("Http GET /transfers?key=0017", Situation.Forked)]
+    [InlineData("Http GET /transfers?key=big", Situation.OtherLedger)]
+    [InlineData("Script collect --owed --strict", Situation.Diverged)]
+    [InlineData("Script statement", Situation.OneShot)]
+    [InlineData("Script cancel big", Situation.OneShot)]
     internal Task The_riskiest_requests_get_more_histories(string request, Situation situation) => Task.Run(async () =>
     {
         for (int seed = 0; seed < 20; seed++)
@@ -54,7 +58,8 @@ public sealed class CopyModelTests
         {
             // A prime stride reaches every request, and mixes the adapters in a short run.
             Request request = Request.All[seed * 7_919L % Request.All.Length];
-            foreach (Situation situation in Enum.GetValues<Situation>())
+            foreach (Situation situation in Enum.GetValues<Situation>()
+                .Where(situation => situation != Situation.OneShot || request.Adapter == Adapter.Script))
             {
                 if (await Record.ExceptionAsync(() => RunAsync(seed, situation, request)) is { } failure)
                 {
@@ -81,6 +86,12 @@ public sealed class CopyModelTests
         club.Play();
         bool isEarly = club.RunFor(isForked ? AfterTheAnswer : faultMs, () => answering.IsCompleted);
         CheckQueue(club, situation, request);
+        if (situation == Situation.OtherLedger)
+        {
+            club.NowMs.Should().Be(
+                AnswerTimeWhenCutOff(seed, request, faultMs), "nobody waits for the blocks of another ledger");
+        }
+
         if (!isForked)
         {
             club.Heal();
@@ -98,13 +109,15 @@ public sealed class CopyModelTests
         (answer is { IsError: true, IsPending: false } && hasBooked).Should().BeFalse("a refusal sends nothing");
         if (answer.IsMarked)
         {
-            situation.Should().NotBe(Situation.Current, "a current copy needs no mark");
+            // 'cancel' does not wait for the bank, so a client that has not joined has not caught up either.
+            bool skipsCatchUp = situation == Situation.OneShot && request.Command is Command.Cancel;
+            (HasFault(situation) || skipsCatchUp).Should().BeTrue("a current copy needs no mark");
             answer.IsIncomplete.Should().Be(situation == Situation.Downloading, answer.Marks);
             return;
         }
 
         (isForked && answer.Body.Contains("SUCCESS")).Should().BeFalse("a fork may have lost that payment");
-        bool hasGivenUp = isEarly && situation != Situation.Current && (answer.IsUnavailable || answer.IsPending);
+        bool hasGivenUp = isEarly && HasFault(situation) && (answer.IsUnavailable || answer.IsPending);
 
         // The prompt shows a member's blocks without asking the bank, so only a lost link marks them.
         bool isUnasked =
@@ -116,6 +129,18 @@ public sealed class CopyModelTests
         }
     }
 
+    private static bool HasFault(Situation situation) => situation is not (Situation.Current or Situation.OneShot);
+
+    private static long AnswerTimeWhenCutOff(int seed, Request request, int limitMs)
+    {
+        using ClubRun twin = new(seed);
+        twin.Enter(Situation.CutOff);
+        Task<Answer> answering = request.SendAsync(twin.Application);
+        twin.Play();
+        twin.RunFor(limitMs, () => answering.IsCompleted);
+        return twin.NowMs;
+    }
+
     /// <summary>What may be queued while the fault lasts, and what must be.</summary>
     private static void CheckQueue(ClubRun club, Situation situation, Request request)
     {
@@ -125,7 +150,7 @@ public sealed class CopyModelTests
         {
             (hasRetry || (request.IsList && queued.Count > 0)).Should().BeFalse("its checks need a whole copy");
         }
-        else if (situation != Situation.Current)
+        else if (HasFault(situation))
         {
             (hasRetry && request.IsStrict).Should().BeFalse("a strict retry needs a current copy");
         }

@@ -13,7 +13,7 @@ namespace Blockchain.Tests.Copies;
 
 /// <summary>Takes the place of the event loop and its sockets, for one client of a <see cref="TestNetwork"/>. Its tasks
 /// complete on the thread that advances the time, so a seed always gives the same run.</summary>
-internal sealed class NetworkSession : IClientSession, IClientInternals
+internal sealed class NetworkSession : IClientSession, IClientInternals, ISyncTarget
 {
     private readonly TestNetwork _network;
     private readonly int _id;
@@ -32,6 +32,18 @@ internal sealed class NetworkSession : IClientSession, IClientInternals
 
     /// <summary>Whether it has sent a request on a dead link, or to a bank that is being restored.</summary>
     public bool HasSentBlindly { get; private set; }
+
+    /// <summary>The ledger of another bank that answers HTTP requests at the bank's address.</summary>
+    public LedgerPageDto? OtherBank { get; set; }
+
+    /// <summary>Runs when a client whose join is deferred has downloaded the ledger.</summary>
+    public Action? AfterCatchUp { get; set; }
+
+    public bool IsJoinDeferred => Client.DefersJoin;
+
+    public bool HasCaughtUp { get; private set; }
+
+    public Hash? LedgerId => _network.Bank.Ledger.LedgerId;
 
     public string Name => Client.Name;
 
@@ -78,6 +90,11 @@ internal sealed class NetworkSession : IClientSession, IClientInternals
     private TestClient Client => _network.Clients[_id - 1];
 
     private ClientProcess Process => Client.Process;
+
+    private bool HasHttp => !Client.IsOffline || IsJoinDeferred;
+
+    public static LedgerPageDto Describe(Block first, Hash ledgerId, long count, Hash head) =>
+        new([BlockJson.From(first, 0, Hash.Empty, ledgerId, settled: true)], count, $"{head}");
 
     /// <summary>Resumes whoever waits for a transfer. Call it between the network's steps.</summary>
     public void Publish()
@@ -135,30 +152,55 @@ internal sealed class NetworkSession : IClientSession, IClientInternals
     public Task SyncAsync() =>
         BankReachable ? TrySyncAsync(ClientSessionExtensions.SyncTimeout, default) : Task.CompletedTask;
 
-    public async Task<bool> TrySyncAsync(TimeSpan timeout, CancellationToken cancellationToken)
+    public Task<bool> TrySyncAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
+        new LedgerSync(this, _time).TrySyncAsync(timeout, cancellationToken);
+
+    public Task<LedgerPageDto> DescribeLedgerAsync(CancellationToken cancellation)
     {
-        (long count, long since) = (_network.Bank.DurableCount, _time.GetTimestamp());
-        if (Client.IsOffline || count < Process.Ledger.Count)
+        if (!HasHttp)
         {
-            return false;
+            return Task.FromResult(OtherBank ?? throw new HttpRequestException());
         }
 
-        _network.Feed(_id, new ClientInput.Refresh());
-        while (Process.Phase != ClientPhase.Stopped && _time.GetElapsedTime(since) < timeout)
-        {
-            if (Process.Ledger.Count >= count)
-            {
-                return true;
-            }
+        (LedgerState ledger, long count) = (_network.Bank.Ledger, _network.Bank.DurableCount);
+        return Task.FromResult(Describe(_network.BankStored[0], ledger.LedgerId, count, ledger.HashAt(count - 1)));
+    }
 
-            await Task.Delay(TimeSpan.FromMilliseconds(10), _time, cancellationToken);
+    public ValueTask RequestBlocksAsync(long count, CancellationToken cancellation)
+    {
+        if (Client.Follows && BankReachable && Process.Ledger.Count < count)
+        {
+            _network.Feed(_id, new ClientInput.Refresh());
         }
 
-        return false;
+        return ValueTask.CompletedTask;
+    }
+
+    public Task<bool> TryCatchUpAsync(CancellationToken cancellationToken)
+    {
+        if (!IsJoinDeferred)
+        {
+            return Task.FromResult(false);
+        }
+
+        long count = _network.Bank.DurableCount;
+        _network.Feed(_id, new ClientInput.CatchUpTo(_network.SignIfDurable(count - 1)!));
+        Process.Ledger.Count.Should().Be(count, "the network answers a fetch at once");
+        AfterCatchUp?.Invoke();
+        return Task.FromResult(HasCaughtUp = true);
+    }
+
+    public void Join()
+    {
+        if (IsJoinDeferred)
+        {
+            (Client.DefersJoin, Client.IsOffline, BankReachable) = (false, false, true);
+            _network.ConnectBank(_id);
+        }
     }
 
     public Task<bool> RulesOutRestoreAsync(CancellationToken cancellationToken) =>
-        Task.FromResult(!Client.IsOffline && _network.Bank.IsReady);
+        Task.FromResult(OtherBank is not null || (HasHttp && _network.Bank.IsReady));
 
     public Task<BankRefusal?> ProbeBankAsync(TimeSpan maxAge) => Task.FromResult(
         Client.IsOffline || _network.Bank.IsReady ? null : new BankRefusal(BankStates.Awaiting, BankRefusal.Restoring));

@@ -73,6 +73,12 @@ internal sealed partial class ClientService
     /// <summary>Own transfers that have settled in this life.</summary>
     public long SettledTransfers => metrics.SettledTransfers;
 
+    bool ISyncTarget.IsJoinDeferred => !_join.Wanted.IsCompleted;
+
+    bool ISyncTarget.HasCaughtUp => _join.HasCaughtUp;
+
+    Hash? ISyncTarget.LedgerId => folder.Identity.Ledger;
+
     private VerifiedBalances Balances => new(this, inbox, calls, time);
 
     /// <inheritdoc/>
@@ -210,33 +216,16 @@ internal sealed partial class ClientService
         bank.IsUp ? TrySyncAsync(ClientSessionExtensions.SyncTimeout, CancellationToken.None) : Task.CompletedTask;
 
     /// <inheritdoc/>
-    public async Task<bool> TrySyncAsync(TimeSpan timeout, CancellationToken cancellationToken)
-    {
-        if (!_join.Wanted.IsCompleted)
-        {
-            // No link will bring blocks. Each command of such a client catches up over HTTP before it runs.
-            return _join.HasCaughtUp;
-        }
+    public Task<bool> TrySyncAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
+        new LedgerSync(this, time).TrySyncAsync(timeout, cancellationToken);
 
-        using CancellationTokenSource timer = new(ClientSessionExtensions.SyncTimeout, time);
-        using CancellationTokenSource either =
-            CancellationTokenSource.CreateLinkedTokenSource(timer.Token, cancellationToken);
-        try
-        {
-            long own = await ReadAsync(process => process.Ledger.Count);
-            LedgerPageDto page = await calls.Bank.GetLedgerAsync(0, 1, either.Token);
-            timer.CancelAfter(timeout);
+    Task<LedgerPageDto> ISyncTarget.DescribeLedgerAsync(CancellationToken cancellation) =>
+        calls.Bank.GetLedgerAsync(0, 1, cancellation);
 
-            // Without a link, another bank may have the address. A shorter ledger has been restored, and may fork.
-            return page.Count >= own && page.Blocks is [var first]
-                && first.Hash == folder.Identity.Ledger?.ToString() && await ReachAsync(page.Count, either.Token)
-                && await ReadAsync(process => process.Ledger.HashAt(page.Count - 1).ToString() == page.Head);
-        }
-        catch (Exception error) when (BankCalls.IsExpected(error) && !cancellationToken.IsCancellationRequested)
-        {
-            return false;
-        }
-    }
+    ValueTask ISyncTarget.RequestBlocksAsync(long count, CancellationToken cancellation) =>
+        options.Value.Follow && bank.IsUp
+            ? inbox.PostAsync(process => process.Ledger.Count < count ? new ClientInput.Refresh() : null, cancellation)
+            : ValueTask.CompletedTask;
 
     /// <inheritdoc/>
     public async Task<bool> CancelAsync(TransferId id)
@@ -345,28 +334,6 @@ internal sealed partial class ClientService
             {
             }
         }
-    }
-
-    /// <returns>False if the client has stopped.</returns>
-    private async Task<bool> ReachAsync(long count, CancellationToken cancellationToken)
-    {
-        if (options.Value.Follow && bank.IsUp)
-        {
-            await inbox.PostAsync(
-                process => process.Ledger.Count < count ? new ClientInput.Refresh() : null, cancellationToken);
-        }
-
-        while (await ReadAsync(process => (process.Ledger.Count, process.Phase)) is (var own, not ClientPhase.Stopped))
-        {
-            if (own >= count)
-            {
-                return true;
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(10), time, cancellationToken);
-        }
-
-        return false;
     }
 
     // With a link the bank has proven who it is. Without one another may have its address by now.

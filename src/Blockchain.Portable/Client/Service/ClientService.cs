@@ -23,7 +23,7 @@ internal sealed partial class ClientService(
     ChainWriter chain, IntentWriter intents, ClientMetrics metrics, TimeProvider time, ILogger<ClientService> logger,
     DelayLine delays, Downloads downloads, HistoryWriter? history = null, Host.IBufferedLog? log = null,
     IStepObserver? steps = null)
-    : BackgroundService, IClientSession, IClientInternals
+    : BackgroundService, IClientSession, IClientInternals, ISyncTarget
 {
     private const int MostBeforeFlush = 64;
 
