@@ -18,9 +18,10 @@ public sealed class TabReleaseTests(Chromium browser)
                 const request = indexedDB.open(name, version);
                 request.onupgradeneeded = () => Object.entries(stores).forEach(([title, entries]) => {
                     const store = request.result.createObjectStore(title, { keyPath: keyPaths?.[title] });
-                    entries.forEach(({ key, value, base64 }) => store.put(
-                        value ?? Uint8Array.from(atob(base64), each => each.charCodeAt(0)),
-                        store.keyPath ? undefined : key));
+                    for (const { key, value, base64, blob } of entries) {
+                        const content = value ?? Uint8Array.from(atob(base64), each => each.charCodeAt(0));
+                        store.put(blob ? new Blob([content]) : content, store.keyPath ? undefined : key);
+                    }
                 });
                 (await result(request)).close();
             }
@@ -103,12 +104,18 @@ public sealed class TabReleaseTests(Chromium browser)
     }
 
     [TabFact]
-    public async Task The_storage_of_0_8_0_shows_its_last_known_balance_and_replaces_its_snapshot()
+    public Task The_storage_of_0_8_0_shows_its_last_known_balance_and_replaces_its_snapshot() =>
+        ShouldReplaceSnapshotAsync(new("0.8.0"), "download-killed.tar.gz", memo: "<b id=zz>hi</b>");
+
+    [TabFact]
+    public Task The_storage_of_0_9_0_shows_its_last_known_balance_and_replaces_its_snapshot() =>
+        ShouldReplaceSnapshotAsync(new("0.9.0"), "tab.tar.gz", memo: "Grüße");
+
+    private async Task ShouldReplaceSnapshotAsync(Release release, string bankArchive, string memo)
     {
-        Release release = new("0.8.0");
         JsonNode expected = release.Expected("tab-indexeddb.json");
         await using WebBank bank = new([]);
-        release.Unpack("download-killed.tar.gz", bank.Office.Path);
+        release.Unpack(bankArchive, bank.Office.Path);
         await bank.StartAsync();
         string site = (await bank.RunAsync("invite", "--web")).Split('#')[0];
         await using Phone tara = new(browser);
@@ -120,13 +127,12 @@ public sealed class TabReleaseTests(Chromium browser)
 
         await tara.Page.GotoAsync(site, new() { WaitUntil = WaitUntilState.DOMContentLoaded });
 
-        const string Memo = "<b id=zz>hi</b>";
         await tara.SeeAsync("not checked yet");
-        (await tara.Page.InnerTextAsync("main")).Should().ContainAll($"{expected["lastKnownBalance"]}", Memo);
+        (await tara.Page.InnerTextAsync("main")).Should().ContainAll($"{expected["lastKnownBalance"]}", memo);
         await (await worker.Task.WaitAsync(ProcessRunner.Patience)).ContinueAsync();
         await tara.SeeAsync("Up to date");
         await tara.SeeAsync($"{expected["balance"]}");
-        await tara.SeeAsync(Memo);
+        await tara.SeeAsync(memo);
         await Conditions.UntilAsync(
             () => tara.Page.EvaluateAsync<bool>(IsSnapshotOf, ProgramVersion.Current.Release),
             "the snapshot is replaced", ProcessRunner.Patience);

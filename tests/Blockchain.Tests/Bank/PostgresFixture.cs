@@ -30,6 +30,9 @@ public sealed class PostgresFixture : IAsyncLifetime
     /// <summary>Asks the server something, or changes a ledger behind a bank's back.</summary>
     public object? Query(string text) => Query(Server, text);
 
+    /// <summary>The path of a program that comes with the server.</summary>
+    public string Tool(string name) => _server.Value.GetAwaiter().GetResult().Tool(name);
+
     public Task InitializeAsync() => Task.CompletedTask;
 
     public async Task DisposeAsync()
