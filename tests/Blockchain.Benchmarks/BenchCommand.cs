@@ -55,7 +55,7 @@ internal static class BenchCommand
 
     private static readonly Setting<string?> Peers = new(
         "--peers", "postgres: also start PostgreSQL and run the transfers under an advisory lock. With --distance, "
-            + "postgres skips release 0.8.0, and none skips PostgreSQL too. With --join, none skips release 0.8.0.",
+            + "postgres skips the last release, and none skips PostgreSQL too. With --join, none skips that release.",
         "LIST", null, ParsePeers);
 
     private static readonly Setting<string> Data = new(
@@ -114,8 +114,8 @@ internal static class BenchCommand
         Texts.Number(1, 10_000));
 
     private static readonly Setting<int> List = new(
-        "--list", "Compare how long pay, collect and 'admin deposit' take to check this many rows, with release 0.8.0 "
-            + "or --against.",
+        "--list", "Compare how long pay, collect and 'admin deposit' take to check this many rows, with the last "
+            + "release or --against.",
         "N", null, Texts.Number(1, 100_000));
 
     private static readonly Setting<int> Phones = new(
@@ -145,7 +145,7 @@ internal static class BenchCommand
 
     private static readonly Setting<TimeSpan> RoundTrip = new(
         "--distance", $"Measure {DistanceResult.DefaultFollowers} followers, or --class N, at this round-trip time "
-            + "from their bank, beside PostgreSQL and either release 0.8.0 or --against. At 100ms and the default "
+            + "from their bank, beside PostgreSQL and either the last release or --against. At 100ms and the default "
             + "size, a missed target fails the run.",
         "DURATION", null, ParseDistance);
 
@@ -155,7 +155,7 @@ internal static class BenchCommand
 
     private static readonly Setting<int> Newcomer = new(
         "--newcomer", $"Measure how much a client that downloads this many blocks at {NewcomerRun.LinkKilobits} "
-            + "kbit/s delays a payer, beside release 0.8.0 or --against. Fails above one view change.",
+            + "kbit/s delays a payer, beside the last release or --against. Fails above one view change.",
         "BLOCKS", null, Texts.Number(GrowthRun.FewestBlocks, NewcomerRun.MaxBlocks));
 
     private static readonly Setting<int> Minutes = new(
@@ -467,7 +467,7 @@ internal static class BenchCommand
         }
         else if (needsRelease && release is null)
         {
-            settings.Fault("--distance: needs --against, --peers, or scripts/bench, which builds release 0.8.0");
+            settings.Fault("--distance: needs --against, --peers, or scripts/bench, which builds the last release");
         }
 
         return new DistanceOptions(
@@ -523,7 +523,7 @@ internal static class BenchCommand
     {
         if (settings.IsGiven(List) && !settings.IsGiven(Against) && Checkout.Release is null)
         {
-            settings.Fault("--list: needs --against, or scripts/bench, which builds release 0.8.0");
+            settings.Fault("--list: needs --against, or scripts/bench, which builds the last release");
         }
 
         return settings.Read(List);

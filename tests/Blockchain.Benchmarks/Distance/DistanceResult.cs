@@ -12,7 +12,7 @@ internal sealed record ProbeResult(double P50Ms, double P99Ms, double WorstMs)
 }
 
 /// <summary>The report of <c>scripts/bench --distance</c>. A baseline that was skipped is null.</summary>
-/// <param name="There">Release 0.8.0, or the program of <c>--against</c>.</param>
+/// <param name="There">The last release, or the program of <c>--against</c>.</param>
 internal sealed record DistanceResult(
     int Followers, double DistanceMs, ProbeResult Proxy, SystemResult Here, SystemResult? There,
     SystemResult? PostgresLock, SystemResult? PostgresProcedure)

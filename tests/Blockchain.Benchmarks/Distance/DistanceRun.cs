@@ -8,7 +8,7 @@ using Blockchain.Host;
 namespace Blockchain.Benchmarks.Distance;
 
 /// <summary>The options of <c>scripts/bench --distance</c>.</summary>
-/// <param name="Release">Release 0.8.0, if it is a baseline.</param>
+/// <param name="Release">The last release, if it is a baseline.</param>
 internal sealed record DistanceOptions(TimeSpan RoundTrip, int Payers, bool Postgres, Checkout? Release, int Bursts);
 
 /// <summary><c>scripts/bench --distance</c>: followers far from their bank, beside baselines at the same distance.
@@ -30,7 +30,7 @@ internal sealed class DistanceRun(DistanceOptions options, string data, DelayLin
         // The processes are killed, so they leave their diagnostic sockets behind. This directory is deleted.
         Environment.SetEnvironmentVariable("TMPDIR", data);
         using DelayLine line = new(options.RoundTrip);
-        string thereName = other is null ? "release 0.8.0" : "the other program";
+        string thereName = other is null ? $"release {Checkout.ReleaseVersion}" : "the other program";
         DistanceResult result =
             await new DistanceRun(options, data, line).MeasureAsync(other ?? options.Release, thereName, cancel);
         Console.Out.WriteLine(asJson

@@ -34,12 +34,13 @@ internal static class ListRun
         new(Deposit, [], "to,amount,date,memo,key", i => $"{Dated(2024, i)},TX{i}") { IsOnOldLedger = true },
     ];
 
-    /// <param name="other">Null for release 0.8.0.</param>
+    /// <param name="other">Null for the last release.</param>
     /// <returns>Failed if this checkout takes more than <see cref="MaxRatio"/> times as long for any list.</returns>
     public static async Task<int> RunAsync(
         BenchOptions options, int rows, Checkout? other, bool asJson, CancellationToken cancel)
     {
-        (string where, Checkout baseline) = other is null ? ("in 0.8.0", Checkout.Release!) : ("there", other);
+        (string where, Checkout baseline) =
+            other is null ? ($"in {Checkout.ReleaseVersion}", Checkout.Release!) : ("there", other);
         bool isWithinTarget = true;
         foreach (ListCase list in Cases)
         {

@@ -9,7 +9,7 @@ internal sealed record Contender(Checkout Program, string? Site, bool IsRelease 
     public const string SiteVariable = "BLOCKCHAIN_BROWSER_FILES";
 
     /// <summary>What the names of the release's figures start with.</summary>
-    public const string ReleasePrefix = "0.8.0 ";
+    public const string ReleasePrefix = $"{Checkout.ReleaseVersion} ";
 
     public string NameOf(string part) => IsRelease ? ReleasePrefix + part : part;
 }

@@ -21,7 +21,7 @@ internal static class JoinTargets
         foreach (int blocks in lengths)
         {
             AtMost(
-                1.3, "return_balance", blocks, $"return until a balance shows, over 0.8.0's at {Young}",
+                1.3, "return_balance", blocks, $"return until a balance shows, over the last release's at {Young}",
                 figures.Find(Tab, TabVisits.ReturnBalance, blocks)
                     / figures.Find(ReleaseTab, TabVisits.ReturnBalance, Young));
         }
@@ -37,7 +37,7 @@ internal static class JoinTargets
         }
 
         AtMost(
-            1.25, "terminal_time", Old, "terminal: time over 0.8.0's",
+            1.25, "terminal_time", Old, "terminal: time over the last release's",
             figures.Find(Terminal, JoinRun.FirstPayment, Old)
                 / figures.Find(Contender.ReleasePrefix + Terminal, JoinRun.FirstPayment, Old));
         AtMost(1, "reconcile", Old, "reconcile: time over report's", figures.Find(Report, JoinRun.ReconcileRatio, Old));

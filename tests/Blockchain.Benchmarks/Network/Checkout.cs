@@ -8,6 +8,9 @@ internal sealed class Checkout
 {
     private const string Program = "blockchain.dll";
     private const string Runtime = "dotnet";
+    /// <summary>The version of <see cref="Release"/>.</summary>
+    public const string ReleaseVersion = "0.9.0";
+
     private static readonly string Output = Path.Combine("bin", "Release", "net10.0");
     private readonly string[] _program;
     private readonly string[] _load;

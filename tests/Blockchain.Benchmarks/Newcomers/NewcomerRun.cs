@@ -36,7 +36,7 @@ internal sealed class NewcomerRun(ClassNetwork network, string slowBank, Cancell
         List<NewcomerResult> results = [await MeasureAsync("this program", Checkout.Own, data, blocks, cancel)];
         if ((other ?? Checkout.Release) is { } baseline)
         {
-            string name = other is null ? "release 0.8.0" : "the other program";
+            string name = other is null ? $"release {Checkout.ReleaseVersion}" : "the other program";
             results.Add(await MeasureAsync(name, baseline, data, blocks, cancel));
         }
 
