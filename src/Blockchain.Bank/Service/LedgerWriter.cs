@@ -36,6 +36,9 @@ internal sealed class LedgerWriter(ILedgerStore store, Action<LedgerBatch> persi
     /// <summary>Transactions committed so far.</summary>
     public long Commits { get; private set; }
 
+    /// <summary>How many commits have begun to wait for another payer.</summary>
+    public long Delays { get; private set; }
+
     /// <summary>Blocks handed over and not yet taken up.</summary>
     public int Waiting
     {
@@ -124,6 +127,7 @@ internal sealed class LedgerWriter(ILedgerStore store, Action<LedgerBatch> persi
 
             if (_lastPayer > 0 && Payer != _lastPayer && _blocks.Count < LongBatch && !_completed)
             {
+                Delays++;
                 Monitor.Wait(_gate, moment);
                 if (_blocks.Count == 0 && _checkpoint is null)
                 {

@@ -2,8 +2,9 @@ using Blockchain.Tests;
 
 namespace Blockchain.IntegrationTests.Faults;
 
-/// <summary>Tests that put many processes under load run one after another.</summary>
-[CollectionDefinition(Name)]
+/// <summary>Tests that put many processes under load run one after another. Their leases are short, so no other
+/// test runs beside them.</summary>
+[CollectionDefinition(Name, DisableParallelization = true)]
 public sealed class ProcessFaults
 {
     /// <summary>Name of the collection.</summary>

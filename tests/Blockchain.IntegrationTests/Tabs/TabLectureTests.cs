@@ -170,7 +170,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await Task.WhenAll(stage.Select(phone => phone.Page.GetByLabel("Delay").SelectOptionAsync("Delay 2 s")));
         await PressAsync("Race the stage");
         await Task.WhenAll(stage.Select(phone => Button(phone.Page, "Pay now!").ClickAsync()));
-        await Assertions.Expect(_ann.Page.Locator(".requests li")).Not.ToHaveCountAsync(0, new() { Timeout = 30_000 });
+        await Assertions.Expect(_ann.Page.Locator(".requests li")).Not.ToHaveCountAsync(0);
         await ExpectNoScrollingAsync(_ann.Page, 390, 660);
         await Task.WhenAll(stage.Select(phone => phone.SeeAsync("Who got the lock first?")));
 
@@ -190,7 +190,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await ExpectNoScrollingAsync(Screen, 1280, 720);
         await PressAsync("Dismiss");
         await ControlAsync("Clear delays");
-        await Assertions.Expect(_ann.Page.GetByLabel("Delay")).ToHaveValueAsync("0", new() { Timeout = 30_000 });
+        await Assertions.Expect(_ann.Page.GetByLabel("Delay")).ToHaveValueAsync("0");
     }
 
     private async Task SleepAsync()

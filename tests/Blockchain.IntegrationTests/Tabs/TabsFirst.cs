@@ -1,4 +1,3 @@
-using Blockchain.IntegrationTests.Faults;
 using Blockchain.WebTests.Support;
 using Xunit.Abstractions;
 
@@ -9,8 +8,7 @@ namespace Blockchain.IntegrationTests.Tabs;
 /// <summary>Starts the long serial collections first, so that none runs alone at the end.</summary>
 public sealed class TabsFirst : ITestCollectionOrderer
 {
-    private static readonly string[] Long =
-        [TabCollection.Name, ProcessFaults.Name, BrowserTests.Name, LightTabCollection.Name];
+    private static readonly string[] Long = [TabCollection.Name, BrowserTests.Name, LightTabCollection.Name];
 
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>
         testCollections.OrderBy(collection => Long.TakeWhile(name => name != collection.DisplayName).Count());

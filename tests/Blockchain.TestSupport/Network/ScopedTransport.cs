@@ -10,6 +10,9 @@ internal sealed class ScopedTransport : ITransport
 
     static ScopedTransport() => Transport.Current = new ScopedTransport();
 
+    /// <summary>Adjusts each new HTTP handler, of any transport.</summary>
+    public static Action<HttpMessageHandler>? Configure { get; set; }
+
     public bool ReachesPeers => Inner.ReachesPeers;
 
     private static ITransport Inner => Chosen.Value ?? DirectTransport.Instance;
@@ -20,7 +23,12 @@ internal sealed class ScopedTransport : ITransport
         return await work();
     }
 
-    public HttpMessageHandler CreateHandler(Uri address, KeyPair? self) => Inner.CreateHandler(address, self);
+    public HttpMessageHandler CreateHandler(Uri address, KeyPair? self)
+    {
+        HttpMessageHandler handler = Inner.CreateHandler(address, self);
+        Configure?.Invoke(handler);
+        return handler;
+    }
 
     public Task<DialedLink> DialAsync(Uri address, LinkParties parties, CancellationToken cancel) =>
         Inner.DialAsync(address, parties, cancel);

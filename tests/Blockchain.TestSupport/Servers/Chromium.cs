@@ -18,6 +18,8 @@ public sealed class Chromium : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
+        // Assertions get as long as Playwright's actions do, instead of 5 s.
+        Assertions.SetDefaultExpectTimeout(30_000);
         if (Find() is { } path)
         {
             _playwright = await Playwright.CreateAsync();

@@ -66,7 +66,8 @@ public sealed class LedgerWriterTests
 
         writer.Add(Next());
         Task<LedgerBatch> next = TakeAsync();
-        (await Task.WhenAny(next, Task.Delay(20))).Should().NotBeSameAs(next, "client 3 may be about to pay, too");
+        SpinWait.SpinUntil(() => writer.Delays == 1, Patience).Should().BeTrue("client 3 may be about to pay, too");
+        next.IsCompleted.Should().BeFalse();
         writer.Add(Next());
         (await next).Blocks.Should().HaveCount(2);
         writer.Complete();

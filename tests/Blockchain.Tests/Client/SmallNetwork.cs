@@ -38,10 +38,8 @@ internal sealed class SmallNetwork : IAsyncDisposable
 
     public async Task StartBankAsync(TimeProvider? time = null)
     {
-        BankOptions options = new()
-        {
-            Listen = _listen, DataDirectory = DataDirectory, Lease = TimeSpan.FromSeconds(2), Tls = Tls,
-        };
+        BankOptions options =
+            new BankOptions { Listen = _listen, DataDirectory = DataDirectory, Tls = Tls }.WithTestLease();
         options.Store = Store is null ? null : PostgresAddress.Parse(Store);
         TakenLedger? taken = Store is null ? null : await BankStandby.TakeAsync(options, static _ => { }, default);
         _bank = BankHost.Build(options, time: time, taken: taken);

@@ -38,7 +38,7 @@ public sealed class StreamReconnectTests
     private static async Task FollowAsync(IAccountApi account, Action<Payment> process, CancellationToken cancellation)
     {
         long? last = null;
-        TimeSpan pause = TimeSpan.FromMilliseconds(1);
+        TimeSpan pause = TimeSpan.Zero;
         while (true)
         {
             try

@@ -46,13 +46,13 @@ internal sealed class Site : IAsyncDisposable
 
     public async Task StartBankAsync(Action<BankOptions>? configure = null)
     {
-        BankOptions options = new()
+        BankOptions options = new BankOptions
         {
             Listen = Invitation?.Authority ?? $"127.0.0.1:{IntegrationTests.Support.Ports.Free()}",
             DataDirectory = Data,
             Tls = true,
             Store = Store,
-        };
+        }.WithTestLease();
         configure?.Invoke(options);
         _bank = BankHost.Build(
             options, time: BankClock,

@@ -93,7 +93,7 @@ public sealed class TeachingTests(Chromium browser)
     {
         await using Site site = await Site.StartAsync(new UiOptions());
         await using Tab tab = await browser.OpenAsync(new Uri($"{site.Origin}/#key=0123"));
-        await Assertions.Expect(tab.Page.GetByText("open the new URL")).ToBeInViewportAsync(new() { Timeout = 30_000 });
+        await Assertions.Expect(tab.Page.GetByText("open the new URL")).ToBeInViewportAsync();
 
         await tab.Page.GotoAsync(site.PageOf("/worlds").ToString());
 
