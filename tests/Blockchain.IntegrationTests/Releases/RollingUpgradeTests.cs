@@ -28,6 +28,9 @@ public sealed class RollingUpgradeTests
     [CommitFact(Commit080)]
     public Task A_rolling_upgrade_from_0_8_0_loses_nothing() => UpgradeUnderLoadAsync(Commit080);
 
+    [CommitFact(Commit090)]
+    public Task A_rolling_upgrade_from_0_9_0_loses_nothing() => UpgradeUnderLoadAsync(Commit090);
+
     [CommitFact(Commit060)]
     public Task Followers_of_0_6_0_and_of_this_version_pay_together_at_either_bank() => PayTogetherAsync(Commit060);
 
@@ -36,6 +39,9 @@ public sealed class RollingUpgradeTests
 
     [CommitFact(Commit080)]
     public Task Followers_of_0_8_0_and_of_this_version_pay_together_at_either_bank() => PayTogetherAsync(Commit080);
+
+    [CommitFact(Commit090)]
+    public Task Followers_of_0_9_0_and_of_this_version_pay_together_at_either_bank() => PayTogetherAsync(Commit090);
 
     [CommitFact(Commit050)]
     public async Task Release_0_5_0_refuses_a_ledger_or_backup_with_a_revocation_or_an_alarm()

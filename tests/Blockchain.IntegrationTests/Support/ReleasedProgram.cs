@@ -12,6 +12,11 @@ internal static class ReleasedProgram
     public const string Commit060 = "f287f4e1";
     public const string Commit070 = "d3414b5d";
     public const string Commit080 = "dbab1632";
+    public const string Commit090 = "03319481";
+
+    /// <summary>The only release that the gate runs beside this version.</summary>
+    public const string LastCommit = Commit090;
+    public const string LastVersion = "0.9.0";
 
     private static string Cache => Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } chosen
         ? chosen

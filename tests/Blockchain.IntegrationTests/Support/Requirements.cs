@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Blockchain.Benchmarks.Peers;
 using Blockchain.Tests;
+using Xunit.Sdk;
 
 namespace Blockchain.IntegrationTests.Support;
 
@@ -61,7 +62,8 @@ public sealed class NetworkSpacesFactAttribute : FactAttribute
 }
 
 /// <summary>A long test that needs a commit, which a shallow clone or a source archive may lack.</summary>
-public sealed class CommitFactAttribute : FactAttribute
+[TraitDiscoverer(CommitStageDiscoverer.TypeName, CommitStageDiscoverer.AssemblyName)]
+public sealed class CommitFactAttribute : FactAttribute, ITraitAttribute
 {
     public CommitFactAttribute(string commit)
     {

@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 
 namespace Blockchain.IntegrationTests.Releases.Differences;
 
-/// <summary>Gives the same generated lists and commands to releases 0.4.0 to 0.8.0 and to this version. Its output
+/// <summary>Gives the same generated lists and commands to releases from 0.4.0 on and to this version. Its output
 /// lists every input that a release booked and this version stops.</summary>
 [Collection(ProcessFaults.Name)]
 public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
@@ -21,87 +21,25 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
         Wrong,
     }
 
+    [CommitFact(ReleasedProgram.LastCommit)]
+    public Task Each_difference_from_the_last_release_is_a_payment_that_was_wrong_or_input_that_is_newly_accepted() =>
+        CompareBookingsAsync((ReleasedProgram.LastVersion, ReleasedProgram.LastCommit));
+
+    // Of these inputs, 0.8.0 books all that 0.7.0 does. Those that tell them apart belong in NearMiss.
     [CommitFact(ReleasedProgram.Commit040)]
-    public async Task Each_difference_is_a_payment_that_was_wrong_or_input_that_is_newly_accepted()
-    {
-        Random random = new(ProcessFaults.Seed);
-        Input[] of050 =
-            [.. new TypedInputs(random).All(), .. new ListInputs(random).All(), .. RepeatedInputs.Retries()];
-        Input[] all = [.. of050, .. RepeatedInputs.WithDerivedKeys(), .. RepeatedInputs.Misread()];
-        Input[] of040 = [.. of050.Where(input => KindsOf040.Contains(input.Kind))];
-        string program040 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit040);
-        string program050 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit050);
-        string program060 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit060);
+    public Task Each_difference_is_a_payment_that_was_wrong_or_input_that_is_newly_accepted() => CompareBookingsAsync(
+        ("0.4.0", ReleasedProgram.Commit040), ("0.5.0", ReleasedProgram.Commit050),
+        ("0.6.0", ReleasedProgram.Commit060), ("0.8.0", ReleasedProgram.Commit080));
 
-        // Of these inputs, 0.8.0 books all that 0.7.0 does. Those that tell them apart belong in NearMiss.
-        string program080 = await ReleasedProgram.BuildAsync(ReleasedProgram.Commit080);
-
-        ILookup<string, Booking>[] ledgers = await Task.WhenAll(
-            TrialBank.BookAsync(["dotnet", program040], of040),
-            TrialBank.BookAsync(["dotnet", program050], of050),
-            TrialBank.BookAsync(["dotnet", program060], all),
-            TrialBank.BookAsync(["dotnet", program080], all),
-            TrialBank.BookAsync(TestedProgram.Command, all));
-
-        ILookup<string, Booking> now = ledgers[4];
-        Input[] stopped =
-        [
-            .. Stopped("0.4.0", of040, ledgers[0], now), .. Stopped("0.5.0", of050, ledgers[1], now),
-            .. Stopped("0.6.0", all, ledgers[2], now), .. Stopped("0.8.0", all, ledgers[3], now),
-        ];
-        string[] faults =
-        [
-            .. stopped.Where(input => input.Stop is null).Distinct().Select(input => $"Stopped without cause: {input}"),
-            .. all.Where(input => ResultOf(input, now) == Result.Wrong).Select(input =>
-                $"Wrongly booked: {input}\nmeant:  {string.Join("; ", input.Meant.AsEnumerable())}\n"
-                    + $"booked: {string.Join("; ", now[input.Id])}"),
-            .. all.Where(input => input.Stop is not null && now.Contains(input.Id))
-                .Select(input => $"Booked, but it has two readings: {input}"),
-        ];
-        Assert.True(faults.Length == 0, $"Seed {ProcessFaults.Seed}:\n{string.Join("\n\n", faults)}");
-        now.Select(booked => booked.Key).Should().BeSubsetOf(all.Select(input => input.Id), "no key may be lost");
-        (await File.ReadAllTextAsync(Repository.PathOf("docs", "upgrading.md")))
-            .Should().ContainAll(stopped.Select(input => $"| {input.Stop!.Kind} |").Distinct());
-    }
+    [CommitFact(ReleasedProgram.LastCommit)]
+    public Task Input_near_a_check_has_the_results_of_the_last_release_unless_the_guide_says_why() =>
+        CompareNearMissesAsync((ReleasedProgram.LastVersion, ReleasedProgram.LastCommit));
 
     [CommitFact(ReleasedProgram.Commit050)]
-    public async Task Input_near_a_check_keeps_its_exit_code_balances_and_events_unless_the_guide_says_why()
-    {
-        NearMiss[] inputs = NearMiss.All;
-        (string Name, string Program)[] releases =
-        [
-            ("0.5.0", await ReleasedProgram.BuildAsync(ReleasedProgram.Commit050)),
-            ("0.6.0", await ReleasedProgram.BuildAsync(ReleasedProgram.Commit060)),
-            ("0.7.0", await ReleasedProgram.BuildAsync(ReleasedProgram.Commit070)),
-            ("0.8.0", await ReleasedProgram.BuildAsync(ReleasedProgram.Commit080)),
-        ];
-
-        var runs = await Task.WhenAll(
-        [
-            .. releases.Select(release => NearMissRun.RecordAsync(
-                ["dotnet", release.Program], inputs.Where(input => input.AppliesTo(release.Name)))),
-            NearMissRun.RecordAsync(TestedProgram.Command, inputs),
-        ]);
-
-        using AssertionScope scope = new();
-        string guide = await File.ReadAllTextAsync(Repository.PathOf("docs", "upgrading.md"));
-        foreach ((NearMiss input, (string result, string events)) in runs[^1])
-        {
-            result.Should().Be(input.Now, "this version ran {0}", input);
-            foreach (var (release, run) in releases.Zip(runs).Where(each => each.Second.ContainsKey(input)))
-            {
-                if (Array.Find(input.Differences, each => each.Releases.Contains(release.Name)) is not { } listed)
-                {
-                    run[input].Should().Be((result, events), "{0} ran {1}", release.Name, input);
-                    continue;
-                }
-
-                output.WriteLine($"{input}\n{release.Name} {listed.WrongResult}: {run[input].Result}; now {result}\n");
-                run[input].Result.Should().Be(listed.Then, "{0} ran {1}", release.Name, input);
-                guide.Contains($"| {listed.Kind} | {listed.Releases[^1]} |").Should().BeTrue(listed.Kind);
-            }
-        }
-    }
+    public Task Input_near_a_check_keeps_its_exit_code_balances_and_events_unless_the_guide_says_why() =>
+        CompareNearMissesAsync(
+            ("0.5.0", ReleasedProgram.Commit050), ("0.6.0", ReleasedProgram.Commit060),
+            ("0.7.0", ReleasedProgram.Commit070), ("0.8.0", ReleasedProgram.Commit080));
 
     [CommitFact(ReleasedProgram.Commit060)]
     public Task A_list_that_0_6_0_booked_with_derived_keys_is_not_booked_again() =>
@@ -115,6 +53,10 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
     [CommitFact(ReleasedProgram.Commit080)]
     public Task A_list_that_0_8_0_booked_with_derived_keys_is_not_booked_again() =>
         ShouldNotBookAgainAsync(ReleasedProgram.Commit080, RepeatedInputs.WithDerivedKeys());
+
+    [CommitFact(ReleasedProgram.Commit090)]
+    public Task A_list_that_0_9_0_booked_with_derived_keys_is_not_booked_again() =>
+        ShouldNotBookAgainAsync(ReleasedProgram.Commit090, RepeatedInputs.WithDerivedKeys());
 
     [CommitFact(ReleasedProgram.Commit080)]
     public async Task An_older_bank_refuses_an_expected_total()
@@ -159,6 +101,87 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
         }
 
         return ledger[input.Id].SequenceEqual(input.Meant) ? Result.Right : Result.Wrong;
+    }
+
+    private static async Task<(string Name, string Program)[]> BuildAsync((string Name, string Commit)[] commits)
+    {
+        List<(string, string)> releases = [];
+        foreach ((string name, string commit) in commits)
+        {
+            releases.Add((name, await ReleasedProgram.BuildAsync(commit)));
+        }
+
+        return [.. releases];
+    }
+
+    private async Task CompareBookingsAsync(params (string Name, string Commit)[] commits)
+    {
+        Random random = new(ProcessFaults.Seed);
+        Input[] of050 =
+            [.. new TypedInputs(random).All(), .. new ListInputs(random).All(), .. RepeatedInputs.Retries()];
+        Input[] all = [.. of050, .. RepeatedInputs.WithDerivedKeys(), .. RepeatedInputs.Misread()];
+        Input[] InputsOf(string release) => release switch
+        {
+            "0.4.0" => [.. of050.Where(input => KindsOf040.Contains(input.Kind))],
+            "0.5.0" => of050,
+            _ => all,
+        };
+        (string Name, string Program)[] releases = await BuildAsync(commits);
+
+        ILookup<string, Booking>[] ledgers = await Task.WhenAll(
+        [
+            .. releases.Select(release => TrialBank.BookAsync(["dotnet", release.Program], InputsOf(release.Name))),
+            TrialBank.BookAsync(TestedProgram.Command, all),
+        ]);
+
+        ILookup<string, Booking> now = ledgers[^1];
+        Input[] stopped =
+            [.. releases.SelectMany((release, i) => Stopped(release.Name, InputsOf(release.Name), ledgers[i], now))];
+        string[] faults =
+        [
+            .. stopped.Where(input => input.Stop is null).Distinct().Select(input => $"Stopped without cause: {input}"),
+            .. all.Where(input => ResultOf(input, now) == Result.Wrong).Select(input =>
+                $"Wrongly booked: {input}\nmeant:  {string.Join("; ", input.Meant.AsEnumerable())}\n"
+                    + $"booked: {string.Join("; ", now[input.Id])}"),
+            .. all.Where(input => input.Stop is not null && now.Contains(input.Id))
+                .Select(input => $"Booked, but it has two readings: {input}"),
+        ];
+        Assert.True(faults.Length == 0, $"Seed {ProcessFaults.Seed}:\n{string.Join("\n\n", faults)}");
+        now.Select(booked => booked.Key).Should().BeSubsetOf(all.Select(input => input.Id), "no key may be lost");
+        string guide = await File.ReadAllTextAsync(Repository.PathOf("docs", "upgrading.md"));
+        stopped.Select(input => input.Stop!.Kind).Should().NotContain(kind => !guide.Contains($"| {kind} |"));
+    }
+
+    private async Task CompareNearMissesAsync(params (string Name, string Commit)[] commits)
+    {
+        NearMiss[] inputs = NearMiss.All;
+        (string Name, string Program)[] releases = await BuildAsync(commits);
+
+        var runs = await Task.WhenAll(
+        [
+            .. releases.Select(release => NearMissRun.RecordAsync(
+                ["dotnet", release.Program], inputs.Where(input => input.AppliesTo(release.Name)))),
+            NearMissRun.RecordAsync(TestedProgram.Command, inputs),
+        ]);
+
+        using AssertionScope scope = new();
+        string guide = await File.ReadAllTextAsync(Repository.PathOf("docs", "upgrading.md"));
+        foreach ((NearMiss input, (string result, string events)) in runs[^1])
+        {
+            result.Should().Be(input.Now, "this version ran {0}", input);
+            foreach (var (release, run) in releases.Zip(runs).Where(each => each.Second.ContainsKey(input)))
+            {
+                if (Array.Find(input.Differences, each => each.Releases.Contains(release.Name)) is not { } listed)
+                {
+                    run[input].Should().Be((result, events), "{0} ran {1}", release.Name, input);
+                    continue;
+                }
+
+                output.WriteLine($"{input}\n{release.Name} {listed.WrongResult}: {run[input].Result}; now {result}\n");
+                run[input].Result.Should().Be(listed.Then, "{0} ran {1}", release.Name, input);
+                guide.Contains($"| {listed.Kind} | {listed.Releases[^1]} |").Should().BeTrue(listed.Kind);
+            }
+        }
     }
 
     private Input[] Stopped(
