@@ -31,6 +31,7 @@ public sealed class BenchTests : IDisposable
     }
 
     [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task One_object_on_one_line_has_ratios_counts_and_equal_chains()
     {
         RunResult result = await RunAsync(
@@ -66,6 +67,7 @@ public sealed class BenchTests : IDisposable
     }
 
     [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task Two_checkouts_are_compared_under_the_same_load()
     {
         RunResult result = await RunAsync(
@@ -80,6 +82,7 @@ public sealed class BenchTests : IDisposable
     }
 
     [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task Links_with_TLS_are_compared_with_plain_ones()
     {
         RunResult result = await RunAsync(
@@ -90,6 +93,7 @@ public sealed class BenchTests : IDisposable
     }
 
     [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task A_stranger_with_2_000_connections_keeps_nobody_out_and_takes_little_memory()
     {
         RunResult result = await RunAsync("--stranger", "--rounds", "1", "--json", "--data", _data.Path);
@@ -150,6 +154,7 @@ public sealed class BenchTests : IDisposable
     }
 
     [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task Growth_gives_the_costs_of_a_block_in_ledgers_of_each_length_and_leaves_nothing_behind()
     {
         RunResult result = await RunAsync(
@@ -170,6 +175,7 @@ public sealed class BenchTests : IDisposable
     }
 
     [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task The_miner_is_measured_on_every_path_beside_one_hash_after_another()
     {
         RunResult result = await RunAsync(
@@ -190,6 +196,7 @@ public sealed class BenchTests : IDisposable
     }
 
     [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task Each_kind_of_list_is_compared()
     {
         RunResult result = await RunAsync(
@@ -295,6 +302,7 @@ public sealed class BenchTests : IDisposable
     }
 
     [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task A_class_is_compared_with_another_checkout_and_with_PostgreSQL()
     {
         RunResult result = await RunAsync(
@@ -318,6 +326,7 @@ public sealed class BenchTests : IDisposable
     }
 
     [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task Format_3_is_compared_with_format_2()
     {
         RunResult result = await RunAsync("--clients", "2", "--seconds", "20ms", "--rounds", "1", "--upgraded");

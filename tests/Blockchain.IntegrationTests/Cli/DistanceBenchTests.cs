@@ -31,6 +31,7 @@ public sealed class DistanceBenchTests : IDisposable
     }
 
     [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task Every_case_of_every_system_passes_through_the_delay()
     {
         RunResult result = await RunAsync(
@@ -59,6 +60,7 @@ public sealed class DistanceBenchTests : IDisposable
     }
 
     [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task A_newcomer_downloads_through_the_slow_link_and_pays()
     {
         RunResult result = await RunAsync("--newcomer", "2000", "--json");
@@ -73,6 +75,7 @@ public sealed class DistanceBenchTests : IDisposable
     }
 
     [LongFact]
+    [Trait("Stage", "benchmarks")]
     public async Task A_refused_payment_fails_the_run()
     {
         string wrapper = Path.Combine(_data.Path, "without-deposit");

@@ -4,6 +4,7 @@ using Blockchain.Tests;
 
 namespace Blockchain.IntegrationTests.Cli;
 
+[Trait("Stage", "packages")]
 public sealed class InstallTests
 {
     /// <summary>Tests the last commit, not the working tree.</summary>

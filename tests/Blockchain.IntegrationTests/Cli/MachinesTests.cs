@@ -3,6 +3,7 @@ using Blockchain.IntegrationTests.Support;
 namespace Blockchain.IntegrationTests.Cli;
 
 /// <summary>What the documents say of several machines, done with one pasted line each.</summary>
+[Trait("Stage", "faults")]
 public sealed class MachinesTests
 {
     [NetworkSpacesFact]

@@ -6,6 +6,7 @@ namespace Blockchain.IntegrationTests.Faults;
 
 /// <summary>Keyed operations are retried until they are acknowledged, while real processes are killed.</summary>
 [Collection(ProcessFaults.Name)]
+[Trait("Stage", "faults")]
 public sealed class BookkeepingFaultTests
 {
     private const int Kills = 6;

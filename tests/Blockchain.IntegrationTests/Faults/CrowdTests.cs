@@ -5,6 +5,7 @@ namespace Blockchain.IntegrationTests.Faults;
 /// <summary>Many clients with many transfers each. The short form of both tests is a run of <see cref="RoundsTests"/>,
 /// which every run has.</summary>
 [Collection(ProcessFaults.Name)]
+[Trait("Stage", "faults")]
 public sealed class CrowdTests
 {
     private const int Ahead = 40;

@@ -6,6 +6,7 @@ namespace Blockchain.IntegrationTests.Faults;
 
 /// <summary>Loses the bank's disk under load, on three machines with TLS. The operator's commands are read from
 /// docs/operations.md and docs/restore.md.</summary>
+[Trait("Stage", "faults")]
 public sealed class RestoreDrillTests : IAsyncLifetime
 {
     private const string Bank = "drill-bank";

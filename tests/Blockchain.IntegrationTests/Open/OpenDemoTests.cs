@@ -15,6 +15,7 @@ public sealed partial class OpenDemoTests : IDisposable
     // Three nodes that mine with all they have take most of a minute. Its short form is the next test, and
     // that of forks and their end is Node.GroupTests.
     [LongFact]
+    [Trait("Stage", "open-demo")]
     public async Task A_network_forks_agrees_and_loses_nothing_and_nothing_is_left_behind()
     {
         await using ProcessRunner demo = Start("--blocks", "10");

@@ -6,6 +6,7 @@ using Blockchain.Tests;
 namespace Blockchain.IntegrationTests.Releases;
 
 [Collection(ProcessFaults.Name)]
+[Trait("Stage", "packages")]
 public sealed class ReproducibleSiteTests
 {
     [LongFact]

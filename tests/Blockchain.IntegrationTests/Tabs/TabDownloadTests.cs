@@ -6,6 +6,7 @@ using Fault = Blockchain.IntegrationTests.Tabs.FaultyNetwork.Fault;
 namespace Blockchain.IntegrationTests.Tabs;
 
 [Collection(LightTabCollection.Name)]
+[Trait("Stage", "tabs")]
 public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
 {
     private const string Runtime = "/_framework/System.Private.CoreLib.";

@@ -4,6 +4,7 @@ using Blockchain.WebTests.Support;
 namespace Blockchain.IntegrationTests.Tabs;
 
 [Collection(LightTabCollection.Name)]
+[Trait("Stage", "tabs")]
 public sealed class TabExportTests(Chromium browser)
 {
     private static readonly string[] Changed =

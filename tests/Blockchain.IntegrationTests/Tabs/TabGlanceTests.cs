@@ -37,6 +37,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task It_shows_without_the_client_as_unchecked_and_then_gives_way_to_the_current_balance()
     {
         string site = await LeaveAsync();
@@ -56,6 +57,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task The_balance_stays_marked_while_the_running_client_catches_up()
     {
         string site = await LeaveAsync();
@@ -100,6 +102,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task A_payment_that_is_filled_in_early_keeps_its_text_and_focus_and_sees_new_members()
     {
         string site = await LeaveAsync();
@@ -143,6 +146,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task It_is_erased_when_the_member_closes_the_account()
     {
         await _bob.GoAsync("Settings", "Settings");
@@ -154,6 +158,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task It_is_erased_by_an_alarm_and_by_every_other_doubt_about_the_records()
     {
         await LeaveAsync();
@@ -181,6 +186,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task It_is_not_shown_for_a_personal_link_or_from_a_damaged_record()
     {
         string site = await LeaveAsync();
@@ -208,6 +214,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task It_is_erased_unseen_if_another_bank_answers_at_the_address()
     {
         string site = await LeaveAsync();

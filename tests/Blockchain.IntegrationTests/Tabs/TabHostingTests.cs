@@ -4,6 +4,7 @@ using Blockchain.WebTests.Support;
 namespace Blockchain.IntegrationTests.Tabs;
 
 [Collection(TabCollection.Name)]
+[Trait("Stage", "tabs")]
 public sealed class TabHostingTests(Chromium browser)
 {
     [TabFact("nginx")]

@@ -50,6 +50,7 @@ public sealed class TabLanguageTests(Chromium browser)
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task Translated_text_stays_until_it_changes()
     {
         await using WebBank bank = await WebBank.CreateAsync();
@@ -72,6 +73,7 @@ public sealed class TabLanguageTests(Chromium browser)
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task A_node_that_is_shown_again_is_not_lost()
     {
         await using WebBank bank = await WebBank.CreateAsync();

@@ -10,6 +10,7 @@ namespace Blockchain.IntegrationTests.Tabs;
 /// <summary>The lecture of docs/teaching.md, with its command, behind its nginx configuration. The phones are
 /// 100 ms away, and their clocks are minutes apart.</summary>
 [Collection(LectureCollection.Name)]
+[Trait("Stage", "tabs")]
 public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
 {
     // A page that hides this name must still understand the status of a transfer.

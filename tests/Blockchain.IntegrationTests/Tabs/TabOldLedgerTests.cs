@@ -29,6 +29,7 @@ public sealed class TabOldLedgerTests(Chromium browser)
         """;
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task A_first_download_shows_its_progress_and_resumes_after_a_reload()
     {
         await using WebBank bank = await StartAsync(Limits.FetchBlocks + 500, LedgerForgery.None);

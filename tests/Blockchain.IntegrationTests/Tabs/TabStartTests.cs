@@ -5,6 +5,7 @@ namespace Blockchain.IntegrationTests.Tabs;
 
 /// <summary>A page that cannot work names the cause.</summary>
 [Collection(LightTabCollection.Name)]
+[Trait("Stage", "tabs")]
 public sealed class TabStartTests(Chromium browser)
 {
     [TabFact("nginx")]

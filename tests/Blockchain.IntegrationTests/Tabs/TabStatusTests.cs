@@ -31,6 +31,7 @@ public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task A_return_visit_is_up_to_date_without_the_next_poll()
     {
         await _bob.Page.AddInitScriptAsync("""
@@ -50,10 +51,12 @@ public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public Task Failed_downloads_are_reported_until_one_succeeds() =>
         ExpectBehindAsync(route => route.FulfillAsync(new() { Status = 502 }), "New records cannot be downloaded");
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public Task A_bank_that_keeps_sending_invalid_blocks_is_reported() => ExpectBehindAsync(
         async route =>
         {
@@ -73,6 +76,7 @@ public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
         "The bank keeps sending invalid records");
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task A_worker_that_stops_answering_is_not_up_to_date()
     {
         await _bob.Page.Workers.Single().EvaluateAsync<object>("() => void setTimeout(() => close(), 100)");
@@ -86,6 +90,7 @@ public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task A_pending_payment_names_the_member_that_it_waits_for()
     {
         await using ProcessRunner alice =
@@ -118,6 +123,7 @@ public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    [Trait("Stage", "tabs")]
     public async Task The_error_of_an_outage_goes_away_with_it()
     {
         await _bob.GoAsync("Pay", "Pay");

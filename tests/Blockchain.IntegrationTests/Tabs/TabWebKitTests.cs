@@ -2,6 +2,7 @@ namespace Blockchain.IntegrationTests.Tabs;
 
 /// <summary>Safari's engine. This says nothing about a phone's memory limits or its treatment of hidden tabs.</summary>
 [Collection(TabCollection.Name)]
+[Trait("Stage", "tabs")]
 public sealed class TabWebKitTests
 {
     [TabFact(WebKit.Program)]

@@ -33,10 +33,12 @@ public sealed class ExamTests
         Passes($"python3 {Node(file)}", level);
 
     [ProgramFact("node", isLong: true)]
+    [Trait("Stage", "lab")]
     public void The_rules_of_Ricart_and_Agrawala_pass() =>
         Passes($"node {Node("agrawala.js")}", "exclusion");
 
-    [ProgramTheory("node", isLong: true)]
+    [ProgramTheory("node")]
+    [Trait("Stage", "lab-javascript")]
     [InlineData("exclusion")]
     [InlineData("ledger")]
     [InlineData("crash")]
@@ -46,6 +48,7 @@ public sealed class ExamTests
         Passes($"node {Node("lamport.js")}", level);
 
     [ProgramTheory("go", isLong: true)]
+    [Trait("Stage", "lab-go")]
     [InlineData("exclusion")]
     [InlineData("ledger")]
     [InlineData("crash")]

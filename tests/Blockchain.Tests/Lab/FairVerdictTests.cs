@@ -58,6 +58,7 @@ public sealed class FairVerdictTests
             .Broken.Should().Be(broken);
 
     [ProgramFact("python3", isLong: true)]
+    [Trait("Stage", "lab")]
     public void The_default_search_finds_a_bug_that_needs_four_clients()
     {
         Verdict verdict = Grade(Fixture("wrong_two_replies_suffice"), LevelOf("exclusion"), new GradingOptions());

@@ -110,6 +110,7 @@ public sealed class MistakeTests
     /// <summary>Mistakes that only the random schedules find at this level.</summary>
     /// <param name="seed">The first that finds it; all are below 1000, so that the usual seeds do.</param>
     [ProgramTheory("python3", isLong: true)]
+    [Trait("Stage", "lab")]
     // On links that keep their order it is harmless: clients enter in the order of their requests, so the same requests
     // are left after as many releases. But who has left and is then gone takes the request of another with it.
     [InlineData(

@@ -94,12 +94,15 @@ public sealed class ProgramTests
     public void The_beginning_in_JavaScript_runs_and_lacks_only_the_algorithm() => Begins("javascript");
 
     [ProgramFact("javac", isLong: true)]
+    [Trait("Stage", "starters")]
     public void The_beginning_in_Java_runs_and_lacks_only_the_algorithm() => Begins("java");
 
     [ProgramFact("go", isLong: true)]
+    [Trait("Stage", "starters")]
     public void The_beginning_in_Go_runs_and_lacks_only_the_algorithm() => Begins("go");
 
     [ProgramFact("dotnet", isLong: true)]
+    [Trait("Stage", "starters")]
     public void The_beginning_in_CSharp_runs_and_lacks_only_the_algorithm() => Begins("csharp");
 
     // Whoever inherited it may take a moment to bury it.

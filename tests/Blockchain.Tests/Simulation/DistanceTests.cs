@@ -103,6 +103,7 @@ public sealed class DistanceTests
     }
 
     [LongFact]
+    [Trait("Stage", "simulations")]
     public void Three_hundred_followers_pay_every_minute_and_sleep_for_an_hour()
     {
         DistanceOutcome outcome = Start(300).PayAndSleep(minutes: 60);

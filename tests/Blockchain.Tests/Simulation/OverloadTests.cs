@@ -26,6 +26,7 @@ public sealed class OverloadTests
     }
 
     [LongFact]
+    [Trait("Stage", "simulations")]
     public void The_largest_group_joins_and_pays()
     {
         ClassOutcome outcome = ClassSimulation.Run(seed: 1, clients: 256, cores: 2);
