@@ -42,7 +42,10 @@ run_stage() {
     mkdir -p "$reports/$1"
     began=$(clocks)
     words=$(command_of "$1")
-    $words </dev/null || failed="$failed $1"
+    if ! $words </dev/null; then
+        failed="$failed $1"
+        echo "== $1 failed"
+    fi
     echo "$1 $began $(clocks)" >>"$work/clocks"
     for file in artifacts/test-results/*/*.trx; do
         [ -f "$file" ] || continue
@@ -53,10 +56,10 @@ run_stage() {
 
 summarize() {
     if [ -f "$work/all.trx" ]; then
-        echo "ci: seconds of the slowest test classes:"
+        echo "== seconds of the slowest test classes"
         .ci/slowest-classes "$work/all.trx"
     fi
-    echo "ci: seconds per stage:"
+    echo "== seconds per stage"
     awk 'BEGIN { row = "%-15s %6s %6s %6s\n"; printf row, "stage", "wall", "CPU", "idle" }
         { for (i = 2; i <= 4; i++) { took[i] = $(i + 3) - $i; sum[i] += took[i] } }
         { printf row, $1, took[2], took[3], took[4] }
@@ -71,9 +74,13 @@ summarize() {
 run_stages() {
     stages=$(cat) failed=''
     names=$(echo "$stages" | awk '{ printf " %s", $1 }')
-    case "$*" in
-        --list) echo "$stages" && return ;;
-        -h | --help) sed -n '2,/^set/{/^set/d;s/^# \{0,1\}//;p;}' "$0" && printf '\n%s\n' "$stages" && return ;;
+    case " $* " in
+        ' --list ') echo "$stages" && return ;;
+        *' -h '* | *' --help '*)
+            sed -n '2,/^set/{/^set/d;s/^# \{0,1\}//;p;}' "$0"
+            printf '\n%s\n' "$stages"
+            return
+            ;;
     esac
     # shellcheck disable=SC2086 # one argument per stage
     [ $# != 0 ] || set -- $names
