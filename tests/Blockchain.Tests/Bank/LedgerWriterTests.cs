@@ -67,6 +67,7 @@ public sealed class LedgerWriterTests
         writer.Add(Next());
         Task<LedgerBatch> next = TakeAsync();
         SpinWait.SpinUntil(() => writer.Delays == 1, Patience).Should().BeTrue("client 3 may be about to pay, too");
+        writer.Waiting.Should().Be(1);
         next.IsCompleted.Should().BeFalse();
         writer.Add(Next());
         (await next).Blocks.Should().HaveCount(2);
