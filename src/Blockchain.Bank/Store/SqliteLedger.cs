@@ -66,7 +66,7 @@ public sealed class SqliteLedger : ILedgerReader
 
         // SQLite makes a log beside a ledger that has none, unless it is told that nobody changes the file.
         string unchanged = SqliteUri.Immutable(folder.Database);
-        return LedgerFolder.IsWritten(folder.Log)
+        return LedgerFolder.IsWritten(folder.Log) && !OrphanedLog.IsBeside(folder.Database)
             ? new SqliteLedger(folder, folder.Database, SqliteOpenMode.ReadWrite)
             : new SqliteLedger(folder, unchanged, SqliteOpenMode.ReadOnly);
     }
@@ -119,7 +119,7 @@ public sealed class SqliteLedger : ILedgerReader
         count == 0 && File.Exists(_folder.Key) ? _folder.Loss
         : File.Exists(_folder.Seal) ? LedgerSeal.FindFault(_folder)
         : !File.Exists(_folder.Log) ? "blocks may be missing at the end: neither ledger.seal nor ledger.db-wal is "
-            + "present. Copy the whole folder of the bank"
+            + "present. Copy the whole folder of the stopped bank to a new place"
         : FindStructureFault() ?? LegacyMark.FindLoss(_folder, this);
 
     /// <summary>What SQLite finds wrong with tables, trees and indexes, in words; null for nothing.</summary>

@@ -13,6 +13,7 @@ public sealed class ChainFile : IDisposable
 {
     private const int FlushBytes = 1 << 16;
     private readonly DurableFile _file;
+    private readonly OpenFileGuard _guard = new(StorageAdvice.RestartClient);
     private readonly CanonicalWriter _pending = new();
     private readonly List<long> _written = [];
     private readonly Lock _gate = new();
@@ -22,6 +23,7 @@ public sealed class ChainFile : IDisposable
     {
         _file = file;
         _offsets = offsets;
+        _guard.Watch(file.Path);
     }
 
     /// <summary>Number of stored blocks.</summary>
@@ -93,7 +95,13 @@ public sealed class ChainFile : IDisposable
 
     /// <summary>Waits until everything appended is on the disk.</summary>
     /// <exception cref="StoreFaultException">What was appended may be lost.</exception>
-    public void Flush() => _file.Flush();
+    public void Flush()
+    {
+        _file.Flush();
+
+        // The checkpoint that follows is written by path, and must not describe another chain.log.
+        _guard.Check();
+    }
 
     /// <summary>Reads stored blocks.</summary>
     /// <returns>The blocks that there are.</returns>

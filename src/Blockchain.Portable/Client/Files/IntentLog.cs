@@ -27,6 +27,7 @@ public sealed class IntentLog : IDisposable
 
     private const long CompactAboveBytes = 16 << 20;
     private readonly string _path;
+    private readonly OpenFileGuard _guard = new(StorageAdvice.RestartClient);
     private readonly CanonicalWriter _pending = new();
     private readonly CanonicalWriter _content = new();
     private readonly CanonicalWriter _record = new();
@@ -65,7 +66,8 @@ public sealed class IntentLog : IDisposable
         Contents contents = new();
         try
         {
-            open = AtomicBatch.WithoutFragments(Read(File.Exists(path) ? File.ReadAllBytes(path) : [], contents, path));
+            byte[] bytes = File.Exists(path) ? File.ReadAllBytes(path) : [];
+            open = AtomicBatch.WithoutFragments(Read(bytes, contents, path, ledger));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
@@ -139,6 +141,7 @@ public sealed class IntentLog : IDisposable
         if (durably)
         {
             _file.Flush();
+            _guard.Check();
         }
     }
 
@@ -163,7 +166,8 @@ public sealed class IntentLog : IDisposable
         _file.Dispose();
     }
 
-    private static IReadOnlyList<Transfer> Read(ReadOnlySpan<byte> bytes, Contents contents, string path)
+    private static IReadOnlyList<Transfer> Read(
+        ReadOnlySpan<byte> bytes, Contents contents, string path, LedgerState? ledger)
     {
         int at = 0;
         while (at < bytes.Length)
@@ -173,7 +177,12 @@ public sealed class IntentLog : IDisposable
             int size = PrefixBytes + length + ChecksumBytes;
             if (rest.Length < size || !ChainFormat.ChecksumHolds(rest[..size]))
             {
-                RefuseDamage(rest, size, path);
+                if (IsDamage(rest, size))
+                {
+                    ReadPastDamage(rest, contents, path);
+                    throw IntentDamage.Explain(path, contents.Pending, ledger);
+                }
+
                 break;
             }
 
@@ -181,8 +190,21 @@ public sealed class IntentLog : IDisposable
             at += size;
         }
 
-        // A transfer that was settled and accepted again stands in the order twice.
-        return [.. contents.Order.Distinct().Where(contents.Open.ContainsKey).Select(id => contents.Open[id])];
+        return contents.Pending;
+    }
+
+    // The result is only shown. The damaged record may be a cancellation, so none of these transfers may be sent.
+    private static void ReadPastDamage(ReadOnlySpan<byte> rest, Contents contents, string path)
+    {
+        for (int at = 1; at + PrefixBytes < rest.Length; at++)
+        {
+            int length = BinaryPrimitives.ReadUInt16BigEndian(rest[at..]);
+            if (length <= MaxRecordBytes && rest[at + PrefixBytes] is Accepted or Settled && IsRecordAt(rest, at))
+            {
+                Apply(rest.Slice(at + PrefixBytes, length), contents, path);
+                at += PrefixBytes + length + ChecksumBytes - 1;
+            }
+        }
     }
 
     // The checksum matches, so this is not a torn write: a record that is not understood must not be dropped.
@@ -238,7 +260,7 @@ public sealed class IntentLog : IDisposable
     /// A crash damages only what was written last. Whole records behind a damaged one mean that something else changed
     /// the file, and a transfer that the user saw accepted may be gone: that is not for a program to pass over.
     /// </summary>
-    private static void RefuseDamage(ReadOnlySpan<byte> rest, int size, string path)
+    private static bool IsDamage(ReadOnlySpan<byte> rest, int size)
     {
         // The length itself may be the damaged part. A length of zero is reserved space that was never written.
         bool isFollowed = IsRecordAt(rest, size);
@@ -247,13 +269,7 @@ public sealed class IntentLog : IDisposable
             isFollowed |= IsRecordAt(rest, at);
         }
 
-        if (isFollowed)
-        {
-            throw new IntegrityException(
-                -1,
-                $"{path} was changed: a transfer that was accepted cannot be read. Move the file away to continue "
-                    + "without it");
-        }
+        return isFollowed;
     }
 
     private static bool IsRecordAt(ReadOnlySpan<byte> bytes, int at)
@@ -313,6 +329,7 @@ public sealed class IntentLog : IDisposable
 
     private void Rewrite()
     {
+        _guard.Check();
         _pending.Clear();
         _file.Dispose();
         _file = Compact();
@@ -334,7 +351,9 @@ public sealed class IntentLog : IDisposable
         _order.Clear();
         _order.AddRange(open);
         DurableFile.Replace(_path, writer.Written);
-        return DurableFile.Open(_path);
+        DurableFile file = DurableFile.Open(_path);
+        _guard.Watch(_path);
+        return file;
     }
 
     /// <summary>What the records that have been read so far amount to.</summary>
@@ -347,6 +366,9 @@ public sealed class IntentLog : IDisposable
         public Dictionary<TransferId, IntentOrigin?> Origins { get; } = [];
 
         public IntentOrigin? Origin { get; set; }
+
+        // A transfer that was settled and accepted again stands in the order twice.
+        public IReadOnlyList<Transfer> Pending => [.. Order.Distinct().Where(Open.ContainsKey).Select(id => Open[id])];
 
         public void Add(Transfer transfer)
         {

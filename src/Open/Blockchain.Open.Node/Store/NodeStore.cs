@@ -25,6 +25,7 @@ public sealed class NodeStore : INodeStore
     private readonly FolderLock _hold;
     private readonly SqliteConnection _connection;
     private readonly NodeTables _tables;
+    private readonly OpenFileGuard _files = new("Then restart the node, which downloads what its peers have.");
     private StoreFaultException? _fault;
     private bool _closed;
 
@@ -34,6 +35,8 @@ public sealed class NodeStore : INodeStore
         _hold = hold;
         _connection = connection;
         _tables = new NodeTables(connection);
+        _files.Watch(path);
+        _files.WatchLogOf(path);
     }
 
     /// <summary>Opens the store of a folder, or makes it.</summary>
@@ -48,6 +51,7 @@ public sealed class NodeStore : INodeStore
         try
         {
             string path = Path.Combine(folder, FileName);
+            OrphanedLog.SetAside(path);
             FolderOwner.PrepareDatabase(path, isWritten: true);
             connection = new SqliteConnection(new SqliteConnectionStringBuilder
             {
@@ -95,6 +99,8 @@ public sealed class NodeStore : INodeStore
                 _fault = explained as StoreFaultException ?? new StoreFaultException(explained.Message, explained);
                 throw _fault;
             }
+
+            CheckFiles();
         }
     }
 
@@ -111,6 +117,7 @@ public sealed class NodeStore : INodeStore
             ThrowIfUnusable();
             try
             {
+                CheckFiles();
                 Explain(_path, () => Execute(_connection, "PRAGMA wal_checkpoint(TRUNCATE)"));
                 Release(isClean: true);
             }
@@ -208,7 +215,7 @@ public sealed class NodeStore : INodeStore
         return explained is IntegrityException
             ? new IntegrityException(
                 -1,
-                $"{path} is damaged: {explained.Message}. Move it away, along with {FileName}-wal if present, and "
+                $"{path} is damaged: {explained.Message}. {StorageAdvice.MoveFile} once the node has stopped, and "
                     + "restart to download the chain again. Data that no other node has will be lost.")
             : explained;
     }
@@ -263,6 +270,12 @@ public sealed class NodeStore : INodeStore
         }
     }
 
+    private void CheckFiles()
+    {
+        _fault ??= _files.FindFault();
+        ThrowIfUnusable();
+    }
+
     private void ThrowIfUnusable()
     {
         ObjectDisposedException.ThrowIf(_closed, this);
@@ -280,7 +293,7 @@ public sealed class NodeStore : INodeStore
         }
 
         _closed = true;
-        if (_fault is not null)
+        if ((_fault ?? _files.FindFault()) is not null)
         {
             // What failed once is left as it is: closing would try to write the log into the database.
             raw.sqlite3_db_config(_connection.Handle, NoCheckpointOnClose, 1, out _);

@@ -44,7 +44,8 @@ public sealed class StoppedNode : IDisposable
 
         string path = Path.Combine(folder, NodeStore.FileName);
         FolderOwner.PrepareDatabase(path, isWritten: false);
-        StoppedNode node = new(path, new FileInfo(path + "-wal") is { Exists: true, Length: > 0 });
+        bool hasLog = new FileInfo(path + "-wal") is { Exists: true, Length: > 0 };
+        StoppedNode node = new(path, hasLog && !OrphanedLog.IsBeside(path));
         try
         {
             node.Guard(() =>

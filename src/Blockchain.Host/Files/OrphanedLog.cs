@@ -1,0 +1,27 @@
+using System.Globalization;
+
+namespace Blockchain.Host.Files;
+
+/// <summary>A write-ahead log that has content but no database. After a crash it may hold every block, and SQLite would
+/// delete it on opening the database.</summary>
+internal static class OrphanedLog
+{
+    // SQLite takes a file of one byte for empty.
+    public static bool IsBeside(string database) => SizeOf($"{database}-wal") > 0 && SizeOf(database) <= 1;
+
+    /// <summary>Renames it, if there is one, so that a new database can be created.</summary>
+    public static void SetAside(string database)
+    {
+        if (!IsBeside(database))
+        {
+            return;
+        }
+
+        string kept = string.Create(
+            CultureInfo.InvariantCulture, $"{database}-wal.{TimeProvider.System.GetUtcNow():yyyyMMdd-HHmmss-fff}");
+        FolderOwner.Move($"{database}-wal", kept, overwrite: false);
+        Console.Error.WriteLine($"warning: {database} is missing or empty. Its write-ahead log is kept as {kept}.");
+    }
+
+    private static long SizeOf(string path) => new FileInfo(path) is { Exists: true } file ? file.Length : 0;
+}

@@ -1,0 +1,63 @@
+using System.Runtime.InteropServices;
+using System.Text;
+
+namespace Blockchain.Host.Files;
+
+/// <summary>The device and inode that a path names.</summary>
+internal readonly record struct FileIdentity(ulong Device, ulong Inode)
+{
+    private const int WorkingDirectory = -100;
+    private const uint InodeField = 0x100;
+
+    // FAT, exFAT, FUSE and network file systems may renumber a file that is open.
+    private static readonly string[] StableFileSystems =
+        ["apfs", "bcachefs", "btrfs", "ext2", "ext3", "ext4", "f2fs", "hfs", "overlay", "tmpfs", "xfs", "zfs"];
+
+    /// <summary>Whether the files in a folder have an identity that lasts while they are open.</summary>
+    public static bool IsStableIn(string folder)
+    {
+        try
+        {
+            return !OperatingSystem.IsBrowser() && (OperatingSystem.IsMacOS() || PinnedEntry.IsSupported)
+                && Of(folder) is not null && StableFileSystems.Contains(new DriveInfo(folder).DriveFormat);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Makes one <c>stat</c> call. It opens nothing, because closing any descriptor of a database would
+    /// release SQLite's lock on it.</summary>
+    /// <returns>Null if the path leads nowhere.</returns>
+    public static FileIdentity? Of(string path)
+    {
+        byte[] name = Encoding.UTF8.GetBytes(path + '\0');
+        if (OperatingSystem.IsLinux())
+        {
+            return LinuxStat(WorkingDirectory, name, 0, InodeField, out LinuxStatus status) == 0
+                ? new FileIdentity(status.Device, status.Inode)
+                : null;
+        }
+
+        bool isIntel = RuntimeInformation.ProcessArchitecture == Architecture.X64;
+        int result = isIntel ? IntelMacStat(name, out MacStatus mac) : MacStat(name, out mac);
+        return result == 0 ? new FileIdentity(mac.Device, mac.Inode) : null;
+    }
+
+    [DllImport("libc", EntryPoint = "statx")]
+    private static extern int LinuxStat(int folder, byte[] path, int flags, uint mask, out LinuxStatus status);
+
+    [DllImport("libc", EntryPoint = "stat")]
+    private static extern int MacStat(byte[] path, out MacStatus status);
+
+    [DllImport("libc", EntryPoint = "stat64")]
+    private static extern int IntelMacStat(byte[] path, out MacStatus status);
+
+    [StructLayout(LayoutKind.Explicit, Size = 256)]
+    private readonly record struct LinuxStatus(
+        [field: FieldOffset(32)] ulong Inode, [field: FieldOffset(136)] ulong Device);
+
+    [StructLayout(LayoutKind.Explicit, Size = 144)]
+    private readonly record struct MacStatus([field: FieldOffset(0)] uint Device, [field: FieldOffset(8)] ulong Inode);
+}
