@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Text;
+using System.Text.Json;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
@@ -12,6 +14,8 @@ internal sealed class PostgresLossTable(PostgresAddress address, PostgresLedger 
     private readonly string _table = $"{address.QuotedSchema}.losses";
 
     private bool Exists => ledger.Query($"SELECT to_regclass('{_table}') IS NOT NULL", row => row.GetBoolean(0))[0];
+
+    private bool IsUnicode => ledger.Query("SHOW server_encoding", row => row.GetString(0))[0] == "UTF8";
 
     private string Open => $"""
         {_table} loss WHERE NOT cleared
@@ -36,7 +40,7 @@ internal sealed class PostgresLossTable(PostgresAddress address, PostgresLedger 
         ON CONFLICT DO NOTHING
         """,
         Column("ids", entries, entry => entry.Id),
-        Column("descriptions", entries, entry => entry.Text),
+        Column("descriptions", entries, IsUnicode ? entry => entry.Text : entry => Escape(entry.Text)),
         Column("indexes", entries, entry => entry.Block?.Index.ToString(CultureInfo.InvariantCulture)),
         Column("hashes", entries, entry => entry.Block?.Hash.ToString()),
         Column("blocks", entries, entry => entry.Canonical is { } bytes ? Convert.ToHexString(bytes) : null));
@@ -48,8 +52,13 @@ internal sealed class PostgresLossTable(PostgresAddress address, PostgresLedger 
         string name, IEnumerable<LostEntry> entries, Func<LostEntry, string?> value) =>
         new(name, [.. entries.Select(value)]);
 
+    // A memo may have characters that the database's encoding lacks. No plain description starts with a double quote.
+    private static string Escape(string text) => Ascii.IsValid(text) ? text : $"\"{JsonEncodedText.Encode(text)}\"";
+
+    private static string Unescape(string text) => text is ['"', ..] ? JsonElement.Parse(text).GetString()! : text;
+
     private static LostEntry ReadEntry(NpgsqlDataReader row) => new(
-        row.GetString(0), row.GetString(1),
+        row.GetString(0), Unescape(row.GetString(1)),
         row.IsDBNull(2) ? null : new BlockRef(row.GetInt64(2), new Hash(row.GetFieldValue<byte[]>(3))),
         row.GetValue(4) as byte[]);
 }
