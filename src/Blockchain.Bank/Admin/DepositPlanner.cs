@@ -23,6 +23,7 @@ internal sealed class DepositPlanner
     private readonly bool _allowSimilar;
     private readonly List<DatedRow> _dated = [];
     private readonly List<string> _remarks = [];
+    private readonly Dictionary<int, string> _closed = [];
     private List<DepositRowDto> _rows = [];
     private decimal _total;
     private byte _format;
@@ -73,8 +74,9 @@ internal sealed class DepositPlanner
                     + "add --column date=HEADING."));
         }
 
-        Errors.ThrowIfAny(planner._checker.Errors);
         string[] notes = [.. list.Notes, .. DescribeRepeats(list), .. planner.Screen(list, overlap, body.Strict)];
+        planner.RefuseClosedAccounts(body.Strict);
+        Errors.ThrowIfAny(planner._checker.Errors);
         if (expected is not null)
         {
             Money current = await service.ReadAsync(bank => bank.Ledger.Total, cancel);
@@ -160,6 +162,14 @@ internal sealed class DepositPlanner
             };
     }
 
+    // A former member's row may repeat an earlier download, so it is an error only if it has not been held.
+    private void RefuseClosedAccounts(bool isStrict)
+    {
+        string advice = isStrict ? "" : " If this row is deposited already, --strict holds it.";
+        _checker.Errors.AddRange(_rows.Where(row => row.Status == RowStates.Ready && _closed.ContainsKey(row.Line))
+            .Select(row => (row.Line, _closed[row.Line] + advice)));
+    }
+
     private DepositPlanner Add(BankProcess bank, ListRow[] rows)
     {
         Array.ForEach(rows, row => Add(bank, row));
@@ -186,17 +196,22 @@ internal sealed class DepositPlanner
         };
         IEnumerable<Transfer> similar = _earlier[KeyForms.Similar(entry.Key)];
         DepositCheck check = DepositCheck.Of(bank, order, similar, _ => !_allowSimilar);
+        bool mayBeHeld = account.IsClosed && order.ValueDate is not null && check.Refusal?.Type == "refused";
         RowResult result = _checker.Check(new RowFacts(row.Line, entry.Key)
         {
             IsRepeat = check.Repeats is not null,
-            Error = row.Error ?? check.Refusal?.Message,
+            Error = row.Error ?? (mayBeHeld ? null : check.Refusal?.Message),
             Warning = row.Warning,
             Doubt = row.Doubt,
             KeyWarning = !_allowSimilar && similar.FirstOrDefault() is { } first
                 ? $"the key '{entry.Key}' resembles '{first.PaymentKey}', but counts as a different key."
                 : null,
         });
-        if (result == RowResult.New)
+        if (result == RowResult.New && mayBeHeld)
+        {
+            _closed[row.Line] = check.Refusal!.Value.Message;
+        }
+        else if (result == RowResult.New)
         {
             _format = Math.Max(_format, order.Format);
         }

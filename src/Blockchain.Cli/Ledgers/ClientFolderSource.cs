@@ -82,6 +82,9 @@ public sealed class ClientFolderSource(string title, string folder) : LedgerSour
         }
     }
 
+    internal override Task<bool> HasForkAsync(CancellationToken cancellation) =>
+        Task.FromResult(new ForkMark(folder).IsSet);
+
     private ClientIdentity? FindIdentity()
     {
         try

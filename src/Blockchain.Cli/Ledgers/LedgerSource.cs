@@ -81,6 +81,9 @@ public abstract class LedgerSource(string title) : IDisposable, IBlockSource
     internal virtual Task<Checkpoint?> RequestCheckpointAsync(long block, CancellationToken cancellation) =>
         Task.FromResult<Checkpoint?>(null);
 
+    /// <summary>Whether its bank or client has stopped on a fork.</summary>
+    internal virtual Task<bool> HasForkAsync(CancellationToken cancellation) => Task.FromResult(false);
+
     /// <summary>Runs an attempt to reach another process for a few seconds. An export works without it.</summary>
     private protected static async Task<Checkpoint?> TryBrieflyAsync(
         Func<CancellationToken, Task<Checkpoint?>> attempt, CancellationToken cancellation)

@@ -81,6 +81,9 @@ public sealed class StoredLedgerSource(string title, Func<ILedgerReader> open, F
         return new Checkpoint(last, ledger.Head, key.Sign(Checkpoint.Digest(ledger.LedgerId, last, ledger.Head)));
     }
 
+    internal override Task<bool> HasForkAsync(CancellationToken cancellation) =>
+        Task.FromResult(ReadPolicy().Fork is not null);
+
     internal BankPolicy ReadPolicy()
     {
         using ILedgerReader ledger = open();
@@ -122,7 +125,8 @@ public sealed class StoredLedgerSource(string title, Func<ILedgerReader> open, F
         ?? (count > 0 ? null : "all blocks are missing. A bank writes the first ones when it starts, so they were "
             + "lost, or no bank has run on this ledger yet");
 
-    private static AuditReport Audit(ParallelAudit audit, ILedgerReader ledger, CancellationToken cancellation)
+    /// <summary>Audits the blocks, accounts and checkpoint, but not the files that hold them.</summary>
+    internal static AuditReport Audit(ParallelAudit audit, ILedgerReader ledger, CancellationToken cancellation)
     {
         try
         {

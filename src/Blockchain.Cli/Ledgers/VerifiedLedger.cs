@@ -13,6 +13,10 @@ namespace Blockchain.Cli.Ledgers;
 /// <param name="Count">How many of its blocks count.</param>
 internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, long Count)
 {
+    private const string Forked =
+        "warning: the ledger has forked (ALARM), so other copies may have other balances. Resolve the fork before you "
+            + "rely on these figures (docs/restore.md)";
+
     /// <inheritdoc cref="Authentication.Caveat"/>
     public string? Caveat { get; private init; }
 
@@ -46,7 +50,7 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
         string?[] notes =
         [
             counted.Caveat, .. VerificationText.ListUnconfirmed(counted),
-            Verification.NoteOf(source, audit.Ledger, bankKey),
+            Verification.NoteOf(source, audit.Ledger, bankKey), await source.HasForkAsync(cancellation) ? Forked : null,
         ];
         VerifiedLedger ledger = new(source, audit.Ledger.Ledger, counted.Report.Count)
         {

@@ -101,7 +101,7 @@ internal sealed class ClaimOptions
             }
 
             output.WriteLine(Invocation.Here(
-                $"{options.Name} is now yours. Next time, run: blockchain client --name {options.Name}"));
+                $"{options.Name} is now yours. Next time, run: blockchain client --name {options.Name} --follow"));
         }
 
         bool hasNoInput = manner is { IsAttended: false, Stay: false, Commands: null };

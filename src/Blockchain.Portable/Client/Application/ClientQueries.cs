@@ -67,6 +67,8 @@ internal sealed class ClientQueries(IClientSession session)
         Balance = process.Ledger.Find(process.Id)?.Balance,
     });
 
+    public Task<int> OwnAccountAsync() => session.ReadAsync(process => process.LastKnownId);
+
     public Task<bool> IsDownloadingAsync() => session.ReadAsync(process => process.IsDownloading);
 
     /// <summary>A client that has stopped replays no result: after a fork, that payment may be lost.</summary>

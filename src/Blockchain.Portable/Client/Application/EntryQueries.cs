@@ -32,7 +32,7 @@ internal sealed class EntryQueries(IClientSession session, AccountQueries accoun
     public async Task<EntryPage?> ReadAsync(EntryFilter filter, CancellationToken cancellation)
     {
         (int account, long end, BookingTimes times) = await session.ReadAsync(process => (
-            filter.Account is { } name ? TransferOrder.Resolve(name, process.Ledger) ?? 0 : process.Id,
+            filter.Account is { } name ? TransferOrder.Resolve(name, process.Ledger) ?? 0 : process.LastKnownId,
             Math.Min(filter.Before, process.Chain.SettledCount), process.Ledger.Bookings.Times()));
         Party[] parties = await accounts.PartiesAsync();
         if (account < 1 || account > parties.Length)

@@ -37,7 +37,8 @@ internal sealed class MandateOperations(IClientSession session, TransferOperatio
     public async Task<AccountMandate?> ReadAsync(string? account)
     {
         (AccountMandate? mandate, GuardianGraph graph) = await session.ReadAsync(process => (
-            process.Ledger.Find(TransferOrder.Resolve(account ?? $"{process.Id}", process.Ledger) ?? 0) is { } found
+            process.Ledger.Find(TransferOrder.Resolve(account ?? $"{process.LastKnownId}", process.Ledger) ?? 0)
+                is { } found
                 ? Describe(found, process.Ledger) with { Warnings = FindHeldApprovals(found, process) }
                 : null,
             new GuardianGraph(process.Ledger)));

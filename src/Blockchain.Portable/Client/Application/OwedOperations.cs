@@ -89,7 +89,8 @@ internal sealed class OwedOperations(IClientSession session)
         CollectionIndex index = process.Ledger.Collections;
         if (key is null)
         {
-            return [.. Describe(process).Owed.Select(row => index.FindFailure(process.Id, row.Key)!.Transfer)];
+            int own = process.LastKnownId;
+            return [.. Describe(process).Owed.Select(row => index.FindFailure(own, row.Key)!.Transfer)];
         }
 
         Transfer? found = index.FindFailure(process.Id, key)?.Transfer ?? process.Ledger.FindPaid(process.Id, key);
@@ -109,7 +110,7 @@ internal sealed class OwedOperations(IClientSession session)
 
     private OwedAnswer Describe(ClientProcess process)
     {
-        (LedgerState ledger, int own) = (process.Ledger, process.Id);
+        (LedgerState ledger, int own) = (process.Ledger, process.LastKnownId);
         return new OwedAnswer(
             "owed",
             Array.FindAll(

@@ -15,7 +15,7 @@ internal sealed class StatementQueries(IClientSession session)
         StatementBuilder? statement = await session.ReadAsync(process =>
         {
             LedgerState ledger = process.Ledger;
-            int id = account is null ? process.Id : TransferOrder.Resolve(account, ledger) ?? 0;
+            int id = account is null ? process.LastKnownId : TransferOrder.Resolve(account, ledger) ?? 0;
             return ledger.Find(id) is null
                 ? null
                 : new StatementBuilder(ledger, ledger.Count, id, period) { SourceCaveat = CaveatOf(process) };

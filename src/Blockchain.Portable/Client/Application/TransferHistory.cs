@@ -54,13 +54,14 @@ internal sealed class TransferHistory(IClientSession session, ClientQueries quer
     private async IAsyncEnumerable<TransferResult.Recorded> ReadAsync(
         long from, ClientStatus status, [EnumeratorCancellation] CancellationToken cancellation)
     {
+        int own = await queries.OwnAccountAsync();
         for (; from < status.Settled; from += Limits.FetchBlocks)
         {
             cancellation.ThrowIfCancellationRequested();
             int count = (int)Math.Min(Limits.FetchBlocks, status.Settled - from);
             foreach (StoredBlock stored in await session.ReadBlocksAsync(from, count))
             {
-                if (stored.Block.Movement is var (transfer, outcome) && Concerns(status.Id, transfer, outcome))
+                if (stored.Block.Movement is var (transfer, outcome) && Concerns(own, transfer, outcome))
                 {
                     yield return new TransferResult.Recorded(stored.Block, stored.Index, stored.Hash);
                 }

@@ -69,7 +69,7 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
 
     public async Task<Reply> HistoryAsync(int? account, long? last, Zone zone)
     {
-        int id = account ?? (await queries.StatusAsync()).Id;
+        int id = account ?? await queries.OwnAccountAsync();
         int most = (int)Math.Min(last ?? DefaultBlocks, MaxBlocks);
         Queue<StoredBlock> shown = new();
         long count = 0;
