@@ -45,9 +45,7 @@ public static class BankStandby
             try
             {
                 await RecoverAsync((PostgresLedgerStore)taken.Store, seen);
-                BankHost host = build(taken with { Replay = seen.Replay, Losses = seen.Losses });
-                seen.WriteEvents(host.Service.Log);
-                return (host, taken.Store);
+                return (build(taken with { Replay = seen.Replay, Losses = seen.Losses }), taken.Store);
             }
             catch (StoreFaultException lost) when (PostgresStandby.IsTransient(lost))
             {
@@ -98,8 +96,9 @@ public static class BankStandby
 
         store.Close();
         throw new StoreFaultException(
-            $"{address} holds no blocks, but {folder.Key} belongs to a ledger. Specify the right database, restore it, "
-                + "or start a new ledger with bank --new-ledger.");
+            $"{address} holds no blocks, but {folder.Key} belongs to a ledger. Specify the right database. If that is "
+                + "lost, run 'blockchain restore' with --store, or load a dump and "
+                + $"{StorageAdvice.StartRestored}. {StorageAdvice.RecoveryLimit} {StorageAdvice.NewLedger}");
 
         // A bank that could not go on had better say so before it is needed.
         void Follow(ILedgerReader ledger)

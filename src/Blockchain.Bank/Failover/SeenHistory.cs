@@ -12,7 +12,6 @@ internal sealed class SeenHistory
     private readonly Action<string> _tell;
     private readonly RecentBlocks _recent;
     private readonly SeenPolicy _policy;
-    private readonly Queue<Action<BankLog>> _events = [];
 
     // Its first Count blocks are the history. Only Adopt changes the two.
     private LedgerState _seen = new();
@@ -47,6 +46,10 @@ internal sealed class SeenHistory
     public BankReplay Replay { get; private set; } = new();
 
     public LossReports Losses { get; }
+
+    /// <summary>Logs an event. It is called only while this bank holds the ledger, because banks may share a log.
+    /// </summary>
+    public Action<Action<BankLog>> Log { get; init; } = static _ => { };
 
     /// <summary>Whether the database lacks blocks or settings that this bank must restore.</summary>
     public bool NeedsTakeover => _state == State.Ahead || _policy.NeedsRewrite;
@@ -86,7 +89,7 @@ internal sealed class SeenHistory
         {
             string restored = string.Join(", ", commands.Select(command => $"'{command}'"));
             _tell($"has restored settings that a failover lost: {restored}");
-            _events.Enqueue(log => log.SettingsRestored(restored));
+            Log(log => log.SettingsRestored(restored));
         }
 
         if (_state == State.Ahead)
@@ -112,15 +115,6 @@ internal sealed class SeenHistory
 
     /// <summary>Starts the replay over, because a bank has used it or it belongs to another history.</summary>
     public void DiscardReplay() => Replay = new();
-
-    /// <summary>Logs what this bank has restored. Only the active bank writes the log, which banks may share.</summary>
-    public void WriteEvents(BankLog log)
-    {
-        while (_events.TryDequeue(out Action<BankLog>? write))
-        {
-            write(log);
-        }
-    }
 
     private void Compare(ISharedLedger ledger)
     {
@@ -189,7 +183,7 @@ internal sealed class SeenHistory
             store.Append(lost);
             long end = Count - 1;
             _tell($"has written the lost blocks {lost.From} to {end} again");
-            _events.Enqueue(log => log.BlocksRewritten(lost.From, end));
+            Log(log => log.BlocksRewritten(lost.From, end));
             _state = State.InSync;
             return;
         }

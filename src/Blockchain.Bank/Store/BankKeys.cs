@@ -57,15 +57,16 @@ internal static class BankKeys
     {
         if (ledger.Count > 0 && ledger.BankKey != keys.PublicKey)
         {
-            throw !File.Exists(folder.Key) ? Missing(folder) : new StoreFaultException(
-                $"{folder.Key} is not the key of the ledger. Restore the right one from a backup, or copy it from the "
-                    + "other bank of this ledger.");
+            throw !File.Exists(folder.Key) ? Missing(folder) : Unusable(folder.Key, "is not the key of the ledger");
         }
     }
 
-    private static StoreFaultException Missing(LedgerFolder folder) => new(
-        $"{folder.Key} is missing, and the ledger is bound to it. Restore it from a backup, or copy it from the other "
-            + "bank of this ledger.");
+    private static StoreFaultException Missing(LedgerFolder folder) =>
+        Unusable(folder.Key, "is missing, and the ledger is bound to it");
+
+    private static StoreFaultException Unusable(string path, string problem, Exception? cause = null) => new(
+        $"{path} {problem}. {StorageAdvice.CopyFromBackup(path)} Any other bank of this ledger has the same key.",
+        cause);
 
     private static KeyPair Load(string path, bool isCopied)
     {
@@ -76,7 +77,7 @@ internal static class BankKeys
         }
         catch (FormatFaultException fault)
         {
-            throw new StoreFaultException($"{path} holds no P-256 key. Restore it from a backup.", fault);
+            throw Unusable(path, "holds no P-256 key", fault);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

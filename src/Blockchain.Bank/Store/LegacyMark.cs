@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Blockchain.Core.Bytes;
+using Blockchain.Host.Files;
 
 namespace Blockchain.Bank.Store;
 
@@ -28,7 +29,7 @@ internal static class LegacyMark
 
         return ledger.Read(blocks - 1, 1) is [var last] && last.Hash.ToString() == head
             ? null
-            : $"{path} records {blocks} durable blocks, but the last of them is missing or different. Restore "
-                + "ledger.db-wal, or delete ledger.mark if this ledger is a backup";
+            : $"{path} records {blocks} durable blocks, but the last of them is missing or different. Put back "
+                + $"ledger.db-wal. If that is lost, or this ledger is a backup, {StorageAdvice.StartRestored}";
     }
 }

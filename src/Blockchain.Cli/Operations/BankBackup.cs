@@ -55,7 +55,8 @@ internal static class BankBackup
     {
         LedgerFolder backup = new(path);
         AuditReport report = await new BackupSource(path, path).EnsureUsableAsync(cancel);
-        BackupFolder.EnsureSameOrAbsent(backup.Key, bank.Key);
+        bank.EnsureStopped();
+        BackupFolder.EnsureSameOrAbsent(backup.Key, bank.Key, StorageAdvice.MoveBank(bank.Path));
         using ILedgerReader source = SqliteLedger.OpenStopped(backup);
         using ILedgerStore target = await RestoreTarget.OpenAsync(bank, store, source, cancel);
 

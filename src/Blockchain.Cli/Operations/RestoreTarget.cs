@@ -18,16 +18,9 @@ internal static class RestoreTarget
         LedgerFolder bank, PostgresAddress? store, ILedgerReader backup, CancellationToken cancel)
     {
         bool isRepeat = File.Exists(bank.RestoreMarker);
-        if ((!isRepeat || store is not null)
-            && Array.Find([bank.Database, bank.Log], LedgerFolder.IsWritten) is { } existing)
+        if ((!isRepeat || store is not null) && bank.FindData() is { } existing)
         {
-            throw BackupFolder.WouldOverwrite(existing);
-        }
-
-        if (FolderLock.IsHeld(bank.Path))
-        {
-            throw new CliException(
-                ExitCode.Failed, $"{bank.Path} is in use by a bank or another restore. Stop it first.");
+            throw BackupFolder.WouldOverwrite(existing, StorageAdvice.MoveBank(bank.Path));
         }
 
         // Taking a database may be refused or wait long, and leaves nothing that looks like a ledger. Opening SQLite

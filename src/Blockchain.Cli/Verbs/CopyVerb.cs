@@ -95,11 +95,14 @@ public static class CopyVerb
         {
             folder.EnsureUnused();
         }
-        else if (LedgerFolder.IsWritten(folder.Database))
+        else if (folder.FindData() is not null)
         {
+            folder.EnsureStopped();
             throw new CliException(
                 ExitCode.Failed,
-                $"there is already a ledger in {folder.Path}. Move its ledger.db away, or specify another folder.");
+                $"there is already a ledger in {folder.Path}. Specify another folder, or make room. "
+                    + $"{StorageAdvice.MoveBank(folder.Path)} This command copies no key, so copy bank.key and any "
+                    + $"invitation afterward. If the source may be older, {StorageAdvice.StartRestored}.");
         }
 
         return SqliteLedgerStore.Open(folder, mayBegin: isTarget);

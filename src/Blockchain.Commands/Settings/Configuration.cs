@@ -81,7 +81,8 @@ public static class Configuration
                 : fault.GetBaseException().Message;
             throw new CliException(
                 ExitCode.Usage,
-                $"{FileName} in the working directory cannot be read: {cause} Fix or remove it.",
+                $"{FileName} in the working directory cannot be read: {cause} Fix it. Without that file, commands "
+                    + "may use another data folder or bank.",
                 fault);
         }
     }

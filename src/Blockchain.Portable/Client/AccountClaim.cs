@@ -154,9 +154,11 @@ internal sealed class AccountClaim : IDisposable
         {
             if (await IsUnclaimedAsync(cancel).ConfigureAwait(false) == false)
             {
-                throw Refuse(
-                    $"{Name} has been claimed, and only its owner can use it. You can delete {Folder}. If you have "
-                        + "reinvited it instead, give the new invitation.");
+                throw Refuse(ClientFolder.HasNextKeysIn(Folder)
+                    ? $"{Folder} has an unfinished claim, and may hold the only key of {Name}. Keep it, and use "
+                        + $"--name {Name} instead of --manage to finish the claim."
+                    : $"{Name} has been claimed, and only its owner can use it. If you have reinvited it instead, "
+                        + "give the new invitation.");
             }
 
             return;
@@ -202,7 +204,9 @@ internal sealed class AccountClaim : IDisposable
     private CliException Claimed() => RefuseForGood(
         $"this invitation is no longer valid: {Name} has already been claimed, or has a newer invitation. If you "
             + "claimed it, use that machine, or restore its backup here. Otherwise, tell the treasurer."
-            + (IsFolderTaken ? $" Before a restore, move {Folder} aside: it has your account in another ledger." : ""));
+            + (IsFolderTaken
+                ? $" Your account in another ledger is in the way of a restore. {StorageAdvice.MoveClient(Folder)}"
+                : ""));
 
     private CliException HasOwnKey() =>
         RefuseForGood($"{Folder} has its own key for {Name}. Use --name {Name} instead, or another --data.");

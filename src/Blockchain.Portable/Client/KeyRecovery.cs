@@ -56,8 +56,8 @@ internal static class KeyRecovery
         if (known is { Id: > 0 })
         {
             (setAside ?? throw Refuse(
-                $"{path} holds an earlier client whose key is missing or no longer valid. Move that folder aside, and "
-                    + "repeat this command with --bank.")).Invoke();
+                $"{path} holds an earlier client whose key is missing or no longer valid. "
+                    + $"{StorageAdvice.MoveClient(path)} Then repeat this command with --bank.")).Invoke();
         }
 
         using ClientFolder folder = ClientFolder.Open(dataDirectory, name, bank?.ToString());

@@ -82,11 +82,11 @@ internal static class BackupFolder
     }
 
     /// <summary>Refuses a target that exists with other contents than the source.</summary>
-    public static void EnsureSameOrAbsent(string source, string target)
+    public static void EnsureSameOrAbsent(string source, string target, string advice)
     {
         if (File.Exists(target) && BackupManifest.Digest(source) != BackupManifest.Digest(target))
         {
-            throw WouldOverwrite(target);
+            throw WouldOverwrite(target, advice);
         }
 
         if (File.Exists(source) && !File.Exists(target))
@@ -97,13 +97,13 @@ internal static class BackupFolder
     }
 
     /// <summary>The error for a restore that finds a file in its way.</summary>
-    public static CliException WouldOverwrite(string file) => new(
+    public static CliException WouldOverwrite(string file, string advice) => new(
         ExitCode.Failed,
-        $"{file} exists, and restore never overwrites data. Move {Path.GetDirectoryName(file)} aside, or choose "
-            + "another folder with --data.");
+        $"{file} exists, and restore never overwrites data. Choose another folder with --data, or make room. {advice}");
 
-    private static byte[] ReadSecret(string source, string target) =>
-        FolderOwner.Guards(target) ? FolderOwner.ReadToCopy(source) : File.ReadAllBytes(source);
+    private static byte[] ReadSecret(string source, string target) => FolderOwner.Guards(target)
+        ? FolderOwner.ReadToCopy(FolderOwner.Resolve(source))
+        : File.ReadAllBytes(source);
 
     private static void Restrict(string path, UnixFileMode mode)
     {

@@ -45,8 +45,9 @@ internal static class ClientBackup
         BackupContents.CheckClient(path);
         string folder = ClientFolder.PathOf(dataDirectory, name);
         using FolderLock held = FolderLock.Take(folder);
-        BackupFolder.EnsureSameOrAbsent(Path.Combine(path, Key), Path.Combine(folder, Key));
-        BackupFolder.EnsureSameOrAbsent(Path.Combine(path, Identity), Path.Combine(folder, Identity));
+        string advice = StorageAdvice.MoveClient(folder);
+        BackupFolder.EnsureSameOrAbsent(Path.Combine(path, Key), Path.Combine(folder, Key), advice);
+        BackupFolder.EnsureSameOrAbsent(Path.Combine(path, Identity), Path.Combine(folder, Identity), advice);
         Copy(path, folder);
         BackupMark.Write(folder);
         return new BackupResult(folder, name);

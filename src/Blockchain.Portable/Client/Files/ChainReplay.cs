@@ -48,7 +48,8 @@ internal sealed class ChainReplay(string path, long required, ChainSnapshot? sta
             throw new IntegrityException(
                 bad,
                 $"block {bad} of {path} is damaged: {fault ?? tailFault ?? "it is missing"}. Move this file and the "
-                    + "checkpoint beside it away: the client then fetches its chain again.");
+                    + "checkpoint file aside, and keep them. The client then fetches its chain again, and keeps "
+                    + "its key and pending transfers. Blocks that only this client had are lost.");
         }
     }
 

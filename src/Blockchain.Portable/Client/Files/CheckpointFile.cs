@@ -100,6 +100,6 @@ public static class CheckpointFile
     }
 
     private static IntegrityException Damaged(string path) => new(-1,
-        $"{path} was changed: its checksum does not match. Move it and the chain.log beside it away: the client then "
-            + "fetches its chain again.");
+        $"{path} was changed: its checksum does not match. {StorageAdvice.MoveFile}. The client keeps its chain and "
+            + "pending transfers, and loses only the bank's latest signed checkpoint.");
 }

@@ -177,8 +177,8 @@ public sealed class ClientFolder : IDisposable
     /// <summary>The error for a bank that does not keep the ledger of the client in a folder.</summary>
     internal static StoreFaultException OtherLedger(string folder, string bank) => new(
         $"the data folder {folder} belongs to another ledger, not to the bank at {bank}. Use the address of its own "
-            + "bank, or another --name. To move to a successor ledger, use --claim with your personal invitation. To "
-            + "start over, run 'blockchain fresh'.");
+            + "bank, or another --name. To move to a successor ledger, use --claim with your personal invitation. "
+            + $"{StorageAdvice.StartOver}.");
 
     internal static ClientFolder OpenNew(
         string dataDirectory, string? bank, Func<int, string> nameOf, int above, out int number, TimeProvider? time)
@@ -362,7 +362,7 @@ public sealed class ClientFolder : IDisposable
 
         IsNew = !isKnown;
         return isKnown
-            ? throw new StoreFaultException($"{path} is missing. Restore it: the account cannot be used without it.")
+            ? throw new StoreFaultException($"{path} is missing. {StorageAdvice.CopyFromBackup(path)}")
             : MakeKeys(path);
     }
 
@@ -399,7 +399,7 @@ public sealed class ClientFolder : IDisposable
         catch (Exception fault) when (fault is FormatFaultException or CryptographicException)
         {
             throw new StoreFaultException(
-                $"{path} does not contain a valid key. Restore it: the account cannot be used without it.", fault);
+                $"{path} does not contain a valid key. {StorageAdvice.CopyFromBackup(path)}", fault);
         }
 
     }
@@ -424,7 +424,8 @@ public sealed class ClientFolder : IDisposable
                     out before))
             {
                 throw new StoreFaultException(
-                    $"{path} does not hold a number. Write an incarnation number higher than any used so far.");
+                    $"{path} does not hold a number. {StorageAdvice.MoveFile}. Nothing is lost: the next number "
+                        + "comes from this machine's clock, which must be correct.");
             }
 
             long now = Math.Max(checked(before + 1), unixMs);

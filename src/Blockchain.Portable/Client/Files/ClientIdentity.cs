@@ -71,8 +71,8 @@ public sealed record ClientIdentity(string Name, string Bank, int Id, Hash? Ledg
                 or FormatFaultException)
         {
             throw new StoreFaultException(
-                $"{path} is not a valid client identity: {fault.Message.TrimEnd('.')}. Restore it, or start a client "
-                    + "with another name.", fault);
+                $"{path} is not a valid client identity: {fault.Message.TrimEnd('.')}. "
+                    + StorageAdvice.CopyFromBackup(path), fault);
         }
     }
 

@@ -4,6 +4,7 @@ using Blockchain.Core.Bytes;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 using Blockchain.Host.Keys;
 using Blockchain.Host.Links;
@@ -107,8 +108,7 @@ internal sealed class BankCalls : IDisposable
             + "whether they were paid. To join that ledger, open its link or scan its code"
         : Invocation.Here(
             $"{address.Authority} now serves another ledger. If it is your group's successor ledger, ask for your "
-                + "personal invitation. Otherwise, start the old bank there again, or start over with "
-                + "'blockchain fresh'");
+                + $"personal invitation. Otherwise, start the old bank there again. {StorageAdvice.StartOver}");
 
     /// <summary>Whether a fetch goes to the bank. A tab cannot reach a member.</summary>
     public static bool AsksBank(ClientOutput.Fetch fetch) =>

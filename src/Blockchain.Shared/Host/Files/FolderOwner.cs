@@ -21,9 +21,8 @@ internal static class FolderOwner
         if (PinnedEntry.IsSupported && Environment.IsPrivilegedProcess)
         {
             // Other arguments may name it by its real path, as every relative path inside it does.
-            using PinnedEntry? real = PinnedEntry.Open(folder, followsLink: true);
             DataFolders[Full(folder)] = true;
-            DataFolders[(real is null ? null : new FileInfo(real.Path).LinkTarget) ?? Full(folder)] = true;
+            DataFolders[RealPath(folder)] = true;
         }
     }
 
@@ -73,6 +72,25 @@ internal static class FolderOwner
     /// <summary>Reads a file whose copy will go to the folder's owner, who must not get what a link leads to.</summary>
     public static byte[] ReadToCopy(string path) =>
         Open(path, FileMode.Open, static (file, _) => File.ReadAllBytes(file));
+
+    /// <summary>Resolves the links to a file's folder, such as <c>backups/latest</c>. The result is guarded too.
+    /// </summary>
+    /// <exception cref="UntrustedPathException">They lead out of the data folder.</exception>
+    public static string Resolve(string file)
+    {
+        string folder = Path.GetDirectoryName(Full(file))!;
+        if (!Guards(folder))
+        {
+            return file;
+        }
+
+        string real = RealPath(folder);
+        return Guards(real)
+            ? Path.Combine(real, Path.GetFileName(file))
+            : throw new UntrustedPathException(
+                $"{folder} is a link out of another user's data folder, so root does not follow it. Run the command "
+                    + $"as that user. If that user may have the keys in {real}, you can name that folder instead.");
+    }
 
     /// <summary>Creates a folder and its missing parents.</summary>
     public static DirectoryInfo CreateFolder(string path, UnixFileMode? permissions = null)
@@ -149,10 +167,32 @@ internal static class FolderOwner
         {
             if (UserOf(journal, followsLink: false) is { } user && user != UserOf(path, followsLink: true))
             {
-                throw new UntrustedPathException(
-                    $"{journal} has another owner than its database. Correct that with chown, or move the file away.");
+                CheckForeignJournal(Full(journal), path);
             }
         }
+    }
+
+    // Where chown fails, root's own journal stays root's, and SQLite cannot give a planted file away either.
+    private static void CheckForeignJournal(string journal, string database)
+    {
+        using PinnedEntry parent = OpenParent(journal);
+        using PinnedEntry? entry = OpenChild(parent, journal);
+        if (entry is not null && (entry is not { User: 0, IsHardLinked: false } || CanGiveAway(parent, database)))
+        {
+            throw new UntrustedPathException(
+                $"{journal} has another owner than its database. It may hold the latest writes, so leave it in place. "
+                    + "If it belongs to that database, correct its owner with chown.");
+        }
+    }
+
+    private static bool CanGiveAway(PinnedEntry folder, string database)
+    {
+        string name = $"chown-probe-{Guid.NewGuid():N}";
+        using PinnedEntry? owned = PinnedEntry.Open(database, followsLink: true);
+        using PinnedEntry? probe = folder.CreateFile(name, UnixFileMode.None);
+        bool canChown = owned is null || probe is null || probe.TryCopyOwner(owned) || probe.TryCopyOwner(folder);
+        File.Delete(folder.Child(name));
+        return canChown;
     }
 
     private static void InParent(string path, Action<string> change)
@@ -197,6 +237,12 @@ internal static class FolderOwner
     {
         using PinnedEntry? entry = PinnedEntry.Open(path, followsLink);
         return entry?.User;
+    }
+
+    private static string RealPath(string path)
+    {
+        using PinnedEntry? entry = PinnedEntry.Open(path, followsLink: true);
+        return (entry is null ? null : new FileInfo(entry.Path).LinkTarget) ?? Full(path);
     }
 
     private static string Full(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));

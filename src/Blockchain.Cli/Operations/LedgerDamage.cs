@@ -1,0 +1,38 @@
+using Blockchain.Bank.Store;
+using Blockchain.Cli.Ledgers;
+using Blockchain.Commands;
+using Blockchain.Host.Files;
+
+namespace Blockchain.Cli.Operations;
+
+/// <summary>Chooses the advice for a bank that refuses its SQLite ledger. A restore can lose deposits, so it is not
+/// advised while the blocks are intact.</summary>
+internal static class LedgerDamage
+{
+    public static string Explain(LedgerFolder folder, IntegrityException damage)
+    {
+        if (File.Exists(folder.Seal) && LedgerSeal.FindFault(folder) is { } change && HasValidBlocks(folder))
+        {
+            return $"{change}. Every block in it verifies, as after a VACUUM, but it could be an older copy or have "
+                + $"other settings. To keep it, move only {folder.Seal} aside, {StorageAdvice.StartRestored}, and "
+                + $"check the suspensions in 'blockchain admin status'. {StorageAdvice.RecoveryLimit}";
+        }
+
+        return $"{Failures.Explain(damage).Line.TrimEnd('.')}. If the damage cannot be undone, restore the bank. "
+            + StorageAdvice.RestoreBank(folder.Path);
+    }
+
+    private static bool HasValidBlocks(LedgerFolder folder)
+    {
+        try
+        {
+            using SqliteLedger ledger = SqliteLedger.OpenStopped(folder);
+            return ledger.FindStructureFault() is null
+                && StoredLedgerSource.Audit(new(), ledger, CancellationToken.None) is { Holds: true, Count: > 0 };
+        }
+        catch (Exception error) when (error is IntegrityException or StoreFaultException)
+        {
+            return false;
+        }
+    }
+}
