@@ -88,10 +88,6 @@ internal static class BookingCommands
             "Moves the ledger to format 3 or 4; --yes accepts locking out old clients.", Upgrade),
     ];
 
-    /// <summary>Whether a request may have reached the bank although there is no answer.</summary>
-    public static bool IsUnanswered(Exception error) => error is ApiException { Status: >= 500 }
-        or (not WrongKeyException and HttpRequestException { HttpRequestError: not HttpRequestError.ConnectionError });
-
     private static AdminAction? Import(AdminLine line)
     {
         (Arguments arguments, ListOptions options) = line.ReadList();
@@ -110,8 +106,13 @@ internal static class BookingCommands
     private static AdminAction? Deposit(AdminLine line)
     {
         (Arguments arguments, ListOptions options) = line.ReadList(DepositList);
-        if (line.ReadList().Arguments.Values.Count > 1)
+        if (line.ReadList().Arguments.Values is [var first, var second, ..])
         {
+            bool hasListOptions = options with { KeyPrefix = null, DateOrder = null } != ListOptions.None;
+            ThrowIfInvalid(hasListOptions && arguments.Fault is null
+                ? $"deposit: unexpected '{FieldText.Excerpt(second.Text)}' after '{FieldText.Excerpt(first.Text)}'. "
+                    + "With the options of a list, give only one file. Write amounts without spaces, and quote text."
+                : null);
             arguments = line.Read(SingleDeposit);
         }
 
@@ -195,20 +196,12 @@ internal static class BookingCommands
             () => [$"{plan!.Name} would receive a deposit of {deposit.Amount}   memo \"{deposit.Memo}\""], "deposit");
     }
 
-    private static async Task<BookingDto> SendAsync(IBankAdmin bank, DepositBody deposit, CancellationToken cancel)
+    private static Task<BookingDto> SendAsync(IBankAdmin bank, DepositBody deposit, CancellationToken cancel)
     {
-        try
-        {
-            return await ListRequest.SendAsync(deposit.ExpectTotal != null, () => bank.DepositAsync(deposit, cancel));
-        }
-        catch (Exception error) when (IsUnanswered(error) && !deposit.DryRun)
-        {
-            string advice = deposit.Key is null
-                ? "Check the account's history before you repeat it."
-                : "Repeat the command; the key prevents a second deposit.";
-            throw new CliException(
-                ExitCode.Unreachable, $"the bank did not answer, and may have recorded the deposit. {advice}", error);
-        }
+        string advice = deposit.Key is null ? OrderOutcome.CheckUnkeyed : OrderOutcome.RepeatKeyed;
+        return ListRequest.SendAsync(
+            deposit.ExpectTotal != null, () => bank.DepositAsync(deposit, cancel), deposit.DryRun ? null : advice,
+            cancel);
     }
 
     private static AdminAction? Limit(AdminLine line)

@@ -105,6 +105,20 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         return new DepositRequest(body, NewId(), amount, ReadDate(body.Date)) { Total = ReadTotal(body.ExpectTotal) };
     }
 
+    // This is how an operator learns the outcome of a deposit that had no idempotency key.
+    private static string DescribeLatest(BankProcess bank, Account account, Money amount)
+    {
+        if (bank.Ledger.UnkeyedDeposits.LastOrDefault(each => (each.To, each.Amount) == (account.Id, amount))
+            is not { } latest)
+        {
+            return $"{account.Name} has no deposit of {amount} without a key.";
+        }
+
+        bank.Ledger.TryFind(latest.Id, out long block, out _);
+        return $"{account.Name} last received {amount} without a key in block {block}, at "
+            + $"{DateTimeOffset.FromUnixTimeMilliseconds(latest.UnixMs):u}, with the memo \"{latest.Memo}\".";
+    }
+
     private static BookingDto WithConsequences(BookingDto closed, LedgerState ledger)
     {
         OwedRow[] unpaid = OwedRow.All(ledger, each => each.Payer == closed.Id || each.Collector == closed.Id);
@@ -152,6 +166,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         {
             FormatGuard.RequireConfirmation(bank, order.Format, body.Confirm);
             Money after = new(account.Balance.Minor + order.Amount.Minor);
+            note = order.Key is "" ? $"{note} {DescribeLatest(bank, account, order.Amount)}".TrimStart() : note;
             return Unchanged(account) with { Balance = after.ToString(), DryRun = true, Note = note };
         }
 

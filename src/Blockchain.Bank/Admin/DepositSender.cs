@@ -42,11 +42,10 @@ internal sealed class DepositSender(IBankControl bank, bool isConfirmed, bool is
     /// <returns>The results of the first rows, at least one.</returns>
     private async Task<BookingDto[]> SendAsync(DepositRowDto[] rows, CancellationToken cancel)
     {
+        string advice = $"The ready rows above line {rows[0].Line} are deposited. {OrderOutcome.RepeatKeyed}";
         try
         {
-            return _takesBatches
-                ? (await bank.DepositBatchAsync(new([.. rows.Select(BodyOf)]), cancel)).Results
-                : [await bank.DepositAsync(BodyOf(rows[0]), cancel)];
+            return await OrderOutcome.SendAsync(BookAsync, advice, cancel);
         }
         catch (ApiException missing) when (missing.Status == 404 && _takesBatches)
         {
@@ -57,11 +56,14 @@ internal sealed class DepositSender(IBankControl bank, bool isConfirmed, bool is
         catch (Exception error) when (error is ApiException or HttpRequestException)
         {
             throw new CliException(
-                error is ApiException { Status: < 500 } ? ExitCode.Failed : ExitCode.Unreachable,
-                $"the list stopped at line {rows[0].Line}: {error.Message.TrimEnd('.')}. The rows above it are "
-                    + "deposited. Repeat the command; the keys prevent a second deposit.",
+                error is ApiException ? ExitCode.Failed : ExitCode.Unreachable,
+                $"the list stopped at line {rows[0].Line}: {error.Message.TrimEnd('.')}. {advice}",
                 error);
         }
+
+        async Task<BookingDto[]> BookAsync() => _takesBatches
+            ? (await bank.DepositBatchAsync(new([.. rows.Select(BodyOf)]), cancel)).Results
+            : [await bank.DepositAsync(BodyOf(rows[0]), cancel)];
     }
 
     // The check of the list has dealt with similar keys.

@@ -48,7 +48,7 @@ internal static class ListCommands
         DepositListBody body =
             new(file, date, allowSimilar) { Options = options, Strict = isStrict, ExpectTotal = total };
         DepositListDto list = await ListRequest.SendAsync(
-            options is not null || total is not null, () => bank.CheckDepositsAsync(body, cancel));
+            options is not null || total is not null, () => bank.CheckDepositsAsync(body, cancel), null, cancel);
         await request.ReviewAsync(
             list.Remarks, list.Doubts, list.Warnings, list.Rows.Select(row => row.Status), () => Table(list),
             "deposit");
@@ -95,19 +95,9 @@ internal static class ListCommands
         return [.. table.Lines(), .. Summary(list.Total, list.Rows.ToLookup(row => row.Status, row => row.Amount))];
     }
 
-    private static async Task<ImportDto> ImportAsync(IBankControl bank, ImportBody body, CancellationToken cancel)
-    {
-        try
-        {
-            return await ListRequest.SendAsync(body.Options is not null, () => bank.ImportAsync(body, cancel));
-        }
-        catch (Exception error) when (BookingCommands.IsUnanswered(error))
-        {
-            throw new CliException(
-                ExitCode.Unreachable,
-                "the bank did not answer, and has imported either all of the list or none. Repeat the command.", error);
-        }
-    }
+    private static Task<ImportDto> ImportAsync(IBankControl bank, ImportBody body, CancellationToken cancel) =>
+        ListRequest.SendAsync(
+            body.Options is not null, () => bank.ImportAsync(body, cancel), OrderOutcome.RepeatImport, cancel);
 
     private static IEnumerable<string> Summary(string total, ILookup<string, string> amountsByStatus)
     {

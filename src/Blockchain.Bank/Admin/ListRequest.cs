@@ -17,11 +17,13 @@ internal sealed record ListRequest(
     private bool MayAsk => Console.CanAsk && !IsDryRun && !IsConfirmed;
 
     /// <summary>Sends a request, and explains why an older bank refuses its options.</summary>
-    public static async Task<T> SendAsync<T>(bool hasOptions, Func<Task<T>> send)
+    /// <inheritdoc cref="OrderOutcome.SendAsync" path="/param"/>
+    public static async Task<T> SendAsync<T>(
+        bool hasOptions, Func<Task<T>> send, string? advice, CancellationToken cancel)
     {
         try
         {
-            return await send();
+            return await OrderOutcome.SendAsync(send, advice, cancel);
         }
         catch (ApiException error) when (error.Status == 400 && hasOptions)
         {

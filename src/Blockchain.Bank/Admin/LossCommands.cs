@@ -37,7 +37,7 @@ internal static class LossCommands
             yield break;
         }
 
-        yield return "next       repeat each one that you still want, and only once.";
+        yield return "next       repeat each one that you still want, and only once, with its key if it had one.";
         yield return "next       'blockchain admin clear-losses' then clears this list.";
         if (lost.Any(entry => entry.Block is not null))
         {

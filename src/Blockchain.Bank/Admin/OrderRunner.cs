@@ -36,6 +36,37 @@ internal sealed class OrderRunner(BankService service)
     public async Task<T> RunAsync<T>(Func<BankProcess, T?> change, CancellationToken cancel)
         where T : class
     {
+        // The loop may still be in the change, or come to it, when a stopping bank has already failed the call.
+        using CancellationTokenSource call = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        bool isHandedOver = false;
+        try
+        {
+            return await RunUntilDurableAsync(Track, call.Token);
+        }
+        catch (BankBusyException)
+        {
+            await call.CancelAsync();
+            if (Volatile.Read(ref isHandedOver))
+            {
+                throw BankBusyException.Unconfirmed();
+            }
+
+            throw;
+        }
+
+        T? Track(BankProcess bank)
+        {
+            long before = bank.Ledger.Count;
+            bool wasHandedOver = Interlocked.Exchange(ref isHandedOver, true);
+            T? result = call.IsCancellationRequested ? null : change(bank);
+            Volatile.Write(ref isHandedOver, wasHandedOver || bank.Ledger.Count > before);
+            return result;
+        }
+    }
+
+    private async Task<T> RunUntilDurableAsync<T>(Func<BankProcess, T?> change, CancellationToken cancel)
+        where T : class
+    {
         long started = service.Time.GetTimestamp();
         long count = 0;
         T? result;

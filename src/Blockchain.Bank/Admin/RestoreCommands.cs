@@ -132,7 +132,8 @@ internal static class RestoreCommands
         yield return $"Tell {result.Holder}, and every other member with that history, to run "
             + "'blockchain client rejoin --name NAME' once the bank is serving.";
         yield return "Other clients that have stopped only need to be started again.";
-        yield return "Repeat the lost deposits, limits and closings. Payers must repeat their lost transfers.";
+        yield return "Repeat the lost deposits, limits and closings. Payers must repeat their lost transfers. "
+            + "Use the original idempotency keys, and first check the history for an entry that had none.";
         if (result.AnotherFork)
         {
             yield return "warning: a different fork was also reported, so the ALARM continues. Run 'resolve' again.";

@@ -18,6 +18,11 @@ public sealed class BankBusyException : Exception
     internal static BankBusyException WaitingForStore() =>
         new("the bank is waiting for its database; try again later");
 
+    /// <summary>An order has reached the ledger, but is not known to be durable.</summary>
+    internal static BankBusyException Unconfirmed() => new(
+        "the outcome is unknown: the bank has accepted the order, but cannot confirm that it is stored. Repeat a "
+            + "deposit only if it had an idempotency key");
+
     /// <summary>The cause is left to the log, because it may name the database or a path.</summary>
     internal static BankBusyException StoreFailed() =>
         new("the bank cannot access its data; its log has the cause");

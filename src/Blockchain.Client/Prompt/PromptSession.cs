@@ -160,13 +160,11 @@ public sealed class PromptSession : IDisposable
         {
             return await ExecuteCommandsAsync(line, command.Token);
         }
-        catch (OperationCanceledException stopped) when (command.IsCancellationRequested
+        catch (OperationCanceledException) when (command.IsCancellationRequested
             && !cancellationToken.IsCancellationRequested)
         {
             _watch.Listed = [];
-            _editor.Notice(stopped is NotRunException
-                ? "  stopped waiting; this command was not run, and sent nothing"
-                : "  stopped waiting; accepted transfers remain pending");
+            _editor.Notice("  stopped waiting");
             return false;
         }
         finally

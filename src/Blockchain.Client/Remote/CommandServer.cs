@@ -146,6 +146,7 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
         }
         catch (OperationCanceledException)
         {
+            // The runner has sent a notice with the outcome.
             return StopReason.Find(app.Session) ?? RemoteTarget.Interrupted;
         }
         finally

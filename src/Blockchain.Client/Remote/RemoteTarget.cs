@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
+using Blockchain.Client.Application;
 using Blockchain.Client.Prompt;
 using Blockchain.Host;
 using Blockchain.Host.Http;
@@ -16,10 +17,8 @@ internal sealed class ClientGoneException() : Exception("the running client has 
 /// <param name="bank">The bank that the script names; null for the client's own.</param>
 internal sealed class RemoteTarget(string folder, Script script, bool json, RequestedBank? bank) : IScriptTarget
 {
-    public static readonly Reply Interrupted = Reply.Error(
-        ExitCode.Unreachable, "unreachable",
-        "the running client stopped before it answered. A transfer may have been accepted: check 'history', or repeat "
-            + "the command only with the same --key.");
+    public static readonly Reply Interrupted =
+        Reply.Error(ExitCode.Unreachable, "unreachable", "the running client stopped before it answered.");
 
     private static readonly TimeSpan SilenceNotice = TimeSpan.FromSeconds(10);
 
@@ -53,10 +52,11 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
             return response.StatusCode switch
             {
                 HttpStatusCode.OK =>
-                    await ReadAsync(await response.Content.ReadAsStreamAsync(cancellation), cancellation),
+                    await ReadAsync(await response.Content.ReadAsStreamAsync(cancellation), cancellation)
+                        ?? Failed(Interrupted),
                 HttpStatusCode.Gone => throw new ClientGoneException(),
-                var status => Reply.Error(
-                    ExitCode.Failed, "refused", $"the running client answered HTTP {(int)status}. See its log."),
+                var status => Failed(Reply.Error(
+                    ExitCode.Failed, "refused", $"the running client answered HTTP {(int)status}. See its log.")),
             };
         }
         catch (Exception error) when (error is WrongKeyException or OperationCanceledException
@@ -70,13 +70,16 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         catch (Exception error) when (error is HttpRequestException or IOException or JsonException
             || (error is OperationCanceledException && !cancellation.IsCancellationRequested))
         {
-            return handler.HasSentBody ? Interrupted : throw new ClientGoneException();
+            return handler.HasSentBody ? Failed(Interrupted) : throw new ClientGoneException();
         }
-        catch (OperationCanceledException) when (command.Requirement.Needs == Application.Needs.Membership)
+        catch (Exception error) when (command.Requirement.Submits && error is not ClientGoneException)
         {
-            script.Notice("interrupted. What the running client has accepted stays pending; see 'queue' and 'cancel'.");
+            script.Notice(Submission.Describe(handler.HasSentBody));
             throw;
         }
+
+        Reply Failed(Reply error) =>
+            command.Requirement.Submits ? Replies.WithOutcome(error, handler.HasSentBody) : error;
     }
 
     public void Printed(Reply reply) => Answered++;
@@ -111,7 +114,7 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         return await response;
     }
 
-    private async Task<Reply> ReadAsync(Stream body, CancellationToken cancellation)
+    private async Task<Reply?> ReadAsync(Stream body, CancellationToken cancellation)
     {
         using StreamReader reader = new(body);
         while (await reader.ReadLineAsync(cancellation) is { } line
@@ -126,6 +129,6 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
             script.Notice(output.Notice);
         }
 
-        return Interrupted;
+        return null;
     }
 }

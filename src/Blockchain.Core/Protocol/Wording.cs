@@ -10,6 +10,9 @@ namespace Blockchain.Core.Protocol;
 /// <param name="nameOf">The name of a client's number; null where it is not known.</param>
 public sealed partial class Wording(Func<int, string?> nameOf)
 {
+    internal const string HeldAdvice = "is held and will not be sent: it was entered on an earlier history. Cancel it, "
+        + "and enter it again if it is still due.";
+
     /// <summary>Calls every client by its number.</summary>
     public static readonly Wording Numbers = new(static _ => null);
 
@@ -73,9 +76,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     {
         ClientEvent.Accepted { Transfer: var transfer } => $"{Of(transfer)}: accepted as {transfer.Id}",
         ClientEvent.Rejected rejected => $"transfer {rejected.Id} is refused: {Of(rejected.Reason)}",
-        ClientEvent.Held { Transfer: var transfer } =>
-            $"transfer {transfer.Id} is held and will not be sent: it was entered on a history that the bank no longer "
-                + "has. Cancel it, and enter it again if it is still due.",
+        ClientEvent.Held { Transfer: var transfer } => $"transfer {transfer.Id} {HeldAdvice}",
         ClientEvent.Requested requested => $"request {requested.Token}: {Of(requested.Transfers)}",
         ClientEvent.ReplyHeard heard => $"{Heard(heard)}   {heard.Heard}/{heard.Needed}",
         ClientEvent.Entered entered => $"request {entered.Token} enters the critical section",

@@ -3,7 +3,8 @@ import { h } from "../dom.js";
 import { backupSection } from "../member/backup.js";
 import { action, actions, hint, note, page } from "../member/parts.js";
 
-const RETRY = "Payments that you have confirmed are never made twice. Check your history before you enter one again.";
+const RETRY = "A payment that you have confirmed may still go through. Enter it again only if it is neither pending nor "
+    + "in your history once your account is up to date.";
 
 /** @type {Record<string, [title: string, text: string, button: string]>} */
 const REASONS = {

@@ -13,9 +13,24 @@ internal static class Admission
     public static async Task<ApiResponse> AnswerAsync(
         this ClientApplication app, Requirement requirement, ApiRequest request, Func<Operation, Task<ApiResponse>> run)
     {
-        Caller caller = new(null, await app.Wait().ReadyAsync(requirement.Needs, request.Aborted), request.Aborted);
-        (ApiResponse response, CopyState copy) =
-            await app.RunAsync(requirement, caller, run, static rejection => rejection.ToProblem());
+        Submission submission = new();
+        try
+        {
+            Rejection? unready = await app.Wait().ReadyAsync(requirement.Needs, request.Aborted);
+            Caller caller = new(null, unready, request.Aborted) { Submission = submission };
+            (ApiResponse response, CopyState copy) =
+                await app.RunAsync(requirement, caller, run, static rejection => rejection.ToProblem());
+            return Mark(response, copy);
+        }
+        catch (Exception error) when (!request.Aborted.IsCancellationRequested
+            && (submission.IsHandedOver || (requirement.Submits && error is OperationCanceledException)))
+        {
+            return ApiResponse.Unavailable($"{error.Message.TrimEnd('.')}. {submission.Outcome}");
+        }
+    }
+
+    private static ApiResponse Mark(ApiResponse response, CopyState copy)
+    {
         if (copy.IsCurrent || response is not { Status: not 503, Body: { } body })
         {
             return response;

@@ -320,7 +320,7 @@ internal sealed class BankWait(
     private async Task<string> DescribeUnsentAsync()
     {
         int pending = (await _queries.PendingAsync()).Count;
-        return " This attempt sent nothing, so it can be repeated."
+        return $" {Submission.NothingSent} It can be repeated."
             + (pending == 0 ? "" : $" Earlier transfers are still pending ({pending}); 'queue' lists them.");
     }
 

@@ -5,7 +5,8 @@ using Blockchain.Core.Protocol;
 namespace Blockchain.Client.Application;
 
 /// <summary>Pays lists of transfers.</summary>
-internal sealed class BatchOperations(IClientSession session, IdempotencyResolver keys, CopyGuard copy)
+internal sealed class BatchOperations(
+    IClientSession session, IdempotencyResolver keys, CopyGuard copy, Submission submission)
 {
     private readonly RetryWatch _retries = new(keys);
 
@@ -56,6 +57,7 @@ internal sealed class BatchOperations(IClientSession session, IdempotencyResolve
         order.Paying?.Invoke(plan);
         int before = await CountKeyedAsync();
         PaymentOrder[] orders = OrdersOf(plan, order);
+        submission.HandOver();
         Task<ClientEvent[]> paying = orders.Length == 0 ? Task.FromResult<ClientEvent[]>([])
             : order.IsAtomic ? session.SubmitAtomicAsync(orders)
             : session.SubmitAllAsync(orders);

@@ -10,6 +10,9 @@ internal readonly record struct Caller(Action<string>? Notice, Rejection? Unread
 {
     /// <summary>A read at a prompt does not try a bank to which the client has no link.</summary>
     public bool IsAtPrompt { get; init; }
+
+    /// <summary>Null if the caller does not report failures.</summary>
+    public Submission? Submission { get; init; }
 }
 
 /// <summary>
@@ -41,13 +44,13 @@ internal sealed class ClientApplication(IClientSession session, TimeProvider tim
         }
 
         CopyGuard copy = new(session, time, requirement, caller);
-        await NotRunException.IfCanceledAsync(copy.EnforceAsync());
+        await copy.EnforceAsync();
         if (copy.Obstacle is { } obstacle && !requirement.Replays)
         {
             return (refuse(obstacle), CopyState.Current);
         }
 
-        T answer = await run(new Operation(this, copy));
+        T answer = await run(new Operation(this, copy, caller.Submission ?? new()));
         return (answer, copy.State);
     }
 

@@ -54,17 +54,12 @@ internal sealed class CopyGuard(IClientSession session, TimeProvider time, Requi
             return;
         }
 
-        await NotRunException.IfCanceledAsync(PrepareAsync());
+        await RefreshAsync();
+        await RequireAsync(isStrict ? CopyLevel.Current : requirement.Accepts);
 
         bool HasRetry(ClientProcess process) => keys
             .Where(key => process.Ledger.Collections.FindFailure(process.Id, key) is not null)
             .Except(process.Pending.Select(transfer => transfer.PaymentKey)).Any();
-
-        async Task PrepareAsync()
-        {
-            await RefreshAsync();
-            await RequireAsync(isStrict ? CopyLevel.Current : requirement.Accepts);
-        }
     }
 
     /// <summary>Drops the mark, because the answer is the outcome of what was submitted.</summary>

@@ -16,8 +16,7 @@ internal sealed record ForeignTransfer(Transfer Transfer, IntentOrigin Origin, s
 
     /// <summary>The transfer and its state, as a sentence.</summary>
     public string Explanation => $"transfer {Transfer.Id} ({Names.Of(Transfer)}) " + (IsHeld
-        ? "is held and will not be sent: it was entered on an earlier history. Cancel it, and enter it again if it is "
-            + "still due."
+        ? Wording.HeldAdvice
         : "has not been checked against the bank's history yet. That happens when this client has joined.");
 
     /// <summary>Why nothing else can be done with it or its idempotency key.</summary>

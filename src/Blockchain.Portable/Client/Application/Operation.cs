@@ -5,7 +5,7 @@ namespace Blockchain.Client.Application;
 
 /// <summary>One command's or request's access to the books. An adapter gets it from
 /// <see cref="ClientApplication.RunAsync"/>, by declaring a <see cref="Requirement"/>.</summary>
-internal sealed class Operation(ClientApplication app, CopyGuard copy)
+internal sealed class Operation(ClientApplication app, CopyGuard copy, Submission submission)
 {
     private readonly IdempotencyResolver _keys = IdempotencyResolver.Of(app.Session);
 
@@ -17,11 +17,11 @@ internal sealed class Operation(ClientApplication app, CopyGuard copy)
 
     public CopyGuard Copy => copy;
 
-    public TransferOperations Transfers => new(Session, Queries, _keys, copy);
+    public TransferOperations Transfers => new(Session, Queries, _keys, copy, submission);
 
     public MandateOperations Mandates => new(Session, Transfers);
 
-    public BatchOperations Batches => new(Session, _keys, copy);
+    public BatchOperations Batches => new(Session, _keys, copy, submission);
 
     public OwedOperations Owed => new(Session);
 

@@ -67,6 +67,9 @@ internal sealed record Requirement(Needs Needs, CopyCheck Check, CopyLevel Accep
     /// <summary>Whether it still reports an earlier attempt with the same key after a wait has failed.</summary>
     public bool Replays { get; private init; }
 
+    /// <summary>Whether it may submit an order.</summary>
+    public bool Submits => Needs == Needs.Membership && !ReferenceEquals(this, Overview);
+
     /// <summary>How long to wait for blocks that the bank says it has.</summary>
     public TimeSpan BlockTimeout { get; private init; } = ClientSessionExtensions.SyncTimeout;
 

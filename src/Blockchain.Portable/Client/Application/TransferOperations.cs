@@ -6,7 +6,7 @@ namespace Blockchain.Client.Application;
 
 /// <summary>Pays, previews, looks up and cancels single transfers, with or without terms.</summary>
 internal sealed class TransferOperations(
-    IClientSession session, ClientQueries queries, IdempotencyResolver keys, CopyGuard copy)
+    IClientSession session, ClientQueries queries, IdempotencyResolver keys, CopyGuard copy, Submission submission)
 {
     private RetryWatch? _retry;
 
@@ -31,6 +31,7 @@ internal sealed class TransferOperations(
         TransferResult? result;
         using (await keys.Locks.AcquireAsync([order.Key]))
         {
+            submission.HandOver();
             (check, result) = await CheckAndSubmitAsync(order, cancellation);
         }
 

@@ -46,53 +46,69 @@ public sealed class CommandRunner
     public Task<Reply> RunAsync(Command command, CancellationToken cancellationToken) =>
         RunAsync(command, unready: null, cancellationToken);
 
-    private async Task<Reply> RunAsync(Command command, Rejection? unready, CancellationToken cancellationToken)
+    private Task<Reply> RunAsync(Command command, Rejection? unready, CancellationToken cancellationToken) =>
+        ReportOutcomeAsync(command, async submission =>
+        {
+            Caller caller = new(_notice, unready, cancellationToken)
+            {
+                IsAtPrompt = _isAtPrompt,
+                Submission = submission,
+            };
+            try
+            {
+                (Reply reply, CopyState copy) = await _app.RunAsync(
+                    RequirementOf(command), caller, op => DispatchAsync(command, op, cancellationToken), Replies.Of);
+                return Mark(reply, copy)!;
+            }
+            catch (Exception error)
+            {
+                if (await ExplainAsync(command, error) is not { } reply)
+                {
+                    throw;
+                }
+
+                return command.Requirement.Submits ? Replies.WithOutcome(reply, submission.IsHandedOver) : reply;
+            }
+        });
+
+    /// <summary>Runs a step of a command. If an order ends without a reply, a notice says what became of it.</summary>
+    private async Task<T> ReportOutcomeAsync<T>(Command? command, Func<Submission, Task<T>> step)
     {
+        Submission submission = new();
         try
         {
-            (Reply reply, CopyState copy) = await _app.RunAsync(
-                RequirementOf(command), new Caller(_notice, unready, cancellationToken) { IsAtPrompt = _isAtPrompt },
-                op => DispatchAsync(command, op, cancellationToken), Replies.Of);
-            return Mark(reply, copy)!;
+            return await step(submission);
         }
-        catch (Exception e) when (
-            e is HttpRequestException or TaskCanceledException { InnerException: TimeoutException })
+        catch when (command is { Requirement.Submits: true })
         {
-            if (_app.Session.BankReachable && await _app.Queries.IsDownloadingAsync())
-            {
-                return Reply.Error(
-                    ExitCode.Unreachable, "unreachable", "this client is still downloading the ledger. Try later.");
-            }
-
-            return await UnlessRestoringAsync(
-                ExitCode.Unreachable, "unreachable",
-                $"the bank at {_app.Session.BankAddress} cannot be reached. Is it running? The client keeps trying.");
-        }
-        catch (CliException e)
-        {
-            return Reply.Error(e.ExitCode, "other-ledger", e.Message);
-        }
-        catch (IntegrityException e)
-        {
-            return Reply.Error(
-                ExitCode.Integrity, "integrity", $"the stored chain is damaged: {e.Message} Run 'verify' for details.");
-        }
-        catch (Exception e) when (e is StoreFaultException or IOException)
-        {
-            return Reply.Error(ExitCode.Failed, "store", $"the stored chain cannot be read: {e.Message}");
-        }
-        catch (ApiException e) when (e.Status == 404)
-        {
-            // The bank's own words name a route of HTTP, where a person at a prompt needs a command.
-            return command is Command.Balance { Account: { } account }
-                ? await NotFoundAsync(account)
-                : Reply.Error(ExitCode.Failed, "not-found", e.Message);
-        }
-        catch (ApiException e)
-        {
-            return await UnlessRestoringAsync(ExitCode.Failed, "refused", $"the bank refuses: {e.Message}");
+            _notice?.Invoke(submission.Outcome);
+            throw;
         }
     }
+
+    /// <returns>Null for an error that is left to the caller.</returns>
+    private async Task<Reply?> ExplainAsync(Command command, Exception error) => error switch
+    {
+        HttpRequestException or TaskCanceledException { InnerException: TimeoutException } =>
+            _app.Session.BankReachable && await _app.Queries.IsDownloadingAsync()
+                ? Reply.Error(ExitCode.Unreachable, "unreachable", "this client is still downloading the ledger.")
+                : await UnlessRestoringAsync(
+                    ExitCode.Unreachable, "unreachable",
+                    $"the bank at {_app.Session.BankAddress} cannot be reached. Is it running? The client keeps "
+                        + "trying."),
+        CliException known => Reply.Error(known.ExitCode, "other-ledger", known.Message),
+        IntegrityException => Reply.Error(
+            ExitCode.Integrity, "integrity", $"the stored chain is damaged: {error.Message} Run 'verify' for details."),
+        StoreFaultException or IOException =>
+            Reply.Error(ExitCode.Failed, "store", $"the stored chain cannot be read: {error.Message}"),
+
+        // The bank's own words name a route of HTTP, where a person at a prompt needs a command.
+        ApiException { Status: 404 } => command is Command.Balance { Account: { } account }
+            ? await NotFoundAsync(account)
+            : Reply.Error(ExitCode.Failed, "not-found", error.Message),
+        ApiException => await UnlessRestoringAsync(ExitCode.Failed, "refused", $"the bank refuses: {error.Message}"),
+        _ => null,
+    };
 
     /// <summary>
     /// Waits until the client is a member, so that the command can be carried out. A command that needs no bank waits
@@ -101,24 +117,30 @@ public sealed class CommandRunner
     /// <returns>Null to go on; otherwise the reply to the command. It says why the client is no member, or during an
     /// outage what its own chain knows of an idempotency key.</returns>
     /// <exception cref="OperationCanceledException">The caller, or the client, has stopped.</exception>
-    public async Task<Reply?> WaitForMembershipAsync(Command command, CancellationToken cancellationToken) =>
-        await _app.Wait(_notice).ReadyAsync(command.Requirement.Needs, cancellationToken) is { } unready
-            ? await RunAsync(command, unready, cancellationToken)
-            : null;
+    public async Task<Reply?> WaitForMembershipAsync(Command command, CancellationToken cancellationToken)
+    {
+        Rejection? unready = await ReportOutcomeAsync(
+            command, async _ => await _app.Wait(_notice).ReadyAsync(command.Requirement.Needs, cancellationToken));
+        return unready is null ? null : await RunAsync(command, unready, cancellationToken);
+    }
 
     /// <inheritdoc cref="BankWait.ReadyAtPromptAsync"/>
     internal Task RefreshAsync(Command? command, CancellationToken cancellationToken) =>
-        NotRunException.IfCanceledAsync(_app.Wait(_notice)
-            .ReadyAtPromptAsync(command?.Requirement ?? Requirement.Nothing, cancellationToken)
-            .WaitAsync(cancellationToken));
+        ReportOutcomeAsync(command, async _ =>
+        {
+            await _app.Wait(_notice).ReadyAtPromptAsync(command?.Requirement ?? Requirement.Nothing, cancellationToken)
+                .WaitAsync(cancellationToken);
+            return true;
+        });
 
     /// <summary>Hands a transfer to the client, which keeps it whatever happens from then on.</summary>
     /// <returns>The transfer under way, or the reply that refuses it or says that it was made before.</returns>
     public async Task<(SubmitResult? Accepted, Reply? Answered)> SubmitAsync(Command.Transfer transfer)
     {
-        ((SubmitResult? accepted, Reply? answered), CopyState copy) = await _app.RunAsync(
-            transfer.Requirement, new Caller(_notice, null, CancellationToken.None),
-            op => Transfers(op).SubmitAsync(transfer), static rejection => (null, Replies.Of(rejection)));
+        ((SubmitResult? accepted, Reply? answered), CopyState copy) = await ReportOutcomeAsync(
+            transfer, submission => _app.RunAsync(
+                transfer.Requirement, new Caller(_notice, null, CancellationToken.None) { Submission = submission },
+                op => Transfers(op).SubmitAsync(transfer), static rejection => (null, Replies.Of(rejection))));
         return (accepted, Mark(answered, copy));
     }
 

@@ -1,4 +1,5 @@
 using Blockchain.Client.Application;
+using Blockchain.Core.Protocol;
 
 namespace Blockchain.Client.Prompt;
 
@@ -22,8 +23,7 @@ internal static class HeldText
 
         if (transfers.Any(each => each.IsHeld))
         {
-            yield return "A held transfer was entered on an earlier history and will not be sent. Remove it with "
-                + "'cancel TXID', and enter it again if it is still due.";
+            yield return $"A transfer marked HELD {Wording.HeldAdvice} The command is 'cancel TXID'.";
         }
     }
 }

@@ -76,6 +76,13 @@ public static class Replies
     internal static Reply Error(int exit, string kind, string[] lines) =>
         Reply.Error(exit, kind, string.Join('\n', lines)) with { Lines = lines };
 
+    /// <summary>Adds to the error of an order whether it may still be paid.</summary>
+    internal static Reply WithOutcome(Reply error, bool isHandedOver)
+    {
+        string text = $"{error.Lines[0].TrimEnd('.')}. {Submission.Describe(isHandedOver)}";
+        return error with { Lines = [text], Json = (ProblemDto)error.Json with { Detail = text } };
+    }
+
     /// <summary>The command that makes a transfer, as <c>--json</c> names it.</summary>
     internal static string CommandOf(Transfer transfer) => transfer.Terms switch
     {

@@ -102,7 +102,7 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
                 ExitCode.Unreachable, "unreachable",
                 $"{wait.Describe()}. The transfer {pending.Transfer.Id} is stored and still pending. It completes "
                     + "when this client reaches the bank again; "
-                    + $"{result.Note ?? "do not repeat it without --key"}.")
+                    + $"{result.Note ?? RepeatAdvice(pending.Transfer)}.")
             : Render(result, wording);
     }
 
@@ -149,6 +149,10 @@ internal sealed class TransferCommand(Operation op, Action<string>? notice, bool
         TransferResult.Rejected rejected => Replies.Of(rejected.Reason),
         _ => throw new ArgumentOutOfRangeException(nameof(result)),
     };
+
+    // Adding a key to the repeat of a transfer that had none would pay twice.
+    private static string RepeatAdvice(Transfer pending) =>
+        pending.PaymentKey is "" ? "do not enter it again" : "repeat it only with the same --key";
 
     private static Reply WithNote(Reply reply, string? note) => note is null
         ? reply

@@ -1,0 +1,23 @@
+namespace Blockchain.Client.Application;
+
+/// <summary>Whether one command or request has handed an order to the client. That alone decides what its failure says,
+/// whatever the cause: from then on the order may be paid, even after a restart.</summary>
+internal sealed class Submission
+{
+    public const string NothingSent = "This attempt sent nothing.";
+
+    // In the other order, a transfer could settle between the two checks and appear in neither.
+    public const string Unknown =
+        "The outcome is unknown: this may still be paid. If it had an idempotency key, repeat it with that key. "
+            + "Otherwise, once the client has reconnected, check 'queue' and then 'history', and repeat it only if it "
+            + "is in neither.";
+
+    public bool IsHandedOver { get; private set; }
+
+    public string Outcome => Describe(IsHandedOver);
+
+    public static string Describe(bool isHandedOver) => isHandedOver ? Unknown : NothingSent;
+
+    /// <summary>Call it before an order can reach the event loop.</summary>
+    public void HandOver() => IsHandedOver = true;
+}
