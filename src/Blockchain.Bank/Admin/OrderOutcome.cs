@@ -28,7 +28,7 @@ internal static class OrderOutcome
             // The bank's own message is left out of the second, because an older one says "try again".
             string message = advice is null
                 ? $"{error.Message.TrimEnd('.')}. Nothing was sent for booking."
-                : $"the outcome is unknown: the bank has not confirmed the order, but may still book it. {advice}";
+                : $"the outcome is unknown: the bank may have booked the order, or may still do so. {advice}";
             int exit = error is ApiException { Status: < 500 } || (error is ApiException && advice is null)
                 ? ExitCode.Failed
                 : ExitCode.Unreachable;

@@ -54,7 +54,7 @@ internal sealed class ReportVerb
         decimal reversed = total - late.Sum(each => ledger.FindReversible(each.Id)!.Value.Remaining.Minor / 100m);
         return FormattableString.Invariant($"note: the report leaves out {total:0.00} in ")
             + $"{VerificationText.Plural(late.Length, "deposit")} dated by {period.To:O} but booked later."
-            + (reversed == 0 ? null : FormattableString.Invariant($" Of that, {reversed:0.00} has been reversed since."));
+            + (reversed == 0 ? null : FormattableString.Invariant($" Of that, {reversed:0.00} was reversed."));
     }
 
     private Command Build() => Verb.Create(

@@ -17,6 +17,7 @@ internal static class OrphanedLog
             return;
         }
 
+        FolderOwner.PrepareDatabase(database, isWritten: true);
         string kept = string.Create(
             CultureInfo.InvariantCulture, $"{database}-wal.{TimeProvider.System.GetUtcNow():yyyyMMdd-HHmmss-fff}");
         FolderOwner.Move($"{database}-wal", kept, overwrite: false);

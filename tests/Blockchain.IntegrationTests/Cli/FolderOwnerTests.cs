@@ -48,8 +48,11 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
         await RunAsync("export", "bank", "--output", _outside.Sub("ledger.jsonl"));
         await RunAsync("fresh");
         await ServiceUser.ShellAsync(_data, $"ln -s {_outside.Path} linked");
-        (await ProcessRunner.RunAsync(_data, "restore", _data.Sub("linked", "backup"))).Errors.Should().Contain("link");
+        (await ProcessRunner.RunAsync(_data, "restore", _data.Sub("linked", "backup"))).Errors.Should().Contain(backup);
         Directory.Exists(_data.Sub("bank")).Should().BeFalse("a restore is refused before it writes");
+        await ServiceUser.ShellAsync(_data, "ln -s monday backups/latest");
+        await RunAsync("restore", _data.Sub("backups", "latest"));
+        Directory.Delete(_data.Sub("bank"), recursive: true);
         await RunAsync("restore", backup);
         await RunAsync("restore", _outside.Sub("alice"), "--name", "alice");
         await (await StartBankAsync()).DisposeAsync();
@@ -88,6 +91,29 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
             "bank_001.log", "bank_002.log", "bank_003.log", "bank_004.log", "bank_old.log");
         File.ReadAllText(_data.Sub("bank", "bank_004.log")).Should().NotBeEmpty();
         (await ForeignAsync()).Should().BeEmpty();
+    }
+
+    [RootFact]
+    public async Task Root_that_cannot_chown_restarts_on_its_own_log()
+    {
+        await RunBankAsRootAsync();
+        File.WriteAllText(_outside.Sub("members.csv"), "name,balance\nbob,500\n");
+        string[][] commands = [["admin", "import", _outside.Sub("members.csv")], ["admin", "deposit", "bob", "1"]];
+        foreach (string[] command in commands)
+        {
+            await using ProcessRunner bank = ProcessRunner.StartFile(
+                "setpriv", _data, new Dictionary<string, string>(),
+                ["--bounding-set", "-chown", .. TestedProgram.Command, .. Bank]);
+            await bank.WaitForOutputAsync("https://");
+            (await ProcessRunner.RunAsync(_data, command)).ExitCode.Should().Be(0);
+            bank.Kill();
+            await bank.WaitForExitAsync();
+        }
+
+        // With chown, SQLite would give a file of root's away.
+        (await ProcessRunner.RunAsync(_data, Bank)).Errors.Should().Match("*leave it in place*chown*");
+        await ServiceUser.ShellAsync(_data, $"chown {Owner} bank/ledger.db-wal");
+        (await ProcessRunner.RunAsync(_data, "reconcile", "bank", "501")).Output.Should().Contain("Equal");
     }
 
     [RootFact]

@@ -9,6 +9,7 @@ namespace Blockchain.IntegrationTests.Cli;
 public sealed class MonthlyStatementTests : IDisposable
 {
     private const int Rent = 45;
+    private const int Year = 2024;
 
     private static readonly string[] Guide =
     [
@@ -19,7 +20,6 @@ public sealed class MonthlyStatementTests : IDisposable
     private readonly TempFolder _data = new();
     private readonly string _bank = $"http://127.0.0.1:{Ports.Free()}";
     private readonly List<Row> _statement = [];
-    private readonly DateTime _now = DateTime.UtcNow;
     private int _month;
     private int _cash;
 
@@ -30,31 +30,36 @@ public sealed class MonthlyStatementTests : IDisposable
     [HledgerFact]
     public async Task Every_mistake_that_changes_the_total_is_reported_and_hledger_agrees()
     {
-        string listen = new Uri(_bank).Authority;
-        await using ProcessRunner bank = ProcessRunner.Start(_data, "bank", "--deposit", "0", "--listen", listen);
-        await bank.WaitForOutputAsync(listen);
-        foreach (string name in (string[])["club", "ann", "bob", "cy"])
-        {
-            await RunAsync(0, $"client --name {name} --bank {_bank} -c balance");
-        }
-
+        await using BackdatedGroup group = new(_data, new Uri(_bank), "club", "ann", "bob", "cy", "dee");
         for (_month = 1; _month <= 12; _month++)
         {
             _statement.AddRange([On(2, "ann", 30), On(5, "club", 60), On(15, "", -Rent), On(27, "bob", 30)]);
+            if (_month == 2)
+            {
+                // Cash, of the same amount as the dues that she has transferred this month.
+                await group.RestartOnAsync(Day(20));
+                _cash += 30;
+                await FollowAsync(0, "deposit ann");
+            }
+
+            // Each statement is booked on the third of the next month.
+            await group.RestartOnAsync(Day(3).AddMonths(1));
             await AddEventsAsync();
             await DepositAsync(1, Spoil(Download()));
             await DepositAsync(0, Download());
-            (await FollowAsync(5, step: 2)).Should().Contain("has 45.00 more than");
-            await FollowAsync(0, step: 1);
-            await FollowAsync(0, step: 2);
+            (await FollowAsync(5, "reconcile")).Should().Contain("has 45.00 more than");
+            await FollowAsync(0, "withdraw");
+            await FollowAsync(0, "reconcile");
         }
+
+        await TieReportToTheBankAsync();
 
         // A slip that is entered after the statement, and rent that is withdrawn twice.
         string slip = await RunAsync(0, "admin deposit ann 30 slip --json");
-        (await FollowAsync(5, step: 2)).Should().MatchRegex(@"\n\* .*DEPOSIT +ann +30.00 +slip\n[\s\S]*30.00 more");
+        (await FollowAsync(5, "reconcile")).Should().MatchRegex(@"\n\* .*DEPOSIT +ann +30.00 +slip\n[\s\S]*30.00 more");
         await RunAsync(0, $"client --name ann -c 'refund {JsonNode.Parse(slip)!["block"]}'");
         await CompareWithHledgerAsync();
-        await FollowAsync(0, step: 1);
+        await FollowAsync(0, "withdraw");
         JsonNode result = JsonNode.Parse(await RunAsync(5, $"reconcile {_bank} {Real} --json"))!;
         $"{result["equal"]} {result["difference"]} {result["opening"]}".Should().Be("false -45.00 0.00");
         result["entries"]!.AsArray().Where(entry => (bool)entry!["matches"]!).Select(entry => $"{entry!["operation"]}")
@@ -65,8 +70,7 @@ public sealed class MonthlyStatementTests : IDisposable
         await RunAsync(4, $"reconcile {_bank} 0 --bank-key {new string('A', 43)}");
     }
 
-    // The year ends with last month, so that its payout is as close to the withdrawal as it would really be.
-    private DateOnly Day(int day) => new DateOnly(_now.Year, _now.Month, day).AddMonths(_month - 13);
+    private DateOnly Day(int day) => new DateOnly(Year, 1, day).AddMonths(_month - 1);
 
     private Row On(int day, string account, int amount) => new(Day(day), account, amount);
 
@@ -77,11 +81,6 @@ public sealed class MonthlyStatementTests : IDisposable
     {
         switch (_month)
         {
-            case 2:
-                // Cash, of the same amount as her dues.
-                _cash += 30;
-                await RunAsync(0, "admin deposit ann 30 raffle");
-                break;
             case 3:
                 // A payment that is returned within the month.
                 _statement.AddRange([On(10, "cy", 25), On(12, "cy", -25)]);
@@ -93,6 +92,10 @@ public sealed class MonthlyStatementTests : IDisposable
             case 6:
                 // That payment is returned in the next statement.
                 _statement.Add(On(3, "cy", -26));
+
+                // A payout, after a payment of the same amount.
+                _statement.Add(On(20, "ann", -30));
+                await RunAsync(0, "client --name ann -c 'withdraw 30 payout'");
                 await CorrectAsync("cy", 26);
                 break;
             case 7:
@@ -105,10 +108,23 @@ public sealed class MonthlyStatementTests : IDisposable
                 string slip = await RunAsync(0, $"admin deposit bob 30 --date {Day(27):O} --json");
                 await RunAsync(0, $"client --name bob -c 'refund {JsonNode.Parse(slip)!["block"]}'");
                 break;
-            case 12:
-                // A payout, after a payment of the same amount.
-                _statement.Add(On(28, "ann", -30));
-                await RunAsync(0, "client --name ann -c 'withdraw 30 payout'");
+            case 9:
+                // The last payment of a member, which the next download repeats.
+                _statement.AddRange([On(28, "dee", 20), On(10, "cy", 30)]);
+                break;
+            case 10:
+                _statement.Add(On(20, "dee", -20));
+                await RunAsync(0, "client --name dee -c 'withdraw 20 moving away'");
+                await RunAsync(0, "admin close dee");
+                await RunAsync(0, "client --name cy -c 'allow club 300'");
+                await RunAsync(0, "client --name club -c 'collect cy 30 dues'");
+                break;
+            case 11:
+                // A payment is returned after it has been collected as dues.
+                _statement.Add(On(3, "cy", -30));
+                await RunAsync(0, Step("admin limit").Replace("ann", "cy"));
+                await CorrectAsync("cy", 30);
+                (await RunAsync(0, "admin limit cy 0")).Should().Contain("balance -30.00");
                 break;
         }
     }
@@ -118,7 +134,16 @@ public sealed class MonthlyStatementTests : IDisposable
         (await DepositAsync(1, Download())).Should().Contain($"{amount}.00 more than");
         JsonNode latest = JsonNode.Parse(await RunAsync(5, $"reconcile {_bank} 0 --json"))!["entries"]!.AsArray()
             .Last(entry => $"{entry!["name"]}" == name)!;
-        await RunAsync(0, $"client --name {name} -c 'refund {latest["block"]}'");
+        await RunAsync(0, Step("refund").Replace("ann", name).Replace("41", $"{latest["block"]}"));
+    }
+
+    // As in "Booking time" in statements.md: December's deposits are added, and its rent is subtracted.
+    private async Task TieReportToTheBankAsync()
+    {
+        RunResult report = await ProcessRunner.RunAsync(_data, "report", _bank, "--from", $"{Year}", "--to", $"{Year}");
+        report.Errors.Should()
+            .Be($"note: the report leaves out 120.00 in 3 deposits dated by {Year}-12-31 but booked later.");
+        report.Output.Should().Contain($"= closing {Real - 120 + Rent}.00");
     }
 
     // A lost row, a repeated one, a typing error, a return that lacks its sign, and an overlap with another date.
@@ -134,13 +159,15 @@ public sealed class MonthlyStatementTests : IDisposable
     private async Task<string> DepositAsync(int exitCode, List<Row> rows)
     {
         await File.WriteAllLinesAsync(_data.Sub("may.csv"), ["Date,Account,Amount", .. rows.Select(row => $"{row}")]);
-        string output = await FollowAsync(exitCode, step: 0);
+        string output = await FollowAsync(exitCode, "deposit may.csv");
         output.Should().Contain(exitCode == 0 ? "as expected" : "The balances would add up to");
         return output;
     }
 
-    private Task<string> FollowAsync(int exitCode, int step) => RunAsync(exitCode, Guide[step]
-        .Replace("blockchain ", "").Replace("2026-05", $"month-{_month}").Replace("400.00", $"{Rent}")
+    private static string Step(string words) => Guide.Single(line => line.Contains(words)).Replace("blockchain ", "");
+
+    private Task<string> FollowAsync(int exitCode, string step) => RunAsync(exitCode, Step(step)
+        .Replace("2026-05-20", $"{Day(20):O}").Replace("2026-05", $"month-{_month}").Replace("400.00", $"{Rent}")
         .Replace("1650.00", $"{Real + Rent}").Replace("1250.00", $"{Real}").Replace("http://127.0.0.1:8000", _bank));
 
     // hledger adds up the real bank's rows and the ledger's report on its own.

@@ -64,7 +64,7 @@ public sealed class NodeFaultTests : IDisposable
             (["--name", "second", "--listen", $"127.0.0.1:{node.Address.Port}"], 1,
                 ["in use by another process", "--listen"]),
             ([.. free, "--name", "third", "--tcp", $"{node.Tcp}"], 1, ["in use by another process", "--tcp"]),
-            ([.. free, "--name", "damaged"], 4, [damaged, "node.db is damaged", "Move it away"]),
+            ([.. free, "--name", "damaged"], 4, [damaged, "node.db is damaged", "Move only that file"]),
             ([.. free, "--network", "\u0001"], 2, ["--network"]),
             ([.. free, "--treads", "1"], 2, ["no such option: --treads", "--threads"]),
         ];

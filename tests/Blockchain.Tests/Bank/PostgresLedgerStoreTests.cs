@@ -18,6 +18,20 @@ public sealed class PostgresLedgerStoreTests(PostgresFixture server) : LedgerSto
     public override void Dispose() => GC.SuppressFinalize(this);
 
     [PostgresFact]
+    public async Task A_loss_keeps_characters_that_the_encoding_of_the_database_lacks()
+    {
+        server.Query("CREATE DATABASE latin ENCODING 'LATIN1' LOCALE 'C' TEMPLATE template0");
+        PostgresStandby standby = new(
+            PostgresAddress.Parse($"{server.Server};Database=latin"), "test", _ => { }, _ => { });
+        using PostgresLedgerStore store = await standby.TakeAsync(isBackup: false, default);
+        LostEntry[] lost = [new("a", "memo \"rent in € 🏠\", key März"), new("b", @"memo \u0041")];
+
+        store.Shared.Losses.Add(lost);
+
+        store.Shared.Losses.ReadOpen().Should().Equal(lost);
+    }
+
+    [PostgresFact]
     public async Task A_ledger_outlives_its_bank_and_is_free_at_once_after_a_clean_end_and_else_after_a_lease()
     {
         using (ILedgerStore closed = Open())

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using Blockchain.Bank.Admin;
 using Blockchain.Client.Csv;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
@@ -13,6 +14,33 @@ public sealed class DepositListTests
 {
     private const string Headings = "name,amount,key,memo,date\n";
     private const string List = Headings + "ann,\"1,200.00\",0017,dues,31.12.2025\nbob,5,b,,\nTotal,1205,,,\n";
+
+    [Fact]
+    public async Task A_former_members_row_is_held_only_if_it_was_deposited()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        await site.MemberAsync("bob");
+        var ann = await site.MemberAsync("ann");
+        await site.AdminAsync("deposit", "ann", "30", "--date", "2024-05-28");
+        await ann.ScriptAsync("withdraw 40");
+        await site.AdminAsync("close", "ann");
+        const string June = Headings + "ann,30,a,,2024-05-28\nbob,30,b,,2024-06-03\n";
+
+        await RefuseAsync(June, "--yes", "*line 2*closed*--strict holds it.");
+        await RefuseAsync(June + "ann,30,c,,2024-06-04\n", "--strict", "*1 error*line 4*closed.");
+        await site.RunListAsync<DepositListDto>("deposit", June, "--strict");
+
+        (await site.BalancesAsync()).Should().Be("bob 40.00, ann 0.00");
+
+        Task RefuseAsync(string list, string option, string message) => FluentActions
+            .Awaiting(() => site.RunListAsync<DepositListDto>("deposit", list, option))
+            .Should().ThrowAsync<ApiException>().WithMessage(message);
+    }
+
+    [Fact]
+    public void A_stray_word_is_named_and_not_the_options_of_the_list() => FluentActions
+        .Invoking(() => AdminCommands.Find("deposit")!.Parse("may.csv --column to=A --expect-total 1 650,00".Split()))
+        .Should().Throw<CliException>().WithMessage("*unexpected '650,00'*");
 
     [Fact]
     public async Task A_dry_run_changes_nothing_and_a_date_is_part_of_a_keyed_deposit()

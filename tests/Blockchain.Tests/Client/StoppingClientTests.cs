@@ -54,7 +54,7 @@ public sealed class StoppingClientTests : IDisposable
         }
 
         (await script.WaitAsync(SmallNetwork.Patience)).Should().Be(ExitCode.Unreachable);
-        _output.ToString().Should().Contain("A transfer may have been accepted");
+        _output.ToString().Should().Contain("The outcome is unknown");
         _client.Pending().Should().BeFalse();
     }
 

@@ -19,11 +19,13 @@ internal sealed class ModelBank
     private LedgerState _ledger = null!;
 
     public ModelBank(ReplicatedDatabase database, int capacity = RecentBlocks.DefaultCapacity) =>
-        (_database, Seen) = (database, new SeenHistory(Told.Add, capacity));
+        (_database, Seen) = (database, new SeenHistory(Told.Add, capacity) { Log = _ => Logged++ });
 
     public SeenHistory Seen { get; }
 
     public List<string> Told { get; } = [];
+
+    public int Logged { get; private set; }
 
     public bool IsActive => _store is not null && _database.Holder == _store;
 

@@ -37,6 +37,7 @@ public sealed class SeenHistoryTests
 
         _database.Now.Rows[^1].Hash.Should().Be(lost.Hashes[^1]);
         Policy.AwaitsAllAccounts.Should().BeTrue("clients may hold later blocks");
+        _first.Logged.Should().Be(1, "it may lose the ledger again before it serves");
         Reports.Should().BeEmpty();
         _first.Told.Should().SatisfyRespectively(
             told => told.Should().StartWith("has seen 5 blocks, but the database has fewer"),

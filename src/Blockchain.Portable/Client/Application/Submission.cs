@@ -8,9 +8,9 @@ internal sealed class Submission
 
     // In the other order, a transfer could settle between the two checks and appear in neither.
     public const string Unknown =
-        "The outcome is unknown: this may still be paid. If it had an idempotency key, repeat it with that key. "
-            + "Otherwise, once the client has reconnected, check 'queue' and then 'history', and repeat it only if it "
-            + "is in neither.";
+        "The outcome is unknown: the order may have been accepted, and may still be paid. If it had an idempotency "
+            + "key, repeat it with that key. Otherwise, once the client has reconnected, check 'queue' and then "
+            + "'history', and repeat it only if it is in neither.";
 
     public bool IsHandedOver { get; private set; }
 

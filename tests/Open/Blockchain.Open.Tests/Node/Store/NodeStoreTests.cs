@@ -115,7 +115,51 @@ public sealed class NodeStoreTests : IDisposable
             store.ReadChain();
             store.Find(Make(1).Hash);
         };
-        read.Should().Throw<IntegrityException>().WithMessage($"*{_folder.Path}*node.db is damaged*Move it away*");
+        read.Should().Throw<IntegrityException>().WithMessage($"*{_folder.Path}*node.db is damaged*Move only*");
+    }
+
+    [FileSwapTheory]
+    [InlineData("node.db", true)]
+    [InlineData("node.db", false)]
+    [InlineData("node.db-wal", true)]
+    [InlineData("node.db-wal", false)]
+    public void A_replaced_file_stops_the_store_and_loses_nothing_confirmed(string name, bool commits)
+    {
+        using (NodeStore store = Open())
+        {
+            store.Commit([new StoreChange.PutBlock(Make(1), 1, false)]);
+            FileSwap.Apply(_folder.File(name));
+            Action use = commits ? () => store.Commit([new StoreChange.PutBlock(Make(2), 2, false)]) : store.Close;
+            use.Should().Throw<StoreFaultException>().WithMessage("*replaced*restart the node*");
+        }
+
+        File.Exists(_folder.File(NodeStore.SealName)).Should().BeFalse();
+        using NodeStore next = Open();
+        next.Find(Make(1).Hash).Should().NotBeNull();
+    }
+
+    [FileSwapTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_log_of_a_killed_node_is_kept_when_its_database_is_moved_or_emptied(bool empties)
+    {
+        byte[] log;
+        using (NodeStore store = Open())
+        {
+            log = File.ReadAllBytes(_folder.File("node.db-wal"));
+        }
+
+        File.WriteAllBytes(_folder.File("node.db-wal"), log);
+        File.Move(_folder.File("node.db"), _folder.File("aside"));
+        if (empties)
+        {
+            File.WriteAllBytes(_folder.File("node.db"), []);
+            StoppedNode.Open(_folder.Path).Dispose();
+        }
+
+        Open().Close();
+
+        File.ReadAllBytes(Directory.GetFiles(_folder.Path, "node.db-wal.2*").Single()).Should().Equal(log);
     }
 
     [Fact]
@@ -125,7 +169,7 @@ public sealed class NodeStoreTests : IDisposable
 
         Action open = () => Open();
 
-        open.Should().Throw<IntegrityException>().WithMessage($"*{_folder.Path}*node.db is damaged*Move it away*");
+        open.Should().Throw<IntegrityException>().WithMessage($"*{_folder.Path}*node.db is damaged*Move only*");
     }
 
     [Fact]

@@ -1,0 +1,199 @@
+using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
+using Microsoft.Data.Sqlite;
+
+namespace Blockchain.IntegrationTests.Cli;
+
+/// <summary>The operator follows the advice about a bank's files to the letter. Each test starts with a deposit of
+/// 500.00 that is in no backup, and that no client has seen.</summary>
+public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
+{
+    private readonly TempFolder _data = new();
+    private readonly string _url = $"http://127.0.0.1:{Ports.Free()}";
+    private ProcessRunner _bank = null!;
+
+    private string Bank => $"bank --listen {new Uri(_url).Authority}";
+
+    private string Balance => $"client --name alice --bank {_url} -c balance";
+
+    public async Task InitializeAsync()
+    {
+        await StartAsync();
+        await RunAsync(Balance);
+        await RunAsync("backup monday");
+        await RunAsync("admin deposit alice 500");
+    }
+
+    public async Task DisposeAsync() => await _bank.DisposeAsync();
+
+    public void Dispose() => _data.Dispose();
+
+    [FileSwapTheory]
+    [InlineData("ledger.db")]
+    [InlineData("ledger.db-wal")]
+    public async Task A_deposit_into_a_replaced_file_is_unknown_and_ends_up_booked_once(string name)
+    {
+        FileSwap.Apply(_data.Sub("bank", name));
+
+        // A checkpoint may have stopped the bank first.
+        string said = await RunAsync("admin deposit alice 100", exit: 3);
+        said.Should().MatchRegex("outcome is unknown.*--dry-run|Nothing was sent");
+        (await _bank.WaitForExitAsync()).ToString().Should().Match("exit 1*replaced*--restored*");
+        await RestartAsync(isRestored: true);
+        if ((await RunAsync("admin deposit alice 100 --dry-run")).Contains("has no deposit of 100.00"))
+        {
+            await RunAsync("admin deposit alice 100");
+        }
+
+        (await RunAsync(Balance)).Should().Contain("610.00");
+    }
+
+    [FileSwapTheory]
+    [InlineData("copy monday bank", false)]
+    [InlineData("copy monday bank", true)]
+    [InlineData("restore monday", false)]
+    [InlineData("restore monday", true)]
+    public async Task A_ledger_that_is_in_the_way_is_stopped_and_kept_whole(string command, bool isKilled)
+    {
+        (await RunAsync(command, exit: 1)).Should().Contain("Stop it first").And.NotContain("aside");
+        await StopAsync(isKilled);
+
+        (await RunAsync(command, exit: 1)).Should().Contain("move the whole folder");
+        Directory.Move(_data.Sub("bank"), _data.Sub("aside"));
+        await RunAsync(command);
+        File.Copy(_data.Sub("aside", "bank.key"), _data.Sub("bank", "bank.key"), overwrite: true);
+
+        (await RestartAsync(isRestored: true)).Should().Contain(" 10.00");
+        await RunAsync("reconcile ./aside 510");
+    }
+
+    [FileSwapTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_lost_database_is_put_back_or_restored_without_a_fork(bool isKilled)
+    {
+        await StopAsync(isKilled);
+        File.Move(_data.Sub("bank", "ledger.db"), _data.Sub("moved"));
+        (await RunAsync(Bank, exit: 1)).Should().Contain("put it back");
+        if (isKilled)
+        {
+            await RunAsync("copy monday bank", exit: 1);
+        }
+
+        File.Move(_data.Sub("moved"), _data.Sub("bank", "ledger.db"));
+        (await RestartAsync()).Should().Contain("510.00");
+        await StopAsync(isKilled);
+
+        File.Delete(_data.Sub("bank", "ledger.db"));
+        (await RunAsync(Bank, exit: 1)).Should().Match("*move the whole folder*complete copy*--restored*");
+        Directory.Move(_data.Sub("bank"), _data.Sub("aside"));
+        Directory.Move(_data.Sub("monday"), _data.Sub("bank"));
+        (await RestartAsync(isRestored: true)).Should().Contain("510.00");
+    }
+
+    [UnixFact]
+    public async Task A_vacuumed_ledger_is_kept()
+    {
+        await StopAsync(isKilled: false);
+        Execute("VACUUM");
+
+        (await RunAsync(Bank, exit: 4)).Should().Match("*Every block in it verifies*only*ledger.seal*--restored*");
+        File.Move(_data.Sub("bank", "ledger.seal"), _data.Sub("aside"));
+
+        (await RestartAsync(isRestored: true)).Should().Contain("510.00");
+    }
+
+    [FileSwapTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_damaged_ledger_is_restored_and_the_loss_is_announced(bool isKilled)
+    {
+        await StopAsync(isKilled);
+        Execute("UPDATE accounts SET balance = 1");
+
+        (await RunAsync(Bank, exit: 4)).Should().Match("*move the whole folder*restore'*deposits may be lost*");
+        Directory.Move(_data.Sub("bank"), _data.Sub("aside"));
+        await RunAsync("restore monday");
+
+        (await RestartAsync()).Should().Contain(" 10.00");
+    }
+
+    [FileSwapTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_damaged_key_costs_no_block(bool isKilled)
+    {
+        await StopAsync(isKilled);
+        File.WriteAllText(_data.Sub("bank", "bank.key"), "damaged");
+
+        (await RunAsync(Bank, exit: 1)).Should().Contain("Move only that file aside, and copy bank.key from");
+        File.Move(_data.Sub("bank", "bank.key"), _data.Sub("aside"));
+        (await RunAsync(Bank, exit: 1)).Should().Contain("Copy only bank.key from");
+        File.Copy(_data.Sub("monday", "bank.key"), _data.Sub("bank", "bank.key"));
+
+        (await RestartAsync()).Should().Contain("510.00");
+    }
+
+    [UnixFact]
+    public async Task Reconcile_names_the_fork_that_a_copy_without_the_restored_option_causes()
+    {
+        await RunAsync(Balance);
+        (await RunAsync("reconcile alice 510")).Should().NotContain("fork");
+        await StopAsync(isKilled: false);
+        Directory.Delete(_data.Sub("bank"), recursive: true);
+        Directory.Move(_data.Sub("monday"), _data.Sub("bank"));
+        await StartAsync();
+        await RunAsync("admin deposit alice 1");
+        await RunAsync(Balance, exit: 4);
+
+        (await RunAsync("reconcile alice 510")).Should().Match("*has forked*Equal*");
+        await Conditions.UntilAsync(
+            async () => (await RunAsync($"reconcile {_url} 11 --json")).Contains("has forked"), "the bank is in ALARM",
+            ProcessRunner.Patience);
+        await StopAsync(isKilled: false);
+        (await RunAsync("reconcile bank 11")).Should().Contain("has forked");
+    }
+
+    private void Execute(string sql)
+    {
+        using SqliteConnection database = new($"Data Source={_data.Sub("bank", "ledger.db")};Pooling=false");
+        database.Open();
+        using SqliteCommand command = new(sql, database);
+        command.ExecuteNonQuery();
+    }
+
+    private async Task StartAsync(string options = "")
+    {
+        _bank = ProcessRunner.Start(_data, (Bank + options).Split(' '));
+        await _bank.WaitForOutputAsync(_url);
+    }
+
+    private async Task StopAsync(bool isKilled)
+    {
+        if (isKilled)
+        {
+            _bank.Kill();
+        }
+        else
+        {
+            _bank.Signal(UnixSignal.Terminate);
+        }
+
+        await _bank.WaitForExitAsync();
+    }
+
+    /// <returns>The balance that alice then sees.</returns>
+    private async Task<string> RestartAsync(bool isRestored = false)
+    {
+        await _bank.DisposeAsync();
+        await StartAsync(isRestored ? " --restored" : "");
+        return await RunAsync(Balance);
+    }
+
+    private async Task<string> RunAsync(string line, int exit = 0)
+    {
+        RunResult result = await ProcessRunner.RunAsync(_data, line.Split(' '));
+        result.ExitCode.Should().Be(exit, "{0}: {1}", line, result);
+        return result.Output + result.Errors;
+    }
+}
