@@ -39,7 +39,8 @@ internal sealed record DepositCheck
         string conflict = use.IsRetry
             ? $"{order.Key} is already deposited in block {index}; only the date differs: "
                 + $"{(date is null ? "none" : $"{date:O}")} was recorded. Do not repeat the same deposit. "
-                + "A different one needs a new key, and another download from the bank a new prefix with --strict."
+                + "A different one needs a new key, and another download from the bank a new prefix with --strict. "
+                + "First remove its rows that were booked with another date or none, or they may be deposited twice."
             : KeyUse.Of(transfer with { Memo = first.Memo }, ledger).IsRetry
                 ? $"{order.Key} is already deposited in block {index}, with the memo \"{first.Memo}\". Use a new key "
                     + "only for a second deposit."
