@@ -141,6 +141,38 @@ public sealed class GroupAccountTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task A_list_whose_answer_was_lost_is_paid_once_under_the_same_name()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit page = await Visit.AsAsync(browser, club, "club");
+        await page.GoAsync("Lists", "Lists");
+        await CheckAsAsync("may");
+        await page.Page.RouteAsync("**/page/lists?*reviewed=*", async route =>
+        {
+            await route.FetchAsync();
+            await route.AbortAsync();
+        });
+        await page.PressAsync("Collect 3.00");
+        await page.SeeAsync("any name that you gave the list");
+
+        await page.Page.ReloadAsync();
+        await CheckAsAsync("dues");
+        await page.SeeAsync("1 row: 1 ready.");
+        await page.Page.ReloadAsync();
+        await CheckAsAsync("may");
+
+        await page.SeeAsync("1 row: 1 paid earlier.");
+        (await club.MemosOfAsync("club")).Should().Equal("Dues");
+
+        async Task CheckAsAsync(string name)
+        {
+            await CheckListAsync(page, "from,amount,memo\nmaria,3,Dues\n");
+            await page.TypeAsync("Name of this list", name);
+            await page.PressAsync("Check the list");
+        }
+    }
+
+    [BrowserFact]
     public async Task An_unreachable_or_moved_bank_and_an_alarm_say_what_to_do()
     {
         await using Club club = await Club.StartAsync();

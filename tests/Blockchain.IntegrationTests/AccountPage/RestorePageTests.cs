@@ -32,6 +32,7 @@ public sealed class RestorePageTests(Chromium browser)
         await RejoinAsync(club, maria);
 
         await maria.SeeAsync("Held for review");
+        await maria.SeeAsync("Cancel it, and enter it again");
         await maria.CheckAsync("held");
         await maria.PressAsync("Cancel");
         await maria.SeeAsync("It was canceled.");

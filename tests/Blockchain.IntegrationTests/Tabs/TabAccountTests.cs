@@ -112,6 +112,14 @@ public sealed class TabAccountTests(Chromium browser)
         await maria.SeeAsync("The new ledger will not take it");
         (await maria.Page.InnerTextAsync("body")).Should()
             .NotContainAny("until the bank is back", "do not pay them another way", "goes through by itself");
+
+        await maria.OpenAsync(
+            (await File.ReadAllTextAsync(bank.Office.Sub("bank", "invitations", "browser", "maria.txt"))).Trim());
+        await maria.Page.GetByLabel("My treasurer has confirmed").CheckAsync();
+        await maria.PressAsync("Accept and claim it");
+        await maria.OnAsync("Your account is ready");
+        await maria.PayAliceAsync("late");
+        (await bank.MemosAsync()).Should().Equal("late");
     }
 
     [TabFact]

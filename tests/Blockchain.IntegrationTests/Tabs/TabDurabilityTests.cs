@@ -160,6 +160,21 @@ public sealed class TabDurabilityTests(Chromium browser) : IAsyncLifetime
     }
 
     [TabFact]
+    public async Task A_client_that_fails_with_a_pending_payment_warns_that_it_may_still_be_made()
+    {
+        await _bob.JoinAsync(_bank, "bob");
+        await using ProcessRunner alice = await PayAndStayPendingAsync();
+
+        await _bob.Page.Workers.Single().EvaluateAsync<object>("() => reportError(new Error('out of memory'))");
+        await _bob.OnAsync("The client could not run");
+        await _bob.SeeAsync("may still go through");
+
+        await alice.SendLineAsync("delay off");
+        await _bob.PressAsync("Try again");
+        await ExpectPaidOnceAsync();
+    }
+
+    [TabFact]
     public async Task When_storage_is_cleared_the_key_can_still_be_saved_and_restored()
     {
         await _bob.JoinAsync(_bank, "bob");

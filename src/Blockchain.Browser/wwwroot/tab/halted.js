@@ -3,8 +3,8 @@ import { h } from "../dom.js";
 import { backupSection } from "../member/backup.js";
 import { action, actions, hint, note, page } from "../member/parts.js";
 
-const RETRY = "A payment that you have confirmed may still go through. Enter it again only if it is neither pending nor "
-    + "in your history once your account is up to date.";
+const RETRY = "A payment that you have confirmed may still go through. Enter it again only if it is neither pending "
+    + "nor in your history once your account is up to date.";
 
 /** @type {Record<string, [title: string, text: string, button: string]>} */
 const REASONS = {
@@ -16,7 +16,8 @@ const REASONS = {
         + `before you leave, and restore it if your account is gone. ${RETRY}`, "Start again"],
     download: ["The download did not finish", "Try again in a moment.", "Try again"],
     failed: ["The client could not run", "This page needs a current browser with WebAssembly, and free memory. Close "
-        + "other tabs and apps. An iPhone or iPad needs iOS 16.4 or later, with Lockdown Mode off.", "Try again"],
+        + `other tabs and apps. An iPhone or iPad needs iOS 16.4 or later, with Lockdown Mode off. ${RETRY}`,
+    "Try again"],
 };
 
 /** @param {import("./worker.js").Halt} halt @param {(name: string) => void} onSaved

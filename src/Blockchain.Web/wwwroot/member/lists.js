@@ -11,7 +11,8 @@ import { amount, named, quoted, reason, sentence } from "./words.js";
 const MAX_BYTES = 16 << 20;
 const MAX_ROWS_SHOWN = 500;
 const RECORDING = "Each row is tried once, so one that can be paid by now is collected.";
-const REPEAT = "Check the same file again to see where it stands. No row is ever paid twice.";
+const REPEAT = "Check the same file again to see where it stands. Keep the same columns and any name that you gave the "
+    + "list, so that no row is paid twice.";
 
 /** @type {Record<string, string>} */
 const STATUSES = {
