@@ -25,8 +25,13 @@ public sealed class AccountChoiceTests
         using TempFolder otherMachine = new();
         await using PseudoTerminal other = PseudoTerminal.Start(otherMachine, "xterm", "client", "--bank", invitation);
         await other.Screen.UntilRowAsync("Name your account:");
+        await other.TypeAsync("ann\r");
+        await other.Screen.UntilRowAsync("ann is taken");
         await other.TypeAsync("q\r");
         (await other.WaitForExitAsync()).Should().Be(1);
+        await InProcess.RunAsync(data, "backup", data.Sub("key"), "--name", "ann");
+        await InProcess.RunAsync(otherMachine, "restore", data.Sub("key"), "--name", "ann");
+        await RunAsync(otherMachine, invitation, "ann (account 1)", ("Continue as ann? [Y/n]", ""));
         (await bank.Service.ReadAsync(process => process.Ledger.Accounts.Count, default)).Should().Be(2);
     }
 

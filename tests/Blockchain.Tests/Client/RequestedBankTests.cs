@@ -44,7 +44,7 @@ public sealed class RequestedBankTests
     }
 
     /// <summary>Every timeout has passed by the second look at the clock.</summary>
-    private sealed class ExpiredTime : TimeProvider
+    internal sealed class ExpiredTime : TimeProvider
     {
         private long _hours;
 

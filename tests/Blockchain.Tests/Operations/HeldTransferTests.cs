@@ -29,6 +29,7 @@ public sealed class HeldTransferTests
         TransferId id = alice.Session.Unfinished.Single().Id;
         (await site.HttpAsync(alice, $"DELETE /transfers/{id}")).Should().Match("200*CANCELLED*");
         (await site.HttpAsync(alice, "POST /transfers", Retry)).Should().Match("200*SUCCESS*");
+        (await site.BalancesAsync()).Should().Be("alice 9.00, dave 11.00");
         await Site.QuitAsync(alice);
         (await site.ClientAsync("alice")).Session.Unfinished.Should().BeEmpty();
     }
@@ -76,7 +77,10 @@ public sealed class HeldTransferTests
 
         (await alice.ScriptAsync("balance")).Should().Contain("not paid").And.NotContain("SUCCESS");
         await Site.QuitAsync(alice);
-        (await site.HttpAsync(await site.MemberAsync("alice"), $"GET /transfers/{id}")).Should().Match("404*not paid*");
+        alice = await site.MemberAsync("alice");
+        (await site.HttpAsync(alice, $"GET /transfers/{id}")).Should().Match("404*not paid*Try again*");
+        await alice.ScriptAsync("t bob 1");
+        (await site.BalancesAsync()).Should().Be("bob 10.99, alice 9.01");
     }
 
     private static Transfer Make(uint id, int to) => new(new TransferId(id), 2, to, new Money(1_00), "", 0);

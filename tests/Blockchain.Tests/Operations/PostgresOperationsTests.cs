@@ -2,6 +2,7 @@ using Blockchain.Bank.Postgres;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Host;
+using Blockchain.Host.Files;
 using Blockchain.Tests.Bank;
 
 namespace Blockchain.Tests.Operations;
@@ -35,6 +36,28 @@ public sealed class PostgresOperationsTests(PostgresFixture server)
         await site.MemberAsync("alice");
 
         (await site.BalancesAsync()).Should().Be("bob 13.00, alice 7.00");
+    }
+
+    [PostgresFact]
+    public async Task A_lost_database_is_restored_beside_the_folder_of_the_bank_that_refused_an_empty_one()
+    {
+        await using Site site = await Site.StartAsync(store: server.NewLedger());
+        await Site.QuitAsync(await site.MemberAsync("bob"));
+        await site.BackupAsync();
+        await site.AdminAsync("deposit", "bob", "5");
+        Blockchain.Client.ClientHost bob = await site.MemberAsync("bob");
+        await Site.CheckpointedAsync(bob);
+        await Site.QuitAsync(bob);
+        await site.StopBankAsync();
+        site.Store = PostgresAddress.Parse(server.NewLedger());
+        (await Assert.ThrowsAsync<StoreFaultException>(() => site.StartBankAsync()))
+            .Message.Should().Contain("'blockchain restore' with --store");
+
+        await site.RestoreAsync();
+        await site.StartBankAsync();
+        await site.MemberAsync("bob");
+
+        (await site.BalancesAsync()).Should().Be("bob 15.00");
     }
 
     [PostgresFact]

@@ -179,15 +179,26 @@ public sealed class Format1Tests : IDisposable
         seen.Should().BeEquivalentTo([(14L, 1L), (15L, 3L)]);
     }
 
-    [Fact]
-    public void The_mark_of_a_killed_bank_reveals_lost_commits()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_mark_of_a_killed_bank_reveals_lost_commits(bool isLogLost)
     {
         Release.First.Unpack("killed.tar.gz", _data.Path);
         LedgerFolder folder = new(_data.File("bank"));
-        File.WriteAllBytes(folder.Log, File.ReadAllBytes(folder.Log)[..50_000]);
+        byte[] log = File.ReadAllBytes(folder.Log);
+        File.WriteAllBytes(folder.Log, log[..50_000]);
 
         folder.Invoking(it => SqliteLedgerStore.Open(it)).Should().Throw<IntegrityException>()
-            .WithMessage("*ledger.mark records 14 durable blocks*");
+            .WithMessage("*ledger.mark records 14 durable blocks*Put back ledger.db-wal*--restored*");
+
+        if (!isLogLost)
+        {
+            File.WriteAllBytes(folder.Log, log);
+        }
+
+        using SqliteLedgerStore store = SqliteLedgerStore.Open(folder, mayBegin: false, isBackup: isLogLost);
+        (LedgerReplay.Run(store).Count < 14, store.MayBeBackup).Should().Be((isLogLost, isLogLost));
     }
 
     private static Block.View NextView(LedgerState state, byte format) =>
