@@ -95,7 +95,9 @@ public static class BankServices
         LedgerFolder folder = provider.GetRequiredService<LedgerFolder>();
         BankOptions options = OptionsOf(provider);
         folder.EnsureNoInterruptedRestore();
-        return SqliteLedgerStore.Open(folder, options.NewLedger || !File.Exists(folder.Key), options.Restored);
+        return SqliteLedgerStore.Open(
+            folder, options.NewLedger || !File.Exists(folder.Key), options.Restored,
+            provider.GetRequiredService<BankReplay>().Ledger);
     }
 
     private static BankStart Start(IServiceProvider provider)

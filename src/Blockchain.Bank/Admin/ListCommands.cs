@@ -95,9 +95,20 @@ internal static class ListCommands
         return [.. table.Lines(), .. Summary(list.Total, list.Rows.ToLookup(row => row.Status, row => row.Amount))];
     }
 
-    private static Task<ImportDto> ImportAsync(IBankControl bank, ImportBody body, CancellationToken cancel) =>
-        ListRequest.SendAsync(
-            body.Options is not null, () => bank.ImportAsync(body, cancel), OrderOutcome.RepeatImport, cancel);
+    private static async Task<ImportDto> ImportAsync(IBankControl bank, ImportBody body, CancellationToken cancel)
+    {
+        try
+        {
+            return await ListRequest.SendAsync(
+                body.Options is not null, () => bank.ImportAsync(body, cancel),
+                body.DryRun ? null : OrderOutcome.RepeatImport, cancel);
+        }
+        catch (CliException error) when (error.InnerException is ApiException { Status: >= 500 })
+        {
+            // Unlike that of a deposit, the dry run of an import has this exit code too.
+            throw new CliException(ExitCode.Unreachable, error.Message, error);
+        }
+    }
 
     private static IEnumerable<string> Summary(string total, ILookup<string, string> amountsByStatus)
     {

@@ -13,8 +13,8 @@ internal static class OrderOutcome
 
     // A history lacks a deposit that is waiting for the disk, whereas a dry run waits for it.
     public const string CheckUnkeyed =
-        "Do not repeat it yet, not even with --key. Run it with --dry-run until the bank answers: that shows when "
-            + "this amount was last deposited.";
+        "Do not repeat it yet, not even with --key. Run it with --dry-run, and without any --expect-total, until the "
+            + "bank answers: its note says when this amount was last deposited.";
 
     /// <param name="advice">What is safe if the outcome is unknown; null for a request that books nothing.</param>
     public static async Task<T> SendAsync<T>(Func<Task<T>> send, string? advice, CancellationToken cancel)

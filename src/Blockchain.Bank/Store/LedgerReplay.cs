@@ -46,9 +46,15 @@ public sealed class LedgerReplay(Action<long, Block>? visit = null)
     public LedgerState Complete(ILedgerStore store)
     {
         Follow(store.Read);
-        CheckAccounts(_audit, store.ReadAccounts());
-        ThrowIfBad(_audit.Finish(store.Checkpoint).Fault);
+        Compare(store.ReadAccounts(), store.Checkpoint);
         return _audit.Ledger;
+    }
+
+    /// <summary>The same before the store is opened. <see cref="Complete"/> then has no block left to replay.</summary>
+    internal void Verify(ILedgerReader ledger)
+    {
+        Follow(ledger.Read);
+        Compare(ledger.ReadAccounts(), ledger.ReadCheckpoint());
     }
 
     /// <summary>All blocks as they are stored, a page in memory at a time.</summary>
@@ -83,6 +89,12 @@ public sealed class LedgerReplay(Action<long, Block>? visit = null)
                 audit.Ledger.Count - 1, AuditFaultKind.WrongCopy,
                 $"{stored.Count} accounts are stored and the blocks open {opened}");
         }
+    }
+
+    private void Compare(IReadOnlyList<StoredAccount> accounts, Checkpoint? checkpoint)
+    {
+        CheckAccounts(_audit, accounts);
+        ThrowIfBad(_audit.Finish(checkpoint).Fault);
     }
 
     private static void ThrowIfBad(AuditFault? fault)

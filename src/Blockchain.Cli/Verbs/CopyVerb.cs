@@ -105,6 +105,6 @@ public static class CopyVerb
                     + $"invitation afterward. If the source may be older, {StorageAdvice.StartRestored}.");
         }
 
-        return SqliteLedgerStore.Open(folder, mayBegin: isTarget);
+        return SqliteLedgerStore.Open(folder, mayBegin: isTarget, isBackup: false, new LedgerReplay());
     }
 }

@@ -50,7 +50,7 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
             return problem;
         }
 
-        await ReportEarlierAsync(cancellation);
+        await _runner.BeforeAsync(command, ReportEarlierAsync(cancellation));
         return await _runner.RunAsync(command, cancellation);
     }
 

@@ -130,6 +130,7 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
     private async Task<Reply> RunAsync(
         CommandRequest request, ChannelWriter<string> notices, CancellationToken cancellation)
     {
+        string? outcome = null;
         try
         {
             if (CommandParser.Parse(request.Source) is not [{ Command: { } command }])
@@ -140,14 +141,14 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
 
             command = command is Command.Pay pay ? pay with { Content = request.File ?? [] } : command;
             command = command with { Attendance = request.Attendance, IsScripted = request.IsScripted };
-            CommandRunner runner = new(app, notice => notices.TryWrite(notice));
+            CommandRunner runner = new(app, line => notices.TryWrite(line)) { OutcomeNotice = line => outcome = line };
             return await runner.WaitForMembershipAsync(command, cancellation)
                 ?? await runner.RunAsync(command, cancellation);
         }
         catch (OperationCanceledException)
         {
-            // The runner has sent a notice with the outcome.
-            return StopReason.Find(app.Session) ?? RemoteTarget.Interrupted;
+            Reply stopped = StopReason.Find(app.Session) ?? RemoteTarget.Interrupted;
+            return outcome is null ? stopped : Replies.WithOutcome(stopped, outcome);
         }
         finally
         {

@@ -79,7 +79,7 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         }
 
         Reply Failed(Reply error) =>
-            command.Requirement.Submits ? Replies.WithOutcome(error, handler.HasSentBody) : error;
+            command.Requirement.Submits ? Replies.WithOutcome(error, Submission.Describe(handler.HasSentBody)) : error;
     }
 
     public void Printed(Reply reply) => Answered++;

@@ -16,7 +16,7 @@ internal sealed record Advice(string Code, string Text)
         new("copy-key-again", "Paste the whole line that 'client recover' printed.");
 
     public static readonly Advice RecoverAgain =
-        new("recover-again", "Run 'client recover' again in an empty folder to make another.");
+        new("recover-again", "Run 'client recover' again with --bank and an empty --data folder to make another.");
 
     public static Advice StartClient(string name) => new(
         "start-client",

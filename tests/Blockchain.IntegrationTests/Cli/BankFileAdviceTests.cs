@@ -74,7 +74,7 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
     {
         await StopAsync(isKilled);
         File.Move(_data.Sub("bank", "ledger.db"), _data.Sub("moved"));
-        (await RunAsync(Bank, exit: 1)).Should().Contain("put it back");
+        (await RunAsync(Bank, exit: 1)).Should().Match("*migrated*--store*put it back*");
         if (isKilled)
         {
             await RunAsync("copy monday bank", exit: 1);

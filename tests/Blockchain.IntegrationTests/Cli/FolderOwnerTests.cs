@@ -51,7 +51,10 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
         (await ProcessRunner.RunAsync(_data, "restore", _data.Sub("linked", "backup"))).Errors.Should().Contain(backup);
         Directory.Exists(_data.Sub("bank")).Should().BeFalse("a restore is refused before it writes");
         await ServiceUser.ShellAsync(_data, "ln -s monday backups/latest");
-        await RunAsync("restore", _data.Sub("backups", "latest"));
+        await ServiceUser.ShellAsync(_data, "chown 0 backups/monday/bank.key");
+        (await ProcessRunner.RunAsync(_data, "restore", "backups/latest")).Errors.Should().Contain("is a link");
+        await ServiceUser.ShellAsync(_data, $"chown {Owner} backups/monday/bank.key");
+        await RunAsync("restore", "backups/latest");
         Directory.Delete(_data.Sub("bank"), recursive: true);
         await RunAsync("restore", backup);
         await RunAsync("restore", _outside.Sub("alice"), "--name", "alice");

@@ -126,6 +126,19 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
         (await _site.BalancesAsync()).Should().Be("alice 6.00, bob 14.00");
     }
 
+    [FileSwapTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_client_does_not_stop_quietly_when_its_pending_transfers_may_be_gone(bool deletes)
+    {
+        await _site.StopBankAsync();
+        await _alice.Session.SubmitAsync(2, new Money(1_00), "", "");
+
+        FileSwap.Apply(ClientFolder.IntentsPath(Folder), deletes);
+
+        await _alice.Awaiting(each => each.LeaveAsync()).Should().ThrowAsync<Exception>().WithMessage("*replaced*");
+    }
+
     [Fact]
     public async Task An_interrupted_transfer_is_in_the_queue_and_then_in_the_history()
     {

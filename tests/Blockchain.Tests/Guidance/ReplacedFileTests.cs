@@ -1,3 +1,4 @@
+using Blockchain.Bank;
 using Blockchain.Bank.Store;
 using Blockchain.Client.Files;
 using Blockchain.Core.Ledger;
@@ -83,6 +84,25 @@ public sealed class ReplacedFileTests : IDisposable
         FileSwap.Apply(real.Log);
 
         store.Invoking(each => Append(each, 1)).Should().Throw<StoreFaultException>().WithMessage(Replaced);
+    }
+
+    [Fact]
+    public void A_log_is_not_merged_into_an_older_copy_of_its_database()
+    {
+        using (SqliteLedgerStore killed = SqliteLedgerStore.Open(Bank))
+        {
+            File.Copy(Bank.Database, _folder.File("older"));
+            Append(killed, _sample.Blocks.Count);
+            killed.Query("PRAGMA wal_checkpoint(TRUNCATE)");
+            killed.Append(new LedgerBatch(killed.Count, [], [], _sample.CheckpointAt(7)));
+        }
+
+        File.Move(_folder.File("older"), Bank.Database, overwrite: true);
+        Dictionary<string, string> before = FileSwap.Contents(Bank.Path);
+
+        Assert.Throws<IntegrityException>(() => BankHost.Build(new() { DataDirectory = _folder.Path }));
+
+        FileSwap.Contents(Bank.Path).Should().Equal(before);
     }
 
     [Theory]

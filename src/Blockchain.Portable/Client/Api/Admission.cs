@@ -1,4 +1,5 @@
 using Blockchain.Client.Application;
+using Blockchain.Commands;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Client.Api;
@@ -22,10 +23,17 @@ internal static class Admission
                 await app.RunAsync(requirement, caller, run, static rejection => rejection.ToProblem());
             return Mark(response, copy);
         }
-        catch (Exception error) when (!request.Aborted.IsCancellationRequested
-            && (submission.IsHandedOver || (requirement.Submits && error is OperationCanceledException)))
+        catch (OperationCanceledException) when (requirement.Submits && !request.Aborted.IsCancellationRequested)
         {
-            return ApiResponse.Unavailable($"{error.Message.TrimEnd('.')}. {submission.Outcome}");
+            return ApiResponse.Unavailable($"the client has stopped, or the request timed out. {submission.Outcome}");
+        }
+        catch (Exception error) when (submission.IsHandedOver && !request.Aborted.IsCancellationRequested)
+        {
+            // No host may turn this into a refusal.
+            string detail = $"{submission.Outcome} The cause: {Failures.Explain(error).Line}";
+            return error is TimeoutException or HttpRequestException
+                ? ApiResponse.Unavailable(detail)
+                : ApiResponse.Problem(500, "defect", "Internal error", detail);
         }
     }
 

@@ -101,9 +101,8 @@ internal static class BackupFolder
         ExitCode.Failed,
         $"{file} exists, and restore never overwrites data. Choose another folder with --data, or make room. {advice}");
 
-    private static byte[] ReadSecret(string source, string target) => FolderOwner.Guards(target)
-        ? FolderOwner.ReadToCopy(FolderOwner.Resolve(source))
-        : File.ReadAllBytes(source);
+    private static byte[] ReadSecret(string source, string target) =>
+        FolderOwner.Guards(target) ? FolderOwner.ReadToCopy(source, target) : File.ReadAllBytes(source);
 
     private static void Restrict(string path, UnixFileMode mode)
     {

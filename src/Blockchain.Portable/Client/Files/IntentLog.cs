@@ -145,6 +145,15 @@ public sealed class IntentLog : IDisposable
         }
     }
 
+    /// <exception cref="StoreFaultException">Transfers are pending, and the next start may not find them.</exception>
+    internal void EnsurePendingAreKept()
+    {
+        if (_open.Count > 0)
+        {
+            _guard.Check();
+        }
+    }
+
     /// <summary>Closes the file, without the zeros behind its end. May be called again.</summary>
     public void Dispose()
     {

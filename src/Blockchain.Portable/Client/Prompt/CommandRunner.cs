@@ -41,6 +41,9 @@ public sealed class CommandRunner
         _state = new StateCommands(app.Session, app.Queries, _isAtPrompt);
     }
 
+    /// <summary>Receives the outcome of an order that has thrown, for a caller that adds it to its own reply.</summary>
+    internal Action<string>? OutcomeNotice { get; init; }
+
     /// <summary>Carries out one command and waits for its outcome.</summary>
     /// <exception cref="OperationCanceledException">The caller, or the client, has stopped.</exception>
     public Task<Reply> RunAsync(Command command, CancellationToken cancellationToken) =>
@@ -67,7 +70,7 @@ public sealed class CommandRunner
                     throw;
                 }
 
-                return command.Requirement.Submits ? Replies.WithOutcome(reply, submission.IsHandedOver) : reply;
+                return command.Requirement.Submits ? Replies.WithOutcome(reply, submission.Outcome) : reply;
             }
         });
 
@@ -81,7 +84,7 @@ public sealed class CommandRunner
         }
         catch when (command is { Requirement.Submits: true })
         {
-            _notice?.Invoke(submission.Outcome);
+            (OutcomeNotice ?? _notice)?.Invoke(submission.Outcome);
             throw;
         }
     }
@@ -126,12 +129,16 @@ public sealed class CommandRunner
 
     /// <inheritdoc cref="BankWait.ReadyAtPromptAsync"/>
     internal Task RefreshAsync(Command? command, CancellationToken cancellationToken) =>
-        ReportOutcomeAsync(command, async _ =>
-        {
-            await _app.Wait(_notice).ReadyAtPromptAsync(command?.Requirement ?? Requirement.Nothing, cancellationToken)
-                .WaitAsync(cancellationToken);
-            return true;
-        });
+        BeforeAsync(command, _app.Wait(_notice)
+            .ReadyAtPromptAsync(command?.Requirement ?? Requirement.Nothing, cancellationToken)
+            .WaitAsync(cancellationToken));
+
+    /// <summary>Awaits a step that comes before a command. If that fails, an order has sent nothing.</summary>
+    internal Task BeforeAsync(Command? command, Task step) => ReportOutcomeAsync(command, async _ =>
+    {
+        await step;
+        return true;
+    });
 
     /// <summary>Hands a transfer to the client, which keeps it whatever happens from then on.</summary>
     /// <returns>The transfer under way, or the reply that refuses it or says that it was made before.</returns>

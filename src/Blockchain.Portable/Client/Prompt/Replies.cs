@@ -77,9 +77,9 @@ public static class Replies
         Reply.Error(exit, kind, string.Join('\n', lines)) with { Lines = lines };
 
     /// <summary>Adds to the error of an order whether it may still be paid.</summary>
-    internal static Reply WithOutcome(Reply error, bool isHandedOver)
+    internal static Reply WithOutcome(Reply error, string outcome)
     {
-        string text = $"{error.Lines[0].TrimEnd('.')}. {Submission.Describe(isHandedOver)}";
+        string text = $"{error.Lines[0].TrimEnd('.')}. {outcome}";
         return error with { Lines = [text], Json = (ProblemDto)error.Json with { Detail = text } };
     }
 

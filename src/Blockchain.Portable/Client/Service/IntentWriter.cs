@@ -66,6 +66,8 @@ internal sealed class IntentWriter(ClientFolder folder, Inbox inbox, IFolderStor
                     .ConfigureAwait(false);
             }
         }
+
+        folder.Intents.EnsurePendingAreKept();
     }
 
     /// <returns>The number of the intent; 0 when the note needs no flush.</returns>

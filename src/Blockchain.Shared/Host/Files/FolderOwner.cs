@@ -73,23 +73,24 @@ internal static class FolderOwner
     public static byte[] ReadToCopy(string path) =>
         Open(path, FileMode.Open, static (file, _) => File.ReadAllBytes(file));
 
-    /// <summary>Resolves the links to a file's folder, such as <c>backups/latest</c>. The result is guarded too.
-    /// </summary>
-    /// <exception cref="UntrustedPathException">They lead out of the data folder.</exception>
-    public static string Resolve(string file)
+    /// <summary>The same, but follows a link to its folder, such as <c>backups/latest</c>, if that stays in the data
+    /// folder and the file already belongs to the user who gets the copy.</summary>
+    public static byte[] ReadToCopy(string path, string target)
     {
-        string folder = Path.GetDirectoryName(Full(file))!;
-        if (!Guards(folder))
+        string folder = Path.GetDirectoryName(Full(path))!, real = RealPath(folder);
+        try
         {
-            return file;
+            return ReadToCopy(path);
         }
-
-        string real = RealPath(folder);
-        return Guards(real)
-            ? Path.Combine(real, Path.GetFileName(file))
-            : throw new UntrustedPathException(
-                $"{folder} is a link out of another user's data folder, so root does not follow it. Run the command "
-                    + $"as that user. If that user may have the keys in {real}, you can name that folder instead.");
+        catch (UntrustedPathException) when (real != folder)
+        {
+            return Open(Path.Combine(real, Path.GetFileName(path)), FileMode.Open, (file, _) =>
+                Guards(real) && UserOf(file, followsLink: true) == RecipientOf(Full(target))
+                    ? File.ReadAllBytes(file)
+                    : throw new UntrustedPathException(
+                        $"{folder} is a link that leaves its owner's data, so root does not follow it. Run the command "
+                            + $"as that user. If that user may have the keys in {real}, name that folder instead."));
+        }
     }
 
     /// <summary>Creates a folder and its missing parents.</summary>
@@ -238,6 +239,10 @@ internal static class FolderOwner
         using PinnedEntry? entry = PinnedEntry.Open(path, followsLink);
         return entry?.User;
     }
+
+    private static uint? RecipientOf(string path) => Path.GetDirectoryName(path) is { } folder
+        ? UserOf(folder, followsLink: !Guards(folder)) ?? RecipientOf(folder)
+        : null;
 
     private static string RealPath(string path)
     {

@@ -40,8 +40,9 @@ internal sealed class OpenFileGuard(string advice)
             if (FileIdentity.Of(path) != opened)
             {
                 return new StoreFaultException(
-                    $"{path} was deleted, moved or replaced while it was in use, so the latest changes may be lost. "
-                        + $"Turn off any sync tool for this folder, and put back whatever was moved. {advice}");
+                    $"{path} was deleted, moved or replaced while it was in use, or is no longer accessible. The "
+                        + "latest changes may be lost. Turn off any sync tool for this folder, and put back whatever "
+                        + $"was moved. {advice}");
             }
         }
 
