@@ -111,7 +111,8 @@ internal static class BookingCommands
             bool hasListOptions = options with { KeyPrefix = null, DateOrder = null } != ListOptions.None;
             ThrowIfInvalid(hasListOptions && arguments.Fault is null
                 ? $"deposit: unexpected '{FieldText.Excerpt(second.Text)}' after '{FieldText.Excerpt(first.Text)}'. "
-                    + "With the options of a list, give only one file. Write amounts without spaces, and quote text."
+                    + "With the options of a list, such as --column or --where, give only a file. Write amounts "
+                    + "without spaces, and put other values in quotes."
                 : null);
             arguments = line.Read(SingleDeposit);
         }

@@ -116,7 +116,8 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
 
         bank.Ledger.TryFind(latest.Id, out long block, out _);
         return $"{account.Name} last received {amount} without a key in block {block}, at "
-            + $"{DateTimeOffset.FromUnixTimeMilliseconds(latest.UnixMs):u}, with the memo \"{latest.Memo}\".";
+            + $"{DateTimeOffset.FromUnixTimeMilliseconds(latest.UnixMs):u}"
+            + (latest.Memo is "" ? "." : $", with the memo \"{latest.Memo}\".");
     }
 
     private static BookingDto WithConsequences(BookingDto closed, LedgerState ledger)

@@ -42,7 +42,7 @@ internal sealed class DepositSender(IBankControl bank, bool isConfirmed, bool is
     /// <returns>The results of the first rows, at least one.</returns>
     private async Task<BookingDto[]> SendAsync(DepositRowDto[] rows, CancellationToken cancel)
     {
-        string advice = $"The ready rows above line {rows[0].Line} are deposited. {OrderOutcome.RepeatKeyed}";
+        string advice = $"Any ready rows above line {rows[0].Line} are deposited. {OrderOutcome.RepeatKeyed}";
         try
         {
             return await OrderOutcome.SendAsync(BookAsync, advice, cancel);

@@ -5,7 +5,7 @@ using Blockchain.Host.Files;
 
 namespace Blockchain.Cli.Operations;
 
-/// <summary>Chooses the advice for a bank that refuses its SQLite ledger. A restore can lose deposits, so it is not
+/// <summary>Chooses the advice for a bank with a damaged SQLite ledger. A restore can lose deposits, so it is not
 /// advised while the blocks are intact.</summary>
 internal static class LedgerDamage
 {
@@ -20,6 +20,22 @@ internal static class LedgerDamage
 
         return $"{Failures.Explain(damage).Line.TrimEnd('.')}. If the damage cannot be undone, restore the bank. "
             + StorageAdvice.RestoreBank(folder.Path);
+    }
+
+    /// <summary>Why a start that will succeed may lack blocks; null if there is no reason to think so.</summary>
+    public static string? FindWarning(LedgerFolder folder, bool isRestored)
+    {
+        if (!LedgerFolder.IsWritten(folder.Database))
+        {
+            return isRestored && !File.Exists(folder.Key)
+                ? $"--restored was given, but {folder.Path} has no ledger, so this starts a new one. Check --data."
+                : null;
+        }
+
+        return isRestored || File.Exists(folder.Seal) || File.Exists(folder.Log)
+            ? null
+            : $"{folder.Path} has neither ledger.seal nor ledger.db-wal, so its latest blocks may be missing. To be "
+                + $"safe, stop it and {StorageAdvice.StartRestored}. {StorageAdvice.RecoveryLimit}";
     }
 
     private static bool HasValidBlocks(LedgerFolder folder)

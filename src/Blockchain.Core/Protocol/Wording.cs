@@ -190,8 +190,9 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     public static string Of(JoinRefusal reason) => reason switch
     {
         JoinRefusal.NameTaken =>
-            "another client has this name. Choose another with --name. If the account is yours, 'client recover' asks "
-                + "its guardians for a new key, and shows their progress.",
+            "another client has this name. Choose another with --name. If the account is yours, restore its backup, or "
+                + "use --claim with its invitation. Without either, 'client recover' asks its guardians for a new key, "
+                + "and shows their progress.",
         JoinRefusal.InvalidName => $"{ClientName.Rule}.",
         JoinRefusal.InvalidKey =>
             "this key is invalid or has been rotated out, by its owner, a claim or the account's guardians. If you did "

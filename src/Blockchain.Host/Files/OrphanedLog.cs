@@ -20,8 +20,10 @@ internal static class OrphanedLog
         FolderOwner.PrepareDatabase(database, isWritten: true);
         string kept = string.Create(
             CultureInfo.InvariantCulture, $"{database}-wal.{TimeProvider.System.GetUtcNow():yyyyMMdd-HHmmss-fff}");
-        FolderOwner.Move($"{database}-wal", kept, overwrite: false);
-        Console.Error.WriteLine($"warning: {database} is missing or empty. Its write-ahead log is kept as {kept}.");
+        SharingRetry.Default.Run(() => FolderOwner.Move($"{database}-wal", kept, overwrite: false));
+        Console.Error.WriteLine(
+            $"warning: {database} is missing or empty, so a new one is created. The old write-ahead log is kept as "
+                + $"{kept}. The old database is complete only with that log beside it, under its original name.");
     }
 
     private static long SizeOf(string path) => new FileInfo(path) is { Exists: true } file ? file.Length : 0;

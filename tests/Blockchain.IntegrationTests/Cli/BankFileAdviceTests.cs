@@ -92,6 +92,27 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
     }
 
     [UnixFact]
+    public async Task A_start_without_a_log_or_without_the_restored_ledger_warns()
+    {
+        await StopAsync(isKilled: false);
+        await RestartAsync();
+        await RunAsync("admin deposit alice 1");
+        await RunAsync(Balance);
+        await StopAsync(isKilled: true);
+        File.Delete(_data.Sub("bank", "ledger.db-wal"));
+
+        await StartAsync();
+        await _bank.WaitForErrorAsync("latest blocks may be missing");
+        await StopAsync(isKilled: false);
+        (await RestartAsync(isRestored: true)).Should().Contain("511.00");
+
+        await StopAsync(isKilled: false);
+        Directory.Move(_data.Sub("bank"), _data.Sub("aside"));
+        await StartAsync(" --restored");
+        await _bank.WaitForErrorAsync("starts a new one");
+    }
+
+    [UnixFact]
     public async Task A_vacuumed_ledger_is_kept()
     {
         await StopAsync(isKilled: false);
@@ -164,6 +185,7 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
 
     private async Task StartAsync(string options = "")
     {
+        await (_bank?.DisposeAsync() ?? ValueTask.CompletedTask);
         _bank = ProcessRunner.Start(_data, (Bank + options).Split(' '));
         await _bank.WaitForOutputAsync(_url);
     }
@@ -185,7 +207,6 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
     /// <returns>The balance that alice then sees.</returns>
     private async Task<string> RestartAsync(bool isRestored = false)
     {
-        await _bank.DisposeAsync();
         await StartAsync(isRestored ? " --restored" : "");
         return await RunAsync(Balance);
     }

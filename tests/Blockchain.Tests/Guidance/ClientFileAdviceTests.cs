@@ -144,13 +144,15 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
     {
         await _site.StopBankAsync();
         List<string> notices = [];
+        using CancellationTokenSource ctrlC = new();
         Task paying = new CommandRunner(_alice.Session, TimeProvider.System, notices.Add)
-            .RunAsync(CommandParser.Parse("t bob 1.25")[0].Command!, default);
+            .RunAsync(CommandParser.Parse("t bob 1.25")[0].Command!, ctrlC.Token);
         await SmallNetwork.UntilAsync(_alice, process => process.Pending.Count == 1);
-        await _alice.DisposeAsync();
+        await ctrlC.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => paying);
         notices[^1].Should().Match("The outcome is unknown*'queue' and then 'history'*");
+        await _alice.DisposeAsync();
         _alice = await _site.ClientAsync("alice");
         (await _alice.ScriptAsync("queue")).Should().Contain("1.25");
         await _alice.DisposeAsync();

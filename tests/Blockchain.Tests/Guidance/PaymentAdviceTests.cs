@@ -48,6 +48,21 @@ public sealed class PaymentAdviceTests
         alice.Recorded.Should().Equal("2|1.00|may:bob:1|", "2|1.00|May:bob:1|");
     }
 
+    [Theory]
+    [InlineData("t ben 3", "do not enter it again", "balance")]
+    [InlineData("t ben 3 --key k", "repeat it only with the same --key", "t ben 3 --key k")]
+    public async Task A_stored_transfer_is_repeated_only_if_it_had_a_key(string pay, string advice, string next)
+    {
+        await using Club club = await Club.StartAsync("ann", "ben");
+        await StopBankAsync(club);
+        (await TimeOutAsync(club["ann"], pay)).Should().Contain(advice);
+
+        await StartBankAsync(club);
+        await club.RunAsync("ann", next);
+
+        await ExpectAsync(club, "ann 7.00, ben 13.00");
+    }
+
     [Fact]
     public async Task A_stored_list_that_is_repeated_after_a_restart_is_paid_once()
     {

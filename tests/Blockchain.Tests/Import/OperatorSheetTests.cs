@@ -70,7 +70,7 @@ public sealed class OperatorSheetTests
         await site.AdminAsync(new AdminConsole(notices, null), "deposit", site.PathOf("list.csv"), "--key", "w");
         notices.ToString().Should().StartWith("column 'via' is not used");
         await site.Awaiting(s => s.AdminAsync("deposit", "bo", "5", "--where", "a=b"))
-            .Should().ThrowAsync<CliException>().WithMessage("*no option --where*");
+            .Should().ThrowAsync<CliException>().WithMessage("*unexpected '5'*--where, give only a file*");
         (await site.BalancesAsync()).Should().Be("club 1.00, ann 25.00, bo 5.00");
     }
 
