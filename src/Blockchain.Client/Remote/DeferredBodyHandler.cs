@@ -9,17 +9,16 @@ namespace Blockchain.Client.Remote;
 /// </summary>
 internal sealed class DeferredBodyHandler : DelegatingHandler
 {
-    private volatile bool _hasSentBody;
+    private readonly Action _sending;
 
-    public DeferredBodyHandler(Uri address)
+    /// <param name="sending">Called before any part of a body leaves this process.</param>
+    public DeferredBodyHandler(Uri address, Action sending)
     {
+        _sending = sending;
         DirectHandler direct = new(address) { IsSchemeKnown = true };
         ((SocketsHttpHandler)direct.InnerHandler!).Expect100ContinueTimeout = Timeout.InfiniteTimeSpan;
         InnerHandler = direct;
     }
-
-    /// <summary>Whether any part of a body may have left this process.</summary>
-    public bool HasSentBody => _hasSentBody;
 
     protected override Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken)
@@ -37,7 +36,7 @@ internal sealed class DeferredBodyHandler : DelegatingHandler
         protected override Task SerializeToStreamAsync(
             Stream stream, TransportContext? context, CancellationToken cancellationToken)
         {
-            owner._hasSentBody = true;
+            owner._sending();
             return content.CopyToAsync(stream, context, cancellationToken);
         }
 

@@ -32,6 +32,27 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
     /// <exception cref="ClientGoneException">The command was not run.</exception>
     public async Task<Reply> RunAsync(Command command, string source, CancellationToken cancellation)
     {
+        Submission submission = new();
+        try
+        {
+            return await SendAsync(command, source, submission, cancellation);
+        }
+        catch (Exception error) when (command.Requirement.Submits && error is not ClientGoneException)
+        {
+            script.Notice(submission.Outcome);
+            throw;
+        }
+    }
+
+    public void Printed(Reply reply) => Answered++;
+
+    public Task<string?> AwaitInputAsync(Task<string?> line, CancellationToken cancellation) => line;
+
+    public Task FinishAsync(CancellationToken cancellation) => Task.CompletedTask;
+
+    private async Task<Reply> SendAsync(
+        Command command, string source, Submission submission, CancellationToken cancellation)
+    {
         if (bank is not null && await bank.CheckAsync(command.Requirement.Needs, cancellation) is { } unreachable)
         {
             return Replies.Of(unreachable);
@@ -41,7 +62,7 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         bool asJson = json || command is Command.CollectOwed { IsProbe: true };
 
         Uri address = Find() ?? throw new ClientGoneException();
-        using DeferredBodyHandler handler = new(address);
+        using DeferredBodyHandler handler = new(address, submission.HandOver);
         using ICommandApi api = Connect(address, handler);
         try
         {
@@ -60,7 +81,7 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
             };
         }
         catch (Exception error) when (error is WrongKeyException or OperationCanceledException
-            && !handler.HasSentBody && !cancellation.IsCancellationRequested)
+            && !submission.IsHandedOver && !cancellation.IsCancellationRequested)
         {
             // The TLS handshake timed out, or another process has the address. Trying again would not help.
             return Reply.Error(
@@ -70,23 +91,12 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         catch (Exception error) when (error is HttpRequestException or IOException or JsonException
             || (error is OperationCanceledException && !cancellation.IsCancellationRequested))
         {
-            return handler.HasSentBody ? Failed(Interrupted) : throw new ClientGoneException();
-        }
-        catch (Exception error) when (command.Requirement.Submits && error is not ClientGoneException)
-        {
-            script.Notice(Submission.Describe(handler.HasSentBody));
-            throw;
+            return submission.IsHandedOver ? Failed(Interrupted) : throw new ClientGoneException();
         }
 
         Reply Failed(Reply error) =>
-            command.Requirement.Submits ? Replies.WithOutcome(error, Submission.Describe(handler.HasSentBody)) : error;
+            command.Requirement.Submits ? Replies.WithOutcome(error, submission.Outcome) : error;
     }
-
-    public void Printed(Reply reply) => Answered++;
-
-    public Task<string?> AwaitInputAsync(Task<string?> line, CancellationToken cancellation) => line;
-
-    public Task FinishAsync(CancellationToken cancellation) => Task.CompletedTask;
 
     private ICommandApi Connect(Uri address, HttpMessageHandler handler)
     {

@@ -8,6 +8,7 @@ namespace Blockchain.IntegrationTests.Cli;
 /// 500.00 that is in no backup, and that no client has seen.</summary>
 public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
 {
+    private const int NoCheckpointOnClose = 1006;
     private readonly TempFolder _data = new();
     private readonly string _url = $"http://127.0.0.1:{Ports.Free()}";
     private ProcessRunner _bank = null!;
@@ -179,6 +180,10 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
     {
         using SqliteConnection database = new($"Data Source={_data.Sub("bank", "ledger.db")};Pooling=false");
         database.Open();
+
+        // A killed bank's log must stay.
+        SQLitePCL.raw.sqlite3_db_config(
+            database.Handle, NoCheckpointOnClose, File.Exists(_data.Sub("bank", "ledger.seal")) ? 0 : 1, out _);
         using SqliteCommand command = new(sql, database);
         command.ExecuteNonQuery();
     }
@@ -208,7 +213,9 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
     private async Task<string> RestartAsync(bool isRestored = false)
     {
         await StartAsync(isRestored ? " --restored" : "");
-        return await RunAsync(Balance);
+        string balance = await RunAsync(Balance);
+        _bank.Errors.Text.Should().NotContainAny("may be missing", "starts a new one");
+        return balance;
     }
 
     private async Task<string> RunAsync(string line, int exit = 0)

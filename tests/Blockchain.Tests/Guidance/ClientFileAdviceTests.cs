@@ -120,7 +120,8 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
             : await _alice.ScriptAsync("t bob 1 --key k", ExitCode.Failed);
 
         said.Should().Match($"{(overHttp ? "503 " : "")}*The outcome is unknown*repeat it with that key*");
-        (await Assert.ThrowsAnyAsync<Exception>(() => _alice.Completion)).Message.Should().Contain("replaced");
+        (await Assert.ThrowsAnyAsync<Exception>(() => _alice.Completion.WaitAsync(SmallNetwork.Patience)))
+            .Message.Should().Contain("replaced");
         await _alice.DisposeAsync();
         await (await _site.MemberAsync("alice")).ScriptAsync("t bob 1 --key k");
         (await _site.BalancesAsync()).Should().Be("alice 6.00, bob 14.00");
@@ -136,7 +137,8 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
 
         FileSwap.Apply(ClientFolder.IntentsPath(Folder), deletes);
 
-        await _alice.Awaiting(each => each.LeaveAsync()).Should().ThrowAsync<Exception>().WithMessage("*replaced*");
+        await _alice.Awaiting(each => each.LeaveAsync().WaitAsync(SmallNetwork.Patience))
+            .Should().ThrowAsync<Exception>().WithMessage("*replaced*");
     }
 
     [Fact]
@@ -150,7 +152,7 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
         await SmallNetwork.UntilAsync(_alice, process => process.Pending.Count == 1);
         await ctrlC.CancelAsync();
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => paying);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => paying.WaitAsync(SmallNetwork.Patience));
         notices[^1].Should().Match("The outcome is unknown*'queue' and then 'history'*");
         await _alice.DisposeAsync();
         _alice = await _site.ClientAsync("alice");

@@ -7,17 +7,17 @@ internal sealed class Submission
     public const string NothingSent = "This attempt sent nothing.";
 
     // In the other order, a transfer could settle between the two checks and appear in neither.
-    public const string Unknown =
+    private const string Unknown =
         "The outcome is unknown: the order may have been accepted, and may still be paid. If it had an idempotency "
             + "key, repeat it with that key. Otherwise, once the client has reconnected, check 'queue' and then "
             + "'history', and repeat it only if it is in neither.";
 
-    public bool IsHandedOver { get; private set; }
+    private volatile bool _isHandedOver;
 
-    public string Outcome => Describe(IsHandedOver);
+    public bool IsHandedOver => _isHandedOver;
 
-    public static string Describe(bool isHandedOver) => isHandedOver ? Unknown : NothingSent;
+    public string Outcome => IsHandedOver ? Unknown : NothingSent;
 
     /// <summary>Call it before an order can reach the event loop.</summary>
-    public void HandOver() => IsHandedOver = true;
+    public void HandOver() => _isHandedOver = true;
 }

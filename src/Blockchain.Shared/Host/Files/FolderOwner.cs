@@ -88,8 +88,8 @@ internal static class FolderOwner
                 Guards(real) && UserOf(file, followsLink: true) == RecipientOf(Full(target))
                     ? File.ReadAllBytes(file)
                     : throw new UntrustedPathException(
-                        $"{folder} is a link that leaves its owner's data, so root does not follow it. Run the command "
-                            + $"as that user. If that user may have the keys in {real}, name that folder instead."));
+                        $"{folder} is a link, which root follows only to the owner's files in the data folder. Run the "
+                            + $"command as that user, or name {real} instead if that user may have its keys."));
         }
     }
 
