@@ -214,7 +214,16 @@ public sealed partial class NodeService
             _submits[id] = result;
             Step(new NodeInput.Submit(id, transaction));
         });
-        return taken ? await UntilEndAsync(result.Task, cancel) : throw new NodeBusyException();
+        try
+        {
+            return taken ? await UntilEndAsync(result.Task, cancel) : throw new NodeBusyException();
+        }
+        catch (NodeBusyException) when (taken)
+        {
+            throw new NodeBusyException(
+                $"the outcome is unknown: the node stopped after receiving transaction {transaction.Id}, which may "
+                    + "still be mined. Only the same signed transaction is safe to submit again");
+        }
     }
 
     /// <summary>Submits a block that was mined elsewhere. Completes when it is on disk, or refused.</summary>
