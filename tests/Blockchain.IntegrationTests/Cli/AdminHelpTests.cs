@@ -35,7 +35,7 @@ public sealed class AdminHelpTests
     [InlineData("deposit bob 5 @file --date 2026-01-02 --dry-run", 3, "Start it")]
     [InlineData("deposit a.csv --where a=1 --WHERE=a=2 --key p", 3, "Start it")]
     [InlineData("deposit bob 5 --key a --key b", 2, "--key is given twice")]
-    [InlineData("deposit bob 5 --where a=1", 2, "no option --where")]
+    [InlineData("deposit bob 5 --where a=1", 2, "--where, give only a file")]
     [InlineData("deposit a.csv --memo m", 2, "no option --memo")]
     [InlineData("import a.csv --key p", 2, "--dry-run, --yes, --strict, --strict-columns.")]
     public async Task A_command_reads_its_own_words(string line, int exitCode, string message)

@@ -113,6 +113,8 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
     [InlineData(true)]
     public async Task A_transfer_that_a_replaced_log_lacks_has_an_unknown_outcome(bool overHttp)
     {
+        // A transfer is sent while it is being stored, so a running bank could settle it first.
+        await _site.StopBankAsync();
         FileSwap.Apply(ClientFolder.IntentsPath(Folder));
 
         string said = overHttp
@@ -123,7 +125,8 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
         (await Assert.ThrowsAnyAsync<Exception>(() => _alice.Completion.WaitAsync(SmallNetwork.Patience)))
             .Message.Should().Contain("replaced");
         await _alice.DisposeAsync();
-        await (await _site.MemberAsync("alice")).ScriptAsync("t bob 1 --key k");
+        await ResumeAsync();
+        await _alice.ScriptAsync("t bob 1 --key k");
         (await _site.BalancesAsync()).Should().Be("alice 6.00, bob 14.00");
     }
 
