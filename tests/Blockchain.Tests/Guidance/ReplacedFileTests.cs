@@ -22,7 +22,6 @@ public sealed class ReplacedFileTests : IDisposable
     [InlineData("ledger.db", false)]
     [InlineData("ledger.db", true)]
     [InlineData("ledger.db-wal", false)]
-    [InlineData("ledger.db-wal", true)]
     public void No_commit_is_confirmed_after_a_file_is_gone(string name, bool deletes)
     {
         using SqliteLedgerStore store = SqliteLedgerStore.Open(Bank);
@@ -33,6 +32,23 @@ public sealed class ReplacedFileTests : IDisposable
         store.Invoking(each => Append(each, 1)).Should().Throw<StoreFaultException>().WithMessage(Replaced);
         store.Count.Should().Be(4);
         CloseWithoutChanges(store);
+    }
+
+    [FileSwapTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_deleted_log_stops_the_store_and_is_saved_in_the_database(bool commits)
+    {
+        using (SqliteLedgerStore store = SqliteLedgerStore.Open(Bank))
+        {
+            Append(store, 4);
+            File.Delete(Bank.Log);
+            Action use = commits ? () => Append(store, 1) : store.Close;
+            use.Should().Throw<StoreFaultException>().WithMessage("*saved in the database, so do not put it back*");
+        }
+
+        using SqliteLedgerStore next = SqliteLedgerStore.Open(Bank, mayBegin: false);
+        next.Count.Should().Be(commits ? 5 : 4);
     }
 
     [FileSwapTheory]

@@ -9,6 +9,7 @@ namespace Blockchain.Host.Files;
 internal sealed class OpenFileGuard(string advice)
 {
     private readonly Dictionary<string, FileIdentity?> _files = [];
+    private (string Path, Action Checkpoint)? _log;
 
     /// <summary>Remembers a file that has just been opened or reopened.</summary>
     public void Watch(string path)
@@ -21,7 +22,13 @@ internal sealed class OpenFileGuard(string advice)
     }
 
     /// <summary>The same for a database's write-ahead log, which SQLite puts beside the target of a link.</summary>
-    public void WatchLogOf(string database) => Watch($"{Resolve(Path.GetFullPath(database))}-wal");
+    /// <param name="checkpoint">Runs if the log alone has vanished. Its confirmed commits then exist only in this
+    /// process's descriptor, and the next start reads the database without any log.</param>
+    public void WatchLogOf(string database, Action checkpoint)
+    {
+        _log = ($"{Resolve(Path.GetFullPath(database))}-wal", checkpoint);
+        Watch(_log.Value.Path);
+    }
 
     /// <summary>Call it after a write and before its confirmation, and before changing a file by its path.</summary>
     /// <exception cref="StoreFaultException">A file is no longer at its path.</exception>
@@ -35,18 +42,36 @@ internal sealed class OpenFileGuard(string advice)
 
     public StoreFaultException? FindFault()
     {
-        foreach ((string path, FileIdentity? opened) in _files)
+        string[] lost = [.. _files.Where(file => FileIdentity.Of(file.Key) != file.Value).Select(file => file.Key)];
+        if (lost is not [var path, ..])
         {
-            if (FileIdentity.Of(path) != opened)
-            {
-                return new StoreFaultException(
-                    $"{path} was deleted, moved or replaced while it was in use, or is no longer accessible. The "
-                        + "latest changes may be lost. Turn off any sync tool for this folder, and put back whatever "
-                        + $"was moved. {advice}");
-            }
+            return null;
         }
 
-        return null;
+        return new StoreFaultException(lost.Length == 1 && TrySaveLog(path)
+            ? $"{path} was deleted or moved while it was in use. Its contents have been saved in the database, so do "
+                + "not put it back. Turn off any sync or cleanup tool for this folder, and start again."
+            : $"{path} was deleted, moved or replaced while it was in use, or is no longer accessible. The "
+                + "latest changes may be lost. Turn off any sync tool for this folder, and put back whatever "
+                + $"was moved. {advice}");
+    }
+
+    private bool TrySaveLog(string path)
+    {
+        if (_log is not { } log || log.Path != path || Path.Exists(path))
+        {
+            return false;
+        }
+
+        try
+        {
+            log.Checkpoint();
+            return true;
+        }
+        catch (Exception fault) when (fault is StoreFaultException or IntegrityException)
+        {
+            return false;
+        }
     }
 
     private static string Resolve(string path) => new FileInfo(path) is { LinkTarget: not null } link

@@ -36,7 +36,7 @@ public sealed class NodeStore : INodeStore
         _connection = connection;
         _tables = new NodeTables(connection);
         _files.Watch(path);
-        _files.WatchLogOf(path);
+        _files.WatchLogOf(path, EmptyLog);
     }
 
     /// <summary>Opens the store of a folder, or makes it.</summary>
@@ -118,7 +118,7 @@ public sealed class NodeStore : INodeStore
             try
             {
                 CheckFiles();
-                Explain(_path, () => Execute(_connection, "PRAGMA wal_checkpoint(TRUNCATE)"));
+                EmptyLog();
                 Release(isClean: true);
             }
             finally
@@ -269,6 +269,8 @@ public sealed class NodeStore : INodeStore
             }
         }
     }
+
+    private void EmptyLog() => Explain(_path, () => Execute(_connection, "PRAGMA wal_checkpoint(TRUNCATE)"));
 
     private void CheckFiles()
     {

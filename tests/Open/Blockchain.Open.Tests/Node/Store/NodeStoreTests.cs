@@ -119,6 +119,23 @@ public sealed class NodeStoreTests : IDisposable
     }
 
     [FileSwapTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_deleted_log_stops_the_store_and_is_saved_in_the_database(bool commits)
+    {
+        using (NodeStore store = Open())
+        {
+            store.Commit([new StoreChange.PutBlock(Make(1), 1, false)]);
+            File.Delete(_folder.File("node.db-wal"));
+            Action use = commits ? () => store.Commit([new StoreChange.PutBlock(Make(2), 2, false)]) : store.Close;
+            use.Should().Throw<StoreFaultException>().WithMessage("*saved in the database*");
+        }
+
+        using NodeStore next = Open();
+        next.Find(Make(1).Hash).Should().NotBeNull();
+    }
+
+    [FileSwapTheory]
     [InlineData("node.db", true)]
     [InlineData("node.db", false)]
     [InlineData("node.db-wal", true)]
