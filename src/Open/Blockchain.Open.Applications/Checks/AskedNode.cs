@@ -70,7 +70,6 @@ internal sealed class AskedNode(Uri address, INodeApi api) : IDisposable
         {
             for (int attempt = 1; ; attempt++)
             {
-                await headers.FollowAsync(api, cancellation);
                 string? fault = await ReadAsync(headers, payments, owner, cancellation) ?? FindFault(payments);
                 if (fault is null)
                 {
@@ -164,25 +163,27 @@ internal sealed class AskedNode(Uri address, INodeApi api) : IDisposable
     {
         _entries.Clear();
         AddressDto page;
-        string? tip = null;
+        HashSet<string?> tips = [];
         do
         {
             page = await api.GetAddressAsync(owner.ToString(), _entries.Count, PageSize, cancellation);
-            if (tip is not null && page.Tip != tip)
-            {
-                return "changes its chain faster than it can be read";
-            }
-
-            tip = page.Tip;
+            tips.Add(page.Tip);
             _entries.AddRange(page.Entries);
         }
         while (page.Next == _entries.Count && page.Entries.Length > 0);
-        if (tip is null || headers.Find(tip) is not { } last)
+        await headers.FollowAsync(api, cancellation);
+        if (page.Tip is null || headers.Find(page.Tip) is not { } last)
         {
             return "refers to a block that it does not return";
         }
 
+        // New blocks only append to a history, so its pages fit together unless the branch has changed.
         Chain = HeaderBook.PathTo(last);
+        if (!tips.All(tip => headers.Find(tip ?? "") is { } block && Chain.ElementAtOrDefault(block.Height) == block))
+        {
+            return "changes its chain faster than it can be read";
+        }
+
         (_balance, Spendable) = (page.Balance, page.Spendable);
         IEnumerable<string> unproven = _entries
             .Where(entry => entry.Height >= 0 && entry.Height < Chain.Count

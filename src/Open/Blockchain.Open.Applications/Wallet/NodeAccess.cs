@@ -11,7 +11,7 @@ namespace Blockchain.Open.Applications.Wallet;
 /// <summary>What a wallet asks of a node, in values of the core.</summary>
 internal static class NodeAccess
 {
-    private const int PageSize = 500;
+    private const int PageSize = 2_000;
     private const string AlreadyPending = ProblemTypes.Prefix + "already-pending";
     private const string AlreadyOnChain = ProblemTypes.Prefix + "already-on-chain";
     private static readonly ConditionalWeakTable<INodeApi, Uri> Addresses = [];
@@ -34,7 +34,8 @@ internal static class NodeAccess
             from = page.Next > start ? page.Next : null;
         }
 
-        return coins;
+        // A block that arrives between two pages can shift an output onto the next one.
+        return [.. coins.DistinctBy(coin => coin.Source)];
     }
 
     /// <summary>Which network the node is of: what signatures are made for.</summary>
