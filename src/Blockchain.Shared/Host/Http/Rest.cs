@@ -60,13 +60,15 @@ public static class Rest
     internal static HttpRequestException TimedOut(HttpClient http, Exception fault) =>
         new($"{http.BaseAddress} did not answer in time", fault);
 
-    internal static HttpClient Connect(Uri address, KeyPair? self, Func<CancellationToken, Task<Uri>>? next = null)
+    /// <param name="eachAttempt">Sees every attempt of a query that is retried; null for none.</param>
+    internal static HttpClient Connect(
+        Uri address, KeyPair? self, Func<CancellationToken, Task<Uri>>? next = null,
+        DelegatingHandler? eachAttempt = null)
     {
         // In this order, a query is also repeated if its body is cut.
-        HttpMessageHandler handler = new RetryHandler
-        {
-            InnerHandler = new WholeAnswerHandler(MaxAnswerBytes) { InnerHandler = CreateHandler(address, self) },
-        };
+        WholeAnswerHandler whole = new(MaxAnswerBytes) { InnerHandler = CreateHandler(address, self) };
+        eachAttempt?.InnerHandler = whole;
+        HttpMessageHandler handler = new RetryHandler { InnerHandler = eachAttempt ?? whole };
         return new HttpClient(next is null ? handler : new FollowHandler(next) { InnerHandler = handler })
         {
             // Messages name it, and an invitation is not for them.

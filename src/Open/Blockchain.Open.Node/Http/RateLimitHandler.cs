@@ -1,0 +1,33 @@
+using System.Net;
+
+namespace Blockchain.Open.Node.Http;
+
+/// <summary>Waits and retries when a node's rate limit refuses a request, which then had no effect.</summary>
+internal sealed class RateLimitHandler : DelegatingHandler
+{
+    // A query goes through these up to three times, which must fit into its timeout.
+    private static readonly int[] DelaysMs = [250, 500, 1_000, 2_000];
+
+    protected override async Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        for (int attempt = 0; ; attempt++)
+        {
+            HttpResponseMessage response = await base.SendAsync(request, cancellationToken);
+            if (response.StatusCode != HttpStatusCode.TooManyRequests)
+            {
+                return response;
+            }
+
+            if (attempt == DelaysMs.Length)
+            {
+                // Nodes ask for a minute, although their limit admits another request within milliseconds.
+                response.Headers.RetryAfter = null;
+                return response;
+            }
+
+            response.Dispose();
+            await Task.Delay(DelaysMs[attempt], cancellationToken);
+        }
+    }
+}
