@@ -33,7 +33,7 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
         await vote.TypeAsync("q\r");
 
         (await vote.WaitForExitAsync()).Should().Be(1, "one of the two votes was no vote");
-        vote.Screen.Rows.Should().ContainMatch("ballot of 17 for red: block *");
+        vote.Screen.Rows.Should().ContainMatch("voter 17: red, block *");
     }
 
     [Fact]
@@ -113,7 +113,7 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
         votes.Lines[0].Should().StartWith("Vote added: block ");
         votes.Lines[1].Should().Contain("the election does not have this choice");
         votes.Lines[2].Should().Contain("this voter is not on the roll of the election");
-        votes.Output.Should().MatchRegex("yes +1\nno +0\n1 ballot of 2 voters up to block ");
+        votes.Output.Should().MatchRegex("yes +1\nno +0\n1 of 2 voters has voted up to block ");
         again.ExitCode.Should().Be(1, again.ToString());
         again.Errors.Should().Contain("choose another name");
     }
@@ -144,7 +144,7 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
         await made.TypeAsync("swordfish\r");
 
         (await made.WaitForExitAsync()).Should().Be(0);
-        made.Screen.Raw.Should().NotContain("swordfish").And.Contain("sealed with the passphrase");
+        made.Screen.Raw.Should().NotContain("swordfish").And.Contain(", encrypted");
     }
 
     private static Task LineAsync(PseudoTerminal terminal, string end) => terminal.Screen.UntilAsync(

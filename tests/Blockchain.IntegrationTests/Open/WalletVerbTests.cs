@@ -41,6 +41,23 @@ public sealed class WalletVerbTests(OpenNodeFixture node) : IClassFixture<OpenNo
         history.Lines.Should().HaveCount(3, "a heading, what came and what went");
     }
 
+    [Theory]
+    [InlineData("wallet send miner 3 --key rent --confirmations 2", "--confirmations has no effect without --wait")]
+    [InlineData("record add lamp --key lamp", "was used before")]
+    public async Task Two_processes_with_one_key_send_one_transaction(string command, string note)
+    {
+        await node.UntilRichAsync();
+        string[] line = [.. command.Split(' '), "--name", "miner", "--json", "--node", node.Url];
+
+        RunResult[] runs =
+            await Task.WhenAll(ProcessRunner.RunAsync(node.Data, line), ProcessRunner.RunAsync(node.Data, line));
+
+        runs.Should().OnlyContain(run => run.ExitCode == 0 && run.Output == runs[0].Output)
+            .And.Contain(run => run.Errors.Contains(note));
+        string txid = JsonElement.Parse(runs[0].Output).GetProperty("txid").GetString()!;
+        (await node.AskAsync("wallet", "resend", txid, "--wait")).Output.Should().ContainAll(txid, "confirmed in");
+    }
+
     [Fact]
     public async Task A_running_node_is_verified_and_exported_and_the_file_is_the_beginning_of_its_chain()
     {
@@ -65,6 +82,9 @@ public sealed class WalletVerbTests(OpenNodeFixture node) : IClassFixture<OpenNo
     [InlineData(2, "wallet send miner 0.123456789", "an amount has at most eight decimals")]
     [InlineData(2, "wallet send miner twelve", "the amount is not a number")]
     [InlineData(2, "wallet send 0x00 1 --name miner", "an address has 50 characters")]
+    [InlineData(2, "wallet send miner 1 --key ", "--key must be 1 to 128 printable characters")]
+    [InlineData(2, "record add lamp --key ", "--key must be 1 to 128 printable characters")]
+    [InlineData(2, "wallet resend 0fe7", "a transaction ID has 64 hexadecimal digits")]
     [InlineData(2, "wallet sned", "no such subcommand: sned. Did you mean send? See 'blockchain wallet --help'.")]
     [InlineData(2, "wallet new --nmae x", "Did you mean --name? See 'blockchain wallet new --help'.")]
     [InlineData(2, "oracle --interval 9s..3s", "expected a range such as 3s..10s, shortest first")]

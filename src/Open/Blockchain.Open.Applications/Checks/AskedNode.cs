@@ -43,6 +43,12 @@ internal sealed class AskedNode(Uri address, INodeApi api) : IDisposable
     /// <summary>Whether it says what cannot be true; else it is behind, elsewhere or silent.</summary>
     public bool IsLying { get; private set; }
 
+    /// <summary>Whether it failed to answer, or was too busy to.</summary>
+    public bool IsSilent { get; private set; }
+
+    /// <summary>The first height at which its chain differs from the reported one; null for none.</summary>
+    public int? Fork { get; private set; }
+
     /// <summary>Asks who it is.</summary>
     public Task GreetAsync(CancellationToken cancellation) =>
         TryAsync(async () => Info = await api.GetInfoAsync(cancellation));
@@ -116,20 +122,29 @@ internal sealed class AskedNode(Uri address, INodeApi api) : IDisposable
         TryAsync(async () =>
         {
             BlockNode[] own = HeaderBook.PathTo(await headers.FollowAsync(api, cancellation));
-            int common = Math.Min(own.Length, best.Count) - 1;
-            while (own[common] != best[common])
-            {
-                common--;
-            }
-
+            int common = CommonHeight(own, best);
             int missing = best.Count - 1 - common;
             Fault = missing <= Recent ? null
                 : common == own.Length - 1 ? $"is {missing} blocks behind the chain with the most work"
                 : $"diverges from the chain with the most work at block {common + 1}";
         });
 
+    /// <summary>Notes a branch, however short, other than that of the node whose chain is reported.</summary>
+    public void NoteFork(AskedNode reported)
+    {
+        int first = CommonHeight(Chain, reported.Chain) + 1;
+        if (first < Chain.Count)
+        {
+            Fork = first;
+            Fault ??= $"diverges from {reported.Name} at block {first}";
+        }
+    }
+
     /// <inheritdoc/>
     public void Dispose() => api.Dispose();
+
+    private static int CommonHeight(IReadOnlyList<BlockNode> one, IReadOnlyList<BlockNode> other) =>
+        one.Zip(other).TakeWhile(pair => pair.First == pair.Second).Count() - 1;
 
     private async Task TryAsync(Func<Task> ask)
     {
@@ -147,8 +162,9 @@ internal sealed class AskedNode(Uri address, INodeApi api) : IDisposable
             Fault = lie.Message;
             IsLying = true;
         }
-        catch (HttpRequestException silence)
+        catch (Exception silence) when (silence is HttpRequestException or ApiException { Status: 429 or 503 })
         {
+            IsSilent = true;
             Fault = $"does not answer: {silence.Message.TrimEnd('.')}";
         }
         catch (ApiException refusal)

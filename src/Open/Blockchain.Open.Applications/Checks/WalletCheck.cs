@@ -1,6 +1,7 @@
 using Blockchain.Host;
 using Blockchain.Host.Files;
 using Blockchain.Open.Core.Chain;
+using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node.Http;
 
@@ -14,7 +15,11 @@ namespace Blockchain.Open.Applications.Checks;
 /// <param name="Warnings">What nodes do wrong, and what could not be checked: a sentence each.</param>
 internal sealed record CheckedAccount(
     int Height, OwnerAccount Account, decimal Spendable, IReadOnlyList<AskedNode> Nodes, AskedNode Best,
-    IReadOnlyList<string> Warnings);
+    IReadOnlyList<string> Warnings)
+{
+    /// <summary>The lowest height at which the nodes have different blocks; null if there is none.</summary>
+    public int? Fork => Nodes.Min(node => node.Fork);
+}
 
 /// <summary>Finds out what an address has without believing any node: several give their headers, the most work counts,
 /// each payment needs its proof, and what one node hides another may show.</summary>
@@ -24,6 +29,7 @@ internal sealed record CheckedAccount(
 internal sealed class WalletCheck(string folder, Func<Uri, INodeApi> connect, TimeProvider time)
 {
     private const int MostNodes = 8;
+    private const int NamedDoubts = 5;
 
     /// <summary>Asks nodes about an address.</summary>
     /// <param name="named">Nodes that the user wants asked. Those that they are connected with are asked, too.</param>
@@ -51,11 +57,16 @@ internal sealed class WalletCheck(string folder, Func<Uri, INodeApi> connect, Ti
                 await node.AskAsync(headers, payments, owner, cancellation);
             }
 
-            AskedNode best = Good(nodes).MaxBy(node => node.Chain[^1].Work) ?? throw NoTruth(nodes);
-            BlockNode[] chain = HeaderBook.PathTo(headers.Best);
+            // The hash breaks a tie, so that the result does not depend on the order of the nodes.
+            AskedNode best = Good(nodes).OrderByDescending(node => node.Chain[^1].Work)
+                .ThenBy(node => $"{node.Chain[^1].Hash}", StringComparer.Ordinal).FirstOrDefault()
+                ?? throw NoTruth(nodes);
+            IReadOnlyList<BlockNode> chain =
+                best.Chain[^1].Work == headers.Best.Work ? best.Chain : HeaderBook.PathTo(headers.Best);
             foreach (AskedNode node in Good(nodes))
             {
                 await node.CompareAsync(headers, chain, cancellation);
+                node.NoteFork(best);
             }
 
             Keep(headers, file);
@@ -65,7 +76,7 @@ internal sealed class WalletCheck(string folder, Func<Uri, INodeApi> connect, Ti
             List<AskedNode> distinct = [.. nodes.DistinctBy(node => (node.Identity, node.Fault))];
             return new CheckedAccount(
                 best.Chain.Count - 1, account, Math.Min(best.Spendable, account.Ripe), distinct, best,
-                [.. Warn(distinct, account, file)]);
+                [.. Warn(distinct, account, file), .. DescribeForks(distinct, account, payments)]);
         }
         finally
         {
@@ -157,8 +168,34 @@ internal sealed class WalletCheck(string folder, Func<Uri, INodeApi> connect, Ti
         }
     }
 
+    private static IEnumerable<string> DescribeForks(List<AskedNode> nodes, OwnerAccount shown, OwnerPayments payments)
+    {
+        foreach (AskedNode node in nodes.Where(node => node.Fork is not null))
+        {
+            OwnerAccount other = payments.On(node.Chain);
+            HashSet<TransactionId> doubtful = [.. shown.Payments.Select(payment => payment.Id)];
+            doubtful.SymmetricExceptWith(other.Payments.Select(payment => payment.Id));
+            string more = doubtful.Count > NamedDoubts ? $" and {doubtful.Count - NamedDoubts} more" : string.Empty;
+            yield return doubtful.Count == 0
+                ? $"The branch of {node.Name} has the same transactions of this wallet."
+                : $"On the branch of {node.Name}, the balance is {Amounts.Text(other.Balance)}. Until one branch wins, "
+                    + $"these transactions are in doubt: {string.Join(", ", doubtful.Take(NamedDoubts))}{more}.";
+        }
+    }
+
+    private static int CodeOf(List<AskedNode> faulty)
+    {
+        if (faulty.All(node => node.IsSilent))
+        {
+            return ExitCode.Unreachable;
+        }
+
+        bool isClock = faulty.Any(node => node.IsAhead) && !faulty.Any(node => node.IsLying);
+        return isClock ? ExitCode.Failed : ExitCode.Integrity;
+    }
+
     private static CliException NoTruth(List<AskedNode> nodes) => new(
-        nodes.Any(node => node.IsAhead) && !nodes.Any(node => node.IsLying) ? ExitCode.Failed : ExitCode.Integrity,
+        CodeOf(nodes),
         string.Join("; ", nodes.Select(node => $"{node.Name} {node.Fault}"))
             + (nodes.Any(node => node.IsAhead) ? "." : ". Specify other nodes with --node."));
 

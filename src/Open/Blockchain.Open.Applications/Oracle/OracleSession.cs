@@ -90,11 +90,11 @@ internal sealed class OracleSession(
         {
             string txid = await node.SubmitAsync(transaction, cancellation);
             text.Sent(payment, transaction, txid);
-            TransactionStatusDto? status = await new Confirmation(node, network, time)
-                .WaitAsync(txid, options.Depth, options.Patience, cancellation);
-            if (status is null)
+            TransactionStatus status = await new Confirmation(node, network, time)
+                .WaitAsync(transaction, options.Depth, options.Patience, cancellation);
+            if (status.Reason is { } reason)
             {
-                text.Failed(txid, await DropReason.FindAsync(node, transaction, cancellation));
+                text.Failed(txid, reason);
                 return false;
             }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -15,7 +16,7 @@ namespace Blockchain.Open.Applications.Records;
 
 /// <summary>Adds records of applications and lists them.</summary>
 /// <param name="asJson">Whether an answer is an object of JSON.</param>
-internal sealed class RecordCommands(INodeApi node, ConfirmedLog log, TextWriter output, bool asJson)
+internal sealed class RecordCommands(INodeApi node, OutboxContext context, TextWriter output, bool asJson)
 {
     private const string Topic = "records";
     private const int PageSize = 100;
@@ -70,7 +71,7 @@ internal sealed class RecordCommands(INodeApi node, ConfirmedLog log, TextWriter
     /// <param name="patience">The longest wait.</param>
     /// <exception cref="CliException">The record is too long or empty.</exception>
     public async Task<int> AddAsync(
-        string text, OwnerKey key, int depth, TimeSpan patience, CancellationToken cancellation)
+        string text, OwnerKey key, string? idempotencyKey, int depth, TimeSpan patience, CancellationToken cancellation)
     {
         Transaction.Record record = new((ulong)Random.Shared.NextInt64(Numbers), text, key.PublicKey, default);
         if (TransactionForm.Check(record) is var refusal && refusal != Refusal.None)
@@ -78,18 +79,17 @@ internal sealed class RecordCommands(INodeApi node, ConfirmedLog log, TextWriter
             throw new CliException(ExitCode.Usage, $"{refusal.Describe()}.");
         }
 
-        await log.ReportAsync(node, Topic, [], cancellation);
         BlockHash network = await node.GetNetworkAsync(cancellation);
         record = record.WithSignature(key.Sign(record.SignedBytes(network)));
-        string txid = await node.SubmitAsync(record, cancellation);
-        TransactionStatusDto status =
-            await new Confirmation(node, network, TimeProvider.System).WaitAsync(txid, depth, patience, cancellation)
-            ?? throw new CliException(ExitCode.Failed, $"the node has dropped record {txid}. Add it again.");
-        log.Add(network, Topic, record, status.Height ?? 0);
+        string digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+        SendRequest request = new(Topic, $"{key.Address}", $"record {digest}", Key: idempotencyKey);
+        Outbox outbox = new(node, network, context);
+        Transaction sent = await outbox.SendAsync(request, _ => Task.FromResult<Transaction>(record), cancellation);
+        TransactionStatus status = await outbox.WaitAsync(Topic, sent, depth, patience, cancellation);
         await output.WriteLineAsync(asJson
             ? JsonLine.Of(writer =>
             {
-                writer.WriteString("txid", txid);
+                writer.WriteString("txid", sent.Id.ToString());
                 writer.WriteNumber("height", status.Height ?? 0);
             })
             : string.Create(CultureInfo.InvariantCulture, $"Record added: block {status.Height}"));
@@ -99,7 +99,8 @@ internal sealed class RecordCommands(INodeApi node, ConfirmedLog log, TextWriter
     /// <summary>Lists the records on the chain.</summary>
     public async Task<int> ListAsync(CancellationToken cancellation)
     {
-        await log.ReportAsync(node, Topic, [], cancellation);
+        BlockHash network = await node.GetNetworkAsync(cancellation);
+        await new OutboxReport(node, network, context) { ListsUnconfirmed = true }.WarnAsync(Topic, [], cancellation);
         TextTable table = new(">block", "signed by", "record");
         int? from = 0;
         while (from is { } start)

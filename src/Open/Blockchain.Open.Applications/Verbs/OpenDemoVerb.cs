@@ -135,8 +135,8 @@ internal static class OpenDemoVerb
             """));
         VoterKeys keys = new(new KeyFolder(new DataFolders(options.Data).Voters, "voter's key"), passphrase: null);
         VoteOptions vote = new("board", Depth: 1, Patience, options.Data, ElectionId: null);
-        ConfirmedLog log = new(options.Data, Console.Error.WriteLine);
-        VoteSession session = new(network.Nodes[0].Api, new NetworkPin(), keys, vote, log, TimeProvider.System);
+        OutboxContext outbox = new(options.Data, Console.Error.WriteLine);
+        VoteSession session = new(network.Nodes[0].Api, new NetworkPin(), keys, vote, outbox);
         using ConsoleTerminal terminal = new();
         TerminalConsole console = new(terminal, historyPath: null);
         await new VoteDialogue(session, console, asJson: false).RunAsync(cancellation);

@@ -33,6 +33,7 @@ internal static class RecordVerb
     private static Command Add()
     {
         Signer signer = new();
+        KeyOption key = new();
         Argument<string> text = new("TEXT")
         {
             Description = "Text or JSON of at most 10,000 characters, or @FILE to read it from a file.",
@@ -41,15 +42,16 @@ internal static class RecordVerb
             "record add",
             "Signs a record, and waits until it is in a block.",
             "blockchain record add \"the lamp is on\"\nblockchain record add @lamp.json --name alice",
-            [text, .. signer.Symbols, Node.Option, Confirmations.Option, Patience.Option, Json],
+            [text, key.Option, .. signer.Symbols, Node.Option, Confirmations.Option, Patience.Option, Json],
             context =>
             {
                 int depth = context.Settings.Read(Confirmations);
                 TimeSpan patience = context.Settings.Read(Patience);
+                string? given = key.Read(context);
                 context.Settings.ThrowIfFaulty();
                 string said = RecordCommands.TextOf(context.Parsed.GetRequiredValue(text));
                 return UseAsync(context, signer.Data(context), commands =>
-                    commands.AddAsync(said, signer.Open(context), depth, patience, context.Stopping));
+                    commands.AddAsync(said, signer.Open(context), given, depth, patience, context.Stopping));
             });
     }
 
@@ -60,7 +62,7 @@ internal static class RecordVerb
         bool asJson = context.Settings.Read(Json);
         context.Settings.ThrowIfFaulty();
         Uri address = await OpenSettings.FindNodeAsync(named, data, context.Stopping);
-        ConfirmedLog log = new(DataFolders.Find(data).Root, Console.Error.WriteLine);
-        return await NodeAccess.UseAsync(address, node => run(new RecordCommands(node, log, Console.Out, asJson)));
+        OutboxContext outbox = OutboxContext.OfConsole(data);
+        return await NodeAccess.UseAsync(address, node => run(new RecordCommands(node, outbox, Console.Out, asJson)));
     }
 }

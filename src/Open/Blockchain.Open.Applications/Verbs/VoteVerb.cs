@@ -179,7 +179,7 @@ internal static class VoteVerb
         Uri? named = context.Settings.Read(Node);
         DataFolders folders = DataFolders.Find(context.Settings.Read(Data));
         NetworkPin network = new();
-        Func<INodeApi, VoteSession> make = Session(context, id, network, new ConfirmedLog(folders.Root, tell));
+        Func<INodeApi, VoteSession> make = Session(context, id, network, new OutboxContext(folders.Root, tell));
         if (named is not null)
         {
             return await NodeAccess.UseAsync(named, node => run(make(node)));
@@ -222,7 +222,7 @@ internal static class VoteVerb
     }
 
     private static Func<INodeApi, VoteSession> Session(
-        VerbContext context, string? id, NetworkPin network, ConfirmedLog log)
+        VerbContext context, string? id, NetworkPin network, OutboxContext outbox)
     {
         string? election = context.Settings.Read(Election);
         if (election is null && !context.Settings.IsGiven(Election))
@@ -236,7 +236,7 @@ internal static class VoteVerb
         context.Settings.ThrowIfFaulty();
         string data = DataFolders.Find(context.Settings.Read(Data)).Root;
         VoteOptions options = new(VotingNames.Of(election!), depth, patience, data, id);
-        return node => new VoteSession(node, network, keys, options, log, TimeProvider.System);
+        return node => new VoteSession(node, network, keys, options, outbox);
     }
 
     /// <summary>A dialogue has no place for a passphrase, so that one counts only when a file or the environment

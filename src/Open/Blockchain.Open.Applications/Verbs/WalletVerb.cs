@@ -5,6 +5,7 @@ using Blockchain.Open.Applications.Checks;
 using Blockchain.Open.Applications.Nodes;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core;
+using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Node.Http;
 
 namespace Blockchain.Open.Applications.Verbs;
@@ -22,6 +23,13 @@ internal static class WalletVerb
     private static readonly Setting<Uri?> Node = OpenSettings.Node();
     private static readonly Option<string[]> Nodes = OpenSettings.Nodes();
     private static readonly Option<bool> Json = CommonSettings.Json();
+    private static readonly Setting<int> Confirmations = OpenSettings.Confirmations();
+    private static readonly Setting<TimeSpan> Patience = OpenSettings.Patience();
+
+    private static readonly Option<bool> Wait = new("--wait")
+    {
+        Description = "Wait until the transfer is confirmed. --confirmations has no effect without it.",
+    };
 
     /// <summary>Makes the verb and those below it.</summary>
     public static Command Create()
@@ -46,6 +54,7 @@ internal static class WalletVerb
             "blockchain wallet balance\nblockchain wallet balance --node 127.0.0.1:8100 --node HOST:8100", [],
             (context, queries, nodes) => queries.BalanceAsync(nodes, context.Stopping)));
         wallet.Subcommands.Add(Send());
+        wallet.Subcommands.Add(Resend());
         wallet.Subcommands.Add(History());
         return wallet;
     }
@@ -112,8 +121,7 @@ internal static class WalletVerb
                 DataFolders folders = DataFolders.Find(context.Settings.Read(Data));
                 WalletQueries queries = new(
                     new WalletCheck(folders.Headers, static node => NodeRest.Connect(node), TimeProvider.System), keys,
-                    wallet, new ConfirmedLog(folders.Root, Console.Error.WriteLine), Console.Out, Console.Error,
-                    asJson);
+                    wallet, OutboxContext.OfConsole(context.Settings.Read(Data)), Console.Out, asJson);
                 return await run(
                     context, queries, nodes.Count > 0 ? nodes : await FindNodesAsync(folders, context.Stopping));
             });
@@ -135,17 +143,12 @@ internal static class WalletVerb
         Argument<string> amount = new("AMOUNT") { Description =
             "Amount the payee receives, such as 12 or 0.5, or 'all'." };
         Setting<Coins?> fee = OpenSettings.Fee();
-        Setting<int> confirmations = OpenSettings.Confirmations();
-        Setting<TimeSpan> patience = OpenSettings.Patience();
-        Option<bool> wait = new("--wait")
-        {
-            Description = "Wait until the transfer is confirmed. --confirmations has no effect without it.",
-        };
+        KeyOption key = new();
         return Asking(
             "send", "Sends coins to an address or a local wallet.",
-            "blockchain wallet send bob 12.5 --name alice --wait\n"
+            "blockchain wallet send bob 12.5 --name alice --key rent-may --wait\n"
             + "blockchain wallet send 0x20265f3730fb458df663f8d37a9d3878a3c9833f7f5a9174 0.5",
-            [to, amount, wait, fee.Option, confirmations.Option, patience.Option, Passphrase.Option],
+            [to, amount, key.Option, Wait, fee.Option, Confirmations.Option, Patience.Option, Passphrase.Option],
             (context, commands, node) =>
             {
                 // A person reads "amount" and not the name of an option here.
@@ -161,18 +164,55 @@ internal static class WalletVerb
                     context.Settings.Fault($"'{text}' cannot be sent: {fault.Message}.");
                 }
 
-                int depth = context.Settings.Read(confirmations);
                 SendOrder order = new(
                     context.Parsed.GetRequiredValue(to),
                     coins,
                     context.Settings.Read(fee),
-                    context.Settings.Read(wait) ? depth : 0,
-                    context.Settings.Read(patience));
+                    ReadDepth(context),
+                    context.Settings.Read(Patience),
+                    key.Read(context));
                 PassphraseSource passphrases = PassphraseSource.Of(context.Settings.Read(Passphrase));
                 context.Settings.ThrowIfFaulty();
-                ConfirmedLog log = new(DataFolders.Find(context.Settings.Read(Data)).Root, Console.Error.WriteLine);
-                return commands.SendAsync(node, order, passphrases, log, context.Stopping);
+                OutboxContext outbox = OutboxContext.OfConsole(context.Settings.Read(Data));
+                return commands.SendAsync(node, order, passphrases, outbox, context.Stopping);
             });
+    }
+
+    private static Command Resend()
+    {
+        Argument<string> txid = new("TXID") { Description = "The ID of a transaction sent from this data directory." };
+        return Asking(
+            "resend", "Resubmits a stored transfer or record, whichever wallet signed it. It signs nothing new.",
+            "blockchain wallet resend 0fe733c7045aa6544667588a4ed502c6643e00541570a27ea05fc18bc2ef320c",
+            [txid, Wait, Confirmations.Option, Patience.Option],
+            (context, commands, node) =>
+            {
+                if (!TransactionId.TryParse(context.Parsed.GetRequiredValue(txid).Trim(), out TransactionId id))
+                {
+                    context.Settings.Fault("a transaction ID has 64 hexadecimal digits");
+                }
+
+                (int depth, TimeSpan timeout) = (ReadDepth(context), context.Settings.Read(Patience));
+                context.Settings.ThrowIfFaulty();
+                OutboxContext outbox = OutboxContext.OfConsole(context.Settings.Read(Data));
+                return commands.ResendAsync(node, id, depth, timeout, outbox, context.Stopping);
+            });
+    }
+
+    private static int ReadDepth(VerbContext context)
+    {
+        int depth = context.Settings.Read(Confirmations);
+        if (context.Settings.Read(Wait))
+        {
+            return depth;
+        }
+
+        if (depth > 0 && context.Parsed.GetResult(Confirmations.Option) is not null)
+        {
+            Console.Error.WriteLine("Note: --confirmations has no effect without --wait.");
+        }
+
+        return 0;
     }
 
     private static Command History()

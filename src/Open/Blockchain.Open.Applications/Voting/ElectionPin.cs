@@ -75,6 +75,9 @@ internal sealed class ElectionPin(string data, string name, string? given)
                     + (isFromFile ? $". If the network was reset, delete {file}" : string.Empty));
     }
 
+    /// <summary>Whether this machine has seen this opening in a block.</summary>
+    public bool HasSeen(BlockHash network, string id) => TryRead(FileOf(network), out string? known) && known == id;
+
     /// <summary>Whether this machine has seen an election of this name opened, on any network.</summary>
     public bool IsKnown() => Directory.Exists(Folder)
         && Directory.EnumerateFiles(Folder, VoterKeys.NameOf(name), SearchOption.AllDirectories).Any();

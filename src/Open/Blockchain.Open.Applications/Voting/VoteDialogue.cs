@@ -123,7 +123,7 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
 
         if (!waited)
         {
-            console.Tell("stopped waiting; a vote that was already sent remains pending");
+            console.Tell("stopped waiting; a vote that was already sent may still be counted");
             return;
         }
 
@@ -216,7 +216,7 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
             foreach (CastBallot ballot in session.Cast)
             {
                 console.Tell(asJson ? VoteText.ToJson(ballot) : VoteText.DescribeFinal(ballot));
-                bool counts = ballot.State != BallotState.Replaced;
+                bool counts = ballot.State != BallotState.Replaced && !ballot.IsMissing;
                 _exit = _exit == ExitCode.Done && !counts ? ExitCode.Failed : _exit;
             }
         }

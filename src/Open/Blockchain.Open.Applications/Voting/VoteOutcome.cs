@@ -22,6 +22,9 @@ internal enum VoteResult
 /// <param name="Height">The block that has it; null while it waits.</param>
 internal sealed record VoteOutcome(VoteResult Result, string Reason, string? Txid, int? Height)
 {
+    /// <summary>Whether the ballot was last seen in the mempool.</summary>
+    public bool IsPending { get; init; }
+
     /// <summary>The exit code for this result.</summary>
     public int Code => Result switch
     {

@@ -21,26 +21,26 @@ internal sealed record VoteOptions(string Election, int Depth, TimeSpan Patience
 /// <param name="keys">The voters' keys.</param>
 /// <param name="options">What votes are cast with.</param>
 internal sealed class VoteSession(
-    INodeApi node, NetworkPin pin, VoterKeys keys, VoteOptions options, ConfirmedLog log, TimeProvider time)
+    INodeApi node, NetworkPin pin, VoterKeys keys, VoteOptions options, OutboxContext context)
 {
-    private const int Attempts = 5;
-    private static readonly TimeSpan AttemptAgain = TimeSpan.FromMilliseconds(500);
     private readonly List<CastBallot> _cast = [];
     private readonly SemaphoreSlim _turn = new(1);
     private readonly ElectionPin _opening = new(options.Data, options.Election, options.ElectionId);
     private readonly string _topic = VoterKeys.NameOf(options.Election);
+    private NodeInfoDto? _lastChecked;
 
     /// <summary>Name of the election.</summary>
     public string Election => options.Election;
 
-    /// <summary>Warns about ballots that earlier commands reported as added, and that no longer count.</summary>
+    private Outbox Outbox => new(node, NodeAccess.NetworkOf(pin.First!), context);
+
+    /// <summary>Warns about ballots that earlier commands sent, and that do not count.</summary>
     public async Task ReportReversalsAsync(CancellationToken cancellation)
     {
-        if (pin.First is null || log.Has(NodeAccess.NetworkOf(pin.First), _topic))
-        {
-            await pin.CheckAsync(node, cancellation);
-            await log.ReportAsync(node, _topic, _cast.Select(ballot => ballot.Transaction.Id), cancellation);
-        }
+        BlockHash network =
+            pin.First is { } first ? NodeAccess.NetworkOf(first) : await pin.CheckAsync(node, cancellation);
+        await new OutboxReport(node, network, context)
+            .WarnAsync(_topic, _cast.Select(ballot => ballot.Transaction.Id), cancellation);
     }
 
     /// <summary>Reasons to think that a ballot is mistyped.</summary>
@@ -90,7 +90,7 @@ internal sealed class VoteSession(
                 return obstacle;
             }
         }
-        catch (Exception fault) when (fault is HttpRequestException or ApiException { Status: >= 500 })
+        catch (Exception fault) when (fault is HttpRequestException or ApiException { Status: >= 500 or 429 })
         {
             return VoteOutcome.Again(fault.Message.TrimEnd('.'));
         }
@@ -98,7 +98,9 @@ internal sealed class VoteSession(
         OwnerKey key = keys.Of(voter);
         Transaction.Ballot ballot = new(options.Election, voter, choice, key.PublicKey, default);
         ballot = ballot.WithSignature(key.Sign(ballot.SignedBytes(network)));
-        return await SubmitAsync(ballot, cancellation)
+
+        // A voter who votes the same twice makes the same ballot: the second vote does not count.
+        return await SubmitAsync(ballot, acceptsDuplicate: false, cancellation)
             ?? await WaitAsync(new CastBallot(ballot), network, cancellation);
     }
 
@@ -127,12 +129,18 @@ internal sealed class VoteSession(
 
         BlockHash network = await pin.CheckAsync(node, cancellation);
         election = election.WithSignature(key.Sign(election.SignedBytes(network)));
-        string txid = await node.SubmitAsync(election, cancellation);
-        TransactionStatusDto status =
-            await new Confirmation(node, network, time).WaitAsync(txid, options.Depth, options.Patience, cancellation)
-            ?? throw new CliException(
+        string txid = election.Id.ToString();
+        if (_opening.HasSeen(network, txid)
+            && await node.FindTransactionAsync(txid, cancellation) is { Height: { } height })
+        {
+            throw new CliException(
                 ExitCode.Failed,
-                $"the node has dropped the election: {await DropReason.FindAsync(node, election, cancellation)}.");
+                $"this election is already open: block {height}. Voters can require it with --election-id {txid}");
+        }
+
+        await Outbox.SubmitAsync(_topic, election, acceptsDuplicate: true, cancellation);
+        TransactionStatus status =
+            await Outbox.WaitAsync(_topic, election, options.Depth, options.Patience, cancellation);
         _opening.Remember(network, txid);
         return (txid, status.Height ?? 0);
     }
@@ -144,7 +152,7 @@ internal sealed class VoteSession(
         await _turn.WaitAsync(cancellation);
         try
         {
-            await LookAsync(_cast, moved, cancellation);
+            await LookIfChangedAsync(moved, cancellation);
         }
         finally
         {
@@ -163,6 +171,29 @@ internal sealed class VoteSession(
         return (network, election, await _opening.CheckAsync(node, network, election, cancellation));
     }
 
+    // Only another tip can move a counted ballot, so an idle session costs one request per check.
+    private async Task LookIfChangedAsync(Action<CastBallot> moved, CancellationToken cancellation)
+    {
+        if (_cast.Count == 0)
+        {
+            return;
+        }
+
+        NodeInfoDto info = await node.GetStatusAsync(cancellation);
+        NetworkPin.Require(info, NodeAccess.NetworkOf(pin.First!));
+        (NodeInfoDto? last, _lastChecked) = (_lastChecked, null);
+        if ((info.Tip, info.NodeId) != (last?.Tip, last?.NodeId))
+        {
+            await LookAsync(_cast, moved, cancellation);
+        }
+        else if (info.Pending != last?.Pending)
+        {
+            await LookAsync(_cast.FindAll(ballot => ballot.State == BallotState.Waiting), moved, cancellation);
+        }
+
+        _lastChecked = info;
+    }
+
     private async Task LookAsync(List<CastBallot> ballots, Action<CastBallot> moved, CancellationToken cancellation)
     {
         if (ballots.Count == 0)
@@ -170,74 +201,81 @@ internal sealed class VoteSession(
             return;
         }
 
-        (_, _, VoteOutcome? obstacle) = await CheckAsync(cancellation);
+        (_, ElectionDto? election, VoteOutcome? obstacle) = await CheckAsync(cancellation);
+        Dictionary<TransactionId, TransactionStatus> found = await new StatusProbe(node)
+            .FindAllAsync(ballots.Select(ballot => ballot.Transaction), election?.Height ?? 0, cancellation);
         foreach (CastBallot ballot in ballots)
         {
-            if (await ballot.LookAsync(node, obstacle, cancellation))
+            (BallotState, int?, bool) before = (ballot.State, ballot.Height, ballot.IsMissing);
+            TransactionStatus status = found[ballot.Transaction.Id];
+            bool isSentAgain = obstacle is null && status.State == TransactionState.Missing
+                && await TryResubmitAsync(ballot.Transaction, cancellation);
+            status = isSentAgain ? TransactionStatus.Pending : status;
+            ballot.Update(status, isSentAgain);
+            if (obstacle is { Result: VoteResult.Invalid })
             {
-                Log(ballot);
+                ballot.LoseElection(obstacle.Reason);
+            }
+
+            if (isSentAgain || before != (ballot.State, ballot.Height, ballot.IsMissing))
+            {
+                Outbox.Remember(_topic, ballot.Transaction, status);
                 moved(ballot);
             }
         }
     }
 
-    private void Log(CastBallot ballot)
+    /// <returns>False if the node refuses it.</returns>
+    /// <exception cref="HttpRequestException">The node cannot take it now.</exception>
+    private async Task<bool> TryResubmitAsync(Transaction.Ballot ballot, CancellationToken cancellation)
     {
-        if (ballot.Height is { } height)
-        {
-            log.Add(NodeAccess.NetworkOf(pin.First!), _topic, ballot.Transaction, height);
-        }
+        VoteOutcome? failure = await SubmitAsync(ballot, acceptsDuplicate: true, cancellation);
+        return failure?.Result == VoteResult.Retry ? throw new HttpRequestException(failure.Reason) : failure is null;
     }
 
     /// <returns>Null when the node has the ballot.</returns>
-    private async Task<VoteOutcome?> SubmitAsync(Transaction.Ballot ballot, CancellationToken cancellation)
+    private async Task<VoteOutcome?> SubmitAsync(
+        Transaction.Ballot ballot, bool acceptsDuplicate, CancellationToken cancellation)
     {
-        for (int attempt = 1; ; attempt++)
+        try
         {
-            try
-            {
-                // A voter who votes the same twice makes the same ballot: the second vote does not count.
-                await (attempt == 1
-                    ? node.SubmitAsync(ballot, cancellation)
-                    : node.SubmitAgainAsync(ballot, cancellation));
-                return null;
-            }
-            catch (ApiException fault) when (fault.Status is >= 400 and < 500 && !fault.IsPassing())
+            await Outbox.SubmitAsync(_topic, ballot, acceptsDuplicate, cancellation);
+            return null;
+        }
+        catch (Exception fault) when (fault is ApiException or CliException)
+        {
+            if ((fault.InnerException ?? fault) is ApiException refusal && refusal.IsRefusal() && !refusal.IsPassing())
             {
                 return VoteOutcome.Refused(
-                    fault.IsDuplicate() ? Refusal.DuplicateVote.Describe() : fault.Message.TrimEnd('.'));
-            }
-            catch (Exception fault) when (fault is ApiException or HttpRequestException)
-            {
-                if (attempt == Attempts)
-                {
-                    return VoteOutcome.Again(fault.Message.TrimEnd('.'));
-                }
+                    refusal.IsDuplicate() ? Refusal.DuplicateVote.Describe() : refusal.Message.TrimEnd('.'));
             }
 
-            await Task.Delay(AttemptAgain, time, cancellation);
+            string? txid = fault is CliException ? ballot.Id.ToString() : null;
+            return VoteOutcome.Again(fault.Message.TrimEnd('.')) with { Txid = txid };
         }
     }
 
     private async Task<VoteOutcome> WaitAsync(CastBallot cast, BlockHash network, CancellationToken cancellation)
     {
-        long start = time.GetTimestamp();
+        long start = context.Time.GetTimestamp();
+        Confirmation confirmation = new(node, network, context.Time);
         try
         {
             while (true)
             {
-                TransactionStatusDto? status = await new Confirmation(node, network, time).WaitAsync(
-                    cast.Txid, options.Depth, options.Patience - time.GetElapsedTime(start), cancellation);
+                TimeSpan left = options.Patience - context.Time.GetElapsedTime(start);
+                TransactionStatus status =
+                    await confirmation.WaitAsync(cast.Transaction, options.Depth, left, cancellation);
+                cast.Update(status);
+                Outbox.Remember(_topic, cast.Transaction, status);
                 await RecoverAsync(cast, cancellation);
                 if (cast.State == BallotState.Replaced)
                 {
                     return VoteOutcome.Refused(cast.Reason);
                 }
 
-                if (status is { Height: { } height })
+                if (status.IsAtNode && cast.Height is { } height)
                 {
-                    cast.Place(height);
-                    Log(cast);
                     await KeepAsync(cast);
                     return VoteOutcome.Counted(cast.Txid, height);
                 }
@@ -250,7 +288,8 @@ internal sealed class VoteSession(
         catch (TimeoutException fault)
         {
             await KeepAsync(cast);
-            return VoteOutcome.Waiting(cast.Txid, fault.Message.TrimEnd('.'));
+            bool isPending = confirmation.Last == TransactionStatus.Pending;
+            return VoteOutcome.Waiting(cast.Txid, fault.Message.TrimEnd('.')) with { IsPending = isPending };
         }
         catch (OperationCanceledException)
         {
@@ -276,6 +315,7 @@ internal sealed class VoteSession(
     {
         await _turn.WaitAsync(CancellationToken.None);
         _cast.Add(cast);
+        _lastChecked = null;
         _turn.Release();
     }
 }

@@ -27,7 +27,8 @@ internal static class VoteText
     {
         { Result: VoteResult.Accepted, Height: { } height } =>
             string.Create(CultureInfo.InvariantCulture, $"Vote added: block {height}"),
-        { Result: VoteResult.Accepted } => $"Vote accepted, but not yet in a block: {outcome.Reason}",
+        { IsPending: true } => $"Vote accepted, but not yet in a block: {outcome.Reason}",
+        { Result: VoteResult.Accepted } => $"Vote accepted: {outcome.Reason}",
         { Result: VoteResult.Retry } => $"Retry: {outcome.Reason}",
         _ => $"{Invalid}: {outcome.Reason}",
     });
@@ -50,7 +51,7 @@ internal static class VoteText
         if (election is null || (election.Ballots == 0 && election.Choices.Length == 0))
         {
             return election is { Pending: > 0 }
-                ? [$"{WatchText.Count(election.Pending, "ballot")} waiting for a block, none counted yet"]
+                ? [$"{WatchText.Count(election.Pending, "ballot")} unconfirmed, none counted yet"]
                 : ["No votes yet"];
         }
 
@@ -63,18 +64,17 @@ internal static class VoteText
             table.Add(PlainText.Line(line.Choice), line.Votes.ToString(CultureInfo.InvariantCulture));
         }
 
-        string roll = election.RollSize > 0
-            ? $" of {WatchText.Count(election.RollSize, "voter")}"
-            : string.Empty;
+        string turnout = election.RollSize > 0
+            ? $"{election.Ballots} of {WatchText.Count(election.RollSize, "voter")} "
+                + $"{(election.Ballots == 1 ? "has" : "have")} voted"
+            : WatchText.Count(election.Ballots, "ballot");
         string waiting = election.Pending > 0
-            ? string.Create(CultureInfo.InvariantCulture, $", {election.Pending} waiting for a block")
+            ? string.Create(CultureInfo.InvariantCulture, $", {election.Pending} unconfirmed")
             : string.Empty;
         return
         [
             .. table.Lines(),
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"{WatchText.Count(election.Ballots, "ballot")}{roll} up to block {election.Height}{waiting}"),
+            string.Create(CultureInfo.InvariantCulture, $"{turnout} up to block {election.Height}{waiting}"),
             .. LookAlikes.In(election).Select(group => PlainText.Line(
                 $"these {group.Kind} look alike, but are counted separately: "
                     + string.Join(", ", group.Names.Select(LookAlikes.Quote)))),
@@ -113,27 +113,28 @@ internal static class VoteText
     public static string Describe(CastBallot ballot) => PlainText.Line(ballot.State switch
     {
         BallotState.Counted => string.Create(
-            CultureInfo.InvariantCulture, $"the ballot of {ballot.Voter} is in block {ballot.Height} now"),
+            CultureInfo.InvariantCulture, $"the ballot of {ballot.Voter} is in block {ballot.Height} now, and counts"),
+        _ when ballot.IsMissing => $"the ballot of {ballot.Voter} is missing at this node: {ballot.Reason}",
         BallotState.Waiting when ballot.IsSentAgain =>
-            $"the current node did not have the ballot of {ballot.Voter}, so it was sent again and waits for a block",
-        BallotState.Waiting =>
-            $"the block with the ballot of {ballot.Voter} was removed by a reorganization; the ballot waits for a "
-                + "block again",
+            $"the current node did not have the ballot of {ballot.Voter}, so it was sent again",
+        BallotState.Waiting => $"the ballot of {ballot.Voter} is back in the mempool, unconfirmed",
         _ when ballot.IsElectionReplaced => $"the ballot of {ballot.Voter} {ballot.Reason}",
         _ => $"the ballot of {ballot.Voter} does not count: {ballot.Reason}",
     });
 
     /// <summary>Where a ballot is at the end.</summary>
-    public static string DescribeFinal(CastBallot ballot) => PlainText.Line(ballot.State switch
+    public static string DescribeFinal(CastBallot ballot)
     {
-        BallotState.Counted => string.Create(
-            CultureInfo.InvariantCulture,
-            $"ballot of {ballot.Voter} for {ballot.Choice}: block {ballot.Height}, "
-                + $"{Math.Max(1, ballot.Confirmations)} deep"),
-        BallotState.Waiting => $"ballot of {ballot.Voter} for {ballot.Choice}: waits for a block",
-        _ when ballot.IsElectionReplaced => $"ballot of {ballot.Voter} for {ballot.Choice}: {ballot.Reason}",
-        _ => $"ballot of {ballot.Voter} for {ballot.Choice}: does not count, {ballot.Reason}",
-    });
+        string status = ballot.State switch
+        {
+            BallotState.Counted => $"block {ballot.Height}, {TransactionStatus.Count(ballot.Confirmations)}",
+            _ when ballot.IsMissing => $"missing at this node: {ballot.Reason}",
+            BallotState.Waiting => "unconfirmed",
+            _ when ballot.IsElectionReplaced => ballot.Reason,
+            _ => $"does not count: {ballot.Reason}",
+        };
+        return PlainText.Line($"voter {ballot.Voter}: {ballot.Choice}, {status}");
+    }
 
     /// <summary>Where a ballot is, as JSON.</summary>
     public static string ToJson(CastBallot ballot) => JsonLine.Of(writer =>

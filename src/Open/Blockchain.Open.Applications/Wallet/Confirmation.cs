@@ -1,5 +1,7 @@
+using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Open.Core.Proof;
+using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node.Http;
 
 namespace Blockchain.Open.Applications.Wallet;
@@ -17,74 +19,76 @@ internal sealed class Confirmation(INodeApi node, BlockHash network, TimeProvide
     private static readonly TimeSpan LonelyAfter = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan LookForMinersAgain = TimeSpan.FromSeconds(5);
 
+    /// <summary>What the node said last; null if it lacks the transaction or no longer answers.</summary>
+    public TransactionStatus? Last { get; private set; }
+
     /// <summary>Waits.</summary>
     /// <param name="depth">Confirmations wanted; 1 is a place in the tip.</param>
     /// <param name="patience">The longest wait.</param>
-    /// <returns>Where it stands; null when the node has dropped it: see <see cref="DropReason"/>.</returns>
+    /// <returns>Confirmed, missing or dropped.</returns>
     /// <exception cref="TimeoutException">It took too long, nobody mines, or the node no longer answers; the
     /// transaction goes on.</exception>
-    public async Task<TransactionStatusDto?> WaitAsync(
-        string txid, int depth, TimeSpan patience, CancellationToken cancellation)
+    public async Task<TransactionStatus> WaitAsync(
+        Transaction transaction, int depth, TimeSpan patience, CancellationToken cancellation)
     {
         long start = time.GetTimestamp();
         long heard = start;
         TimeSpan nextLook = LonelyAfter;
-        for (int misses = 0; misses < MissesTaken;)
+        for (int misses = 0; ; await Task.Delay(LookAgain, time, cancellation))
         {
-            TransactionStatusDto? status;
-            string? lonely = null;
             try
             {
                 NetworkPin.Require(await node.GetStatusAsync(cancellation), network);
-                status = await node.FindTransactionAsync(txid, cancellation);
-                if (status is { Status: TransactionStatusDto.Pending } && time.GetElapsedTime(start) > nextLook)
+                TransactionStatusDto? found = await node.FindTransactionAsync($"{transaction.Id}", cancellation);
+                Last = found is null ? null : TransactionStatus.Of(found);
+                if (Last is { Height: not null } && Last.Confirmations >= depth)
                 {
-                    lonely = await new MinerSearch(node, time).FaultAsync(cancellation);
-                    nextLook = time.GetElapsedTime(start) + LookForMinersAgain;
+                    return Last;
+                }
+
+                // Between two chains a transaction is for a moment on neither: one miss says nothing.
+                misses = Last is null ? misses + 1 : 0;
+                if (misses >= MissesTaken
+                    && await new StatusProbe(node).FindAsync(transaction, cancellation) is { IsAtNode: false } lost)
+                {
+                    return lost;
+                }
+
+                if (Last == TransactionStatus.Pending && time.GetElapsedTime(start) > nextLook)
+                {
+                    nextLook = await new MinerSearch(node, time).FaultAsync(cancellation) is { } lonely
+                        ? throw new TimeoutException($"transaction {transaction.Id} is unconfirmed: {lonely}.")
+                        : time.GetElapsedTime(start) + LookForMinersAgain;
                 }
 
                 heard = time.GetTimestamp();
+                if (time.GetElapsedTime(start) > patience)
+                {
+                    throw new TimeoutException($"timed out: transaction {transaction.Id} {Progress(depth)}.");
+                }
             }
             catch (NetworkChangedException changed)
             {
                 throw new TimeoutException($"{changed.Message}.", changed);
             }
-            catch (Exception fault) when (fault is HttpRequestException or ApiException { Status: >= 500 })
+            catch (Exception fault) when (fault is HttpRequestException or ApiException or CliException)
             {
+                Last = null;
                 if (time.GetElapsedTime(heard) > LongestSilence)
                 {
                     throw new TimeoutException(
-                        $"the node no longer answers ({fault.Message.TrimEnd('.')}). Transaction {txid} was accepted "
-                            + "and is still pending; check again later.",
+                        $"the node no longer answers ({fault.Message.TrimEnd('.')}). Transaction {transaction.Id} was "
+                            + "accepted, so do not send it again; check its status later.",
                         fault);
                 }
-
-                await Task.Delay(LookAgain, time, cancellation);
-                continue;
             }
-
-            if (status is { Status: TransactionStatusDto.Confirmed } && status.Confirmations >= depth)
-            {
-                return status;
-            }
-
-            if (lonely is not null)
-            {
-                throw new TimeoutException($"transaction {txid} waits: {lonely}.");
-            }
-
-            // Between two chains a transaction is for a moment on neither: one miss says nothing.
-            misses = status is null ? misses + 1 : 0;
-            if (time.GetElapsedTime(start) > patience)
-            {
-                throw new TimeoutException(
-                    $"transaction {txid} did not reach {depth} confirmation{(depth == 1 ? string.Empty : "s")} within "
-                        + $"{patience.TotalSeconds:0} s. It is still pending; check again later.");
-            }
-
-            await Task.Delay(LookAgain, time, cancellation);
         }
-
-        return null;
     }
+
+    private string Progress(int depth) => Last switch
+    {
+        { Height: { } height } => $"is in block {height}, with {Last.Confirmations} of {depth} confirmations",
+        null => "is missing at this node, but another may still mine it",
+        _ => "is still pending, so do not send it again",
+    };
 }

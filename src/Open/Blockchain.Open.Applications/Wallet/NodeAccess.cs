@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Blockchain.Core.Bytes;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Open.Core;
@@ -102,26 +103,15 @@ internal static class NodeAccess
         return (await node.SubmitAsync(new SubmitBody(hex), cancellation)).Txid;
     }
 
-    /// <summary>Hands a transaction over again. It is no fault when the node has it already: an answer can be lost, and
-    /// other nodes pass transactions on.</summary>
-    public static async Task SubmitAgainAsync(
-        this INodeApi node, Transaction transaction, CancellationToken cancellation)
-    {
-        try
-        {
-            await node.SubmitAsync(transaction, cancellation);
-        }
-        catch (ApiException fault) when (fault.IsDuplicate())
-        {
-            // It has arrived.
-        }
-    }
+    /// <summary>Whether the node has certainly not acted on the request. A proxy's 408 does not prove that.</summary>
+    public static bool IsRefusal(this ApiException fault) => fault.Status is >= 400 and < 500 and not 408;
 
     /// <summary>Whether the node already has this very transaction.</summary>
     public static bool IsDuplicate(this ApiException fault) => fault.Type is AlreadyPending or AlreadyOnChain;
 
     /// <summary>Whether the same transaction may be taken a little later.</summary>
-    public static bool IsPassing(this ApiException fault) => fault.Type == ProblemTypes.Prefix + "pool-full";
+    public static bool IsPassing(this ApiException fault) =>
+        fault.Status == 429 || fault.Type == ProblemTypes.Prefix + "pool-full";
 
     /// <summary>Where a transaction stands; null when the node does not know it.</summary>
     public static Task<TransactionStatusDto?> FindTransactionAsync(
@@ -144,6 +134,36 @@ internal static class NodeAccess
         catch (ApiException fault) when (fault.Status == 404)
         {
             return null;
+        }
+    }
+
+    /// <summary>The result of a query that must not change a command's result; null if the node fails.</summary>
+    public static async Task<T?> OrNullOnFailureAsync<T>(this Task<T> query, CancellationToken cancellation)
+        where T : class?
+    {
+        try
+        {
+            return await query;
+        }
+        catch (Exception fault) when (fault is HttpRequestException or ApiException or CliException
+            or OperationCanceledException)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            return null;
+        }
+    }
+
+    /// <summary>The transaction of a proof.</summary>
+    /// <exception cref="CliException">It is malformed.</exception>
+    public static Transaction Decode(ProvenDto proven)
+    {
+        try
+        {
+            return Transaction.Decode(Convert.FromHexString(proven.Hex));
+        }
+        catch (Exception fault) when (fault is FormatException or FormatFaultException)
+        {
+            throw Nonsense($"the transaction {proven.Proof.Txid}");
         }
     }
 

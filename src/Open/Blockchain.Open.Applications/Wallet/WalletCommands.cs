@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
@@ -15,7 +14,9 @@ namespace Blockchain.Open.Applications.Wallet;
 /// <param name="Fee">What the miner gets; null for the usual.</param>
 /// <param name="Depth">Confirmations to wait for; 0 for none.</param>
 /// <param name="Patience">The longest wait.</param>
-internal sealed record SendOrder(string To, Coins? Amount, Coins? Fee, int Depth, TimeSpan Patience);
+/// <param name="Key">The idempotency key; null for none.</param>
+internal sealed record SendOrder(
+    string To, Coins? Amount, Coins? Fee, int Depth, TimeSpan Patience, string? Key = null);
 
 /// <summary>The commands of one wallet.</summary>
 /// <param name="asJson">Whether an answer is an object of JSON.</param>
@@ -39,7 +40,7 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
                 writer.WriteString("file", path);
             },
             $"wallet {name}: {key.Address}",
-            $"  {path}, {(passphrase is null ? "plain: whoever reads it can spend" : "sealed with the passphrase")}");
+            $"  {path}, {(passphrase is null ? "not encrypted" : "encrypted")}");
         return ExitCode.Done;
     }
 
@@ -60,105 +61,85 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
     /// <summary>Pays.</summary>
     /// <exception cref="CliException">There is not enough, or the receiver is none.</exception>
     public async Task<int> SendAsync(
-        INodeApi node, SendOrder order, PassphraseSource passphrases, ConfirmedLog log, CancellationToken cancellation)
+        INodeApi node, SendOrder order, PassphraseSource passphrases, OutboxContext context,
+        CancellationToken cancellation)
     {
         Address to = ReceiverOf(order.To);
-        KeyFile file = folder.Read(name);
-        Address own = Address.Of(new Ed25519Key(file.PublicKey));
+        Address own = AddressOf(name);
         BlockHash network = await node.GetNetworkAsync(cancellation);
-        await log.ReportAsync(node, $"{own}", [], cancellation);
-        IReadOnlyList<Coin> coins = await node.GetCoinsAsync(own, cancellation);
-        Selection selection = await SelectAsync(node, own, coins, order);
-        OwnerKey owner = OwnerKeys.Open(folder, name, passphrases);
-        Transaction.Payment payment = PaymentMaker.Make(selection, to, selection.Amount, owner, network);
-        string txid = await node.SubmitAsync(payment, cancellation);
-        string? lonely = order.Depth == 0
-            ? await new MinerSearch(node, TimeProvider.System).FaultAsync(cancellation)
-            : null;
-        Answer(
-            writer => WriteSent(writer, txid, to, selection),
-            [
-                $"sent {Text(selection.Amount)} to {to}",
-                $"  fee {Text(selection.Fee)}, change {Text(selection.Change)}, transaction {txid}",
-                .. order.Amount is null && selection.Coins.Count < coins.Count
-                    ? [$"  one transfer spends at most {OpenLimits.Inputs} coins: repeat the command for the rest"]
-                    : Array.Empty<string>(),
-                .. lonely is not null ? [$"  it waits: {lonely}"] : Array.Empty<string>(),
-            ]);
-        if (order.Depth > 0)
+        Outbox outbox = new(node, network, context);
+        SendRequest request =
+            new($"{own}", $"{own}", $"{order.Amount?.ToString() ?? "all"} to {to}", order.Fee?.ToString(), order.Key);
+        IReadOnlyList<Coin> coins = [];
+        Transaction? payment = await outbox.RepeatAsync(request, cancellation);
+        if (payment is null)
         {
-            log.Add(network, $"{own}", payment, await WaitAsync(node, network, payment, order, cancellation));
+            // The wallet must not be locked while its passphrase is typed.
+            OwnerKey owner = OwnerKeys.Open(folder, name, passphrases);
+            payment = await outbox.SendAsync(request, earlier => SignAsync(owner, earlier), cancellation);
         }
 
-        return ExitCode.Done;
+        ShowSent(payment);
+        if (order.Amount is null && payment.Sources().Count() == OpenLimits.Inputs && coins.Count > OpenLimits.Inputs)
+        {
+            string repeat = order.Key is null ? "repeat the command" : "repeat the command with a new key";
+            Remark($"one transfer spends at most {OpenLimits.Inputs} coins: {repeat} for the rest");
+        }
+
+        return await FinishAsync(node, outbox, new(payment, request), order.Depth, order.Patience, cancellation);
+
+        async Task<Transaction> SignAsync(OwnerKey owner, IReadOnlyList<CheckedTransaction> earlier)
+        {
+            coins = await node.GetCoinsAsync(own, cancellation);
+            PaymentPlan plan = new(order, coins);
+            Selection chosen = plan.Choose(request, earlier) ?? throw await plan.RefuseAsync(node, own, cancellation);
+            return PaymentMaker.Make(chosen, to, chosen.Amount, owner, network);
+        }
     }
 
-    private static async Task<Selection> SelectAsync(
-        INodeApi node, Address own, IReadOnlyList<Coin> coins, SendOrder order)
+    /// <summary>Resubmits a payment or record that any wallet of the data folder has signed.</summary>
+    /// <param name="depth">Confirmations to wait for; 0 for none.</param>
+    public async Task<int> ResendAsync(
+        INodeApi node, TransactionId id, int depth, TimeSpan timeout, OutboxContext context,
+        CancellationToken cancellation)
     {
-        FeeRule rule = new(order.Fee);
-        SelectionFault fault = SelectionFault.Insufficient;
-        Selection? selection;
-        if (order.Amount is not { } amount)
-        {
-            (selection, amount) = (Selection.OfAll(coins, rule), new Coins(1));
-        }
-        else
-        {
-            fault = Selection.TryMake(coins, amount, rule, out selection);
-        }
-
-        return selection
-            ?? throw await RefuseAsync(node, own, coins, amount + rule.Of(Math.Max(1, coins.Count), 1), fault);
+        Outbox outbox = new(node, await node.GetNetworkAsync(cancellation), context);
+        SentTransaction sent = await outbox.ResendAsync(id, cancellation);
+        ShowSent(sent.Transaction);
+        return await FinishAsync(node, outbox, sent, depth, timeout, cancellation);
     }
 
-    /// <returns>The height of the payment's block.</returns>
-    private async Task<int> WaitAsync(
-        INodeApi node, BlockHash network, Transaction.Payment payment, SendOrder order, CancellationToken cancellation)
+    private async Task<int> FinishAsync(
+        INodeApi node, Outbox outbox, SentTransaction sent, int depth, TimeSpan timeout, CancellationToken cancellation)
     {
-        string txid = payment.Id.ToString();
-        Confirmation confirmation = new(node, network, TimeProvider.System);
-        TransactionStatusDto status =
-            await confirmation.WaitAsync(txid, order.Depth, order.Patience, cancellation)
-            ?? throw new CliException(
-                ExitCode.Failed,
-                $"the node has dropped transaction {txid}: {await DropReason.FindAsync(node, payment, cancellation)}. "
-                    + "Check the balance.");
+        if (depth == 0)
+        {
+            if (!asJson && await FindDelayAsync().OrNullOnFailureAsync(cancellation) is { } delay)
+            {
+                Remark($"unconfirmed: {delay}");
+            }
+
+            return ExitCode.Done;
+        }
+
+        TransactionStatus status =
+            await outbox.WaitAsync(sent.Request.Topic, sent.Transaction, depth, timeout, cancellation);
         Answer(
             writer =>
             {
                 writer.WriteString("event", "confirmed");
-                writer.WriteString("txid", txid);
+                writer.WriteString("txid", sent.Id.ToString());
                 writer.WriteNumber("height", status.Height ?? 0);
                 writer.WriteNumber("confirmations", status.Confirmations);
             },
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"confirmed in block {status.Height}, {status.Confirmations} deep"));
-        return status.Height ?? 0;
-    }
+            $"confirmed in block {status.Height}, {TransactionStatus.Count(status.Confirmations)}");
+        return ExitCode.Done;
 
-    private static async Task<CliException> RefuseAsync(
-        INodeApi node, Address own, IReadOnlyList<Coin> coins, Coins needed, SelectionFault fault)
-    {
-        if (fault == SelectionFault.TooManyCoins)
-        {
-            return new CliException(
-                ExitCode.Failed,
-                $"one transfer spends at most {OpenLimits.Inputs} coins, and the wallet has {coins.Count} small ones. "
-                    + "Send a smaller amount, for example to its own address first.");
-        }
-
-        AddressDto all = await node.GetAddressAsync(own.ToString(), 0, 1, CancellationToken.None);
-        Coins spendable = coins.Aggregate(Coins.Zero, (sum, coin) => sum + coin.Value);
-        Coins balance = NodeAccess.ToCoins(all.Balance);
-        string rest = balance > spendable
-            ? $" {Text(balance - spendable)} more cannot be spent yet: it is in immature rewards or unconfirmed "
-                + "transfers."
-            : " Send less, or wait for an incoming transfer.";
-        return new CliException(
-            ExitCode.Failed,
-            $"the wallet can spend {Text(spendable)}, but needs {Text(needed)} including the fee.{rest}");
+        // A resubmitted transaction may be in a block already.
+        async Task<string?> FindDelayAsync() =>
+            await node.FindTransactionAsync($"{sent.Id}", cancellation) is { Status: TransactionStatusDto.Pending }
+                ? await new MinerSearch(node, TimeProvider.System).FaultAsync(cancellation)
+                : null;
     }
 
     private Address ReceiverOf(string text)
@@ -193,15 +174,34 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
         output.Flush();
     }
 
-    private static void WriteSent(
-        Utf8JsonWriter writer, string txid, Address to, Selection selection)
+    private void Remark(string text) => WriteLines(asJson ? [] : [$"  {text}"]);
+
+    private void ShowSent(Transaction transaction)
     {
-        writer.WriteString("event", "sent");
-        writer.WriteString("txid", txid);
-        writer.WriteString("to", to.ToString());
-        writer.WriteCoins("amount", selection.Amount);
-        writer.WriteCoins("fee", selection.Fee);
-        writer.WriteCoins("change", selection.Change);
+        if (transaction is not Transaction.Payment { Outputs: [var paid, ..] } payment)
+        {
+            Answer(WriteEvent, $"sent {transaction.Label()}");
+            return;
+        }
+
+        Coins change = payment.Outputs is [_, var returned] ? returned.Amount : Coins.Zero;
+        Answer(
+            writer =>
+            {
+                WriteEvent(writer);
+                writer.WriteString("to", paid.To.ToString());
+                writer.WriteCoins("amount", paid.Amount);
+                writer.WriteCoins("fee", payment.Fee);
+                writer.WriteCoins("change", change);
+            },
+            $"sent {Text(paid.Amount)} to {paid.To}",
+            $"  fee {Text(payment.Fee)}, change {Text(change)}, transaction {payment.Id}");
+
+        void WriteEvent(Utf8JsonWriter writer)
+        {
+            writer.WriteString("event", "sent");
+            writer.WriteString("txid", transaction.Id.ToString());
+        }
     }
 
     private static string Text(Coins amount) => Amounts.Text(amount);

@@ -11,11 +11,9 @@ namespace Blockchain.Open.Applications.Wallet;
 
 /// <summary>What a wallet has and did. Nodes are asked, and none is believed.</summary>
 /// <param name="name">Name of the wallet.</param>
-/// <param name="errors">Takes what nodes do wrong.</param>
 /// <param name="asJson">Whether an answer is an object of JSON.</param>
 internal sealed class WalletQueries(
-    WalletCheck check, KeyFolder folder, string name, ConfirmedLog log, TextWriter output, TextWriter errors,
-    bool asJson)
+    WalletCheck check, KeyFolder folder, string name, OutboxContext context, TextWriter output, bool asJson)
 {
     private readonly Address _address = Address.Of(new Ed25519Key(folder.Read(name).PublicKey));
 
@@ -23,13 +21,23 @@ internal sealed class WalletQueries(
     public async Task<int> BalanceAsync(IReadOnlyList<Uri> nodes, CancellationToken cancellation)
     {
         CheckedAccount found = await check.AskAsync(_address, nodes, cancellation);
-        await output.WriteLineAsync(asJson ? JsonLine.Of(writer => Write(writer, found)) : string.Join(
-            Environment.NewLine,
-            $"wallet {name}: {_address}",
-            $"  balance    {Amounts.Text(found.Account.Balance)}",
-            $"  spendable  {Amounts.Text(found.Spendable)}",
-            $"  checked    {Describe(found)}"));
-        return await ConcludeAsync(found, cancellation);
+        if (!asJson)
+        {
+            await output.WriteLineAsync(string.Join(
+                Environment.NewLine,
+                $"wallet {name}: {_address}",
+                $"  balance    {Amounts.Text(found.Account.Balance)}",
+                $"  spendable  {Amounts.Text(found.Spendable)}",
+                $"  checked    up to block {found.Height}{DescribeAgreement(found)}"));
+        }
+
+        IReadOnlyList<CheckedTransaction> unconfirmed = await ReportAsync(found, cancellation);
+        if (asJson)
+        {
+            await output.WriteLineAsync(JsonLine.Of(writer => Write(writer, found, unconfirmed)));
+        }
+
+        return CodeOf(found);
     }
 
     /// <summary>Lists the payments of the wallet.</summary>
@@ -43,39 +51,44 @@ internal sealed class WalletQueries(
             await output.WriteLineAsync(line);
         }
 
-        return await ConcludeAsync(found, cancellation);
+        await ReportAsync(found, cancellation);
+        return CodeOf(found);
     }
 
-    private async Task<int> ConcludeAsync(CheckedAccount found, CancellationToken cancellation)
+    private static int CodeOf(CheckedAccount found) =>
+        found.Nodes.Any(node => node.IsLying) ? ExitCode.Integrity : ExitCode.Done;
+
+    private async Task<IReadOnlyList<CheckedTransaction>> ReportAsync(
+        CheckedAccount found, CancellationToken cancellation)
     {
         await output.FlushAsync(cancellation);
         foreach (string warning in found.Warnings)
         {
-            await errors.WriteLineAsync(PlainText.Of(warning));
-        }
-
-        BlockHash network = NodeAccess.NetworkOf(found.Best.Info!);
-        foreach (OwnPayment payment in found.Account.Payments.Where(each => each.Transaction is Transaction.Payment)
-            .TakeLast(ConfirmedLog.Capacity))
-        {
-            log.Add(network, $"{_address}", payment.Transaction, payment.Height);
+            context.Tell(warning);
         }
 
         using INodeApi best = check.Connect(found.Best);
-        await log.ReportAsync(best, $"{_address}", found.Account.Payments.Select(each => each.Id), cancellation);
-        return found.Nodes.Any(node => node.IsLying) ? ExitCode.Integrity : ExitCode.Done;
+        OutboxReport report = new(best, NodeAccess.NetworkOf(found.Best.Info!), context) { NodeName = found.Best.Name };
+        return await report.ListAsync(_address, found, cancellation);
     }
 
-    private static string Describe(CheckedAccount found)
+    private static string DescribeAgreement(CheckedAccount found)
     {
-        AskedNode[] good = [.. found.Nodes.Where(node => node.Fault is null)];
-        string height = string.Create(CultureInfo.InvariantCulture, $"up to block {found.Height}");
-        return good.Length > 1
-            ? $"{height}; {good.Length} nodes agree"
-            : $"{height}, with one node; it could hide payments. Name more with --node";
+        if (found.Fork is { } fork)
+        {
+            return $"; the nodes are on different branches from block {fork}";
+        }
+
+        int[] heights = [.. found.Nodes.Where(node => node.Fault is null).Select(node => node.Chain.Count - 1)];
+        if (heights.Length < 2)
+        {
+            return ", with one node; it could hide payments. Name more with --node";
+        }
+
+        return $"; {heights.Length} nodes agree{(heights.Min() < found.Height ? $" up to block {heights.Min()}" : "")}";
     }
 
-    private void Write(Utf8JsonWriter writer, CheckedAccount found)
+    private void Write(Utf8JsonWriter writer, CheckedAccount found, IReadOnlyList<CheckedTransaction> unconfirmed)
     {
         writer.WriteString("wallet", name);
         writer.WriteString("address", _address.ToString());
@@ -88,6 +101,20 @@ internal sealed class WalletQueries(
             writer.WriteStartObject();
             writer.WriteString("node", node.Name);
             writer.WriteString("fault", node.Fault);
+            writer.WriteEndObject();
+        }
+
+        writer.WriteEndArray();
+        writer.WriteStartArray("unconfirmed");
+        foreach ((SentTransaction sent, TransactionStatus status, _) in unconfirmed)
+        {
+            writer.WriteStartObject();
+            writer.WriteString("txid", sent.Id.ToString());
+            writer.WriteString("to", sent.Transaction.Outputs[0].To.ToString());
+            writer.WriteCoins("amount", sent.Transaction.Outputs[0].Amount);
+            writer.WriteString("key", sent.Request.Key);
+            writer.WriteString("state", status.State.ToString().ToLowerInvariant());
+            writer.WriteString("reason", status.Reason);
             writer.WriteEndObject();
         }
 

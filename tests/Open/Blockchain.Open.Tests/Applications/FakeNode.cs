@@ -17,6 +17,7 @@ internal sealed class FakeNode : INodeApi
     private readonly List<Dictionary<string, Transaction>> _blocks = [[]];
     private readonly Dictionary<string, Transaction> _pending = [];
     private int _made;
+    private int _tips;
     private readonly Channel<NodeEventDto> _events = Channel.CreateUnbounded<NodeEventDto>();
 
     /// <summary>The chain of headers, apart from the blocks in which transactions are.</summary>
@@ -56,6 +57,7 @@ internal sealed class FakeNode : INodeApi
     {
         lock (_blocks)
         {
+            _tips++;
             _blocks.Add(new(_pending));
             _pending.Clear();
         }
@@ -72,6 +74,7 @@ internal sealed class FakeNode : INodeApi
             }
 
             _blocks[^1] = [];
+            _tips++;
             _blocks.Add([]);
         }
     }
@@ -143,6 +146,7 @@ internal sealed class FakeNode : INodeApi
         lock (_blocks)
         {
             _blocks.Clear();
+            _tips++;
             _blocks.Add([]);
             _pending.Clear();
         }
@@ -154,6 +158,7 @@ internal sealed class FakeNode : INodeApi
         lock (_blocks)
         {
             _blocks.First(block => block.ContainsKey(txid)).Remove(txid);
+            _tips++;
             _blocks.Add(new() { [other.Id.ToString()] = other });
         }
     }
@@ -165,7 +170,7 @@ internal sealed class FakeNode : INodeApi
         ? Task.FromException<NodeInfoDto>(new HttpRequestException("nobody listens"))
         : Task.FromResult(new NodeInfoDto(
         "fake", Height, 0, 0, 10, 50, [], NetworkId,
-        Chain.Count > 0 ? Chain[^1].Header.Hash : new string('0', 64),
+        Chain.Count > 0 ? Chain[^1].Header.Hash : $"{_tips:x64}",
         new string('0', 64), "1d00ffff",
         _pending.Count, 10, 0, Peers, false, null));
 

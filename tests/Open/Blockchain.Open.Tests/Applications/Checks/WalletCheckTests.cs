@@ -100,7 +100,8 @@ public sealed class WalletCheckTests(WalletCheckTests.Nodes nodes) : IClassFixtu
         CheckedAccount alone = await AskAsync(Honest(nodes.Short));
 
         const string Expected = "http://first:1 diverges from the chain with the most work at block 1.";
-        both.Warnings.Should().Equal(Expected);
+        both.Warnings.Should().HaveCount(2).And.StartWith(Expected);
+        both.Warnings[1].Should().StartWith("On the branch of http://first:1, the balance is 0.00.");
         both.Account.Balance.Should().Be(50 * nodes.Height);
         alone.Warnings[0].Should().Be(Expected);
         alone.Warnings[1].Should().StartWith("This wallet has seen a chain with more work").And.Contain(_headers.Path);
@@ -116,11 +117,11 @@ public sealed class WalletCheckTests(WalletCheckTests.Nodes nodes) : IClassFixtu
         using StringWriter errors = new();
         WalletCheck check = new(
             _headers.Path, uri => Honest(uri == First ? nodes.Long : nodes.Twin), TimeProvider.System);
-        ConfirmedLog log = new(_headers.Path, errors.WriteLine);
+        OutboxContext log = new(_headers.Path, errors.WriteLine);
 
-        int exit = await new WalletQueries(check, keys, "empty", log, output, errors, asJson: false)
+        int exit = await new WalletQueries(check, keys, "empty", log, output, asJson: false)
             .BalanceAsync([First], default);
-        await new WalletQueries(check, keys, "empty", log, output, errors, asJson: true)
+        await new WalletQueries(check, keys, "empty", log, output, asJson: true)
             .BalanceAsync([First, Second], default);
 
         exit.Should().Be(0);

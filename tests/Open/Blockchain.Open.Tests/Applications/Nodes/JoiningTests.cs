@@ -178,7 +178,7 @@ public sealed class JoiningTests : IAsyncLifetime
             VoteSession session = new(
                 api, new NetworkPin(), new VoterKeys(new KeyFolder(_data.File("voters"), "voter's key"), null),
                 new VoteOptions("board", 1, TimeSpan.FromSeconds(30), _data.Path, null),
-                new ConfirmedLog(_data.Path, _told.Enqueue), TimeProvider.System);
+                new OutboxContext(_data.Path, _told.Enqueue));
             return await session.FindDoubtsAsync("17", "red", default);
         }
     }

@@ -67,7 +67,7 @@ public sealed class ElectionTests : IAsyncLifetime, IDisposable
         moved.Should().ContainSingle().Which.Reason.Should().Contain("is not the one opened as");
         const string Fate = "does not count in the election that was opened, and may be counted in the other one";
         VoteText.Describe(moved[0]).Should().StartWith($"the ballot of ann {Fate}");
-        VoteText.DescribeFinal(moved[0]).Should().StartWith($"ballot of ann for red: {Fate}");
+        VoteText.DescribeFinal(moved[0]).Should().StartWith($"voter ann: red, {Fate}");
     }
 
     [Theory]
@@ -123,7 +123,7 @@ public sealed class ElectionTests : IAsyncLifetime, IDisposable
 
         (await session.AddAsync("ann", "red", default)).Reason.Should().Be("this voter has voted already");
         VoteText.Describe(await session.TallyAsync(default))
-            .Should().Equal("1 ballot waiting for a block, none counted yet");
+            .Should().Equal("1 ballot unconfirmed, none counted yet");
     }
 
     [Slow]
@@ -175,7 +175,7 @@ public sealed class ElectionTests : IAsyncLifetime, IDisposable
     private VoteSession Session(string election, string? id, TextWriter errors) => new(
         _chain.Api, new NetworkPin(), new VoterKeys(new KeyFolder(_data.File("voters"), "voter's key"), null),
         new VoteOptions(election, 1, TimeSpan.FromSeconds(30), _data.Path, id),
-        new ConfirmedLog(_data.Path, errors.WriteLine), TimeProvider.System);
+        new OutboxContext(_data.Path, errors.WriteLine));
 
     private async Task<Run> VoteAsync(string commands, string election = "board", string? id = null)
     {

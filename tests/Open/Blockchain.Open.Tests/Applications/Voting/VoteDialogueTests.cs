@@ -47,7 +47,7 @@ public sealed class VoteDialogueTests : IDisposable
             + "Enter option \\('a' add record, 'd' display tally, 'q' quit\\): \n"
             + "choice  votes\nred         1\n1 ballot up to block \\d+\n"
             + "Enter option \\('a' add record, 'd' display tally, 'q' quit\\): \n"
-            + "ballot of 17 for red: block \\d+, \\d+ deep\n$");
+            + "voter 17: red, block \\d+, \\d+ confirmations?\n$");
         _errors.ToString().Should().BeEmpty();
     }
 
@@ -89,7 +89,7 @@ public sealed class VoteDialogueTests : IDisposable
         await RunAsync("a\nJoan of Arc\nthe red ones\nA 18 the red ones\nD\n");
 
         _output.ToString().Should().Contain("the red ones      2")
-            .And.Contain("ballot of Joan of Arc for the red ones");
+            .And.Contain("voter Joan of Arc: the red ones");
     }
 
     [Theory]
@@ -135,7 +135,7 @@ public sealed class VoteDialogueTests : IDisposable
 
         (await run).Should().Be(0);
         _output.ToString().ReplaceLineEndings("\n").Should().MatchRegex(
-            "quit\\): \n(the block with [^\n]*\n)?the ballot of 17 is in block \\d+ now\nballot of 17");
+            "quit\\): \n(.*back in the mempool.*\n)?the ballot of 17 is in block \\d+ now, and counts\nvoter 17");
     }
 
     [Fact]
@@ -148,7 +148,7 @@ public sealed class VoteDialogueTests : IDisposable
         (await RunAsync("a 17 red\na 18 red\n")).Should().Be(4);
 
         _errors.ToString().Should().Contain("is damaged");
-        _output.ToString().Should().StartWith("Vote added: block ").And.Contain("ballot of 18 for red");
+        _output.ToString().Should().StartWith("Vote added: block ").And.Contain("voter 18: red");
     }
 
     [Fact]
@@ -168,8 +168,9 @@ public sealed class VoteDialogueTests : IDisposable
         HastyTime time = new();
         Confirmation confirmation = new(_node, FakeNode.Network, time);
         _node.IsDead = true;
+        Transaction.Ballot ballot = new("board", "17", "red", default, default);
 
-        Func<Task> wait = () => confirmation.WaitAsync("00", 1, TimeSpan.FromHours(1), CancellationToken.None);
+        Func<Task> wait = () => confirmation.WaitAsync(ballot, 1, TimeSpan.FromHours(1), CancellationToken.None);
 
         (await wait.Should().ThrowAsync<TimeoutException>())
             .WithMessage("the node no longer answers (nobody listens)*");
@@ -182,10 +183,10 @@ public sealed class VoteDialogueTests : IDisposable
         HastyTime time = new();
         using FakeNode node = new() { Peers = 0 };
         Transaction.Ballot ballot = new("board", "17", "red", default, default);
-        string txid = await node.SubmitAsync(ballot, CancellationToken.None);
+        await node.SubmitAsync(ballot, CancellationToken.None);
 
         Func<Task> wait = () =>
-            new Confirmation(node, FakeNode.Network, time).WaitAsync(txid, 1, TimeSpan.FromHours(1), default);
+            new Confirmation(node, FakeNode.Network, time).WaitAsync(ballot, 1, TimeSpan.FromHours(1), default);
 
         (await wait.Should().ThrowAsync<TimeoutException>()).WithMessage("*is not mining*blockchain node --mine*");
         time.GetElapsedTime(0).Should().BeLessThan(TimeSpan.FromMinutes(1));
@@ -199,10 +200,10 @@ public sealed class VoteDialogueTests : IDisposable
         using FakeNode node = new() { Peers = 1 };
         node.Extend(1);
         Transaction.Ballot ballot = new("board", "17", "red", default, default);
-        string txid = await node.SubmitAsync(ballot, CancellationToken.None);
+        await node.SubmitAsync(ballot, CancellationToken.None);
 
         Func<Task> wait = () =>
-            new Confirmation(node, FakeNode.Network, time).WaitAsync(txid, 1, TimeSpan.FromHours(1), default);
+            new Confirmation(node, FakeNode.Network, time).WaitAsync(ballot, 1, TimeSpan.FromHours(1), default);
 
         (await wait.Should().ThrowAsync<TimeoutException>()).WithMessage("*no known node is mining*--mine*");
         time.GetElapsedTime(0).Should().BeLessThan(TimeSpan.FromMinutes(1));
@@ -240,26 +241,6 @@ public sealed class VoteDialogueTests : IDisposable
         (await vote).Result.Should().Be(VoteResult.Accepted);
     }
 
-    // The answer to the first attempt can be lost, or another node has passed the ballot on.
-    [Fact]
-    public async Task A_ballot_that_the_node_has_already_is_no_second_vote()
-    {
-        _node.Refuse = _ =>
-        {
-            _node.Refuse = _ => new ApiException(
-                400, ProblemTypes.Prefix + "already-pending", "refused", Refusal.AlreadyPending.Describe());
-            return null;
-        };
-        Transaction.Ballot ballot = new("board", "17", "red", default, default);
-
-        await _node.SubmitAsync(ballot, CancellationToken.None);
-        Func<Task> again = () => _node.SubmitAgainAsync(ballot, CancellationToken.None);
-        Func<Task> anew = () => _node.SubmitAsync(ballot, CancellationToken.None);
-
-        await again.Should().NotThrowAsync();
-        await anew.Should().ThrowAsync<ApiException>("who votes the same twice is told so");
-    }
-
     [Fact]
     public async Task A_node_that_cannot_take_it_now_means_retry_and_ends_with_3()
     {
@@ -281,7 +262,7 @@ public sealed class VoteDialogueTests : IDisposable
         input.Add("q");
 
         (await run).Should().Be(0);
-        _output.ToString().Should().MatchRegex("ballot of 17 for red: block \\d+, \\d+ deep");
+        _output.ToString().Should().MatchRegex("voter 17: red, block \\d+, \\d+ confirmations?");
     }
 
     [Fact]
@@ -298,7 +279,7 @@ public sealed class VoteDialogueTests : IDisposable
 
         (await run).Should().Be(1);
         _output.ToString().Should().Contain(
-            "ballot of 17 for red: does not count, another ballot of this voter was first");
+            "voter 17: red, does not count: another ballot of this voter was first");
     }
 
     [Fact]
@@ -329,7 +310,7 @@ public sealed class VoteDialogueTests : IDisposable
         input.Add("q");
 
         (await run).Should().Be(1);
-        _output.ToString().Should().Contain("ballot of 17 for red: does not count");
+        _output.ToString().Should().Contain("voter 17: red, does not count");
     }
 
     [Fact]
@@ -414,7 +395,8 @@ public sealed class VoteDialogueTests : IDisposable
 
     private VoteSession Session(FakeNode node, TimeSpan timeout, TimeProvider time) => new(
         node, new NetworkPin(), new VoterKeys(new KeyFolder(_data.File("voters"), "voter's key"), null),
-        new VoteOptions("board", 1, timeout, _data.Path, null), new ConfirmedLog(_data.Path, _errors.WriteLine), time);
+        new VoteOptions("board", 1, timeout, _data.Path, null),
+        new OutboxContext(_data.Path, _errors.WriteLine) { Time = time });
 
     private async Task UntilAsync(string text)
     {

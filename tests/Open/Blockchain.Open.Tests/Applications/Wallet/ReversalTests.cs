@@ -25,7 +25,7 @@ public sealed class ReversalTests : IAsyncLifetime, IDisposable
 
     private KeyFolder Wallets => new(_data.File("wallets"), "wallet");
 
-    private ConfirmedLog Log => new(_data.Path, _warnings.Add);
+    private OutboxContext Log => new(_data.Path, _warnings.Add);
 
     public async Task InitializeAsync()
     {
@@ -54,7 +54,7 @@ public sealed class ReversalTests : IAsyncLifetime, IDisposable
         await _chain.ReorganizeAsync(0);
 
         (await FluentActions.Awaiting(() => send).Should().ThrowAsync<CliException>())
-            .WithMessage($"*came from transaction {_funding.Transactions[1].Id}, which is no longer on the node's*");
+            .WithMessage($"*came from transaction {_funding.Transactions[1].Id}, which is not on the node's*");
     }
 
     [Fact]
@@ -70,30 +70,32 @@ public sealed class ReversalTests : IAsyncLifetime, IDisposable
             await BalanceAsync(wallet);
         }
 
+        _warnings.RemoveAll(warning => warning.Contains("was dropped")).Should().Be(2, "the payer's list has it");
         _warnings.Should().HaveCount(2).And.AllSatisfy(warning => warning.Should().Match(
-            "Warning: payment * was in block 5, but is no longer confirmed: another transfer spent the same coins."));
+            "Warning: payment * was in block 5, but is no longer confirmed: transaction * spent the same coins."));
     }
 
     [Fact]
     public async Task A_record_that_returned_to_the_mempool_is_reported_and_a_damaged_entry_is_skipped()
     {
         RecordCommands records = new(_chain.Api, Log, TextWriter.Null, asJson: false);
-        await _chain.MineUntilAsync(records.AddAsync("lamp", _alice, 1, TimeSpan.FromSeconds(30), default));
+        await _chain.MineUntilAsync(records.AddAsync("lamp", _alice, null, 1, TimeSpan.FromSeconds(30), default));
         await _chain.ReorganizeAsync(Funded);
         await File.WriteAllTextAsync(_data.File($"confirmed/{_chain.Network}/records/damaged"), "5 06");
 
         await records.ListAsync(default);
 
-        _warnings.Should().ContainSingle().Which.Should().Match("Warning: record * back in the mempool*");
+        string.Concat(_warnings).Should().Match("Warning: record * back in the mempool.Note: record * is pending*");
     }
 
     [Fact]
     public async Task A_node_with_a_shorter_chain_may_be_behind()
     {
-        Log.Add(_chain.Network, "topic", Pay(_alice, _funding.Transactions[1], _alice.Address), Funded + 1);
+        new ConfirmedLog(_data.Path, _chain.Network, "topic")
+            .Add(Pay(_alice, _funding.Transactions[1], _alice.Address), Funded + 1);
 
-        await Log.ReportAsync(_chain.Api, "topic", [], default);
-        await Log.ReportAsync(_chain.Api, "topic", [], default);
+        await new OutboxReport(_chain.Api, _chain.Network, Log).WarnAsync("topic", [], default);
+        await new OutboxReport(_chain.Api, _chain.Network, Log).WarnAsync("topic", [], default);
 
         _warnings.Should().HaveCount(2, "the entry is kept").And.AllSatisfy(warning => warning.Should().EndWith(
             "was in block 5, but the node's chain ends at block 4. The node may be behind."));
@@ -104,16 +106,16 @@ public sealed class ReversalTests : IAsyncLifetime, IDisposable
     {
         (INodeApi node, Liar liar) = Liar.Of(_chain.Api);
         liar.Say<TransactionStatusDto>(status => status with { Status = TransactionStatusDto.Pending });
-        liar.Say<UtxoDto>(coins => coins with { Outputs = [] });
         Transaction.Payment payment = Pay(_alice, _funding.Transactions[1], _alice.Address);
 
-        (await DropReason.FindAsync(node, payment, default)).Should().StartWith("it is in neither");
+        (await new StatusProbe(node).FindAsync(payment, default)).Reason.Should().StartWith("it is in neither");
     }
 
     [Fact]
     public async Task A_failing_check_leaves_the_balance_alone_and_proven_transfers_are_not_checked_again()
     {
-        Log.Add(_chain.Network, $"{_alice.Address}", Pay(_alice, _funding.Transactions[1], _alice.Address), Funded);
+        new ConfirmedLog(_data.Path, _chain.Network, $"{_alice.Address}")
+            .Add(Pay(_alice, _funding.Transactions[1], _alice.Address), Funded);
         List<int> proofs = [];
         int connections = 0;
         (INodeApi failing, Liar liar) = Liar.Of(_chain.Api);
@@ -146,7 +148,7 @@ public sealed class ReversalTests : IAsyncLifetime, IDisposable
     {
         WalletCheck check = new(
             _data.File("headers"), _ => connect?.Invoke() ?? Liar.Of(_chain.Api).Api, TimeProvider.System);
-        return new WalletQueries(check, Wallets, wallet, Log, TextWriter.Null, TextWriter.Null, asJson: false)
+        return new WalletQueries(check, Wallets, wallet, Log, TextWriter.Null, asJson: false)
             .BalanceAsync([new Uri("http://node:1")], default);
     }
 }

@@ -103,12 +103,12 @@ public sealed class WalletCommandsTests : IDisposable
         _node.Mine();
         _node.Mine();
         (await send.WaitAsync(TimeSpan.FromSeconds(30))).Should().Be(0);
-        _output.ToString().Should().Contain("confirmed in block 1, 2 deep");
+        _output.ToString().Should().Contain("confirmed in block 1, 2 confirmations");
 
         Task<int> lost = SendAsync("bob", "6", depth: 1);
         _node.Forget();
         Func<Task> wait = () => lost.WaitAsync(TimeSpan.FromSeconds(30));
-        (await wait.Should().ThrowAsync<CliException>()).WithMessage("*has dropped transaction*");
+        (await wait.Should().ThrowAsync<CliException>()).WithMessage("*is missing at this node*wallet resend*");
     }
 
     [Fact]
@@ -128,12 +128,12 @@ public sealed class WalletCommandsTests : IDisposable
     {
         Give("alice", 50);
         await SendAsync("bob", "5");
-        _output.ToString().Should().NotContain("it waits");
+        _output.ToString().Should().NotContain("unconfirmed");
         _node.Peers = 0;
 
         await SendAsync("bob", "6");
 
-        _output.ToString().Should().Contain("it waits: the node is not mining");
+        _output.ToString().Should().Contain("unconfirmed: the node is not mining");
     }
 
     [Fact]
@@ -157,7 +157,7 @@ public sealed class WalletCommandsTests : IDisposable
         _node,
         new SendOrder(to, amount is null ? null : CoinsOf(amount), null, depth, TimeSpan.FromSeconds(30)),
         Nobody,
-        new ConfirmedLog(_data.Path, _output.WriteLine),
+        new OutboxContext(_data.Path, _output.WriteLine),
         CancellationToken.None);
 
     private WalletCommands Commands(string name) => new(_folder, name, _output, asJson: false);

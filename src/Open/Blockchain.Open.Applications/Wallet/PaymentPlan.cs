@@ -1,0 +1,79 @@
+using Blockchain.Host;
+using Blockchain.Open.Core;
+using Blockchain.Open.Core.Transactions;
+using Blockchain.Open.Node.Http;
+
+namespace Blockchain.Open.Applications.Wallet;
+
+/// <summary>Chooses a payment's outputs in view of the wallet's earlier payments. Signing is deterministic, so the same
+/// terms and outputs give the same transaction. That makes a retry safe, but would merge two intended payments.
+/// </summary>
+/// <param name="coins">What the node says can be spent. It lacks any earlier payment that uses one of them.</param>
+internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
+{
+    public static CliException NoOtherOutputs(SentTransaction earlier) => new(
+        ExitCode.Failed,
+        $"this attempt sent nothing: it would need the coins of {earlier.Name}, which this node does not have, and "
+            + "only one of the two could be paid. 'wallet balance' shows how to finish that payment. Repeat this "
+            + "command once it is confirmed.");
+
+    /// <returns>Null if the wallet cannot pay the amount.</returns>
+    /// <exception cref="CliException">A keyed payment would need the outputs of one with the same terms.</exception>
+    public Selection? Choose(SendRequest request, IReadOnlyList<CheckedTransaction> earlier)
+    {
+        SentTransaction[] inDoubt = [.. earlier.Where(each => each.IsInDoubt).Select(each => each.Sent)];
+        SentTransaction[] same = [.. inDoubt.Where(each => each.Request.HasTermsOf(request))];
+        bool isUnkeyedRepeat = request.Key is null && same.Length > 0;
+        if (order.Amount is not null && !isUnkeyedRepeat && Avoiding(inDoubt) is { } preferred)
+        {
+            return preferred;
+        }
+
+        Selection? any = Avoiding([]);
+        if (any is null || request.Key is null)
+        {
+            return any;
+        }
+
+        return Avoiding(same) ?? throw NoOtherOutputs(
+            same.Last(each => each.Transaction.Sources().Intersect(coins.Select(coin => coin.Source)).Any()));
+    }
+
+    /// <summary>Why <see cref="Choose"/> found nothing.</summary>
+    public async Task<CliException> RefuseAsync(INodeApi node, Address own, CancellationToken cancellation)
+    {
+        FeeRule rule = new(order.Fee);
+        if (order.Amount is { } amount && Selection.TryMake(coins, amount, rule, out _) == SelectionFault.TooManyCoins)
+        {
+            return new CliException(
+                ExitCode.Failed,
+                $"one transfer spends at most {OpenLimits.Inputs} coins, and the wallet has {coins.Count} small ones. "
+                    + "Send a smaller amount, for example to its own address first.");
+        }
+
+        Coins needed = (order.Amount ?? new Coins(1)) + rule.Of(Math.Max(1, coins.Count), 1);
+        Coins spendable = coins.Aggregate(Coins.Zero, (sum, coin) => sum + coin.Value);
+        Coins balance = NodeAccess.ToCoins((await node.GetAddressAsync($"{own}", 0, 1, cancellation)).Balance);
+        string rest = balance > spendable
+            ? $" {Amounts.Text(balance - spendable)} more cannot be spent yet: it is in immature rewards or "
+                + "unconfirmed transfers."
+            : " Send less, or wait for an incoming transfer.";
+        return new CliException(
+            ExitCode.Failed,
+            $"the wallet can spend {Amounts.Text(spendable)}, but needs {Amounts.Text(needed)} including the fee."
+                + rest);
+    }
+
+    private Selection? Avoiding(SentTransaction[] payments)
+    {
+        HashSet<OutPoint> used = [.. payments.SelectMany(each => each.Transaction.Sources())];
+        Coin[] free = [.. coins.Where(coin => !used.Contains(coin.Source))];
+        if (order.Amount is not { } amount)
+        {
+            return Selection.OfAll(free, new FeeRule(order.Fee));
+        }
+
+        Selection.TryMake(free, amount, new FeeRule(order.Fee), out Selection? selection);
+        return selection;
+    }
+}

@@ -1,0 +1,220 @@
+using Blockchain.Core.Bytes;
+using Blockchain.Host.Files;
+using Blockchain.Open.Core.Proof;
+using Blockchain.Open.Core.Transactions;
+using Microsoft.Data.Sqlite;
+
+namespace Blockchain.Open.Applications.Wallet;
+
+/// <summary>The transactions that a data folder has sent on one network, with their idempotency keys. It is never
+/// pruned. Every method throws <see cref="StoreFaultException"/> if the store cannot be used.</summary>
+internal sealed class SentStore(string data, BlockHash network)
+{
+    private const long Format = 1;
+
+    private const string Schema = """
+        CREATE TABLE sent (
+            txid TEXT NOT NULL UNIQUE, bytes BLOB NOT NULL, topic TEXT NOT NULL, wallet TEXT NOT NULL,
+            terms TEXT NOT NULL, fee TEXT, key TEXT, repeats TEXT NOT NULL, acknowledged INTEGER NOT NULL,
+            was_confirmed INTEGER NOT NULL, state INTEGER NOT NULL, since INTEGER, UNIQUE (wallet, key)) STRICT;
+        CREATE INDEX by_topic ON sent (topic);
+        """;
+
+    private static readonly TimeSpan LockInterval = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan LockNoticeAfter = TimeSpan.FromSeconds(5);
+    private readonly string _folder = Path.Combine(data, "sent", $"{network}");
+
+    private string Database => Path.Combine(_folder, "sent.db");
+
+    /// <summary>Waits until no other command is sending on a topic, and creates the store if there is none.</summary>
+    public async Task<IDisposable> LockAsync(string topic, Action<string> notify, CancellationToken cancellation)
+    {
+        if (!File.Exists(Database))
+        {
+            using IDisposable creating = await TakeAsync(_folder, notify, cancellation);
+            Guard(Create);
+        }
+
+        return await TakeAsync(Path.Combine(_folder, topic), notify, cancellation);
+    }
+
+    /// <summary>Oldest first.</summary>
+    public List<SentTransaction> Read(string topic) => Select("topic = $0", topic);
+
+    public SentTransaction? Find(TransactionId id) => Select("txid = $0", $"{id}").FirstOrDefault();
+
+    public SentTransaction? FindKey(string wallet, string key)
+    {
+        // A key that damage has hidden would pay again.
+        Use(connection =>
+        {
+            if (Execute(connection, "PRAGMA integrity_check") is not "ok")
+            {
+                throw new FormatException("it is damaged");
+            }
+        });
+        return Select("wallet = $0 AND key = $1", wallet, key).FirstOrDefault();
+    }
+
+    /// <summary>Stores a transaction durably. One that is already stored keeps its request and its state.</summary>
+    public void Add(SentTransaction sent) => Use(connection => Execute(
+        connection,
+        "INSERT INTO sent VALUES ($0, $1, $2, $3, $4, $5, $6, $7, 0, 0, 0, NULL) "
+            + "ON CONFLICT (txid) DO UPDATE SET repeats = $7",
+        $"{sent.Id}", sent.Transaction.Canonical.ToArray(), sent.Request.Topic, sent.Request.Wallet, sent.Request.Terms,
+        sent.Request.Fee, sent.Request.Key, string.Join(' ', sent.Repeats)));
+
+    /// <summary>Only for a transaction that no node can have accepted.</summary>
+    public void Remove(TransactionId id) =>
+        Use(connection => Execute(connection, "DELETE FROM sent WHERE txid = $0", $"{id}"));
+
+    /// <summary>Needs no lock, because a late update cannot undo an acknowledgment.</summary>
+    public void Update(
+        IEnumerable<(TransactionId Id, TransactionState State, bool IsAcknowledged)> seen, DateTimeOffset now) =>
+        Use(connection =>
+        {
+            using SqliteTransaction transaction = connection.BeginTransaction();
+            foreach ((TransactionId id, TransactionState state, bool isAcknowledged) in seen)
+            {
+                Execute(
+                    connection,
+                    "UPDATE sent SET state = iif($1 = 0, state, $1), since = $2, acknowledged = acknowledged OR $3, "
+                        + "was_confirmed = was_confirmed OR $4 WHERE txid = $0",
+                    $"{id}", (int)state, now.ToUnixTimeSeconds(), isAcknowledged, state == TransactionState.Confirmed);
+            }
+
+            transaction.Commit();
+        });
+
+    private static async Task<IDisposable> TakeAsync(
+        string folder, Action<string> notify, CancellationToken cancellation)
+    {
+        for (TimeSpan waited = TimeSpan.Zero; ; waited += LockInterval)
+        {
+            try
+            {
+                return FolderLock.Take(folder);
+            }
+            catch (StoreFaultException fault) when (FolderLock.IsConflict(folder, fault))
+            {
+                await Task.Delay(LockInterval, cancellation);
+            }
+
+            if (waited == LockNoticeAfter)
+            {
+                notify("Waiting for another command that is sending from this data folder.");
+            }
+        }
+    }
+
+    private static SqliteConnection ConnectionTo(string path) => new(
+        new SqliteConnectionStringBuilder { DataSource = path, Mode = SqliteOpenMode.ReadWrite, Pooling = false }
+            .ToString());
+
+    private static SqliteCommand Prepare(SqliteConnection connection, string text, object?[] values)
+    {
+        SqliteCommand command = connection.CreateCommand();
+        command.CommandText = text;
+        command.Parameters.AddRange(values.Select((value, i) => new SqliteParameter($"${i}", value ?? DBNull.Value)));
+        return command;
+    }
+
+    private static object? Execute(SqliteConnection connection, string text, params object?[] values)
+    {
+        using SqliteCommand command = Prepare(connection, text, values);
+        return command.ExecuteScalar();
+    }
+
+    private static SentTransaction ReadRow(SqliteDataReader row)
+    {
+        Transaction transaction = Transaction.Decode(row.GetFieldValue<byte[]>(1));
+        if (transaction.Id != IdOf(row.GetString(0)))
+        {
+            throw new FormatException("it is damaged");
+        }
+
+        return new(transaction, new(row.GetString(2), row.GetString(3), row.GetString(4), Text(5), Text(6)))
+        {
+            Repeats = [.. row.GetString(7).Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(IdOf)],
+            IsAcknowledged = row.GetBoolean(8),
+            WasConfirmed = row.GetBoolean(9),
+            State = (TransactionState)row.GetInt32(10),
+            Since = row.IsDBNull(11) ? null : DateTimeOffset.FromUnixTimeSeconds(row.GetInt64(11)),
+        };
+
+        string? Text(int column) => row.IsDBNull(column) ? null : row.GetString(column);
+
+        static TransactionId IdOf(string text) =>
+            TransactionId.TryParse(text, out TransactionId id) ? id : throw new FormatException("it is damaged");
+    }
+
+    // The file appears complete or not at all, so an empty one is damage and not a new store.
+    private void Create()
+    {
+        if (File.Exists(Database))
+        {
+            return;
+        }
+
+        string temporary = $"{Database}.new";
+        FolderOwner.Create(temporary).Dispose();
+        FolderOwner.PrepareDatabase(temporary, isWritten: true);
+        using (SqliteConnection connection = ConnectionTo(temporary))
+        {
+            connection.Open();
+            Execute(connection, $"BEGIN; {Schema} PRAGMA user_version = {Format}; COMMIT;");
+        }
+
+        SharingRetry.Default.Run(() => FolderOwner.Move(temporary, Database, overwrite: false));
+        Array.ForEach([_folder, Path.GetDirectoryName(_folder)!, data], DurableFile.FlushFolder);
+    }
+
+    private List<SentTransaction> Select(string condition, params object?[] values)
+    {
+        List<SentTransaction> found = [];
+        if (File.Exists(Database))
+        {
+            Use(connection =>
+            {
+                using SqliteCommand query =
+                    Prepare(connection, $"SELECT * FROM sent WHERE {condition} ORDER BY rowid", values);
+                using SqliteDataReader rows = query.ExecuteReader();
+                while (rows.Read())
+                {
+                    found.Add(ReadRow(rows));
+                }
+            });
+        }
+
+        return found;
+    }
+
+    private void Use(Action<SqliteConnection> access) => Guard(() =>
+    {
+        FolderOwner.PrepareDatabase(Database, isWritten: File.Exists(Database));
+        using SqliteConnection connection = ConnectionTo(Database);
+        connection.Open();
+        Execute(connection, "PRAGMA synchronous = EXTRA; PRAGMA fullfsync = 1; PRAGMA trusted_schema = 0");
+        long format = (long)Execute(connection, "PRAGMA user_version")!;
+        if (format != Format)
+        {
+            throw new FormatException(format > Format ? "a later version wrote it" : "it is damaged");
+        }
+
+        access(connection);
+    });
+
+    private void Guard(Action access)
+    {
+        try
+        {
+            access();
+        }
+        catch (Exception fault) when (fault is SqliteException or IOException or UnauthorizedAccessException
+            or FormatException or FormatFaultException or InvalidOperationException or ArgumentException
+            or OverflowException)
+        {
+            throw new StoreFaultException($"{Database} cannot be used: {fault.Message.TrimEnd('.')}.", fault);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Blockchain.Host.Http;
+using Blockchain.Open.Core.Transactions;
+using Blockchain.Open.Node.Http;
+
+namespace Blockchain.Open.Tests.Applications.Sending;
+
+/// <summary>A point in a request at which a test can act, or throw to lose the request or its reply.</summary>
+internal readonly record struct Hop(string Path, bool IsPost, bool IsReply);
+
+/// <summary>One command's connection to a node.</summary>
+internal sealed class Connection(IsolatedNode node) : HttpMessageHandler
+{
+    public IsolatedNode Node => node;
+
+    public Func<Hop, Task> OnHop { get; set; } = _ => Task.CompletedTask;
+
+    /// <summary>Whether a request gets status 429.</summary>
+    public Func<Hop, bool> IsThrottled { get; init; } = _ => false;
+
+    /// <summary>What the node took into its mempool.</summary>
+    public List<Transaction> Accepted { get; } = [];
+
+    public List<Hop> Requests { get; } = [];
+
+    public static implicit operator Connection(IsolatedNode node) => new(node);
+
+    /// <summary>Loses the requests or the replies of the first submissions.</summary>
+    public static Connection Losing(IsolatedNode node, bool replies, int count = int.MaxValue) => new(node)
+    {
+        OnHop = hop => hop.IsPost && hop.IsReply == replies && count-- > 0
+            ? throw new HttpRequestException("lost")
+            : Task.CompletedTask,
+    };
+
+    public INodeApi Open() => Rest.Over<INodeApi>(
+        new HttpClient(new RateLimitHandler { InnerHandler = this }) { BaseAddress = node.Address }, NodeJson.Default);
+
+    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancel)
+    {
+        Hop hop = new(request.RequestUri!.AbsolutePath, request.Method == HttpMethod.Post, IsReply: false);
+        Requests.Add(hop);
+        await OnHop(hop);
+        cancel.ThrowIfCancellationRequested();
+        HttpResponseMessage response =
+            IsThrottled(hop) ? new(HttpStatusCode.TooManyRequests) : await node.Http.SendAsync(request, default);
+        await response.Content.LoadIntoBufferAsync(CancellationToken.None);
+        if (hop.IsPost && response.IsSuccessStatusCode)
+        {
+            string body = await request.Content!.ReadAsStringAsync(CancellationToken.None);
+            Accepted.Add(Transaction.Decode(Convert.FromHexString((string)JsonNode.Parse(body)!["hex"]!)));
+        }
+
+        await OnHop(hop with { IsReply = true });
+        cancel.ThrowIfCancellationRequested();
+        return response;
+    }
+}

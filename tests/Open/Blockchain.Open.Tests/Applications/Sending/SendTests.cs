@@ -1,0 +1,245 @@
+using Blockchain.Host.Files;
+using Blockchain.Open.Applications.Wallet;
+using Blockchain.Open.Core;
+using Blockchain.Open.Tests.Node;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Blockchain.Open.Tests.Applications.Sending;
+
+/// <summary>What a payment or record does after a lost reply, a repeat or a failure of its store.</summary>
+public sealed class SendTests : IAsyncLifetime
+{
+    private WalletWorld _world = null!;
+
+    private IsolatedNode A => _world.A;
+
+    private IsolatedNode B => _world.B;
+
+    public async Task InitializeAsync() => _world = await WalletWorld.StartAsync(outputs: 2);
+
+    public async Task DisposeAsync() => await _world.DisposeAsync();
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task One_lost_request_or_reply_is_retried(bool reply)
+    {
+        (await _world.SendAsync(Connection.Losing(A, reply, count: 1), 7)).Code.Should().Be(0);
+
+        (await A.MempoolAsync()).Should().ContainSingle();
+    }
+
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    [InlineData(true, true)]
+    public async Task The_advice_after_an_unknown_outcome_finishes_it_once(bool arrives, bool isRecord)
+    {
+        Connection lossy = Connection.Losing(A, replies: arrives);
+        CommandRun run = await (isRecord ? _world.RecordAsync(lossy, "lamp", null) : _world.SendAsync(lossy, 7));
+        (run.Code, run.Error[..15]).Should().Be((3, "outcome unknown"));
+
+        (await _world.ResendAsync(A, run.Advised)).Sent.Should().Be(run.Advised);
+
+        (await A.MempoolAsync()).Select(each => $"{each.Id}").Should().Equal(run.Advised);
+    }
+
+    [Fact]
+    public async Task An_interrupted_submission_names_its_transaction()
+    {
+        using CancellationTokenSource stop = new();
+        _world.Interrupt = stop.Token;
+        Connection stalled = new(A) { OnHop = hop => hop is (_, true, true) ? stop.CancelAsync() : Task.CompletedTask };
+
+        CommandRun run = await _world.SendAsync(stalled, 7);
+
+        run.Code.Should().Be(130);
+        run.AdvisedInWarnings.Should().Equal($"{stalled.Accepted.Single().Id}");
+    }
+
+    [Fact]
+    public async Task An_unkeyed_repeat_is_the_same_transaction_while_its_outputs_are_free()
+    {
+        CommandRun first = await _world.SendAsync(A, 7);
+
+        CommandRun second = await _world.SendAsync(B, 7);
+
+        second.Sent.Should().Be(first.Sent);
+        second.Warnings.Should().Contain("this is the same transaction");
+    }
+
+    [Fact]
+    public async Task A_payment_is_not_resent_once_a_repeat_has_paid_with_other_outputs()
+    {
+        CommandRun first = await _world.SendAsync(Connection.Losing(A, replies: false), 7);
+        await _world.SendAsync(A, 30);
+        await A.MineAsync();
+
+        CommandRun repeat = await _world.SendAsync(A, 7);
+        CommandRun resend = await _world.ResendAsync(A, first.Advised);
+
+        repeat.Warnings.Should().Contain($"this repeats payment {first.Advised}");
+        resend.Error.Should().Match($"*entered twice*{repeat.Sent} is pending*");
+        (await A.MempoolAsync()).Should().ContainSingle();
+    }
+
+    [Fact]
+    public async Task A_repeat_is_not_resent_if_the_first_payment_has_arrived()
+    {
+        await _world.SendAsync(Connection.Losing(A, replies: true), 7);
+        CommandRun repeat = await _world.SendAsync(Connection.Losing(A, replies: false), 7);
+
+        (await _world.ResendAsync(A, repeat.Advised)).Code.Should().Be(1);
+
+        (await A.MempoolAsync()).Should().ContainSingle();
+    }
+
+    [Fact]
+    public async Task Two_equal_payments_that_were_both_acknowledged_get_no_warning()
+    {
+        await _world.SendAsync(A, 7);
+
+        (await _world.SendAsync(A, 7)).Warnings.Should().BeEmpty();
+
+        (await A.MempoolAsync()).Should().HaveCount(2);
+    }
+
+    [Theory]
+    [InlineData(8, null)]
+    [InlineData(7, "second")]
+    public async Task Payments_through_partitioned_nodes_are_both_paid(int coins, string? key)
+    {
+        await _world.SendAsync(A, 7, "first");
+        await _world.SendAsync(B, coins, key);
+        (await B.MempoolAsync()).Should().ContainSingle("nothing is resubmitted unasked");
+
+        await A.HearMempoolAsync(B);
+
+        (await A.MempoolAsync()).Should().HaveCount(2);
+    }
+
+    [Theory]
+    [InlineData(70)]
+    [InlineData(null)]
+    public async Task A_second_key_that_has_no_other_outputs_is_refused(int? coins)
+    {
+        await _world.SendAsync(A, coins, "first");
+
+        (await _world.SendAsync(B, coins, "second")).Error.Should().StartWith("this attempt sent nothing");
+
+        (await B.MempoolAsync()).Should().BeEmpty();
+    }
+
+    [Fact]
+    public async Task A_key_repeats_its_result_and_refuses_other_terms()
+    {
+        SendOrder all = WalletWorld.Order(null, "rent") with { Fee = Coins.Zero };
+        CommandRun first = await _world.SendAsync(A, all);
+        await A.MineAsync(payee: WalletWorld.WalletSeed);
+        await A.MineAsync();
+
+        (await _world.SendAsync(A, all)).Output.Should().Be(first.Output);
+        CommandRun[] others =
+        [
+            await _world.SendAsync(A, all with { Amount = WalletWorld.Order(100).Amount }),
+            await _world.SendAsync(A, all with { Fee = null }), await _world.SendAsync(A, all with { To = "alice" }),
+            await _world.RecordAsync(A, "lamp", "rent"),
+        ];
+
+        others.Should().OnlyContain(run => run.Code == 1 && run.Error.Contains($"already names payment {first.Sent}"));
+        (await A.MempoolAsync()).Should().BeEmpty();
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Only_a_refused_first_submission_frees_its_key(bool losesFirst)
+    {
+        (string own, _world.Data) = (_world.Data, _world.CopyData());
+        await _world.SendAsync(B, 9);
+        _world.Data = own;
+        Connection raced = Connection.Losing(A, replies: false, losesFirst ? 1 : 0);
+        Func<Hop, Task> lose = raced.OnHop;
+        raced.OnHop = hop => Task.WhenAll(lose(hop), hop.IsPost ? A.HearMempoolAsync(B) : Task.CompletedTask);
+        (await _world.SendAsync(raced, 7, "rent")).Code.Should().Be(losesFirst ? 3 : 1);
+
+        (await _world.SendAsync(A, 8, "rent")).Code.Should().Be(losesFirst ? 1 : 0);
+    }
+
+    [Fact]
+    public async Task The_wallet_is_locked_only_from_choosing_outputs_until_the_reply()
+    {
+        await _world.SendAsync(A, 7);
+        string folder = Path.Combine(Path.GetDirectoryName(_world.Store)!, $"{WalletWorld.Owner.Address}");
+        _world.Wallets.Add(
+            "sealed", KeyFile.Seal(WalletWorld.Owner.PublicKey.Value, Sample.Seed(WalletWorld.WalletSeed), "phrase"));
+        List<string> steps = [];
+        Connection watched = new(A) { OnHop = hop => Task.FromResult(Note(hop.IsPost ? "post" : hop.Path)) };
+
+        await _world.RunAsync((output, context) => new WalletCommands(_world.Wallets, "sealed", output, false)
+            .SendAsync(watched.Open(), WalletWorld.Order(8, "k", 1), new(null, _ => Note("phrase")), context, default));
+
+        string.Join(' ', steps).Should().MatchRegex(@"phrase:False .*utxo\S*:True post:True post:True( \S+:False)+$");
+
+        string Note(string step)
+        {
+            steps.Add($"{step}:{FolderLock.IsHeld(folder)}");
+            return step;
+        }
+    }
+
+    [Theory]
+    [InlineData("emptied")]
+    [InlineData("overwritten")]
+    [InlineData("key changed")]
+    [InlineData("unwritable")]
+    public async Task An_unusable_store_stops_only_a_keyed_command(string damage)
+    {
+        await _world.SendAsync(A, 7, "rent");
+        byte[] bytes = File.ReadAllBytes(_world.Store);
+        bytes[bytes.AsSpan().LastIndexOf("rent"u8)] = (byte)'t';
+        File.WriteAllBytes(_world.Store, damage switch { "emptied" => [], "key changed" => bytes, _ => bytes[9..] });
+        if (damage == "unwritable")
+        {
+            Directory.Delete(Path.Combine(_world.Data, "sent"), recursive: true);
+            File.WriteAllText(Path.Combine(_world.Data, "sent"), string.Empty);
+        }
+
+        (await _world.SendAsync(A, 7, "rent")).Error.Should().StartWith("this attempt sent nothing");
+        (await _world.RecordAsync(A, "lamp", "new")).Error.Should().StartWith("this attempt sent nothing");
+        (await _world.SendAsync(A, 8)).Code.Should().Be(0);
+        (await _world.BalanceAsync(true, A)).Code.Should().Be(0);
+        (await A.MempoolAsync()).Should().HaveCount(2);
+    }
+
+    [Fact]
+    public async Task A_payment_is_listed_in_each_state_and_a_lost_one_for_three_days()
+    {
+        string? id = (await _world.SendAsync(A, 7)).Sent;
+        (await _world.SendAsync(B, coins: null)).Warnings.Should().Contain("only one can be confirmed");
+        FakeTimeProvider time = new(DateTimeOffset.UtcNow);
+        _world.Time = time;
+        await ExpectAsync(A, "pending");
+        await ExpectAsync(B, "missing");
+        await B.MineAsync();
+        time.Advance(TimeSpan.FromDays(30));
+        await ExpectAsync(B, "dropped");
+        time.Advance(TimeSpan.FromDays(2));
+        await ExpectAsync(B, "dropped");
+        time.Advance(TimeSpan.FromDays(2));
+        (await _world.HistoryAsync(B)).Warnings.Should().BeEmpty();
+
+        await A.OvertakeAsync(B);
+
+        (await _world.HistoryAsync(B)).Output.Should().Contain(id);
+
+        async Task ExpectAsync(IsolatedNode node, string state)
+        {
+            (await _world.BalanceAsync(true, node)).Output.Should().MatchRegex($"^.*{id}[^}}]*:\"{state}\".*\n$");
+            CommandRun history = await _world.HistoryAsync(node);
+            history.Warnings.Should().MatchRegex($"{id} of 7.00 to .* {state}");
+            history.Output.Should().NotContain(id);
+        }
+    }
+}
