@@ -27,3 +27,9 @@ internal sealed class LongFactAttribute : SlowFactAttribute
         Skip = LongRun.IsWanted ? null : "it takes long; scripts/test --long runs it";
     }
 }
+
+/// <summary>The same for a theory.</summary>
+internal sealed class LongTheoryAttribute : SlowTheoryAttribute
+{
+    public LongTheoryAttribute() => Skip = new LongFactAttribute().Skip;
+}
