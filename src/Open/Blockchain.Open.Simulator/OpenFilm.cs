@@ -70,11 +70,11 @@ public sealed class OpenFilm
                     TellTip(world, host, (input as NodeInput.BlockMined)?.Block, tip);
                     break;
                 case NodeOutput.Noted { Event: NodeEvent.ForkSeen fork }:
-                    Tell(world, "fork", host.Place, $"sees another block {fork.Block.Height} beside its chain",
+                    Tell(world, "fork", host.Place, $"sees block {fork.Block.Height} on a side branch",
                         ("hash", fork.Block.Hash.ToString()), ("height", fork.Block.Height));
                     break;
                 case NodeOutput.Noted { Event: NodeEvent.TransactionsReturned { Ids: var ids } }:
-                    Tell(world, "returned", host.Place, "puts a payment back among those that wait",
+                    Tell(world, "returned", host.Place, "returns a payment to the mempool",
                         ("txid", ids[0].ToString()));
                     break;
             }
@@ -114,7 +114,7 @@ public sealed class OpenFilm
         {
             int common = height - tip.Connected.Count;
             Tell(world, "reorganization", host.Place,
-                $"gives up {tip.Disconnected.Count} and takes {tip.Connected.Count}, behind block {common}",
+                $"disconnects {tip.Disconnected.Count} and connects {tip.Connected.Count} after block {common}",
                 ("off", tip.Disconnected.Count), ("on", tip.Connected.Count), ("common", common));
         }
 

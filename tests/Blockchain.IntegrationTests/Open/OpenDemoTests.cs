@@ -26,7 +26,7 @@ public sealed partial class OpenDemoTests : IDisposable
         result.ExitCode.Should().Be(0, result.ToString());
         result.Lines.Count(line => line.StartsWith("  ok     ", StringComparison.Ordinal)).Should().Be(5);
         result.Output.Should().NotContain("WRONG").And.Contain("| Valid: True").And.Contain("  reorganization  ")
-            .And.Contain("Together.").And.Contain("Apart.").And.Contain("most work: all follow it")
+            .And.Contain("Connected.").And.Contain("Partitioned.").And.Contain("best chain (most work)")
             .And.MatchRegex(@"Transfer \w+ \(wallet \d pays [\d.]+ to \d\) was in block \d+ of node 3, returned to the "
                 + @"mempool, and is now in block \d+ on all nodes\.");
         result.Lines[^1].Should().StartWith("verified: 3 nodes, one chain of ");
@@ -38,7 +38,7 @@ public sealed partial class OpenDemoTests : IDisposable
     public async Task Its_processes_end_with_it_even_when_it_is_killed()
     {
         await using ProcessRunner demo = Start();
-        await demo.WaitForOutputAsync("Together.", Patience);
+        await demo.WaitForOutputAsync("Connected.", Patience);
         Uri[] processes = [.. Addresses().Matches(demo.Output.Text).Select(match => new Uri(match.Value))];
 
         demo.Kill();
@@ -54,7 +54,7 @@ public sealed partial class OpenDemoTests : IDisposable
     public async Task A_signal_stops_it_while_it_subscribes_to_the_nodes()
     {
         await using ProcessRunner demo = Start();
-        await demo.WaitForOutputAsync("An oracle pays", Patience);
+        await demo.WaitForOutputAsync("An oracle sends", Patience);
 
         demo.Signal(UnixSignal.Interrupt);
 

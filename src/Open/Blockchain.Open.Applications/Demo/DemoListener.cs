@@ -110,10 +110,10 @@ internal sealed class DemoListener(OpenDemoNetwork network, DemoRecord record, D
     private string Describe(NodeBlockDto block)
     {
         string miner = block.Transactions?[0].Outputs is [{ } reward] && NumberOf(reward.Address) is { } number
-            ? $"node {number} found it: "
+            ? $"mined by node {number}: "
             : string.Empty;
         int payments = block.TransactionCount - 1;
-        string content = payments == 0 ? "no payment" : WatchText.Count(payments, "payment");
+        string content = payments == 0 ? "no payments" : WatchText.Count(payments, "payment");
         return $"{miner}{content}, reward {Amounts.Text(block.Reward)}";
     }
 

@@ -132,7 +132,7 @@ internal sealed class DemoReport(
             ? string.Create(
                 CultureInfo.InvariantCulture,
                 $"verified: {network.Nodes.Count} nodes, one chain of {chain!.Blocks} blocks, "
-                    + $"{record.Payments.Count} payments, nothing lost and nothing made up")
+                    + $"{record.Payments.Count} payments, all coins accounted for")
             : "WRONG: see the checks above.");
         return _holds ? ExitCode.Done : ExitCode.Integrity;
     }

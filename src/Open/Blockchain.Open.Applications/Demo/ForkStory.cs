@@ -41,12 +41,12 @@ internal sealed record ForkStory(
         string others = string.Join(
             " and ", Enumerable.Range(1, OpenDemoNetwork.NodeCount).Where(number => number != Node));
         string common = Taken.Count > 0 ? WatchText.Short(Taken[0].Header.PreviousHash) : string.Empty;
-        TextTable table = new("branch of", "blocks", ">number", ">hashes, about", "outcome");
+        TextTable table = new("branch", "blocks", ">length", ">work (hashes)", "outcome");
         table.Add("all", Text($"up to {CommonHeight}, {common}"), string.Empty, string.Empty, "last common block");
-        table.Add($"node {Node}", Span(Left), Text($"{Left.Count}"), Text($"{Hashes(Left)}"), "left");
+        table.Add($"node {Node}", Span(Left), Text($"{Left.Count}"), Text($"{Hashes(Left)}"), "stale");
         table.Add(
             $"nodes {others}", Span(Taken), Text($"{Taken.Count}"), Text($"{Hashes(Taken)}"),
-            "most work: all follow it");
+            "best chain (most work)");
         decimal rewards = Left.Sum(block => block.Reward);
         return
         [
@@ -61,7 +61,7 @@ internal sealed record ForkStory(
         int was = Left.First(block => block.Transactions!.Any(each => each.Txid == payment.Txid)).Header.Height;
         string now = places.TryGetValue(payment.Txid, out int height)
             ? Text($"and is now in block {height} on all nodes")
-            : "and waits for a block";
+            : "and is unconfirmed";
         return string.Create(
             CultureInfo.InvariantCulture,
             $"Transfer {WatchText.Short(payment.Txid)} ({payment}) was in block {was} of node {Node}, returned to the "

@@ -70,7 +70,7 @@ internal sealed class OpenDemonstration(OpenDemoNetwork network, OpenDemoOptions
     private async Task<ForkStory> PlayAsync(
         DemoListener listener, IReadOnlyList<Task> listening, CancellationToken cancellation)
     {
-        screen.Begin("Together. What the oracle does, and the blocks as node 1 sees them:");
+        screen.Begin("Connected. The oracle's transfers, and the blocks as node 1 sees them:");
         await UntilAsync(_ => Task.FromResult(_record.Confirmed > 0), listening, cancellation);
 
         int from = _record.Events.Count;
@@ -78,12 +78,12 @@ internal sealed class OpenDemonstration(OpenDemoNetwork network, OpenDemoOptions
         int parted = (await Cut.Api.GetInfoAsync(cancellation)).Height;
         listener.Shown = [Other.Number, Cut.Number];
         screen.Begin(
-            $"Apart. Node {Cut.Number} is cut off; the oracle still pays through it, unheard by the others:");
+            $"Partitioned. Node {Cut.Number} is isolated, and only it receives the oracle's transfers:");
         await UntilAsync(token => HavePartedAsync(from, token), listening, cancellation);
 
         from = _record.Events.Count;
         listener.Shown = [Other.Number];
-        screen.Begin($"Together again. Node {Cut.Number} is back, and the branch of the others has more work:");
+        screen.Begin($"Reconnected. Node {Cut.Number} is back, and the other branch has more work:");
         await network.RejoinAsync(cancellation);
         await UntilAsync(_ => Task.FromResult(FindReorganization(from, parted) is not null), listening, cancellation);
         ForkStory story = ForkStory.Of(_record, FindReorganization(from, parted)!);

@@ -61,8 +61,7 @@ public static class NodeVerb
         if (!asJson && wallet is { } made)
         {
             Console.Out.WriteLine(
-                $"rewards go to the wallet '{RewardWallet.DefaultName}': {made.Path}, and anyone who can read that "
-                    + "file can spend them");
+                $"rewards go to the wallet '{RewardWallet.DefaultName}': {made.Path}, not encrypted");
         }
 
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(context.Stopping);
@@ -150,11 +149,11 @@ public static class NodeVerb
         else
         {
             string tcp = host.TcpPort is { } port
-                ? string.Create(CultureInfo.InvariantCulture, $"   TCP clients at {port}")
+                ? string.Create(CultureInfo.InvariantCulture, $"   TCP port {port}")
                 : string.Empty;
-            string mining = options.Mines ? $"   mines for {options.Reward}" : string.Empty;
+            string mining = options.Mines ? $"   mining to {options.Reward}" : string.Empty;
             Console.Out.WriteLine(
-                $"node of '{network}' at {at}   height {height} in {options.Folder}{tcp}{mining}");
+                $"network '{network}' at {at}   height {height} in {options.Folder}{tcp}{mining}");
         }
 
         Console.Out.Flush();

@@ -98,15 +98,15 @@ internal static class OpenDemoVerb
             string slow = isSlow
                 ? string.Create(
                     CultureInfo.InvariantCulture,
-                    $", and holds its blocks back for {options.Slow.TotalSeconds:0.###} s")
+                    $", delaying its blocks by {options.Slow.TotalSeconds:0.###} s")
                 : string.Empty;
             Console.Out.WriteLine(
-                $"  node {node.Number}  {Authority(node.Url)}  mines for wallet {node.Number - 1}{slow}");
+                $"  node {node.Number}  {Authority(node.Url)}  mining to wallet {node.Number - 1}{slow}");
         }
 
         Console.Out.WriteLine(
-            $"An oracle pays among {network.Wallets.Count} wallets through node {network.Nodes.Count}, as soon as the "
-                + "first reward may be spent.");
+            $"An oracle sends transfers between {network.Wallets.Count} wallets through node {network.Nodes.Count} "
+                + "once the first reward matures.");
         DemoScreen screen = new(Console.Out, TimeProvider.System);
         int exitCode = await new OpenDemonstration(network, options, screen).RunAsync(context.Stopping);
         if (exitCode == ExitCode.Done && Prompting.IsTerminal)

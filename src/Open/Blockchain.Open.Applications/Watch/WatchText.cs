@@ -19,7 +19,7 @@ internal static class WatchText
     public static string Banner(Uri node, NodeInfoDto info) => PlainText.Line(string.Create(
         CultureInfo.InvariantCulture,
         $"network {info.Name} at {node.GetLeftPart(UriPartial.Authority)}: height {info.Height}, "
-            + $"tip {Short(info.Tip)}, {Count(info.Peers, "peer")}, {Count(info.Pending, "transaction")} waiting"));
+            + $"tip {Short(info.Tip)}, {Count(info.Peers, "peer")}, mempool: {info.Pending}"));
 
     /// <summary>An event in one line.</summary>
     /// <param name="time">When it arrived here.</param>
@@ -63,22 +63,22 @@ internal static class WatchText
     /// <summary>What there is to say of an event beside its columns.</summary>
     public static string What(NodeEventDto happened) => happened.Event switch
     {
-        "block" => $"{(happened.Own == true ? "found here: " : string.Empty)}"
+        "block" => $"{(happened.Own == true ? "mined locally: " : string.Empty)}"
             + $"{Count(happened.Transactions ?? 0, "transaction")}, reward {Amounts.Text(happened.Reward ?? 0)}",
-        "fork" when happened.Own == true => "found here, but another block came first",
-        "fork" => "a block beside the best chain",
-        "reorganization" => $"{Count(happened.Disconnected ?? 0, "block")} taken back and "
-            + $"{happened.Connected ?? 0} added behind block {happened.CommonHeight}",
+        "fork" when happened.Own == true => "mined locally, but another block came first",
+        "fork" => "side branch",
+        "reorganization" => $"{Count(happened.Disconnected ?? 0, "block")} disconnected and "
+            + $"{happened.Connected ?? 0} connected after block {happened.CommonHeight}",
         "transaction" when happened.Transaction is { } transaction => $"{happened.Kind} {Describe(transaction)}",
         "transaction" => happened.Kind ?? string.Empty,
-        "peer" => $"connected with {happened.Address ?? Unreached}",
+        "peer" => $"connected to {happened.Address ?? Unreached}",
         "gone" => $"{happened.Address ?? Unreached}: {happened.Reason}",
         "refused" => Enum.GetNames<Refusal>().Contains(happened.Reason)
             ? Enum.Parse<Refusal>(happened.Reason!).Describe()
             : happened.Reason ?? string.Empty,
         "returned" => "back in the mempool after a reorganization",
         "dropped" => happened.Reason ?? string.Empty,
-        "stale" => $"was in this node's losing block; {happened.Reason}",
+        "stale" => $"was in this node's stale block; {happened.Reason}",
         _ => string.Empty,
     };
 

@@ -70,7 +70,7 @@ public sealed class BlockSubmissionTests : IDisposable
     [InlineData("reward", 400, "does not pay exactly the reward")]
     [InlineData("signature", 400, "a signature is not valid")]
     [InlineData("work", 400, "does not meet its target")]
-    [InlineData("body", 400, "commits to other transactions")]
+    [InlineData("body", 400, "Merkle root mismatch")]
     [InlineData("parent", 400, "parent block is unknown")]
     [InlineData("future", 400, "ahead of the local clock")]
     [InlineData("truncated", 400, "the bytes in 'hex' are not a block")]

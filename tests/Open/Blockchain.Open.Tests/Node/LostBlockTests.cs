@@ -64,9 +64,9 @@ public sealed class LostBlockTests : IDisposable
         await node.Host.Service.SubmitAsync(BlockMaker.Make(First, 1, [mined[0], Ballot("17", "blue")]), default);
 
         (await HearAsync(events, 3, "stale")).Should().BeEquivalentTo(
-            $"{mined[0].Id} was in this node's losing block; confirmed in block 1 instead",
-            $"{mined[1].Id} was in this node's losing block; dropped: another ballot of this voter came first",
-            $"{mined[2].Id} was in this node's losing block; still in the mempool");
+            $"{mined[0].Id} was in this node's stale block; confirmed in block 1 instead",
+            $"{mined[1].Id} was in this node's stale block; dropped: another ballot of this voter came first",
+            $"{mined[2].Id} was in this node's stale block; still in the mempool");
     }
 
     [Fact]

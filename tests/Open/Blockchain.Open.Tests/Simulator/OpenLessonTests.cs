@@ -10,14 +10,14 @@ public sealed class OpenLessonTests
     public void Who_was_cut_off_leaves_its_block_for_the_chain_with_more_work() =>
         Play("no-bank").Where(happened => happened.Event == "reorganization")
             .Should().ContainSingle(happened => happened.Node == 3)
-            .Which.Text.Should().Be("gives up 1 and takes 2, behind block 6");
+            .Which.Text.Should().Be("disconnects 1 and connects 2 after block 6");
 
     [Fact]
     public void A_payment_whose_block_has_lost_comes_into_another_one() =>
         Play("final").Where(happened => happened.Text.Contains("payment") || happened.Event == "pays")
             .Select(happened => happened.Text).Should().Equal(
                 "pays node 1 5.00", "node 3 finds block 6, with a payment",
-                "puts a payment back among those that wait", "node 1 finds block 8, with a payment");
+                "returns a payment to the mempool", "node 1 finds block 8, with a payment");
 
     private static IReadOnlyList<OpenEvent> Play(string lesson)
     {

@@ -154,7 +154,7 @@ public sealed class LocalNodeTests : IDisposable
         Task talking = NodeVerb.TalkAsync(node, 1, options, console, stop.Token);
         await HostedNode.UntilAsync(
             () => Task.FromResult(Shown().Contains(" added", StringComparison.Ordinal)), "the console begins");
-        Shown().Should().Contain("1 block taken back and 2 added");
+        Shown().Should().Contain("1 block disconnected and 2 connected");
         await HostedNode.UntilAsync(
             () => Task.FromResult(Shown().Contains("back in the mempool", StringComparison.Ordinal)
                 && Shown().Contains("2 blocks added", StringComparison.Ordinal)),

@@ -26,7 +26,7 @@ public sealed class WatchTests : IDisposable
         Line(new("block") { Hash = hash, Height = 12, Transactions = 1, Reward = 50 })
             .Should().Be("12:01:02  block               12  ..aaaaaaaaaaaaaa  1 transaction, reward 50.00");
         Line(new("fork") { Hash = hash, Height = 12 })
-            .Should().Be("12:01:02  fork                12  ..aaaaaaaaaaaaaa  a block beside the best chain");
+            .Should().Be("12:01:02  fork                12  ..aaaaaaaaaaaaaa  side branch");
         Line(new("reorganization")
         {
             Hash = hash,
@@ -35,7 +35,7 @@ public sealed class WatchTests : IDisposable
             Connected = 2,
             CommonHeight = 11,
         }).Should().Be(
-            "12:01:02  reorganization      13  ..aaaaaaaaaaaaaa  1 block taken back and 2 added behind block 11");
+            "12:01:02  reorganization      13  ..aaaaaaaaaaaaaa  1 block disconnected and 2 connected after block 11");
         Line(new("transaction") { Txid = new string('b', 64), Kind = "payment" })
             .Should().Be("12:01:02  transaction             bbbbbbbbbbbbbbbb  payment");
         WatchText.Heading.IndexOf("hash", StringComparison.Ordinal).Should().Be(Line(new("fork") { Hash = hash })
@@ -71,7 +71,7 @@ public sealed class WatchTests : IDisposable
 
         string[] lines = Lines();
         lines[0].Should().Be(
-            "network fake at http://127.0.0.1:9000: height 0, tip ..00000000000000, 2 peers, 0 transactions waiting");
+            "network fake at http://127.0.0.1:9000: height 0, tip ..00000000000000, 2 peers, mempool: 0");
         lines[1].Should().Be(WatchText.Heading);
         lines[2..].Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[2])
             .Should().Equal("2", "3");
@@ -111,7 +111,7 @@ public sealed class WatchTests : IDisposable
             .RunAsync(new WatchOptions(WatchForm.Table, 3, 0, ToldHeight: 2), patience.Token);
 
         Lines()[1..].Select(line => line[10..]).Should().Equal(
-            "peer                                      connected with http://127.0.0.1:8100",
+            "peer                                      connected to http://127.0.0.1:8100",
             "blocks               7  aa                5 blocks added",
             "blocks               9  cc                2 blocks added",
             "block               10  dd                0 transactions, reward 0.00");
