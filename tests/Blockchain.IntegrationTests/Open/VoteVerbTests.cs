@@ -94,6 +94,15 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
     }
 
     [Fact]
+    public async Task A_key_for_an_id_that_no_roll_accepts_comes_with_a_warning()
+    {
+        RunResult result = await node.RunAsync("vote", "key", new string('x', 65));
+
+        result.ExitCode.Should().Be(0, result.ToString());
+        result.Errors.Should().StartWith("warning: this id cannot be on a roll: a voter's id has 1 to 64");
+    }
+
+    [Fact]
     public async Task An_election_with_choices_and_a_roll_takes_no_others()
     {
         string roll = Path.Combine(node.Data.Path, "roll.txt");
@@ -103,7 +112,7 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
             "vote", "open", "--election", "closed", "--choices", "yes,no", "--roll", roll);
         opened.ExitCode.Should().Be(0, opened.ToString());
         opened.Lines.Should().ContainSingle().Which.Should().StartWith("election closed is open: block ");
-        opened.Errors.Should().Contain("--election-id ");
+        opened.Errors.Should().Contain("--election-id ").And.Contain("2 voters on the roll; 2 choices: yes, no");
 
         RunResult votes = await node.AskAsync(
             "vote", "--election", "closed", "-c", "a 1 yes; a 2 maybe; a 3 yes; d");

@@ -91,7 +91,8 @@ internal static class VoteVerb
                     context.Settings.Fault("--choices is empty: give at least one choice, or omit it");
                 }
 
-                IReadOnlyList<RollEntry> voters = context.Settings.Read(roll) is { } file ? RollFile.Read(file) : [];
+                IReadOnlyList<RollEntry> voters =
+                    context.Settings.Read(roll) is { } file ? RollFile.Read(file, Warn) : [];
                 return UseAsync(
                     context, null, Console.Error.WriteLine, session => OpenAsync(context, session, list, voters));
             });
@@ -100,6 +101,12 @@ internal static class VoteVerb
     private static async Task<int> OpenAsync(
         VerbContext context, VoteSession session, string[] choices, IReadOnlyList<RollEntry> voters)
     {
+        string preview = ElectionPreview.Of(session.Election, choices, voters);
+        if (!context.Settings.Read(Json))
+        {
+            Console.Error.WriteLine(preview);
+        }
+
         (string id, int height) = await session.OpenAsync(choices, voters, context.Stopping);
         Console.Out.WriteLine(context.Settings.Read(Json)
             ? JsonLine.Of(writer =>
@@ -120,6 +127,8 @@ internal static class VoteVerb
         return ExitCode.Done;
     }
 
+    private static void Warn(string text) => Console.Error.WriteLine(PlainText.Line($"warning: {text}"));
+
     private static Command Key()
     {
         Argument<string> voter = new("VOTER") { Description = "The voter's id." };
@@ -136,6 +145,11 @@ internal static class VoteVerb
                 if (id.Length == 0)
                 {
                     throw new CliException(ExitCode.Usage, "the voter id is empty. Specify one, for example 17.");
+                }
+
+                if (RollFile.FaultOf(id) is { } fault)
+                {
+                    Warn($"this id cannot be on a roll: {fault}. Choose another.");
                 }
 
                 string key = keys.Of(id).PublicKey.ToString();

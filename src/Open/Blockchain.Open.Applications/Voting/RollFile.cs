@@ -10,7 +10,7 @@ using Blockchain.Open.Node.Http;
 namespace Blockchain.Open.Applications.Voting;
 
 /// <summary>A file with the voters of an election: a line each, the id, a space, tab, comma or semicolon, and the
-/// key; <c>#</c> begins a comment. Either may be quoted as in CSV.</summary>
+/// key; <c>#</c> begins a comment. Either, or the whole line, may be quoted as in CSV.</summary>
 internal static partial class RollFile
 {
     private const int MaxLength = 1 << 20;
@@ -22,11 +22,11 @@ internal static partial class RollFile
 
     /// <summary>Reads a file.</summary>
     /// <exception cref="CliException">It cannot be read, or a line is not one voter.</exception>
-    public static IReadOnlyList<RollEntry> Read(string path)
+    public static IReadOnlyList<RollEntry> Read(string path, Action<string>? warn = null)
     {
         try
         {
-            return Parse(UserText.ReadAll(path, MaxLength).Split('\n'), path);
+            return Parse(UserText.ReadAll(path, MaxLength).Split('\n'), path, warn);
         }
         catch (FormatException fault)
         {
@@ -42,8 +42,9 @@ internal static partial class RollFile
 
     /// <summary>Reads lines.</summary>
     /// <param name="name">What to call them when one is wrong.</param>
+    /// <param name="warn">Receives a message for each line that is accepted but is probably a mistake.</param>
     /// <exception cref="CliException">A line is not one voter.</exception>
-    public static IReadOnlyList<RollEntry> Parse(IEnumerable<string> lines, string name)
+    public static IReadOnlyList<RollEntry> Parse(IEnumerable<string> lines, string name, Action<string>? warn = null)
     {
         List<RollEntry> roll = [];
         HashSet<string> voters = new(StringComparer.Ordinal);
@@ -51,7 +52,14 @@ internal static partial class RollFile
         foreach (string line in lines)
         {
             number++;
-            string text = line.Trim().Trim(',', ';').Trim();
+            string text = ContentOf(line);
+            if (text.StartsWith('#') && AnyKey().IsMatch(text))
+            {
+                warn?.Invoke(
+                    $"{name}, line {number} contains a key but is skipped as a comment. If the voter's id begins "
+                        + "with #, put the id in double quotes.");
+            }
+
             if (text.Length == 0 || text[0] == '#' || (roll.Count == 0 && Heading().IsMatch(text)))
             {
                 continue;
@@ -86,6 +94,11 @@ internal static partial class RollFile
                 throw Wrong(name, number, $"a roll has at most {OpenLimits.Roll} voters");
             }
 
+            if (row.Groups["id"].Value is ['"', .. var rest] && !rest.Contains('"'))
+            {
+                warn?.Invoke($"{name}, line {number} has an unmatched quote, which becomes part of the voter's id.");
+            }
+
             roll.Add(new RollEntry(voter, key));
         }
 
@@ -95,15 +108,44 @@ internal static partial class RollFile
                 ExitCode.Usage, $"the roll {name} has no voters. Omit --roll to let anyone vote.");
     }
 
-    // An election cannot be amended, so an id that its voter cannot type would exclude that voter for good.
-    private static string? FaultOf(string voter, Match row) =>
-        Characters.Count(voter) is 0 or > OpenLimits.BallotCharacters
-            ? $"a voter's id has 1 to {OpenLimits.BallotCharacters} characters"
-        : row.Groups["id"].ValueSpan.ContainsAny($"\t{row.Groups["separator"]}")
-            ? "it has more than two columns. Remove the others, or quote the id"
-        : Invisible().Match(voter) is { Success: true } found
+    /// <summary>Why no roll accepts this id, or null. An election cannot be amended, so an id that its voter cannot
+    /// type would exclude that voter for good.</summary>
+    public static string? FaultOf(string voter)
+    {
+        if (Characters.Count(voter) is 0 or > OpenLimits.BallotCharacters)
+        {
+            return $"a voter's id has 1 to {OpenLimits.BallotCharacters} characters";
+        }
+
+        if (PlainText.IsDamaged(voter))
+        {
+            return "the voter's id is not UTF-8";
+        }
+
+        return Invisible().Match(voter) is { Success: true } found
             ? $"the voter's id contains the invisible character U+{(int)found.Value[0]:X4}"
-        : null;
+            : null;
+    }
+
+    private static string? FaultOf(string voter, Match row) =>
+        row.Groups["id"].ValueSpan.ContainsAny($"\t{row.Groups["separator"]}")
+            ? "it has more than two columns. Remove the others, or quote the id"
+            : FaultOf(voter);
+
+    // A spreadsheet quotes a line that was pasted into one cell if it contains a separator or a quote.
+    private static string ContentOf(string line)
+    {
+        string text = line.Trim().Trim(',', ';').Trim();
+        return QuotedLine().Match(text) is { Success: true } quoted
+            ? quoted.Groups["cell"].Value.Replace("\"\"", "\"").Trim()
+            : text;
+    }
+
+    [GeneratedRegex("""^"(?<cell>([^"]|"")*)"$""", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex QuotedLine();
+
+    [GeneratedRegex("[0-9a-fA-F]{64}")]
+    private static partial Regex AnyKey();
 
     [GeneratedRegex(
         """^("(?<quoted>([^"]|"")*)"|(?<id>.*?))(\s*(?<separator>[,;])\s*|\s+)"?(?<key>[0-9a-fA-F]+)"?$""",

@@ -109,7 +109,7 @@ public static class Refusals
     {
         Refusal.None => "the transaction is fine",
         Refusal.TooLarge =>
-            $"a transaction has at most {OpenLimits.TransactionBytes} bytes; spend fewer outputs at once",
+            $"a transaction has at most {OpenLimits.TransactionBytes} bytes; spend fewer outputs or use a smaller roll",
         Refusal.SizeOfNode => "a transaction must not be exactly 64 bytes, the size of a Merkle tree node",
         Refusal.CoinbaseAlone => "a coinbase is valid only as a block's first transaction and cannot be submitted",
         Refusal.NoInputs => "a transfer must spend at least one output",

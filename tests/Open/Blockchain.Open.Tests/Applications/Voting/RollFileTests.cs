@@ -18,6 +18,10 @@ public sealed class RollFileTests
     [Theory]
     [InlineData("Voter;Key;\n;;\nalice;KEY;", "alice")]
     [InlineData("\"Arc, Joan\",\"KEY\"", "Arc, Joan")]
+    [InlineData("\"Lee, Ann KEY\"", "Lee, Ann")]
+    [InlineData("\"# board, 2026\",\r\n\"Lee, Ann KEY\",\r", "Lee, Ann")]
+    [InlineData("\"\"\"#12\"\" KEY\"", "#12")]
+    [InlineData("\"Al\" Smith \"KEY\"", "\"Al\" Smith")]
     public void A_roll_saved_by_a_spreadsheet_is_read(string text, string voter) => VoterIn(text).Should().Be(voter);
 
     [Theory]
@@ -35,6 +39,20 @@ public sealed class RollFileTests
     [InlineData("alice KEYbob KEY", "id has 1 to")]
     public void An_id_that_its_voter_could_not_type_is_refused(string text, string cause) =>
         text.Invoking(VoterIn).Should().Throw<CliException>().WithMessage($"roll, line 1: *{cause}*");
+
+    [Theory]
+    [InlineData("#12,KEY", 1, "skipped as a comment")]
+    [InlineData("\"#12 KEY\"", 1, "skipped as a comment")]
+    [InlineData("\"Lee KEY", 2, "unmatched quote")]
+    public void A_doubtful_line_gets_a_warning(string line, int voters, string cause)
+    {
+        List<string> warnings = [];
+
+        RollFile.Parse(["# board", $"\"#1\" {Key}", line.Replace("KEY", Key)], "roll", warnings.Add)
+            .Should().HaveCount(voters);
+
+        warnings.Should().ContainSingle().Which.Should().Match($"roll, line 3 *{cause}*");
+    }
 
     private static string VoterIn(string text) =>
         RollFile.Parse(text.Replace("KEY", Key).Split('\n'), "roll").Single().Voter;
