@@ -14,6 +14,7 @@ namespace Blockchain.Open.Node.Service;
 public sealed partial class NodeService
 {
     private const int SecondsPerHour = 3_600;
+    private const int MinMedianLeadSeconds = 60;
     private const int ReorganizationBlockEvents = Broadcast<NodeEventDto>.Capacity / 2;
     private static readonly TimeSpan ClockWarningPause = TimeSpan.FromMinutes(1);
     private long? _clockWarnedAt;
@@ -22,6 +23,7 @@ public sealed partial class NodeService
     private readonly HashSet<PeerId> _otherClocks = [];
     private PeerId? _speaker;
     private bool _isMinerWaiting;
+    private bool _isMedianAhead;
     private bool _isTakenOver;
     private NodeEvent.BlockRefused? _lastRefused;
 
@@ -31,6 +33,15 @@ public sealed partial class NodeService
     /// <summary>Whether this machine's clock differs by hours from those of most peers: one that differs from a few
     /// is right, and they are not. Asked on the loop.</summary>
     internal bool HasWrongClock => _isMinerWaiting || _otherClocks.Count * 2 > _ready.Count;
+
+    /// <summary>What to tell the operator when <see cref="HasWrongClock"/> is true. Read on the loop.</summary>
+    internal string ClockAdvice => (_otherClocks.Count, _ready.Count) switch
+    {
+        (1, 1) => "the local clock differs from the only peer's clock by hours. Either may be wrong; check both.",
+        var (differing, peers) when differing * 2 > peers =>
+            "the local clock differs from the peers' clocks by hours. Correct it.",
+        _ => "the local clock differs from the latest block times by hours. Check it and the miners' clocks.",
+    };
 
     private void Tell(NodeOutput output)
     {
@@ -70,6 +81,7 @@ public sealed partial class NodeService
         }
 
         LogTip(changed.NewTip);
+        WarnOfMedianTime();
         bool isReplay = changed.NewTip.Hash == _restoredTip;
         _restoredTip = null;
         if (isReplay || !Events.HasListeners)
@@ -276,6 +288,28 @@ public sealed partial class NodeService
         }
     }
 
+    // A block must be dated after the median time. While that is in the future, block times barely advance, and every
+    // retarget raises the difficulty. A lead that is small compared with the window has little effect.
+    private void WarnOfMedianTime()
+    {
+        if (!Parameters.Retargets)
+        {
+            return;
+        }
+
+        long median = BlockTree.MedianTimeOf(_node.Tip);
+        long lead = median - _time.GetUtcNow().ToUnixTimeSeconds();
+        if (lead <= 0)
+        {
+            _isMedianAhead = false;
+        }
+        else if (!_isMedianAhead && lead > Math.Max(MinMedianLeadSeconds, Parameters.WindowSeconds / 2))
+        {
+            _isMedianAhead = true;
+            LogMedianAhead(lead);
+        }
+    }
+
     private static string ReasonOf(BlockRefusal refusal) => refusal.Fault == BlockFault.InvalidTransaction
         ? refusal.Transaction.ToString()
         : refusal.Fault.ToString();
@@ -297,6 +331,12 @@ public sealed partial class NodeService
             "The next block would be more than {Hours} hours ahead of the local clock, and peers would reject it. "
                 + "Blocks are coming too fast, or the clock is or was wrong. Mining resumes at {Until:u}.")]
     private partial void LogMinerWaits(int hours, DateTimeOffset until);
+
+    [LoggerMessage(Level = LogLevel.Warning,
+        Message =
+            "The median time of the latest blocks is {Seconds} s ahead of the local clock. The difficulty can rise "
+                + "sharply until the clock catches up. Check the clocks of this machine and of the miners.")]
+    private partial void LogMedianAhead(long seconds);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Restored the chain up to {Height} from {Count} blocks")]
     private partial void LogRestored(int height, int count);

@@ -256,6 +256,9 @@ public sealed class NodeHostTests : IDisposable
             await wrong.StartAsync(CancellationToken.None);
             await HostedNode.UntilAsync(
                 async () => (await ReadyAsync()).Contains("the local clock differs"), "one of two is wrong");
+            await HostedNode.UntilAsync(
+                () => right.Host.Service.ReadAsync(_ => right.Host.Service.ClockAdvice.Contains("Either may"), default),
+                "neither clock is blamed");
         }
 
         await HostedNode.UntilAsync(async () => await ReadyAsync() == "Healthy", "the wrong clock has gone");
