@@ -178,7 +178,7 @@ internal sealed class NodeCollector(Uri first, BlockArchive archive, TimeProvide
         {
             await KeepAsync(api, header.Hash, cancel);
             Log.Add(EventJson.Write(
-                ("event", "block"), ("t", header.Time * 1_000), ("n", number), ("hash", header.Hash),
+                ("event", "block"), ("t", TimeOf(header)), ("n", number), ("hash", header.Hash),
                 ("height", header.Height)));
         }
 
@@ -202,11 +202,14 @@ internal sealed class NodeCollector(Uri first, BlockArchive archive, TimeProvide
         if (archive.Find(hash) is null && await api.FindBlockAsync(hash, cancel) is { } block && archive.Add(block))
         {
             Log.Add(EventJson.Write(
-                ("event", "mined"), ("t", block.Header.Time * 1_000), ("hash", hash), ("height", block.Header.Height),
+                ("event", "mined"), ("t", TimeOf(block.Header)), ("hash", hash), ("height", block.Header.Height),
                 ("previous", block.Header.PreviousHash), ("transactions", block.TransactionCount - 1),
                 ("miner", block.Transactions?[0].Outputs?.FirstOrDefault()?.Address)));
         }
     }
+
+    // The page hides events that lie in the future, and a miner's clock may be up to two hours fast.
+    private long TimeOf(HeaderDto header) => Math.Min(header.Time * 1_000, time.GetUtcNow().ToUnixTimeMilliseconds());
 
     private void Tell(string kind, int node, params ReadOnlySpan<(string Name, object? Value)> fields) =>
         Log.Add(EventJson.Write(

@@ -72,7 +72,7 @@ async function showBlock(id) {
         fields([
             ["hash", h("code", {}, header.hash)],
             ["previous block", header.height ? link("block", header.previousHash) : "none (genesis block)"],
-            ["found by", transactions[0].outputs[0] && link("address", transactions[0].outputs[0].address)],
+            ["mined by", transactions[0].outputs[0] && link("address", transactions[0].outputs[0].address)],
             ["reward", coins(block.reward)],
             ["time", new Date(header.time * 1000).toLocaleString()],
             ["nonce", String(header.nonce)],

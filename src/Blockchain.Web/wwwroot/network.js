@@ -78,7 +78,9 @@ export class Network {
         this.#taken.add(`${height} ${row}`);
         this.blocks.set(hash, { hash, height, previous, transactions, miner, t, row });
         if (this.blocks.size > KEPT_BLOCKS) {
-            const [oldest] = this.blocks.values();
+            // A node that has fallen far behind keeps its tip.
+            const tips = new Set([...this.nodes.values()].map(node => node.tips.at(-1)?.hash));
+            const oldest = [...this.blocks.values()].find(block => !tips.has(block.hash));
             this.blocks.delete(oldest.hash);
             this.#taken.delete(`${oldest.height} ${oldest.row}`);
         }
@@ -88,6 +90,11 @@ export class Network {
     tipOf(n, t) {
         const { tips } = this.nodes.get(n);
         return this.blocks.get(tips[countUntil(tips, t) - 1]?.hash);
+    }
+
+    /** Whether a node is unreachable now, and already was at this moment. @param {number} n @param {number} t */
+    isDown(n, t) {
+        return this.nodes.get(n).isGone && !this.events.some(event => event.event === "down" && event.n === n && event.t > t);
     }
 
     infoOf(n, t) {

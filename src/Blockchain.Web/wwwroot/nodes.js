@@ -120,16 +120,29 @@ function story(network, t) {
 }
 
 function tellTips(network, t) {
-    const tips = Map.groupBy([...network.nodes.keys()].filter(n => network.tipOf(n, t)), n => network.tipOf(n, t));
+    const reachable = [...network.nodes.keys()].filter(n => !network.isDown(n, t));
+    if (reachable.length === 0) {
+        return { head: ["No node is reachable."], rest: ["These are the last known chains."] };
+    }
+    const tips = Map.groupBy(reachable.filter(n => network.tipOf(n, t)), n => network.tipOf(n, t));
+    const unknown = reachable.filter(n => !network.tipOf(n, t));
+    if (tips.size < 2 && unknown.length > 0) {
+        return { head: [`No blocks from ${names(unknown)} yet.`], rest: [] };
+    }
     if (tips.size < 2) {
         const [tip] = tips.keys();
-        return { head: ["All nodes agree."], rest: [tip ? `They follow the same chain, at height ${tip.height}, with no trusted party.` : ""] };
+        const head = reachable.length < network.nodes.size ? "All reachable nodes agree." : "All nodes agree.";
+        return { head: [head], rest: [`They follow the same chain, at height ${tip.height}, with no trusted party.`] };
     }
     const alone = [...tips.values()].flat().find(n => network.infoOf(n, t)?.peers === 0);
     if (alone) {
         return { head: [named(alone), " is partitioned and mines alone."], rest: ["The chain has forked. When the partition heals, the branch with more work wins."] };
     }
     const where = [...tips].map(([tip, nodes]) => `${names(nodes)} at block ${tip.height}`);
+    const chains = [...tips.keys()].map(tip => network.chainOf(tip));
+    if ([...tips.keys()].some(tip => chains.some(chain => chain.has(tip.height) && chain.get(tip.height) !== tip))) {
+        return { head: ["The chain has forked."], rest: [`${list(where)}. The branch with more work wins.`.replace(/^n/, "N")] };
+    }
     return { head: ["The nodes briefly disagree."], rest: [`${list(where)}. A new block takes time to propagate.`.replace(/^n/, "N")] };
 }
 
@@ -138,13 +151,16 @@ function tellEvents(network, t, timeText) {
     const words = {
         mined: event => [network.minerOf(event), "mined ", link(network, "block", event.hash, `block ${event.height}`)],
         fork: event => [event.n, "sees ", link(network, "block", event.hash, `a competing block ${event.height}`)],
-        reorganization: event => [event.n, `reorganizes after block ${event.common}: ${event.off} removed, ${event.on} added`],
+        reorganization: event => [event.n, `reorganizes after block ${event.common}: ${event.off} disconnected, ${event.on} connected`],
         returned: event => [event.n, "returns ", link(network, "transaction", event.txid, "a transfer"), " to the mempool"],
         down: event => [event.n, "is unreachable"],
         pays: event => [event.n, event.text],
         cut: event => [event.n, event.text],
     };
     const items = network.events.filter(event => event.t <= t).slice(-SHOWN_EVENTS).reverse().map(event => {
+        if (event.event === "mined" && event.height === 0) {
+            return h("li", {}, h("time", {}, timeText(event.t)), h("span", {}), h("span", {}, link(network, "block", event.hash, "genesis block")));
+        }
         const [n, ...what] = words[event.event](event);
         return h("li", {}, h("time", {}, timeText(event.t)), n ? named(n) : h("span", {}, "unknown"), h("span", {}, what));
     });

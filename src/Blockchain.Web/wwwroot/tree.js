@@ -58,7 +58,7 @@ function drawBlock(network, { x, y, size }, block, kind) {
     const [cx, cy] = [x(block.height), y(block.row)];
     const miner = network.minerOf(block);
     const payments = block.transactions ? `, transactions: ${block.transactions}` : "";
-    const words = `block ${block.height}${miner ? ` of node ${miner}` : ""}${payments}${kind === "lost" ? ", lost" : ""}`;
+    const words = `block ${block.height}${miner ? ` of node ${miner}` : ""}${payments}${kind === "lost" ? ", stale" : ""}`;
     return s("a", { href: network.hasPages ? `work?block=${block.hash}` : undefined, class: `mined ${kind} ${tint(miner)}`, "aria-label": words },
         s("title", {}, words),
         s("rect", { x: cx - size / 2, y: cy - size / 2, width: size, height: size, rx: 7 }),

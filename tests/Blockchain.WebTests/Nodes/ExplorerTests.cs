@@ -63,6 +63,58 @@ public sealed class ExplorerTests(Chromium browser)
         alias.IsWatched.Should().BeFalse();
     }
 
+    [BrowserFact]
+    public async Task Blocks_dated_in_the_future_show_a_fork_at_once()
+    {
+        await using FakeNode peer = await FakeNode.StartAsync("0x2", [.. Chain, Ahead("b1")]);
+        await using FakeNode node = await FakeNode.StartAsync("0x1", [.. Chain, Ahead("c1")], peer.Address);
+        await using Site site = await Site.StartAsync(new UiOptions { Node = node.Address });
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/work"));
+
+        await tab.Page.GetByText("The chain has forked.").WaitForAsync();
+        await tab.Page.GetByLabel("block 1 of node 1").Nth(1).WaitForAsync();
+        await tab.Page.GetByText("genesis block").WaitForAsync();
+        tab.Complaints.Should().BeEmpty();
+
+        static NodeBlockDto Ahead(string name)
+        {
+            NodeBlockDto block = FakeNode.Block(name, 1, Chain[0], "0x1");
+            return block with { Header = block.Header with { Time = block.Header.Time + 3_600 } };
+        }
+    }
+
+    [BrowserFact]
+    public async Task The_headline_claims_agreement_only_for_nodes_whose_tips_are_known()
+    {
+        await using FakeNode node = await FakeNode.StartAsync("0x1", Chain);
+        await using Site site = await Site.StartAsync(new UiOptions { Node = node.Address });
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/work"));
+
+        string[] headlines = await tab.Page.EvaluateAsync<string[]>("""
+            async () => {
+                const network = new (await import("/network.js")).Network();
+                const { NodesPlayer } = await import("/nodes.js");
+                const heads = [];
+                const look = () => new NodesPlayer(document.createElement("div"), network,
+                    { last: () => 1, onMoment: story => heads.push(story.head.join("")) }).close();
+                const add = (event, n, fields) => network.add({ event, n, t: 0, ...fields });
+                const mine = (n, height) => ["mined", "block"].forEach(event =>
+                    add(event, n, { height, hash: `${n}/${height}`, previous: `${n}/${height - 1}` }));
+                mine(1, 1); add("hello", 2); look();
+                mine(2, 1); look();
+                for (let height = 2; height < 700; height++) mine(1, height);
+                look();
+                add("down", 2); look();
+                add("down", 1); look();
+                return heads;
+            }
+            """);
+
+        headlines.Should().Equal(
+            "No blocks from node 2 yet.", "The chain has forked.", "The nodes briefly disagree.",
+            "All reachable nodes agree.", "No node is reachable.");
+    }
+
     private static TransactionDto Payment(string id, string payee) => new(id.PadRight(64, '2'), "payment", 100)
     {
         Inputs = [new InputDto(new string('3', 64), 0, "0x1", "key", "signature")],

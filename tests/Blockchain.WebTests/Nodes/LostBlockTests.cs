@@ -24,7 +24,7 @@ public sealed class LostBlockTests(Chromium browser)
 
         await tab.Page.GetByText("replacing 1 block with 2").WaitForAsync();
         await tab.Page.GetByText("2 nodes, one chain").WaitForAsync();
-        await tab.Page.GetByLabel("block 1 of node 1, lost").ClickAsync();
+        await tab.Page.GetByLabel("block 1 of node 1, stale").ClickAsync();
         await tab.Page.GetByText("This block is stale.").WaitForAsync();
         await tab.Page.GetByTitle(better.Header.Hash).First.ClickAsync();
         await tab.Page.GetByText("It is on the chain, with 2 confirmations.").WaitForAsync();
