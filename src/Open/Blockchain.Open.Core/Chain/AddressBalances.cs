@@ -32,6 +32,9 @@ internal sealed class AddressBalances
     public IReadOnlyCollection<OutPoint> UnspentOf(Address address) =>
         _records.TryGetValue(address, out Record? record) ? record.Unspent : [];
 
+    public IReadOnlyList<OutPoint> ListUnspent(Address address) =>
+        _records.TryGetValue(address, out Record? record) ? record.Snapshot : [];
+
     public IReadOnlyList<HistoryEntry> HistoryOf(Address address) =>
         _records.TryGetValue(address, out Record? record) ? record.History : [];
 
@@ -39,7 +42,7 @@ internal sealed class AddressBalances
     {
         Record record = RecordOf(value.Owner);
         Move(value.Owner, record, value.Amount.Units);
-        Invariant.Holds(record.Unspent.Add(output), "an output is made once");
+        Invariant.Holds(record.Add(output), "an output is made once");
         record.Note(by, height, value.Amount.Units);
     }
 
@@ -47,7 +50,7 @@ internal sealed class AddressBalances
     {
         Record record = _records[value.Owner];
         Move(value.Owner, record, -value.Amount.Units);
-        Invariant.Holds(record.Unspent.Remove(output), "what is spent was there");
+        Invariant.Holds(record.Remove(output), "what is spent was there");
         record.Note(by, height, -value.Amount.Units);
     }
 
@@ -55,7 +58,7 @@ internal sealed class AddressBalances
     {
         Record record = _records[value.Owner];
         Move(value.Owner, record, -value.Amount.Units);
-        Invariant.Holds(record.Unspent.Remove(output), "what is taken back was there");
+        Invariant.Holds(record.Remove(output), "what is taken back was there");
         Forget(value.Owner, record, by);
     }
 
@@ -63,7 +66,7 @@ internal sealed class AddressBalances
     {
         Record record = RecordOf(value.Owner);
         Move(value.Owner, record, value.Amount.Units);
-        Invariant.Holds(record.Unspent.Add(output), "what is given back was spent");
+        Invariant.Holds(record.Add(output), "what is given back was spent");
         Forget(value.Owner, record, by);
     }
 
@@ -107,11 +110,28 @@ internal sealed class AddressBalances
 
     private sealed class Record
     {
+        private readonly HashSet<OutPoint> _unspent = [];
+        private OutPoint[]? _snapshot;
+
         public long Units { get; set; }
 
-        public HashSet<OutPoint> Unspent { get; } = [];
+        public IReadOnlyCollection<OutPoint> Unspent => _unspent;
+
+        public OutPoint[] Snapshot => _snapshot ??= _unspent.ToArray();
 
         public List<HistoryEntry> History { get; } = [];
+
+        public bool Add(OutPoint output)
+        {
+            _snapshot = null;
+            return _unspent.Add(output);
+        }
+
+        public bool Remove(OutPoint output)
+        {
+            _snapshot = null;
+            return _unspent.Remove(output);
+        }
 
         // One entry a transaction, however many of its inputs and outputs are the address's.
         public void Note(TransactionId by, int height, long units)

@@ -94,6 +94,9 @@ public sealed class ChainState : LedgerView
     /// <summary>The outputs that an address can spend, in no particular order.</summary>
     public IReadOnlyCollection<OutPoint> UnspentOf(Address address) => _balances.UnspentOf(address);
 
+    /// <summary><see cref="UnspentOf"/> as a list, for paging. It is cached until those outputs change.</summary>
+    public IReadOnlyList<OutPoint> ListUnspent(Address address) => _balances.ListUnspent(address);
+
     /// <summary>What transactions did to an address, the first first.</summary>
     public IReadOnlyList<HistoryEntry> HistoryOf(Address address) => _balances.HistoryOf(address);
 

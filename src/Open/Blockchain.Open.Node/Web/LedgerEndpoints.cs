@@ -98,7 +98,8 @@ internal sealed class LedgerEndpoints(NodeService service)
     {
         (int first, int count) = NodeProblems.Page(from, limit);
         Address owner = NodeProblems.ParseAddress(address);
-        return TypedResults.Ok(await service.ReadAsync(node => Utxo(node, owner, first, count), cancel));
+        return TypedResults.Ok(
+            await service.ReadAsync(node => new AddressOutputs(node, owner).Page(first, count), cancel));
     }
 
     private async Task<Ok<AddressDto>> AddressAsync(
@@ -114,8 +115,7 @@ internal sealed class LedgerEndpoints(NodeService service)
                 return new AddressDto(
                     owner.ToString(),
                     NodeConvert.ToDecimal(node.Chain.BalanceOf(owner)),
-                    Unspent(node, owner).Where(static unspent => unspent.IsSpendable)
-                        .Sum(static unspent => unspent.Value),
+                    NodeConvert.ToDecimal(new AddressOutputs(node, owner).Spendable()),
                     entries,
                     first + entries.Length < history.Count && entries.Length > 0 ? first + entries.Length : null)
                 {
@@ -218,28 +218,6 @@ internal sealed class LedgerEndpoints(NodeService service)
         return new AddressEntryDto(
             entry.Transaction.ToString(), entry.Height, Math.Max(0, delta), Math.Max(0, -delta));
     }
-
-    private UtxoDto Utxo(FullNode node, Address owner, int from, int limit)
-    {
-        UnspentDto[] outputs = [.. Unspent(node, owner).Skip(from).Take(limit)];
-        bool goesOn = outputs.Length > 0 && from + outputs.Length < node.Chain.UnspentOf(owner).Count;
-        return new UtxoDto(owner.ToString(), node.Chain.Height, outputs, goesOn ? from + outputs.Length : null);
-    }
-
-    private IEnumerable<UnspentDto> Unspent(FullNode node, Address owner) => node.Chain.UnspentOf(owner)
-        .Select(source =>
-        {
-            node.Chain.Find(source, out UnspentOutput output);
-            bool isMature = !output.IsReward
-                || node.Chain.NextHeight - output.Height >= service.Parameters.CoinbaseMaturity;
-            return new UnspentDto(
-                source.Transaction.ToString(),
-                source.Index,
-                NodeConvert.ToDecimal(output.Amount),
-                output.Height,
-                output.IsReward,
-                isMature && !node.Mempool.Spends(source));
-        });
 
     private TransactionStatusDto Describe(TransactionId id, Where where)
     {
