@@ -41,4 +41,13 @@ public sealed record Record(int Height, string Txid, string Writer, JsonNode Dat
 /// <summary>Several records.</summary>
 /// <param name="Records">In the order of the chain.</param>
 /// <param name="Next">The <c>from</c> with which to go on; null when there is no more.</param>
-public sealed record RecordPage(Record[] Records, int? Next);
+public sealed record RecordPage(Record[] Records, int? Next)
+{
+    /// <summary>The hash of the block that holds the record before this page; null if there is no such record. If it
+    /// differs from the preceding page's <see cref="LastBlock"/>, the chain has reorganized: start over.</summary>
+    public string? PreviousBlock { get; init; }
+
+    /// <summary>The hash of the block that holds this page's last record, or <see cref="PreviousBlock"/> if the page
+    /// is empty. Nodes before 0.10.0 send neither.</summary>
+    public string? LastBlock { get; init; }
+}

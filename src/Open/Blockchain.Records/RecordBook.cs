@@ -15,10 +15,13 @@ public delegate string? RecordRule(IReadOnlyList<Record> before, JsonNode data);
 /// <summary>What became of a record.</summary>
 public enum AddResult
 {
+    /// <summary>It may have been accepted and may still count. Adding it again can store it twice.</summary>
+    Unknown = -2,
+
     /// <summary>It breaks the application's rule, or no network takes it.</summary>
     Invalid = -1,
 
-    /// <summary>No node takes it now.</summary>
+    /// <summary>The node did not accept it, so it is safe to add again.</summary>
     Retry = 0,
 
     /// <summary>It is in a block and counts.</summary>
@@ -28,17 +31,23 @@ public enum AddResult
 /// <summary>What became of a record, and why.</summary>
 /// <param name="Reason">Why it was not added; null when it was.</param>
 /// <param name="Record">The record, when it was added.</param>
-public sealed record Addition(AddResult Result, string? Reason, Record? Record);
+public sealed record Addition(AddResult Result, string? Reason, Record? Record)
+{
+    /// <summary>The record's transaction ID; null if the node did not return one.</summary>
+    public string? Txid { get; init; }
+}
 
 /// <summary>The records of one application on an open network.</summary>
 /// <param name="node">A node of the network.</param>
 /// <param name="rule">Which records count; null for all.</param>
 public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisposable
 {
-    // Between two chains a record is for a moment on neither.
-    private const int MissesTaken = 8;
     private const int MostBytes = 32 << 20;
     private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan MinBackoff = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetryLimit = TimeSpan.FromMinutes(5);
+
+    internal TimeProvider Time { get; init; } = TimeProvider.System;
 
     /// <summary>The records that a node has.</summary>
     /// <param name="address">For example http://127.0.0.1:8100.</param>
@@ -64,32 +73,14 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
             rule);
     }
 
-    /// <summary>The records that count, in the order of the chain.</summary>
-    /// <exception cref="HttpRequestException">The node does not answer.</exception>
-    public async Task<IReadOnlyList<Record>> ReadAsync(CancellationToken cancellationToken = default)
-    {
-        List<Record> records = [];
-        int? from = 0;
-        while (from is { } start)
-        {
-            RecordPage page = await node.GetAsync(start, cancellationToken);
-            foreach (Record record in page.Records)
-            {
-                if (rule?.Invoke(records, record.Data) is null)
-                {
-                    records.Add(record);
-                }
-            }
+    /// <summary>The records that count, in chain order and all from one branch.</summary>
+    /// <exception cref="HttpRequestException">The node does not answer, or its chain keeps reorganizing.</exception>
+    public async Task<IReadOnlyList<Record>> ReadAsync(CancellationToken cancellationToken = default) =>
+        ApplyRule(await ReadAllAsync(cancellationToken));
 
-            from = page.Next > start ? page.Next : null;
-        }
-
-        return records;
-    }
-
-    /// <summary>Adds a record, and waits until it is in a block.</summary>
+    /// <summary>Adds a record, and waits until it is in a block, even across a restart of the node.</summary>
     /// <param name="data">A text, an object or a list.</param>
-    /// <param name="cancellationToken">Ends the wait; what was handed in goes on.</param>
+    /// <param name="cancellationToken">Ends the wait. A record that was submitted may still be mined.</param>
     public async Task<Addition> AddAsync(JsonNode data, CancellationToken cancellationToken = default)
     {
         try
@@ -98,46 +89,133 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
             {
                 return new Addition(AddResult.Invalid, reason, null);
             }
-
-            string txid = (await node.AddAsync(new RecordRequest(data), cancellationToken)).Txid;
-            await WaitAsync(txid, cancellationToken);
-            Record? added = (await ReadAsync(cancellationToken)).FirstOrDefault(record => record.Txid == txid);
-            return added is null
-                ? new Addition(AddResult.Invalid, "another record came first, and this one does not count", null)
-                : new Addition(AddResult.Added, null, added);
-        }
-        catch (ApiException refused) when (refused.StatusCode == HttpStatusCode.BadRequest)
-        {
-            return new Addition(AddResult.Invalid, refused.Content, null);
         }
         catch (Exception fault) when (fault is ApiException or HttpRequestException)
         {
             return new Addition(AddResult.Retry, fault.Message, null);
         }
+
+        RecordReceipt receipt;
+        try
+        {
+            receipt = await SendAsync(token => node.AddAsync(new RecordRequest(data), token), cancellationToken);
+        }
+        catch (Exception fault) when (fault is ApiException or HttpRequestException)
+        {
+            return FailedSubmission(fault);
+        }
+
+        return await WaitAsync(receipt.Txid, cancellationToken) with { Txid = receipt.Txid };
     }
 
     /// <inheritdoc/>
     public void Dispose() => node.Dispose();
 
-    private async Task WaitAsync(string txid, CancellationToken cancellationToken)
+    // The node signs each submission with a new key, so only one that certainly had no effect is safe to repeat.
+    // Status 503 does not prove that: a node also sends it when it stops after storing the record.
+    private static Addition FailedSubmission(Exception fault) => fault switch
     {
-        for (int misses = 0; ;)
+        ApiException { StatusCode: HttpStatusCode.BadRequest } refused =>
+            new(IsPoolFull(refused) ? AddResult.Retry : AddResult.Invalid, refused.Content, null),
+        ApiException { StatusCode: > HttpStatusCode.BadRequest and < HttpStatusCode.InternalServerError } =>
+            new(AddResult.Retry, fault.Message, null),
+        HttpRequestException failed when IsUnsent(failed) => new(AddResult.Retry, fault.Message, null),
+        _ => Unknown(fault.Message),
+    };
+
+    private static bool IsPoolFull(ApiException refused) =>
+        refused.Content?.Contains("pool-full\"", StringComparison.Ordinal) == true;
+
+    private static bool IsUnsent(HttpRequestException fault) =>
+        fault.HttpRequestError is HttpRequestError.NameResolutionError or HttpRequestError.ConnectionError
+            or HttpRequestError.SecureConnectionError or HttpRequestError.ProxyTunnelError;
+
+    private static Addition Unknown(string cause) => new(
+        AddResult.Unknown, $"the outcome is unknown, and adding the record again can store it twice: {cause}", null);
+
+    private async Task<Addition> WaitAsync(string txid, CancellationToken cancellationToken)
+    {
+        long lastSeen = Time.GetTimestamp();
+        while (true)
+        {
+            string cause = "the node no longer lists it, but another node may have it";
+            try
+            {
+                RecordReceipt receipt = await SendAsync(token => node.FindAsync(txid, token), cancellationToken);
+                if (receipt.Status != "confirmed")
+                {
+                    lastSeen = Time.GetTimestamp();
+                }
+                else if (FindOutcome(await ReadAllAsync(cancellationToken), txid) is { } outcome)
+                {
+                    return outcome;
+                }
+            }
+            catch (Exception fault) when (fault is ApiException or HttpRequestException)
+            {
+                cause = fault is ApiException { StatusCode: HttpStatusCode.NotFound } ? cause : fault.Message;
+            }
+
+            if (Time.GetElapsedTime(lastSeen) >= RetryLimit)
+            {
+                return Unknown(cause);
+            }
+
+            await Task.Delay(LookAgain, Time, cancellationToken);
+        }
+    }
+
+    /// <returns>Null if a reorganization has disconnected the record's block.</returns>
+    private Addition? FindOutcome(List<Record> all, string txid)
+    {
+        if (!all.Exists(record => record.Txid == txid))
+        {
+            return null;
+        }
+
+        return ApplyRule(all).Find(record => record.Txid == txid) is { } added
+            ? new Addition(AddResult.Added, null, added)
+            : new Addition(AddResult.Invalid, "another record came first, and this one does not count", null);
+    }
+
+    private List<Record> ApplyRule(List<Record> all)
+    {
+        List<Record> valid = [];
+        foreach (Record record in all)
+        {
+            if (rule?.Invoke(valid, record.Data) is null)
+            {
+                valid.Add(record);
+            }
+        }
+
+        return valid;
+    }
+
+    private async Task<List<Record>> ReadAllAsync(CancellationToken cancellationToken) =>
+        await RecordPager.ReadAsync(from => SendAsync(token => node.GetAsync(from, token), cancellationToken))
+            ?? throw new HttpRequestException(RecordPager.Unstable);
+
+    /// <summary>Sends a request, and retries it while the node responds with 429.</summary>
+    private async Task<T> SendAsync<T>(Func<CancellationToken, Task<T>> request, CancellationToken cancellationToken)
+    {
+        long start = Time.GetTimestamp();
+        while (true)
         {
             try
             {
-                if ((await node.FindAsync(txid, cancellationToken)).Status == "confirmed")
+                return await request(cancellationToken);
+            }
+            catch (ApiException fault) when (fault.StatusCode == HttpStatusCode.TooManyRequests)
+            {
+                TimeSpan delay = fault.Headers.RetryAfter?.Delta is { Ticks: > 0 } asked ? asked : MinBackoff;
+                if (Time.GetElapsedTime(start) + delay > RetryLimit)
                 {
-                    return;
+                    throw;
                 }
 
-                misses = 0;
+                await Task.Delay(delay, Time, cancellationToken);
             }
-            catch (ApiException fault) when (fault.StatusCode == HttpStatusCode.NotFound && ++misses < MissesTaken)
-            {
-                // Asked again below.
-            }
-
-            await Task.Delay(LookAgain, cancellationToken);
         }
     }
 }

@@ -30,11 +30,12 @@ internal sealed class RecordEndpoints(NodeService service)
     private async Task<Ok<RecordPage>> ListAsync(string? from, string? limit, CancellationToken cancel)
     {
         (int first, int count) = NodeProblems.Page(from, limit, NodeLimits.BlockPage);
-        ((BlockHash Hash, TransactionPlace Place)[] places, int all) = await service.ReadAsync(
+        ((BlockHash Hash, TransactionPlace Place)[] places, int all, string? previous) = await service.ReadAsync(
             node => (
                 node.Chain.Records.Skip(first).Take(count)
                     .Select(place => (node.Chain.Hashes[place.Height], place)).ToArray(),
-                node.Chain.Records.Count),
+                node.Chain.Records.Count,
+                BlockBefore(node.Chain, first)),
             cancel);
         List<Record> records = [];
         foreach (IGrouping<BlockHash, TransactionPlace> group in places.GroupBy(at => at.Hash, at => at.Place))
@@ -46,8 +47,16 @@ internal sealed class RecordEndpoints(NodeService service)
         }
 
         int next = first + records.Count;
-        return TypedResults.Ok(new RecordPage([.. records], records.Count > 0 && next < all ? next : null));
+        return TypedResults.Ok(new RecordPage([.. records], records.Count > 0 && next < all ? next : null)
+        {
+            PreviousBlock = previous,
+            LastBlock = places.Length > 0 ? places[^1].Hash.ToString() : previous,
+        });
     }
+
+    private static string? BlockBefore(ChainState chain, int offset) => offset > 0 && offset <= chain.Records.Count
+        ? chain.Hashes[chain.Records[offset - 1].Height].ToString()
+        : null;
 
     private async Task<Results<Ok<SubmitAnswerDto>, ProblemHttpResult>> AddAsync(
         RecordRequest body, CancellationToken cancel)
