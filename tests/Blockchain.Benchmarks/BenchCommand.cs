@@ -16,6 +16,7 @@ using Blockchain.Benchmarks.Peers;
 using Blockchain.Benchmarks.Recovery;
 using Blockchain.Benchmarks.Strangers;
 using Blockchain.Benchmarks.Tabs;
+using Blockchain.Benchmarks.Wallets;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Core;
@@ -212,6 +213,7 @@ internal static class BenchCommand
             scripts/bench --stranger
             scripts/bench --growth --blocks 1000,100000
             scripts/bench --pow
+            scripts/bench --native --wallet 12000
             scripts/bench --recovery
             scripts/bench --backup 1000000
             scripts/bench --import 250
@@ -228,7 +230,7 @@ internal static class BenchCommand
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
                 Tabs.Option, RoundTrip.Option, Bursts.Option, Minutes.Option, Newcomer.Option, Callers.Option, Quick,
-                Program.Option, Native, Json, .. JoinCommand.Options,
+                Program.Option, Native, Json, WalletRun.Blocks.Option, .. JoinCommand.Options,
             ],
             RunAsync);
         command.Options.Add(new HelpOption());
@@ -254,7 +256,7 @@ internal static class BenchCommand
         (bool isTls, bool isStranger) = (settings.Read(Tls), settings.Read(Stranger));
         (int connections, int downloads) = (settings.Read(Connections), settings.Read(Phones));
         (int behind, JoinCommand? join) = (settings.Read(Newcomer), JoinCommand.Read(settings, Rounds, Peers));
-        int[]? callers = ReadCallers(context);
+        (int[]? callers, int mined) = (ReadCallers(context), settings.Read(WalletRun.Blocks));
         BenchOptions options = ReadOptions(context, callers is not null);
         (bool isGrowth, int[] blocks) = ReadGrowth(settings);
         (bool asJson, bool isPow, bool isRecovery) = (settings.Read(Json), settings.Read(Pow), settings.Read(Recovery));
@@ -269,7 +271,7 @@ internal static class BenchCommand
             (isRecovery, "--recovery"), (backup > 0, "--backup"), (options.Upgraded, "--upgraded"),
             (options.Logging, "--logging"), (imported > 0, "--import"), (entries > 0, "--page"),
             (deposits > 0, "--deposits"), (rows > 0, "--list"), (members > 0 && distance is null, "--class"),
-            (distance is not null, "--distance"), (tabs > 0, "--tabs"),
+            (distance is not null, "--distance"), (tabs > 0, "--tabs"), (mined > 0, "--wallet"),
             (settings.IsGiven(Callers), "--callers"), (settings.Read(Quick), "--quick"), (hall is not null, "--hall"),
             (members + rows + behind == 0 && callers is null && distance is null && settings.IsGiven(Against),
                 "--against"),
@@ -285,8 +287,7 @@ internal static class BenchCommand
         }
 
         Tell($"measuring the {(Checkout.Own.IsNative ? "native" : "precompiled")} program");
-        DirectoryInfo scratch = Directory.CreateDirectory(
-            Path.Combine(Path.GetFullPath(options.Data), $"blockchain-bench-{Environment.ProcessId}"));
+        DirectoryInfo scratch = CreateScratch(options.Data);
         try
         {
             options = options with { Data = scratch.FullName };
@@ -308,6 +309,7 @@ internal static class BenchCommand
                 : downloads > 0 ? await DownloadRun.RunAsync(options, downloads, asJson, context.Stopping)
                 : behind > 0 ? await NewcomerRun.RunAsync(options.Data, behind, other, asJson, context.Stopping)
                 : entries > 0 ? await PageRun.RunAsync(options, entries, asJson, context.Stopping)
+                : mined > 0 ? await WalletRun.RunAsync(options, mined, asJson, context.Stopping)
                 : isRecovery ? await RecoverAsync(options, asJson, context.Stopping)
                 : other is null ? await RunAsync(options, clients, asJson, context.Stopping)
                 : await CompareAsync(options, clients, other, asJson, context.Stopping);
@@ -547,6 +549,9 @@ internal static class BenchCommand
 
         return result.FoundByAll ? ExitCode.Done : ExitCode.Integrity;
     }
+
+    private static DirectoryInfo CreateScratch(string data) =>
+        Directory.CreateDirectory(Path.Combine(Path.GetFullPath(data), $"blockchain-bench-{Environment.ProcessId}"));
 
     private static void Tell(string line) => Console.Error.WriteLine($"bench: {line}");
 

@@ -335,6 +335,16 @@ public sealed class BenchTests : IDisposable
         result.Lines[0].Should().MatchRegex("format 3 +format 2 +ratio$");
     }
 
+    [LongFact]
+    [Trait("Stage", "benchmarks")]
+    public async Task A_miners_wallet_is_measured_on_two_chains()
+    {
+        RunResult result = await RunAsync("--wallet", "20", "--rounds", "1", "--json", "--data", _data.Path);
+
+        result.Output.Should().ContainAll(
+            ["balance_20_ms", "send_200_ms", "balance_ratio", "send_ratio"], result.ToString());
+    }
+
     [Fact]
     public async Task A_length_out_of_range_is_one_line()
     {
