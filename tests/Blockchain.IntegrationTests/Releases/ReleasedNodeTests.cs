@@ -64,6 +64,25 @@ public sealed class ReleasedNodeTests : IDisposable
         await RunAsync("wallet", "send", "alice", "1", "--name", "bob", "--passphrase-file", passphrase, "--node", url);
     }
 
+    [CommitFact(ReleasedProgram.Commit090)]
+    public async Task A_node_of_0_9_0_serves_keyed_payments_and_their_status()
+    {
+        new Release("0.9.0").Unpack("open.tar.gz", _data.Path);
+        await using ProcessRunner node = ProcessRunner.StartFile(
+            "dotnet", _data, new Dictionary<string, string>(),
+            await ReleasedProgram.BuildAsync(ReleasedProgram.Commit090),
+            "node", "--alone", "--listen", "127.0.0.1:0", "--json");
+        string url = $"{JsonNode.Parse(await node.WaitForOutputAsync("listening"))!["address"]}";
+        string[] send = ["wallet", "send", "bob", "1", "--key", "rent", "--name", "alice", "--node", url];
+
+        string txid = $"{(await RunAsync(send))["txid"]}";
+
+        $"{(await RunAsync(send))["txid"]}".Should().Be(txid);
+        JsonNode balance = await RunAsync("wallet", "balance", "--name", "alice", "--node", url);
+        balance["unconfirmed"]!.AsArray().Select(each => $"{each!["txid"]} {each["state"]}")
+            .Should().Equal($"{txid} pending");
+    }
+
     [Trait("Tier", "Quick")]
     [Theory]
     [InlineData("local", 10, true)]

@@ -19,7 +19,6 @@ namespace Blockchain.Open.Applications.Records;
 internal sealed class RecordCommands(INodeApi node, OutboxContext context, TextWriter output, bool asJson)
 {
     private const string Topic = "records";
-    private const int PageSize = 100;
     private const int FileBytes = 1 << 20;
 
     // What every reader of JSON takes for a whole number.
@@ -102,26 +101,19 @@ internal sealed class RecordCommands(INodeApi node, OutboxContext context, TextW
         BlockHash network = await node.GetNetworkAsync(cancellation);
         await new OutboxReport(node, network, context) { ListsUnconfirmed = true }.WarnAsync(Topic, [], cancellation);
         TextTable table = new(">block", "signed by", "record");
-        int? from = 0;
-        while (from is { } start)
+        foreach (Record record in await RecordListing.ReadAsync(node, cancellation))
         {
-            RecordPage page = await node.GetRecordsAsync(start, PageSize, cancellation);
-            foreach (Record record in page.Records)
+            if (asJson)
             {
-                if (asJson)
-                {
-                    await output.WriteLineAsync(JsonLine.Of(writer => Write(writer, record)));
-                }
-                else
-                {
-                    table.Add(
-                        record.Height.ToString(CultureInfo.InvariantCulture),
-                        PlainText.Line(WatchText.Short(record.Writer)),
-                        PlainText.Line(RecordText.Write(record.Data) ?? string.Empty));
-                }
+                await output.WriteLineAsync(JsonLine.Of(writer => Write(writer, record)));
             }
-
-            from = page.Next > start ? page.Next : null;
+            else
+            {
+                table.Add(
+                    record.Height.ToString(CultureInfo.InvariantCulture),
+                    PlainText.Line(WatchText.Short(record.Writer)),
+                    PlainText.Line(RecordText.Write(record.Data) ?? string.Empty));
+            }
         }
 
         foreach (string line in asJson ? [] : table.Lines())

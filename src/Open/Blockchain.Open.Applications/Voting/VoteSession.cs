@@ -1,3 +1,4 @@
+using Blockchain.Core;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
@@ -116,17 +117,13 @@ internal sealed class VoteSession(
 
     /// <summary>Opens the election and waits until it stands in a block.</summary>
     /// <returns>The election's ID and the height of the block.</returns>
-    /// <exception cref="CliException">It is not well formed, or another was first.</exception>
+    /// <exception cref="CliException">It is already open, or another was first.</exception>
     public async Task<(string Id, int Height)> OpenAsync(
         IReadOnlyList<string> choices, IReadOnlyList<RollEntry> roll, CancellationToken cancellation)
     {
         OwnerKey key = keys.Organizer();
         Transaction.Election election = new(options.Election, choices, roll, key.PublicKey, default);
-        if (TransactionForm.Check(election) is var refusal && refusal != Refusal.None)
-        {
-            throw new CliException(ExitCode.Usage, $"the election is refused: {refusal.Describe()}.");
-        }
-
+        Invariant.Holds(TransactionForm.Check(election) == Refusal.None, "the preview has checked the election");
         BlockHash network = await pin.CheckAsync(node, cancellation);
         election = election.WithSignature(key.Sign(election.SignedBytes(network)));
         string txid = election.Id.ToString();

@@ -21,7 +21,7 @@ internal sealed class RateLimitHandler : DelegatingHandler
 
             if (attempt == DelaysMs.Length)
             {
-                // Nodes ask for a minute, although their limit admits another request within milliseconds.
+                // Nodes up to 0.9.0 ask for a minute, although they admit another request within milliseconds.
                 response.Headers.RetryAfter = null;
                 return response;
             }

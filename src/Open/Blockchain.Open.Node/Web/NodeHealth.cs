@@ -36,7 +36,7 @@ internal sealed class NodeHealth(NodeService service) : IHealthCheck
             return Alone(service);
         }
 
-        return service.HasWrongClock ? "the local clock differs from the peers' clocks by hours. Correct it." : null;
+        return service.HasWrongClock ? service.ClockAdvice : null;
     }
 
     /// <summary>What to check when a node has no peers.</summary>

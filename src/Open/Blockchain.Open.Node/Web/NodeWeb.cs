@@ -73,10 +73,10 @@ internal static class NodeWeb
                 return;
             }
 
-            context.Response.Headers.RetryAfter = "60";
+            context.Response.Headers.RetryAfter = "1";
             await Problems.Of(
                 StatusCodes.Status429TooManyRequests, ProblemTypes.Prefix + "too-many-requests", "Too many requests",
-                "too many requests from this address. Try again in a minute.").ExecuteAsync(context);
+                "too many requests from this address. Try again in a second.").ExecuteAsync(context);
         });
     }
 }
