@@ -70,7 +70,10 @@ public static class CommandLine
         catch (Exception fault)
         {
             (int exitCode, string line) = Failures.Explain(fault);
-            return End(arguments, exitCode, line);
+            string? shown = (fault as CliException)?.PublicArgument;
+            string[] others =
+                Array.FindAll(arguments, each => !each.Trim().Equals(shown, StringComparison.OrdinalIgnoreCase));
+            return End(others, exitCode, line);
         }
     }
 

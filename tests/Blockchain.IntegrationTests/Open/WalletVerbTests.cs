@@ -56,6 +56,8 @@ public sealed class WalletVerbTests(OpenNodeFixture node) : IClassFixture<OpenNo
             .And.Contain(run => run.Errors.Contains(note));
         string txid = JsonElement.Parse(runs[0].Output).GetProperty("txid").GetString()!;
         (await node.AskAsync("wallet", "resend", txid, "--wait")).Output.Should().ContainAll(txid, "confirmed in");
+        (await node.AskAsync("wallet", "resend", "--wait", "--confirmations", "999", "--timeout", "1ms", txid))
+            .Errors.Should().ContainAll(txid, "of 999 confirmations");
     }
 
     [Fact]

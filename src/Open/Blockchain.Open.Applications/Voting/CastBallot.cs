@@ -1,7 +1,5 @@
-using Blockchain.Host.Http;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Transactions;
-using Blockchain.Open.Node.Http;
 
 namespace Blockchain.Open.Applications.Voting;
 

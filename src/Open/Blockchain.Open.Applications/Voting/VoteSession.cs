@@ -1,4 +1,4 @@
-using Blockchain.Core;
+using Blockchain.Core.Bytes;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;

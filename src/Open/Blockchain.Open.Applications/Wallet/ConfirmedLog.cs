@@ -1,14 +1,9 @@
 using System.Globalization;
 using System.Text;
 using Blockchain.Core.Bytes;
-using Blockchain.Host;
 using Blockchain.Host.Files;
-using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
-using Blockchain.Open.Node;
-using Blockchain.Open.Node.Http;
 
 namespace Blockchain.Open.Applications.Wallet;
 

@@ -2,7 +2,6 @@ using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
-using Blockchain.Host.Links;
 using Blockchain.Host.Terminal;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
@@ -26,7 +25,7 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
     }
 
     /// <summary>Sends a payment or a record, or resubmits the one that the request's key names.</summary>
-    /// <param name="sign">Makes the transaction, given the topic's earlier ones. The topic is locked meanwhile.</param>
+    /// <param name="sign">Makes the transaction, given the topic's earlier ones. It runs under the lock.</param>
     /// <exception cref="ApiException">The node has refused it, and no node can have it.</exception>
     /// <exception cref="CliException">The message says whether anything was sent.</exception>
     public async Task<Transaction> SendAsync(
@@ -51,7 +50,11 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
         SentTransaction sent = known ?? new(transaction, request);
         sent = sent with { Repeats = [.. sent.Repeats.Union(FindRepeated(transaction, request, earlier))] };
         Use(request, () => _store.Add(sent));
-        await DeliverAsync(sent, isFirst: known is null, acceptsDuplicate: known is not null, cancellation);
+
+        // A proxy may deliver a request twice, which must not free a key. But a new payment without one may equal
+        // another that a copy of the wallet has just sent, and is then not paid.
+        bool acceptsDuplicate = known is not null || request.Key is not null || transaction is Transaction.Record;
+        await DeliverAsync(sent, isFirst: known is null, acceptsDuplicate, cancellation);
         return transaction;
     }
 
@@ -68,20 +71,23 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
             known ?? sent, isFirst: known is null, acceptsDuplicate || known?.IsAcknowledged == false, cancellation);
     }
 
-    /// <summary>Resubmits a stored payment or record.</summary>
-    public async Task<SentTransaction> ResendAsync(TransactionId id, CancellationToken cancellation)
-    {
-        using IDisposable? held = await LockAsync(Stored().Request, cancellation);
-        SentTransaction sent = Stored();
-        await RefuseIfRepeatedAsync(sent, cancellation);
-        await DeliverAsync(sent, isFirst: false, acceptsDuplicate: true, cancellation);
-        return sent;
-
-        SentTransaction Stored() => _store.Find(id) is { Transaction: Transaction.Payment or Transaction.Record } found
+    /// <summary>A stored payment or record.</summary>
+    public SentTransaction Get(TransactionId id) =>
+        _store.Find(id) is { Transaction: Transaction.Payment or Transaction.Record } found
             ? found
             : throw new CliException(
                 ExitCode.Failed,
-                $"{context.Data} has no payment or record {id} on this node's network. Check --data and --node.");
+                $"{context.Data} has no payment or record of this ID on the node's network. Check --data and --node.");
+
+    /// <summary>Resubmits what <see cref="Get"/> returned.</summary>
+    public async Task ResendAsync(SentTransaction sent, CancellationToken cancellation)
+    {
+        using IDisposable? held = await LockAsync(sent.Request, cancellation);
+
+        // The command that held the lock may have removed it.
+        sent = Get(sent.Id);
+        await RefuseIfRepeatedAsync(sent, cancellation);
+        await DeliverAsync(sent, isFirst: false, acceptsDuplicate: true, cancellation);
     }
 
     /// <summary>Waits until a submitted transaction has enough confirmations.</summary>
@@ -95,7 +101,10 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
         TransactionStatus status =
             await new Confirmation(node, network, context.Time).WaitAsync(transaction, depth, timeout, cancellation);
         Remember(topic, transaction, status);
-        return status.IsAtNode ? status : throw new CliException(ExitCode.Failed, Explain(transaction, status));
+        string advice = status.State == TransactionState.Missing ? $" {Advise(transaction)}" : string.Empty;
+        return status.IsAtNode
+            ? status
+            : throw new CliException(ExitCode.Failed, $"transaction {transaction.Id} {status.Text}.{advice}");
     }
 
     /// <summary>Stores what a command has reported, so that a later one can report a change.</summary>
@@ -157,7 +166,8 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
             {
                 context.Tell($"Warning: this spends coins of {other.Sent.Name}, so only one can be confirmed.");
             }
-            else if (request.HasTermsOf(other.Sent.Request) && (request.Key is null || other.Sent.Request.Key is null))
+            else if (request.HasTermsOf(other.Sent.Request)
+                && (request.Key is null || other.Sent is { Request.Key: null, IsAcknowledged: false }))
             {
                 repeated.Add(other.Sent.Id);
                 if (other.IsRecent && other.IsInDoubt)
@@ -167,7 +177,7 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
             }
         }
 
-        return request.Key is null ? repeated : [];
+        return repeated;
     }
 
     private async Task RefuseIfRepeatedAsync(SentTransaction sent, CancellationToken cancellation)
@@ -207,10 +217,9 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
 
         // A refusal says nothing about an earlier submission.
         Exception cause = refusal ?? lost!;
-        TransactionStatus? status = refusal is null ? null : await TryProbeAsync(sent.Transaction, cancellation);
-        string message = status is { State: TransactionState.Dropped } || (status is not null && lost is null)
-            ? $"the node refused the resubmission: {Explain(sent.Transaction, sent.Interpret(status))}"
-            : OutcomeUnknown(sent.Transaction, (lost ?? cause).Message);
+        string message = lost is null
+            ? await ExplainRefusalAsync(sent, refusal!, cancellation)
+            : OutcomeUnknown(sent.Transaction, lost.Message);
         throw new CliException(Failures.Explain(lost ?? cause).ExitCode, message, cause);
     }
 
@@ -250,16 +259,21 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
         return (lost, null);
     }
 
-    private Task<TransactionStatus?> TryProbeAsync(Transaction transaction, CancellationToken cancellation) =>
-        new StatusProbe(node).FindAsync(transaction, cancellation).OrNullOnFailureAsync(cancellation);
+    private async Task<string> ExplainRefusalAsync(
+        SentTransaction sent, ApiException refusal, CancellationToken cancellation)
+    {
+        TransactionStatus? status =
+            await new StatusProbe(node).FindAsync(sent.Transaction, cancellation).OrNullOnFailureAsync(cancellation);
+        string state = status is null ? "may still be mined elsewhere" : sent.Interpret(status).Text;
+
+        // What follows a semicolon is advice to sign a new transaction.
+        return $"the node refused the resubmission: {refusal.Message.Split(';')[0].TrimEnd('.')}. Transaction "
+            + $"{sent.Id} {state}.{(refusal.IsPassing() ? $" {Advise(sent.Transaction)}" : string.Empty)}";
+    }
 
     private string OutcomeUnknown(Transaction transaction, string cause) =>
         $"outcome unknown: {cause.TrimEnd('.')}. Transaction {transaction.Id} may have been accepted. "
             + Advise(transaction);
-
-    private string Explain(Transaction transaction, TransactionStatus status) =>
-        $"transaction {transaction.Id} {status.Text}."
-            + (status.IsAtNode || status.State == TransactionState.Dropped ? string.Empty : $" {Advise(transaction)}");
 
     private string Advise(Transaction transaction)
     {
@@ -283,7 +297,7 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
     {
         try
         {
-            return await _store.LockAsync(request.Topic, context.Tell, cancellation);
+            return await _store.LockAsync(request.Wallet is "" ? request.Topic : request.Wallet, context, cancellation);
         }
         catch (StoreFaultException fault)
         {

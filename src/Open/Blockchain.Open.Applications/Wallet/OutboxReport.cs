@@ -31,8 +31,7 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
         foreach (CheckedTransaction each in all.Where(each => each.IsRecent && each.Status != Unchecked))
         {
             // The loss of a confirmed transaction has its own warning.
-            bool wasAtNode = each.Sent.State is TransactionState.Pending or TransactionState.Confirmed;
-            bool isNews = each.Status.IsAtNode ? !wasAtNode : !each.Sent.WasConfirmed;
+            bool isNews = each.Status.IsAtNode ? !each.Sent.WasAtNode : !each.Sent.WasConfirmed;
             if (isNews || (ListsUnconfirmed && each.Status.Height is null))
             {
                 Tell(each, all);
@@ -81,6 +80,11 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
             .. stored.Where((sent, i) => !skipped.Contains(sent.Id) && (stored.Count - i <= ConfirmedLog.Capacity
                 || sent.State is not (TransactionState.Confirmed or TransactionState.Dropped))),
         ];
+        foreach (SentTransaction sent in watched.Where(sent => !sent.WasAtNode && IsOld(sent)))
+        {
+            _probe.AssumeStill(sent.Id, sent.State);
+        }
+
         ConfirmedLog log = new(context.Data, network, topic);
         ConfirmedLog.Entry[] logged = log.Read();
         Transaction[] asked =
@@ -97,9 +101,10 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
         {
             TransactionStatus status =
                 sent.Interpret(proven.GetValueOrDefault(sent.Id) ?? found?[sent.Id] ?? Unchecked);
-            bool isOld = status.State == sent.State && context.Time.GetUtcNow() - sent.Since > ReminderPeriod;
-            return new(sent, status, IsRecent: !isOld);
+            return new(sent, status, IsRecent: status.State != sent.State || !IsOld(sent));
         }
+
+        bool IsOld(SentTransaction sent) => context.Time.GetUtcNow() - sent.Since > ReminderPeriod;
     }
 
     private async Task<Dictionary<TransactionId, TransactionStatus>> AskAsync(
@@ -137,6 +142,10 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
         if (all.FirstOrDefault(other => other.Sent.Repeats.Contains(sent.Id)) is { } repeat)
         {
             line += $" It was repeated as transaction {repeat.Sent.Id}.";
+        }
+        else if (all.FirstOrDefault(other => other.Status.IsAtNode && sent.Repeats.Contains(other.Sent.Id)) is { } one)
+        {
+            line += $" It repeats transaction {one.Sent.Id}, which {one.Status.Text}.";
         }
         else if (status.State is TransactionState.Missing or TransactionState.Unknown)
         {

@@ -23,8 +23,10 @@ internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
     {
         SentTransaction[] inDoubt = [.. earlier.Where(each => each.IsInDoubt).Select(each => each.Sent)];
         SentTransaction[] same = [.. inDoubt.Where(each => each.Request.HasTermsOf(request))];
-        bool isUnkeyedRepeat = request.Key is null && same.Length > 0;
-        if (order.Amount is not null && !isUnkeyedRepeat && Avoiding(inDoubt) is { } preferred)
+
+        // An unkeyed repeat chooses as its first attempt did, and so is the same transaction if nothing has changed.
+        IEnumerable<OutPoint> reserved = SourcesOf(inDoubt).Except(request.Key is null ? SourcesOf(same) : []);
+        if (order.Amount is not null && Avoiding(reserved) is { } preferred)
         {
             return preferred;
         }
@@ -35,7 +37,7 @@ internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
             return any;
         }
 
-        return Avoiding(same) ?? throw NoOtherOutputs(
+        return Avoiding(SourcesOf(same)) ?? throw NoOtherOutputs(
             same.Last(each => each.Transaction.Sources().Intersect(coins.Select(coin => coin.Source)).Any()));
     }
 
@@ -64,9 +66,12 @@ internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
                 + rest);
     }
 
-    private Selection? Avoiding(SentTransaction[] payments)
+    private static IEnumerable<OutPoint> SourcesOf(SentTransaction[] payments) =>
+        payments.SelectMany(each => each.Transaction.Sources());
+
+    private Selection? Avoiding(IEnumerable<OutPoint> reserved)
     {
-        HashSet<OutPoint> used = [.. payments.SelectMany(each => each.Transaction.Sources())];
+        HashSet<OutPoint> used = [.. reserved];
         Coin[] free = [.. coins.Where(coin => !used.Contains(coin.Source))];
         if (order.Amount is not { } amount)
         {

@@ -1,4 +1,5 @@
 using Blockchain.Core.Bytes;
+using Blockchain.Host;
 using Blockchain.Host.Files;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
@@ -22,20 +23,22 @@ internal sealed class SentStore(string data, BlockHash network)
 
     private static readonly TimeSpan LockInterval = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan LockNoticeAfter = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan LockTimeout = TimeSpan.FromMinutes(5);
     private readonly string _folder = Path.Combine(data, "sent", $"{network}");
+    private bool _isIntact;
 
     private string Database => Path.Combine(_folder, "sent.db");
 
-    /// <summary>Waits until no other command is sending on a topic, and creates the store if there is none.</summary>
-    public async Task<IDisposable> LockAsync(string topic, Action<string> notify, CancellationToken cancellation)
+    /// <summary>Waits until no other command is sending for a wallet or election. Creates a missing store.</summary>
+    public async Task<IDisposable> LockAsync(string name, OutboxContext context, CancellationToken cancellation)
     {
         if (!File.Exists(Database))
         {
-            using IDisposable creating = await TakeAsync(_folder, notify, cancellation);
+            using IDisposable creating = await TakeAsync(_folder, context, cancellation);
             Guard(Create);
         }
 
-        return await TakeAsync(Path.Combine(_folder, topic), notify, cancellation);
+        return await TakeAsync(Path.Combine(_folder, name), context, cancellation);
     }
 
     /// <summary>Oldest first.</summary>
@@ -48,7 +51,8 @@ internal sealed class SentStore(string data, BlockHash network)
         // A key that damage has hidden would pay again.
         Use(connection =>
         {
-            if (Execute(connection, "PRAGMA integrity_check") is not "ok")
+            _isIntact = _isIntact || Execute(connection, "PRAGMA integrity_check") is "ok";
+            if (!_isIntact)
             {
                 throw new FormatException("it is damaged");
             }
@@ -87,9 +91,10 @@ internal sealed class SentStore(string data, BlockHash network)
         });
 
     private static async Task<IDisposable> TakeAsync(
-        string folder, Action<string> notify, CancellationToken cancellation)
+        string folder, OutboxContext context, CancellationToken cancellation)
     {
-        for (TimeSpan waited = TimeSpan.Zero; ; waited += LockInterval)
+        long start = context.Time.GetTimestamp();
+        while (context.Time.GetElapsedTime(start) < LockTimeout)
         {
             try
             {
@@ -100,11 +105,15 @@ internal sealed class SentStore(string data, BlockHash network)
                 await Task.Delay(LockInterval, cancellation);
             }
 
-            if (waited == LockNoticeAfter)
+            if (context.Time.GetElapsedTime(start) > LockNoticeAfter)
             {
-                notify("Waiting for another command that is sending from this data folder.");
+                context.Tell("Waiting for another command that is sending from this data folder.");
             }
         }
+
+        throw new CliException(
+            ExitCode.Unreachable,
+            $"this attempt sent nothing: another command holds the lock in {folder}. Resume or stop that command.");
     }
 
     private static SqliteConnection ConnectionTo(string path) => new(

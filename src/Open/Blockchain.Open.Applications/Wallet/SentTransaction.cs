@@ -20,7 +20,7 @@ internal sealed record SentTransaction(Transaction Transaction, SendRequest Requ
 {
     public TransactionId Id => Transaction.Id;
 
-    /// <summary>Earlier transactions that this one repeated without a key, and that can be mined beside it.</summary>
+    /// <summary>Earlier transactions that this one may have repeated, and that can be mined beside it.</summary>
     public IReadOnlyList<TransactionId> Repeats { get; init; } = [];
 
     /// <summary>Whether the user has heard that a node accepted it.</summary>
@@ -33,6 +33,8 @@ internal sealed record SentTransaction(Transaction Transaction, SendRequest Requ
 
     /// <summary>When a command first reported <see cref="State"/>; null if none has.</summary>
     public DateTimeOffset? Since { get; init; }
+
+    public bool WasAtNode => State is TransactionState.Pending or TransactionState.Confirmed;
 
     public string Name => Transaction switch
     {

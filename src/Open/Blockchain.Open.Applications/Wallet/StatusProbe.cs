@@ -12,6 +12,13 @@ internal sealed class StatusProbe(INodeApi node)
 {
     private const int MostSingleQueries = 8;
     private readonly Dictionary<Address, IReadOnlyList<OwnPayment>> _histories = [];
+    private readonly Dictionary<TransactionId, TransactionStatus> _longLost = [];
+    private int? _maturity;
+
+    /// <summary>Spares the queries for the cause if the node still lacks this transaction. They would otherwise slow
+    /// every command for good.</summary>
+    public void AssumeStill(TransactionId id, TransactionState state) =>
+        _longLost[id] = new(state, "it was reported days ago");
 
     /// <summary>Saves reading a history that the caller already has.</summary>
     public void Provide(Address owner, IReadOnlyList<OwnPayment> history) => _histories[owner] = history;
@@ -28,7 +35,7 @@ internal sealed class StatusProbe(INodeApi node)
             Settle(proven.Proof.Txid, TransactionStatus.InBlock(proven.Proof.Height, tip));
         }
 
-        if (open.Count > MostSingleQueries)
+        if (open.Count > MostSingleQueries || _longLost.Count > 0)
         {
             TransactionsDto mempool = await node.GetPendingAsync(cancellation);
             Array.ForEach(mempool.Transactions, each => Settle(each.Txid, TransactionStatus.Pending));
@@ -52,6 +59,11 @@ internal sealed class StatusProbe(INodeApi node)
 
     public async Task<TransactionStatus> FindAsync(Transaction transaction, CancellationToken cancellation)
     {
+        if (_longLost.TryGetValue(transaction.Id, out TransactionStatus? assumed))
+        {
+            return FindDoubleSpend(transaction) ?? assumed;
+        }
+
         if (await node.FindTransactionAsync($"{transaction.Id}", cancellation) is { } found)
         {
             return TransactionStatus.Of(found);
@@ -59,8 +71,7 @@ internal sealed class StatusProbe(INodeApi node)
 
         TransactionStatus? explained = transaction switch
         {
-            Transaction.Payment payment =>
-                await FindDoubleSpendAsync(payment, cancellation) ?? await FindLostSourceAsync(payment, cancellation),
+            Transaction.Payment payment => await ExplainAsync(payment, cancellation),
             Transaction.Ballot ballot => await ExplainAsync(ballot, cancellation),
             Transaction.Election opening => await ExplainAsync(opening, cancellation),
             _ => null,
@@ -72,34 +83,35 @@ internal sealed class StatusProbe(INodeApi node)
 
     private static TransactionStatus Dropped(string reason) => new(TransactionState.Dropped, reason);
 
-    private async Task<TransactionStatus?> FindDoubleSpendAsync(
-        Transaction.Payment payment, CancellationToken cancellation)
+    private TransactionStatus? FindDoubleSpend(Transaction payment)
     {
         HashSet<OutPoint> sources = [.. payment.Sources()];
-        foreach (Address owner in payment.Inputs.Select(input => Address.Of(input.Key)).Distinct())
+        OwnPayment? other = _histories.Values.SelectMany(history => history)
+            .FirstOrDefault(each => each.Id != payment.Id && sources.Overlaps(each.Transaction.Sources()));
+        if (other is null)
         {
-            if (!_histories.TryGetValue(owner, out IReadOnlyList<OwnPayment>? history))
-            {
-                history = _histories[owner] = await ReadOutgoingAsync(owner, cancellation);
-            }
-
-            if (history.FirstOrDefault(each => each.Id != payment.Id && sources.Overlaps(each.Transaction.Sources()))
-                is { } other)
-            {
-                string same = other.Transaction.Outputs.Contains(payment.Outputs[0])
-                    ? ", and paid the same amount to the same payee"
-                    : string.Empty;
-                return Dropped($"transaction {other.Id} in block {other.Height} spent the same coins{same}");
-            }
+            return null;
         }
 
-        return null;
+        string same = other.Transaction.Outputs.Contains(payment.Outputs[0])
+            ? ", and paid the same amount to the same payee"
+            : string.Empty;
+        return Dropped($"transaction {other.Id} in block {other.Height} spent the same coins{same}");
     }
 
-    private async Task<TransactionStatus?> FindLostSourceAsync(
-        Transaction.Payment payment, CancellationToken cancellation)
+    private async Task<TransactionStatus?> ExplainAsync(Transaction.Payment payment, CancellationToken cancellation)
     {
-        int maturity = (await node.GetInfoAsync(cancellation)).CoinbaseMaturity;
+        foreach (Address owner in payment.Inputs.Select(input => Address.Of(input.Key)))
+        {
+            _histories[owner] = _histories.GetValueOrDefault(owner) ?? await ReadOutgoingAsync(owner, cancellation);
+        }
+
+        if (FindDoubleSpend(payment) is { } dropped)
+        {
+            return dropped;
+        }
+
+        _maturity ??= (await node.GetInfoAsync(cancellation)).CoinbaseMaturity;
         foreach (TransactionId id in payment.Sources().Select(source => source.Transaction).Distinct())
         {
             TransactionStatusDto? source = await node.FindTransactionAsync($"{id}", cancellation);
@@ -108,7 +120,7 @@ internal sealed class StatusProbe(INodeApi node)
                 return Missing($"its coins came from transaction {id}, which is not on the node's chain");
             }
 
-            if (source.Transaction.Kind == "coinbase" && source.Confirmations < maturity)
+            if (source.Transaction.Kind == "coinbase" && source.Confirmations < _maturity)
             {
                 return Missing("it spends a block reward that is not mature on the node's chain");
             }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
 using Blockchain.Open.Core;
@@ -70,7 +71,6 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
         Outbox outbox = new(node, network, context);
         SendRequest request =
             new($"{own}", $"{own}", $"{order.Amount?.ToString() ?? "all"} to {to}", order.Fee?.ToString(), order.Key);
-        IReadOnlyList<Coin> coins = [];
         Transaction? payment = await outbox.RepeatAsync(request, cancellation);
         if (payment is null)
         {
@@ -80,18 +80,17 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
         }
 
         ShowSent(payment);
-        if (order.Amount is null && payment.Sources().Count() == OpenLimits.Inputs && coins.Count > OpenLimits.Inputs)
+        if (order.Amount is null && payment.Sources().Count() == OpenLimits.Inputs)
         {
             string repeat = order.Key is null ? "repeat the command" : "repeat the command with a new key";
-            Remark($"one transfer spends at most {OpenLimits.Inputs} coins: {repeat} for the rest");
+            Remark($"one transfer spends at most {OpenLimits.Inputs} coins: {repeat} if any are left");
         }
 
         return await FinishAsync(node, outbox, new(payment, request), order.Depth, order.Patience, cancellation);
 
         async Task<Transaction> SignAsync(OwnerKey owner, IReadOnlyList<CheckedTransaction> earlier)
         {
-            coins = await node.GetCoinsAsync(own, cancellation);
-            PaymentPlan plan = new(order, coins);
+            PaymentPlan plan = new(order, await node.GetCoinsAsync(own, cancellation));
             Selection chosen = plan.Choose(request, earlier) ?? throw await plan.RefuseAsync(node, own, cancellation);
             return PaymentMaker.Make(chosen, to, chosen.Amount, owner, network);
         }
@@ -104,9 +103,17 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
         CancellationToken cancellation)
     {
         Outbox outbox = new(node, await node.GetNetworkAsync(cancellation), context);
-        SentTransaction sent = await outbox.ResendAsync(id, cancellation);
-        ShowSent(sent.Transaction);
-        return await FinishAsync(node, outbox, sent, depth, timeout, cancellation);
+        SentTransaction sent = outbox.Get(id);
+        try
+        {
+            await outbox.ResendAsync(sent, cancellation);
+            ShowSent(sent.Transaction);
+            return await FinishAsync(node, outbox, sent, depth, timeout, cancellation);
+        }
+        catch (Exception fault) when (fault is CliException or TimeoutException)
+        {
+            throw new CliException(Failures.Explain(fault).ExitCode, fault.Message, fault) { PublicArgument = $"{id}" };
+        }
     }
 
     private async Task<int> FinishAsync(

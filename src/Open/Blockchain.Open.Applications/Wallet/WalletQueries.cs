@@ -3,7 +3,6 @@ using System.Text.Json;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
 using Blockchain.Open.Applications.Checks;
-using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
 using Blockchain.Open.Node.Http;
 

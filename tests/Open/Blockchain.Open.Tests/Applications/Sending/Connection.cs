@@ -19,6 +19,9 @@ internal sealed class Connection(IsolatedNode node) : HttpMessageHandler
     /// <summary>Whether a request gets status 429.</summary>
     public Func<Hop, bool> IsThrottled { get; init; } = _ => false;
 
+    /// <summary>Whether each submission arrives twice, and gets the second reply.</summary>
+    public bool Duplicates { get; init; }
+
     /// <summary>What the node took into its mempool.</summary>
     public List<Transaction> Accepted { get; } = [];
 
@@ -43,17 +46,28 @@ internal sealed class Connection(IsolatedNode node) : HttpMessageHandler
         Requests.Add(hop);
         await OnHop(hop);
         cancel.ThrowIfCancellationRequested();
+        if (hop.IsPost && Duplicates)
+        {
+            (await ForwardAsync(request)).Dispose();
+        }
+
         HttpResponseMessage response =
-            IsThrottled(hop) ? new(HttpStatusCode.TooManyRequests) : await node.Http.SendAsync(request, default);
+            IsThrottled(hop) ? new(HttpStatusCode.TooManyRequests) : await ForwardAsync(request);
+        await OnHop(hop with { IsReply = true });
+        cancel.ThrowIfCancellationRequested();
+        return response;
+    }
+
+    private async Task<HttpResponseMessage> ForwardAsync(HttpRequestMessage request)
+    {
+        HttpResponseMessage response = await node.Http.SendAsync(request, default);
         await response.Content.LoadIntoBufferAsync(CancellationToken.None);
-        if (hop.IsPost && response.IsSuccessStatusCode)
+        if (request.Method == HttpMethod.Post && response.IsSuccessStatusCode)
         {
             string body = await request.Content!.ReadAsStringAsync(CancellationToken.None);
             Accepted.Add(Transaction.Decode(Convert.FromHexString((string)JsonNode.Parse(body)!["hex"]!)));
         }
 
-        await OnHop(hop with { IsReply = true });
-        cancel.ThrowIfCancellationRequested();
         return response;
     }
 }

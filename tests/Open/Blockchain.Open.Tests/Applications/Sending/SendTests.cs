@@ -85,6 +85,43 @@ public sealed class SendTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_repeat_is_the_same_transaction_although_the_first_attempt_avoided_an_output()
+    {
+        await _world.SendAsync(Connection.Losing(A, replies: false), 5);
+        CommandRun first = await _world.SendAsync(Connection.Losing(A, replies: false), 7);
+
+        (await _world.SendAsync(A, 7)).Sent.Should().Be(first.Advised);
+    }
+
+    [Fact]
+    public async Task A_payment_is_not_resent_after_a_retry_that_added_a_key()
+    {
+        CommandRun first = await _world.SendAsync(Connection.Losing(A, replies: false), 7);
+        await _world.SendAsync(A, 7, "rent");
+
+        (await _world.HistoryAsync(A)).AdvisedInWarnings.Should().BeEmpty();
+        (await _world.ResendAsync(A, first.Advised)).Error.Should().Contain("entered twice");
+    }
+
+    [Fact]
+    public async Task A_request_that_arrives_twice_keeps_its_key()
+    {
+        CommandRun first = await _world.SendAsync(new Connection(A) { Duplicates = true }, 7, "rent");
+
+        (await _world.SendAsync(A, 7, "rent")).Sent.Should().NotBeNull().And.Be(first.Sent);
+    }
+
+    [Fact]
+    public async Task A_suspended_command_does_not_block_the_wallet_for_good()
+    {
+        await _world.SendAsync(A, 7);
+        using FolderLock held = FolderLock.Take(_world.Store.Replace("sent.db", $"{WalletWorld.Owner.Address}"));
+        _world.Time = new FakeTimeProvider { AutoAdvanceAmount = TimeSpan.FromMinutes(1) };
+
+        (await _world.SendAsync(A, 8)).Error.Should().StartWith("this attempt sent nothing: another command");
+    }
+
+    [Fact]
     public async Task A_repeat_is_not_resent_if_the_first_payment_has_arrived()
     {
         await _world.SendAsync(Connection.Losing(A, replies: true), 7);
@@ -228,7 +265,9 @@ public sealed class SendTests : IAsyncLifetime
         time.Advance(TimeSpan.FromDays(2));
         await ExpectAsync(B, "dropped");
         time.Advance(TimeSpan.FromDays(2));
-        (await _world.HistoryAsync(B)).Warnings.Should().BeEmpty();
+        Connection counted = new(B);
+        (await _world.HistoryAsync(counted)).Warnings.Should().BeEmpty();
+        counted.Requests.Should().NotContain(hop => hop.Path.Contains(id!));
 
         await A.OvertakeAsync(B);
 

@@ -150,8 +150,8 @@ internal sealed partial class WalletRules(WalletWorld world)
             "pending" => isPending,
             "confirmed" => isConfirmed,
             "dropped" => !isConfirmed && hasConflict != false,
-            "missing" => !isConfirmed && !isPending,
-            _ => !isConfirmed && !isPending && !_reported.Contains(id),
+            "missing" => !isConfirmed && !isPending && hasConflict != true,
+            _ => !isConfirmed && !isPending && hasConflict != true && !_reported.Contains(id),
         };
         Claims.Add(claim);
         Require(isTrue, $"{id} is not {claim}");

@@ -24,6 +24,8 @@ internal sealed partial record CommandRun(int Code, string Output, string Warnin
     /// <summary>The transaction that its error says to resend; null for none.</summary>
     public string? Advised => Find(ResendId(), Error);
 
+    public bool NamesTransaction => Error.Split(' ').Any(word => word.Length == 64);
+
     public IEnumerable<string> AdvisedInWarnings => ResendId().Matches(Warnings).Select(each => each.Groups[1].Value);
 
     private static string? Find(Regex pattern, string text) =>
