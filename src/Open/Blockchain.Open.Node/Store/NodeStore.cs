@@ -36,7 +36,7 @@ public sealed class NodeStore : INodeStore
         _connection = connection;
         _tables = new NodeTables(connection);
         _files.Watch(path);
-        _files.WatchLogOf(path, EmptyLog);
+        _files.WatchLogOf(path, Query);
     }
 
     /// <summary>Opens the store of a folder, or makes it.</summary>
@@ -118,7 +118,7 @@ public sealed class NodeStore : INodeStore
             try
             {
                 CheckFiles();
-                EmptyLog();
+                Query("PRAGMA wal_checkpoint(TRUNCATE)");
                 Release(isClean: true);
             }
             finally
@@ -270,7 +270,13 @@ public sealed class NodeStore : INodeStore
         }
     }
 
-    private void EmptyLog() => Explain(_path, () => Execute(_connection, "PRAGMA wal_checkpoint(TRUNCATE)"));
+    private object? Query(string text)
+    {
+        object? value = null;
+        using SqliteCommand command = new(text, _connection);
+        Explain(_path, () => value = command.ExecuteScalar());
+        return value;
+    }
 
     private void CheckFiles()
     {

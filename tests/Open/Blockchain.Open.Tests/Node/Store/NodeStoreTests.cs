@@ -136,6 +136,26 @@ public sealed class NodeStoreTests : IDisposable
     }
 
     [FileSwapTheory]
+    [InlineData(100)]
+    public void A_deleted_log_is_not_merged_into_a_backup_that_overwrote_its_database(int blocks)
+    {
+        Open().Close();
+        byte[] backup = File.ReadAllBytes(_folder.File("node.db"));
+        using (NodeStore earlier = Open())
+        {
+            earlier.Commit([.. Enumerable.Range(2, blocks).Select(i => new StoreChange.PutBlock(Make(i), i, false))]);
+        }
+
+        using NodeStore store = Open();
+        store.Commit([new StoreChange.PutBlock(Make(1), 1, false)]);
+        File.WriteAllBytes(_folder.File("node.db"), backup);
+        File.Delete(_folder.File("node.db-wal"));
+
+        store.Invoking(each => each.Close()).Should().Throw<StoreFaultException>().WithMessage("*may be lost*");
+        File.ReadAllBytes(_folder.File("node.db")).Should().Equal(backup);
+    }
+
+    [FileSwapTheory]
     [InlineData("node.db", true)]
     [InlineData("node.db", false)]
     [InlineData("node.db-wal", true)]
