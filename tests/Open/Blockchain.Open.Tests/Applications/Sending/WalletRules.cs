@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Blockchain.Open.Applications.Voting;
 using Blockchain.Open.Applications.Wallet;
-using Blockchain.Open.Core.Pool;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
 

@@ -1,5 +1,4 @@
 using Blockchain.Host;
-using Blockchain.Host.Http;
 using Blockchain.Open.Applications.Voting;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core;
