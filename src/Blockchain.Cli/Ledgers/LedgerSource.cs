@@ -9,7 +9,7 @@ namespace Blockchain.Cli.Ledgers;
 public abstract class LedgerSource(string title) : IDisposable, IBlockSource
 {
     // The bank signs twice a second, and updates its followers at least every two seconds.
-    private static readonly TimeSpan CheckpointTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan AttemptTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>The source as the user named it.</summary>
     public string Title { get; } = title;
@@ -81,15 +81,19 @@ public abstract class LedgerSource(string title) : IDisposable, IBlockSource
     internal virtual Task<Checkpoint?> RequestCheckpointAsync(long block, CancellationToken cancellation) =>
         Task.FromResult<Checkpoint?>(null);
 
+    /// <summary>For a warning only, so a source that cannot tell counts as having no fork.</summary>
+    internal Task<bool> IsKnownToHaveForkAsync(CancellationToken cancellation) =>
+        TryBrieflyAsync(HasForkAsync, cancellation);
+
     /// <summary>Whether its bank or client has stopped on a fork.</summary>
     internal virtual Task<bool> HasForkAsync(CancellationToken cancellation) => Task.FromResult(false);
 
-    /// <summary>Runs an attempt to reach another process for a few seconds. An export works without it.</summary>
-    private protected static async Task<Checkpoint?> TryBrieflyAsync(
-        Func<CancellationToken, Task<Checkpoint?>> attempt, CancellationToken cancellation)
+    /// <summary>Gives an optional step a few seconds, and returns the default if it fails.</summary>
+    private protected static async Task<T?> TryBrieflyAsync<T>(
+        Func<CancellationToken, Task<T>> attempt, CancellationToken cancellation)
     {
         using CancellationTokenSource timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        timeout.CancelAfter(CheckpointTimeout);
+        timeout.CancelAfter(AttemptTimeout);
         try
         {
             return await attempt(timeout.Token);
@@ -97,7 +101,7 @@ public abstract class LedgerSource(string title) : IDisposable, IBlockSource
         catch (Exception fault) when (fault is not InvariantException)
         {
             cancellation.ThrowIfCancellationRequested();
-            return null;
+            return default;
         }
     }
 

@@ -50,7 +50,8 @@ internal sealed record VerifiedLedger(LedgerSource Source, LedgerState State, lo
         string?[] notes =
         [
             counted.Caveat, .. VerificationText.ListUnconfirmed(counted),
-            Verification.NoteOf(source, audit.Ledger, bankKey), await source.HasForkAsync(cancellation) ? Forked : null,
+            Verification.NoteOf(source, audit.Ledger, bankKey),
+            await source.IsKnownToHaveForkAsync(cancellation) ? Forked : null,
         ];
         VerifiedLedger ledger = new(source, audit.Ledger.Ledger, counted.Report.Count)
         {
