@@ -72,8 +72,8 @@ internal static class AdminVerb
                 AdminAction action = command.Parse(context.Parsed.GetValue(words) ?? [], console);
                 AdminReply reply = await RunningBank.CallAsync(
                     folder, (bank, _) => action(bank, context.Stopping),
-                    "Nothing was sent. Start it, or check --data. If it is running as a standby, use the active bank "
-                        + "instead.",
+                    "Start it, or check --data. If it is running as a standby, use the active bank instead."
+                        + (command.Name is "deposit" or "import" ? $" {OrderOutcome.NothingBooked}" : ""),
                     command.Timeout);
                 Console.Out.WriteLine(asJson
                     ? JsonSerializer.Serialize(reply.Json, reply.Json.GetType(), AdminJson.Default)

@@ -38,8 +38,9 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
 
         // A checkpoint may have stopped the bank first.
         string said = await RunAsync("admin deposit alice 100", exit: 3);
-        said.Should().MatchRegex("outcome is unknown.*--dry-run|Nothing was sent");
+        said.Should().MatchRegex("outcome is unknown.*--dry-run|This attempt booked nothing");
         (await _bank.WaitForExitAsync()).ToString().Should().Match("exit 1*replaced*--restored*");
+        (await RunAsync("admin deposit alice 100 --dry-run", exit: 3)).Should().Contain("an earlier one may have");
         await RestartAsync(isRestored: true);
         if ((await RunAsync("admin deposit alice 100 --dry-run")).Contains("has no deposit of 100.00"))
         {
@@ -111,6 +112,20 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
         Directory.Move(_data.Sub("bank"), _data.Sub("aside"));
         await StartAsync(" --restored");
         await _bank.WaitForErrorAsync("starts a new one");
+    }
+
+    [Fact]
+    public async Task A_payment_waits_for_a_broken_settings_file_and_then_uses_its_account()
+    {
+        string[] pay = ["client", "-c", "t alice 1"];
+        File.WriteAllText(
+            _data.Sub("appsettings.json"), $$"""{ "Blockchain": { "Client": { "Name": "bob", "Bank": "{{_url}}" } }""");
+
+        (await ProcessRunner.RunAsync(_data, pay)).ToString().Should().Match("exit 2*line 1*Fix it. Without that*");
+        File.AppendAllText(_data.Sub("appsettings.json"), "}");
+
+        (await ProcessRunner.RunAsync(_data, pay)).ExitCode.Should().Be(0);
+        (await RunAsync(Balance)).Should().Contain("511.00");
     }
 
     [UnixFact]

@@ -48,6 +48,8 @@ public sealed class DepositOutcomeTests : IAsyncLifetime, IDisposable
     {
         (await TypeAsync("deposit alice 100 --dry-run")).Should().Contain("alice has no deposit of 100.00");
         (await InterruptAsync("deposit alice 100")).Should().Match("*outcome is unknown*Do not repeat*--dry-run*");
+        (await InterruptAsync("deposit alice 100 --dry-run")).Should()
+            .Contain("This attempt booked nothing, but an earlier one may have.");
 
         Task<string> check = TypeAsync("deposit alice 100 --dry-run");
         await BalanceAsync();
