@@ -7,6 +7,7 @@ using Blockchain.Client.Service;
 using Blockchain.Core.Protocol;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace Blockchain.Client;
@@ -29,7 +30,10 @@ internal static class ClientParts
         services.AddFiles(options, folder);
         services.AddSingleton<Downloads>();
         services.AddPart<ClientService>();
-        services.AddSingleton(provider => new ClientApplication(provider.GetRequiredService<ClientService>(), time));
+        services.AddSingleton(provider => new ClientApplication(provider.GetRequiredService<ClientService>(), time)
+        {
+            Logger = provider.GetRequiredService<ILogger<ClientApplication>>(),
+        });
         services.AddLinks(options, folder);
         return services;
     }

@@ -71,7 +71,7 @@ public sealed class PeerHandshakeLogTests
         }
     }
 
-    private sealed class Warnings : ILoggerProvider, ILogger
+    internal sealed class Warnings : ILoggerProvider, ILogger
     {
         public ConcurrentQueue<string?> Names { get; } = [];
 

@@ -1,12 +1,19 @@
 using Blockchain.Client;
+using Blockchain.Client.Api;
+using Blockchain.Client.Application;
 using Blockchain.Client.Backup;
 using Blockchain.Client.Files;
 using Blockchain.Client.Prompt;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
+using Blockchain.Host.Http;
+using Blockchain.Host.Terminal;
 using Blockchain.Tests.Client;
 using Blockchain.Tests.Import;
 using Blockchain.Tests.Operations;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Tests.Guidance;
 
@@ -103,7 +110,7 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
         MoveAside("intents.log");
 
         await ResumeAsync();
-        (await _alice.ScriptAsync("history")).Should().NotContain("2.50");
+        (await FollowUnknownOutcomeAsync()).Should().NotContain("2.50");
         await _alice.ScriptAsync("t bob 1 --key due-100; t bob 2.50 --key due-250");
         (await _site.BalancesAsync()).Should().Be("alice 3.50, bob 16.50");
     }
@@ -145,25 +152,65 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_interrupted_transfer_is_in_the_queue_and_then_in_the_history()
+    public async Task An_interrupted_transfer_is_found_on_an_account_too_busy_for_the_queue_and_the_history()
     {
         await _site.StopBankAsync();
+        await SubmitCentsAsync(20);
         List<string> notices = [];
         using CancellationTokenSource ctrlC = new();
         Task paying = new CommandRunner(_alice.Session, TimeProvider.System, notices.Add)
             .RunAsync(CommandParser.Parse("t bob 1.25")[0].Command!, ctrlC.Token);
-        await SmallNetwork.UntilAsync(_alice, process => process.Pending.Count == 1);
+        await SmallNetwork.UntilAsync(_alice, process => process.Pending.Count == 21);
         await ctrlC.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => paying.WaitAsync(SmallNetwork.Patience));
-        notices[^1].Should().Match("The outcome is unknown*'queue' and then 'history'*");
+        await SubmitCentsAsync(100);
         await _alice.DisposeAsync();
         _alice = await _site.ClientAsync("alice");
-        (await _alice.ScriptAsync("queue")).Should().Contain("1.25");
+        (await _alice.ScriptAsync("queue")).Should().Contain("own").And.NotContain("1.25");
         await _alice.DisposeAsync();
         await ResumeAsync();
-        (await _alice.ScriptAsync("history")).Should().Contain("1.25");
+        (await RunAsync("history")).Should().NotContain("1.25");
+        (await FollowUnknownOutcomeAsync()).Should().Contain("-1.25");
+        (await _site.BalancesAsync()).Should().Be("alice 4.55, bob 15.45");
+        notices[^1].Should().Match("The outcome is unknown*until 'queue' shows none of your*'statement' lacks it*");
+    }
+
+    [Fact]
+    public async Task A_delayed_transfer_stays_in_the_queue_until_the_statement_has_it()
+    {
+        await _site.MemberAsync("bob");
+        await SmallNetwork.UntilAsync(_alice, process => process.View?.Members.Count() == 2);
+        await _alice.ScriptAsync("delay 60s");
+        await _alice.Session.SubmitAsync(2, new Money(1_25), "", "");
+
+        (await RunAsync("queue")).Should().Contain("own");
+        await RunAsync("delay off");
+
+        (await FollowUnknownOutcomeAsync()).Should().Contain("-1.25");
         (await _site.BalancesAsync()).Should().Be("alice 5.75, bob 14.25");
+    }
+
+    [Fact]
+    public async Task A_defect_after_the_handover_is_logged_and_has_an_unknown_outcome()
+    {
+        using PeerHandshakeLogTests.Warnings log = new();
+        _alice.Running.Services.GetRequiredService<ILoggerFactory>().AddProvider(log);
+        ClientApplication app = _alice.Running.Application;
+        Command.Transfer transfer = (Command.Transfer)CommandParser.Parse("t bob 1 --key k")[0].Command!;
+
+        ApiResponse answer = await app.AnswerAsync(
+            Requirement.Transfer, new DefaultHttpContext().Request.ToApi(), async op =>
+            {
+                await new TransferCommand(op, null, false).SubmitAsync(transfer);
+                throw new FormatException("a defect");
+            });
+
+        answer.Status.Should().Be(500);
+        ((ProblemDto)answer.Body!).Detail.Should().Match("The outcome is unknown*with that key*a defect*");
+        await _alice.ScriptAsync("t bob 1 --key k");
+        (await _site.BalancesAsync()).Should().Be("alice 6.00, bob 14.00");
+        log.Names.Should().Contain("OrderFailed");
     }
 
     [Fact]
@@ -221,6 +268,34 @@ public sealed class ClientFileAdviceTests : IAsyncLifetime
         bytes[at] ^= 0x55;
         File.WriteAllBytes(Path.Combine(Folder, name), bytes);
         return (await Assert.ThrowsAnyAsync<Exception>(() => _site.ClientAsync("alice"))).Message;
+    }
+
+    private Task SubmitCentsAsync(int count) =>
+        Task.WhenAll(Enumerable.Range(0, count).Select(_ => _alice.Session.SubmitAsync(2, new Money(1), "", "")));
+
+    /// <summary>Unlike a script, this neither waits for pending transfers nor reports earlier ones.</summary>
+    private async Task<string> RunAsync(string command)
+    {
+        List<string> notices = [];
+        Reply reply = await new CommandRunner(_alice.Session, TimeProvider.System, notices.Add)
+            .RunAsync(CommandParser.Parse(command)[0].Command!, default);
+        return string.Join('\n', [.. notices, .. reply.Lines]);
+    }
+
+    /// <returns>The first statement without a warning, after the queue has emptied.</returns>
+    private async Task<string> FollowUnknownOutcomeAsync()
+    {
+        using CancellationTokenSource timeout = new(SmallNetwork.Patience);
+        while (true)
+        {
+            if (!(await RunAsync("queue")).Contains("own")
+                && await RunAsync("statement") is var statement && !statement.Contains("warning"))
+            {
+                return statement;
+            }
+
+            await Task.Delay(10, timeout.Token);
+        }
     }
 
     private void MoveAside(string name) => File.Move(Path.Combine(Folder, name), _site.PathOf(name));

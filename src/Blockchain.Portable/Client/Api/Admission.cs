@@ -1,11 +1,12 @@
 using Blockchain.Client.Application;
 using Blockchain.Commands;
 using Blockchain.Host.Http;
+using Microsoft.Extensions.Logging;
 
 namespace Blockchain.Client.Api;
 
 /// <summary>Runs the operation of an HTTP request.</summary>
-internal static class Admission
+internal static partial class Admission
 {
     /// <summary>Marks a response in any format, as "stale" or "incomplete".</summary>
     public const string CopyHeader = "Local-Copy";
@@ -31,9 +32,13 @@ internal static class Admission
         {
             // No host may turn this into a refusal.
             string detail = $"{submission.Outcome} The cause: {Failures.Explain(error).Line}";
-            return error is TimeoutException or HttpRequestException
-                ? ApiResponse.Unavailable(detail)
-                : ApiResponse.Problem(500, "defect", "Internal error", detail);
+            if (error is TimeoutException or HttpRequestException)
+            {
+                return ApiResponse.Unavailable(detail);
+            }
+
+            LogDefect(app.Logger, error);
+            return ApiResponse.Problem(500, "defect", "Internal error", detail);
         }
     }
 
@@ -46,4 +51,7 @@ internal static class Admission
 
         return response.WithHeader(CopyHeader, copy.IsPartial ? "incomplete" : "stale") with { Body = copy.Mark(body) };
     }
+
+    [LoggerMessage(LogLevel.Error, "A request failed after its order was handed over", EventName = "OrderFailed")]
+    private static partial void LogDefect(ILogger logger, Exception fault);
 }

@@ -1,4 +1,6 @@
 using Blockchain.Client.Service;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Blockchain.Client.Application;
 
@@ -23,6 +25,8 @@ internal readonly record struct Caller(Action<string>? Notice, Rejection? Unread
 internal sealed class ClientApplication(IClientSession session, TimeProvider time)
 {
     public IClientSession Session => session;
+
+    public ILogger Logger { get; init; } = NullLogger.Instance;
 
     public ClientQueries Queries { get; } = new(session);
 

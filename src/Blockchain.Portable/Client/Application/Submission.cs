@@ -1,3 +1,5 @@
+using Blockchain.Host.Files;
+
 namespace Blockchain.Client.Application;
 
 /// <summary>Whether one command or request has handed an order to the client. That alone decides what its failure says,
@@ -6,11 +8,9 @@ internal sealed class Submission
 {
     public const string NothingSent = "This attempt sent nothing.";
 
-    // In the other order, a transfer could settle between the two checks and appear in neither.
     private const string Unknown =
         "The outcome is unknown: the order may have been accepted, and may still be paid. If it had an idempotency "
-            + "key, repeat it with that key. Otherwise, once the client has reconnected, check 'queue' and then "
-            + "'history', and repeat it only if it is in neither.";
+            + $"key, repeat it with that key. Otherwise, {StorageAdvice.CheckBeforeRepeating}";
 
     private volatile bool _isHandedOver;
 

@@ -21,8 +21,7 @@ internal static class IntentDamage
             -1,
             $"{path} was changed, and a part of it cannot be read. {StorageAdvice.MoveFile}. That gives up any pending "
                 + $"transfer in the damaged part, and {others}{(pending.Length > MaxListed ? "; and so on" : "")}. The "
-                + "bank may have received some, so enter one again only if it is still due and 'history' lacks it "
-                + "once the client has reconnected.");
+                + $"bank may have received some. For those that are still due, {StorageAdvice.CheckBeforeRepeating}");
 
         string Describe(Transfer transfer) =>
             names.Of(transfer) + (transfer.PaymentKey is "" ? "" : $", key {Wording.Plain(transfer.PaymentKey)}");

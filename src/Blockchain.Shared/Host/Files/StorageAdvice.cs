@@ -16,8 +16,12 @@ internal static class StorageAdvice
     public const string StartOver =
         "To start over, run 'blockchain fresh', which moves this machine's bank and all of its accounts aside";
 
-    public const string RestartClient =
-        "Then restart the client, and check 'queue' and then 'history' before you enter a transfer again.";
+    // 'queue' and 'history' cut long lists short. A statement does not, and it warns if the copy may be behind.
+    public const string CheckBeforeRepeating =
+        "wait until the client has reconnected and until 'queue' shows none of your transfers. After that, repeat a "
+            + "payment only if 'statement' lacks it and gives no warning.";
+
+    public const string RestartClient = $"Then restart the client, and {CheckBeforeRepeating}";
 
     /// <summary>For a key or an identity. Restoring the whole folder would give up the newer data beside it.</summary>
     public static string CopyFromBackup(string path) =>
