@@ -69,14 +69,20 @@ internal sealed class WebOptions
         ProgramPlatform platform = new(data, logs);
         await using MemberClient client = new(options, platform, stop.Token);
         int[] ports = request.IsPortFixed ? [request.Port] : new PagePorts(data).Candidates(name, request.Port);
-        await using MemberServer server = await ListenAsync(client, ports, () => _ = stop.CancelAsync(), stop.Token);
-        platform.Page = server.Address;
-        using FolderLock? published = TryPublish(shared, server.Address);
-        Task opening = name is null ? Task.CompletedTask : client.SwitchAsync(name, options.Bank);
-        Show(server.Address, request, "Keep this window open while you use it. Press Ctrl-C to stop.");
-        await Task.WhenAll(opening, Task.Delay(Timeout.Infinite, stop.Token))
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return client.Failure ?? context.Interruption.ExitCode;
+        await using (MemberServer server = await ListenAsync(client, ports, () => _ = stop.CancelAsync(), stop.Token))
+        {
+            platform.Page = server.Address;
+            using FolderLock? published = TryPublish(shared, server.Address);
+            Task opening = name is null ? Task.CompletedTask : client.SwitchAsync(name, options.Bank);
+            Show(server.Address, request, "Keep this window open while you use it. Press Ctrl-C to stop.");
+            await Task.WhenAll(opening, Task.Delay(Timeout.Infinite, stop.Token))
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        // Stopping clears an earlier failure, and may itself fail.
+        int? earlier = client.Failure;
+        await client.DisposeAsync();
+        return earlier ?? client.Failure ?? context.Interruption.ExitCode;
     }
 
     private static async Task<MemberServer> ListenAsync(

@@ -1,4 +1,5 @@
 using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
 using Blockchain.WebTests.Support;
 using Microsoft.Playwright;
 
@@ -113,8 +114,9 @@ public sealed class PaysOnceTests(Chromium browser)
         await maria.Page.UnrouteAllAsync();
         await maria.SeeAsync(Again);
 
+        await ConfirmAgainWithOldRecordsAsync(club, maria);
         (await club.MemosOfAsync("maria")).Should()
-            .Equal("lost request", "lost response", "restart", "unnoticed", "slow");
+            .Equal("lost request", "lost response", "restart", "unnoticed", "slow", "old records");
         maria.ExpectNoErrors();
     }
 
@@ -182,10 +184,47 @@ public sealed class PaysOnceTests(Chromium browser)
         await maria.StartClientAsync();
         await maria.Page.GotoAsync(maria.Url.ToString());
         await maria.SeeAsync("It is too late to cancel this.");
+        await StopWithReplacedLogAsync(maria);
         slow.Kill();
         await maria.SeeAsync("41.50");
         (await club.MemosOfAsync("maria")).Should().Equal("first");
         maria.ExpectNoErrors();
+    }
+
+    /// <summary>Both closing the account and quitting report that a pending payment may be lost.</summary>
+    private static async Task StopWithReplacedLogAsync(Visit maria)
+    {
+        string intents = maria.Home.Sub("clients", "maria", "intents.log");
+        FileSwap.Apply(intents);
+        await maria.SendAsync("POST /page/close");
+        await maria.SeeAsync("intents.log was deleted, moved or replaced");
+        await maria.PressAsync("Try again");
+        await maria.SeeAsync("It is too late to cancel this.");
+
+        FileSwap.Apply(intents);
+        maria.Process.Signal(UnixSignal.Terminate);
+        (await maria.Process.WaitForExitAsync()).ExitCode.Should().Be(1);
+        maria.Process.Errors.Text.Should().Match("*intents.log was*intents.log was*");
+        await maria.KillClientAsync();
+        await maria.StartClientAsync();
+        await maria.Page.GotoAsync(maria.Url.ToString());
+    }
+
+    /// <summary>The first confirmation arrives after the page has failed to find it.</summary>
+    private static async Task ConfirmAgainWithOldRecordsAsync(Club club, Visit maria)
+    {
+        await maria.ReviewPaymentAsync("bob", "6", "old records");
+        IRoute first = await ConfirmAndHoldAsync(maria);
+        await club.StopBankAsync();
+        await maria.SeeAsync("Offline.");
+        await first.AbortAsync();
+        await maria.SeeAsync("which may be out of date. Confirming again cannot carry it out twice.");
+
+        IRoute second = await ConfirmAndHoldAsync(maria);
+        await club.StartBankAsync();
+        (await maria.Page.APIRequest.FetchAsync(first.Request)).Ok.Should().BeTrue();
+        await second.ContinueAsync();
+        await maria.OnAsync("Paid");
     }
 
     private static async Task<IPage> DuplicateReviewAsync(Visit visit)

@@ -302,6 +302,12 @@ internal sealed class MemberClient(ClientOptions options, IPagePlatform platform
         {
             await host.LeaveAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await platform.CloseAsync(host);
+            if (host.Completion.Exception?.InnerException is StoreFaultException fault)
+            {
+                // Pending transfers may be lost. This also prints the error, in case another stage follows.
+                Stage failed = Failed(host.FolderName, fault);
+                _stage = next ?? failed;
+            }
         }
     }
 
