@@ -97,8 +97,9 @@ public static class BankStandby
         store.Close();
         throw new StoreFaultException(
             $"{address} holds no blocks, but {folder.Key} belongs to a ledger. Specify the right database. If that is "
-                + "lost, run 'blockchain restore' with --store, or load a dump and "
-                + $"{StorageAdvice.StartRestored}. {StorageAdvice.RecoveryLimit} {StorageAdvice.NewLedger}");
+                + "lost, run 'blockchain restore' with --store. Or load a dump into a new database, since this one now "
+                + $"has empty tables, give that as --store, and {StorageAdvice.StartRestored}. "
+                + $"{StorageAdvice.RecoveryLimit} {StorageAdvice.NewLedger}");
 
         // A bank that could not go on had better say so before it is needed.
         void Follow(ILedgerReader ledger)

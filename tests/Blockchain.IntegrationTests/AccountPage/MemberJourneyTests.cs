@@ -13,7 +13,7 @@ public sealed class MemberJourneyTests(Chromium browser)
     public async Task A_member_claims_pays_receives_refunds_and_recovers_a_lost_key()
     {
         await using Club club = await Club.StartAsync();
-        await using Visit maria = await Visit.StartAsync(browser);
+        await using Visit maria = await Visit.StartAsync(browser, await WithoutKeyAsync(club));
         List<string> hosts = [];
         maria.Page.Request += (_, request) => hosts.Add(new Uri(request.Url.Replace("blob:", "")).Authority);
 
@@ -131,8 +131,20 @@ public sealed class MemberJourneyTests(Chromium browser)
         maria.ExpectNoErrors();
     }
 
+    /// <summary>The options that ask for maria's account by name, on a machine that lacks its key.</summary>
+    private static async Task<string[]> WithoutKeyAsync(Club club) =>
+        ["--name", "maria", "--bank", (await club.RunAsync("invite")).Split('"')[1]];
+
+    private static async Task StartOverWithoutKeyAsync(Visit maria)
+    {
+        await maria.OnAsync("The key of this account is not");
+        await maria.SeeAsync("paste your invitation again, restore a backup, or recover the account");
+        await maria.PressAsync("Start over");
+    }
+
     private static async Task<string> ClaimAsync(Club club, Visit maria)
     {
+        await StartOverWithoutKeyAsync(maria);
         await maria.TypeAsync("Invitation", club.InvitationOf("maria")[..^12]);
         await maria.PressAsync("Continue");
         await maria.SeeAsync("The invitation is incomplete.");
@@ -215,8 +227,9 @@ public sealed class MemberJourneyTests(Chromium browser)
     {
         await maria.KillClientAsync();
         Directory.Delete(maria.Home.Sub("clients"), recursive: true);
-        await maria.StartClientAsync();
+        await maria.StartClientAsync(await WithoutKeyAsync(club));
         await maria.Page.GotoAsync(maria.Url.ToString());
+        await StartOverWithoutKeyAsync(maria);
         await StartRecoveryAsync(club, maria);
         await maria.PressAsync("Start over");
         await maria.Page.GetByLabel("Backup file").SetInputFilesAsync(backup);

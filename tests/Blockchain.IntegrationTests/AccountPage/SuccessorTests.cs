@@ -19,6 +19,10 @@ public sealed class SuccessorTests(Chromium browser)
         await club.ActAsAsync("club", "collect maria 10 --key may");
         await RunAsync(1, club.Office, "client", "--name", "club", "-c", "collect maria 200 --key june");
         await RunAsync(0, home, "client", "--claim", club.InvitationOf("maria"), "--yes", "-c", "t bob 50 seeds");
+        await RunAsync(1, club.Office, "client", "--name", "club", "-c", "collect bob 80 --key june-bob");
+        await club.RunAsync("admin", "deposit", "bob", "100");
+        await club.ActAsAsync("bob", "t club 80");
+        await club.ActAsAsync("club", "balance");
         string[] closing = await BalancesAsync(home);
         await club.StopBankAsync();
         using (ClientFolder folder = ClientFolder.Open(home.Path, "maria", null))
@@ -28,7 +32,8 @@ public sealed class SuccessorTests(Chromium browser)
         }
 
         await StartSuccessorAsync(club);
-        await club.RunAsync("client", "--manage", InvitationOf(club, "club"), "--successor", "-c", "balance");
+        RunResult collector = await RunAsync(
+            0, club.Office, "client", "--manage", InvitationOf(club, "club"), "--successor", "-c", "balance");
         string[] claim = Documented("client --claim \"INVITATION\"", "\"INVITATION\"", InvitationOf(club, "maria"));
         RunResult refused = await RunAsync(1, home, [.. claim, "--yes"]);
         Directory.Exists(home.Sub("earlier")).Should().BeFalse();
@@ -44,6 +49,13 @@ public sealed class SuccessorTests(Chromium browser)
             .Output.Should().Contain("seeds");
         (await RunAsync(0, home, Documented("statement maria DATA/old-bank", "DATA", club.Office.Path)))
             .Output.Should().Contain("seeds");
+
+        collector.Errors.Should().Contain("collected again, unless they were paid by hand");
+        collector.Errors.Split('\n').Where(line => line.Contains("Unpaid: ") && !line.Contains("by hand"))
+            .Should().ContainSingle().Which.Should().Contain("200.00 from maria");
+        await club.RunAsync("admin", "deposit", "maria", "300");
+        (await club.RunAsync("client", "--name", "club", "-c", "collect maria 200 --key june; balance all"))
+            .Should().Match("*club*790.00*maria* 81.50*bob* 91.00*");
     }
 
     [BrowserFact]

@@ -58,6 +58,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await AskLessonAsync();
         await RaceEveryoneAsync();
         await RemoveAndLockAsync();
+        await ReplaceLinkAsync();
         await StartNewClassAsync();
 
         _ann.Hosts.Distinct().Should().Equal(new Uri(_site).Authority);
@@ -303,14 +304,33 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await _late.PressAsync("Try again");
         await _late.OnAsync("Joining is locked");
         await ControlAsync("Unlock joining");
-        await _late.PressAsync("Try again");
-        await _late.SeeAsync("Pay 0.10 to ben");
         await _rude.SeeAsync("Join with another name");
+    }
+
+    private async Task ReplaceLinkAsync()
+    {
+        RunResult replaced =
+            await ProcessRunner.RunAsync(_data, "invite", "--new", "--web", "--data", _data.Sub("course", "ui"));
+        await _late.PressAsync("Try again");
+        await _late.OnAsync("The link is no longer valid");
+
+        await Screen.Locator("nav").GetByText("Live").ClickAsync();
+        await PressAsync("Join");
+        await Assertions.Expect(Screen.Locator(".invitation a:visible")).ToHaveTextAsync(replaced.Output.Trim());
+        await Screen.Keyboard.PressAsync("j");
+        await _late.Page.GotoAsync("about:blank");
+        await _late.Page.GotoAsync(replaced.Output.Trim());
+
+        // The page first tries the stored account, which still has the old link.
+        await _late.OnAsync("The link is no longer valid");
+        await _late.PressAsync("Start over");
+        await EnterAsync(_late, "late");
+        await _late.SeeAsync("Pay 0.10 to ben");
+        await _late.SeeAsync("10.00");
     }
 
     private async Task StartNewClassAsync()
     {
-        await Screen.Locator("nav").GetByText("Live").ClickAsync();
         await PressAsync("Class");
         await PressAsync("New class");
         await _projector.SeeAsync("The old ledger is in");

@@ -1,9 +1,11 @@
+using System.Diagnostics;
 using Blockchain.Bank.Postgres;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Host;
 using Blockchain.Host.Files;
 using Blockchain.Tests.Bank;
+using Npgsql;
 
 namespace Blockchain.Tests.Operations;
 
@@ -39,11 +41,13 @@ public sealed class PostgresOperationsTests(PostgresFixture server)
     }
 
     [PostgresFact]
-    public async Task A_lost_database_is_restored_beside_the_folder_of_the_bank_that_refused_an_empty_one()
+    public async Task A_lost_database_is_restored_from_a_backup_or_a_dump_after_the_bank_refused_an_empty_one()
     {
-        await using Site site = await Site.StartAsync(store: server.NewLedger());
+        string first = server.NewLedger(), schema = new NpgsqlConnectionStringBuilder(first).SearchPath!;
+        await using Site site = await Site.StartAsync(store: first);
         await Site.QuitAsync(await site.MemberAsync("bob"));
         await site.BackupAsync();
+        await RunToolAsync("pg_dump", first, "--schema", schema, "--file", site.PathOf("dump.sql"));
         await site.AdminAsync("deposit", "bob", "5");
         Blockchain.Client.ClientHost bob = await site.MemberAsync("bob");
         await Site.CheckpointedAsync(bob);
@@ -55,8 +59,21 @@ public sealed class PostgresOperationsTests(PostgresFixture server)
 
         await site.RestoreAsync();
         await site.StartBankAsync();
-        await site.MemberAsync("bob");
+        await Site.QuitAsync(await site.MemberAsync("bob"));
+        (await site.BalancesAsync()).Should().Be("bob 15.00");
 
+        await site.StopBankAsync();
+        server.Query($"DROP SCHEMA {schema} CASCADE");
+        site.Store = PostgresAddress.Parse(first);
+        (await Assert.ThrowsAsync<StoreFaultException>(() => site.StartBankAsync()))
+            .Message.Should().Match("*load a dump into a new database*--store*--restored*");
+
+        server.Query($"CREATE DATABASE {schema}");
+        string loaded = new NpgsqlConnectionStringBuilder(first) { Database = schema }.ConnectionString;
+        site.Store = PostgresAddress.Parse(loaded);
+        await RunToolAsync("psql", loaded, "-Xq", "--set=ON_ERROR_STOP=1", "--file", site.PathOf("dump.sql"));
+        await site.StartBankAsync(options => options.Restored = true);
+        await site.MemberAsync("bob");
         (await site.BalancesAsync()).Should().Be("bob 15.00");
     }
 
@@ -74,5 +91,16 @@ public sealed class PostgresOperationsTests(PostgresFixture server)
 
         (await site.RefusalOfAsync("bob")).Should().Be(JoinRefusal.Suspended);
         site.Bank.Service.Policy.Deposit.Should().Be(new Money(5));
+    }
+
+    private async Task RunToolAsync(string name, string database, params string[] arguments)
+    {
+        NpgsqlConnectionStringBuilder at = new(database);
+        string[] connection = ["--dbname", $"postgresql://{at.Username}@{at.Host}/{at.Database}"];
+        using Process tool = Process.Start(
+            new ProcessStartInfo(server.Tool(name), [.. connection, .. arguments]) { RedirectStandardError = true })!;
+        string errors = await tool.StandardError.ReadToEndAsync();
+        await tool.WaitForExitAsync();
+        tool.ExitCode.Should().Be(0, errors);
     }
 }

@@ -14,7 +14,8 @@ const CAUSES = {
     "too-many-followers": ["The class is full", "Share a neighbor's phone, or try again later."],
     "admission-closed": ["Joining is locked", "Ask the lecturer to unlock it, and try again."],
     "name-taken": ["That name is taken", "Someone else has just chosen it.", "Choose another name"],
-    "uninvited": ["The link is no longer valid", "Scan the code on the projector again.", "Start over"],
+    "uninvited": ["The link is no longer valid",
+        "Scan the code on the projector again. If this screen comes back, choose \"Start over\".", "Start over"],
     "suspended": ["You have been removed", "The lecturer has removed this account from the class."],
 };
 
