@@ -258,7 +258,8 @@ internal sealed class DemoNetwork : IAsyncDisposable
         return _web.Url is { } url ? [.. arguments, "--web-url", url.AbsoluteUri] : arguments;
     }
 
-    private static string Text(TimeSpan duration) =>
+    /// <summary>A duration as a client reads it.</summary>
+    public static string Text(TimeSpan duration) =>
         string.Create(CultureInfo.InvariantCulture, $"{duration.TotalMilliseconds:0}ms");
 
     private async Task StartClientsAsync(IReadOnlyList<string> names, CancellationToken cancellation)

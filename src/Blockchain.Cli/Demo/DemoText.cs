@@ -36,6 +36,30 @@ internal static class DemoText
         return table.Lines().Select(Indent);
     }
 
+    /// <summary>How a client re-sorted its chain, if it did.</summary>
+    public static string[] Insert(string client, ObservedInsert? insert, Wording names)
+    {
+        if (insert is not var (late, before, after))
+        {
+            return [$"No re-sort was observed at {client}. Try a shorter --delay."];
+        }
+
+        return
+        [
+            $"{client} got {Sender(after)}'s block {after.Index} before {Sender(late)}'s block {late.Index}, and "
+                + "re-sorted the chain:",
+            $"  block {before.Index} appended  {Hashes(before)}",
+            $"  block {late.Index} inserted  {Hashes(late)}",
+            $"  block {after.Index} rehashed  {Hashes(after)}, was {Short(before.Hash)}",
+        ];
+
+        string Sender(BlockDto block) => names.Client(BlockJson.ToBlock(block).Key.Token.Client);
+
+        static string Hashes(BlockDto block) => $"previous {Short(block.PreviousHash)}  hash {Short(block.Hash)}";
+
+        static string Short(string hash) => new Hash(Convert.FromHexString(hash)).Short;
+    }
+
     /// <summary>The accounts as a table.</summary>
     public static IEnumerable<string> Accounts(BalancesAnswer balances)
     {

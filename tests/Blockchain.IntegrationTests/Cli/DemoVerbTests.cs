@@ -28,12 +28,10 @@ public sealed class DemoVerbTests : IDisposable
         result.Output.Should().Contain("Port 8000 is in use, so the bank takes ");
         result.Output.Should().Contain("carol pays alice 12.00").And.Contain("bob pays carol 5.00");
         result.Lines.Should().ContainMatch("* 0-* membership blocks *");
-
-        // Either client can win the race. Carol can afford only the transfer that directly follows Bob's.
-        string[] rows = [.. result.Lines.Where(line => line.StartsWith("  (", StringComparison.Ordinal))];
-        int bob = Array.FindIndex(rows, row => row.Contains("bob pays carol 5.00"));
-        rows.Select(row => row.Split(' ')[^1]).Should().Equal(
-            Enumerable.Range(0, 3).Select(row => row - bob is 0 or 1 ? "SUCCESS" : "INSUFFICIENT_FUNDS"));
+        result.Output.Should().MatchRegex(@"alice +22.00\s+2 +bob +5.00\s+3 +carol +3.00")
+            .And.MatchRegex(
+                @"appended  previous (\w+)  hash (\w+)\n.*inserted  previous \1  hash (\w+)\n"
+                    + @".*rehashed  previous \3  hash (?!\2)(\w+), was \2\n[\s\S]* head \4,");
         result.Lines.Should().ContainSingle(line => line.StartsWith("verified: ", StringComparison.Ordinal)).Which
             .Should().Contain("all 3 clients").And.Contain("30.00");
         Directory.GetDirectories(_data.Path, "blockchain-demo-*").Should().BeEmpty();
