@@ -182,8 +182,10 @@ export class Player {
     get #fit() {
         const { run } = this;
         const until = this.#isLaterHidden && this.moment <= this.#askedAt ? this.#askedAt : Infinity;
-        return this.#isSlide ? fitScenario(run, this.#room - 86, this.lanes.at(run.last), until)
-            : { width: run.verdict ? stepWidth(run, this.#room - 60) : stepWidth(run, this.#room, this.edge) };
+        if (this.#isSlide || this.options.isScenario && until < Infinity) {
+            return fitScenario(run, this.#room - 86, this.lanes.at(run.last), until);
+        }
+        return { width: run.verdict ? stepWidth(run, this.#room - 60) : stepWidth(run, this.#room, this.edge) };
     }
 
     #refit() {

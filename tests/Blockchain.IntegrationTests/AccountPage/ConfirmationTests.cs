@@ -11,7 +11,9 @@ public sealed class ConfirmationTests(Chromium browser)
     {
         await using Club club = await Club.StartAsync();
         await using Visit maria = await Visit.AsAsync(browser, club, "maria");
-        await maria.SeeAsync("No other member has confirmed these records yet.");
+        await maria.SeeAsync("Not yet confirmed by another member");
+        (await maria.Page.InnerTextAsync(".confirmation")).Trim().Should().Be("Not yet confirmed by another member");
+        await maria.Page.ClickAsync(".confirmation summary");
 
         await using Visit bob = await Visit.AsAsync(browser, club, "bob");
 
@@ -25,6 +27,23 @@ public sealed class ConfirmationTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task An_exported_site_names_the_bank_and_not_its_own_host()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+
+        string bank = await maria.Page.EvaluateAsync<string>("""
+            async () => {
+                const [{ host }, { bankOf }] = [await import("/member/host.js"), await import("/member/words.js")];
+                Object.assign(host, { isTab: true, api: "https://bank.example:8443/" });
+                return bankOf({});
+            }
+            """);
+
+        bank.Should().Be("bank.example:8443");
+    }
+
+    [BrowserFact]
     public async Task A_dispute_names_the_other_member_and_says_what_to_do()
     {
         await using Club club = await Club.StartAsync();
@@ -35,6 +54,7 @@ public sealed class ConfirmationTests(Chromium browser)
         await maria.Page.RouteAsync("**/page/state", route => route.FulfillAsync(new() { Body = $"{running.Root}" }));
 
         await maria.SeeAsync("The device of bob reports other records");
+        (await maria.Page.IsVisibleAsync(".confirmation code")).Should().BeTrue();
         await maria.CheckAsync("disputed");
         maria.ExpectNoErrors();
     }

@@ -62,6 +62,7 @@ public sealed class TabLanguageTests(Chromium browser)
 
         // This payment redraws the page, but does not change bob's balance.
         await bank.RunAsync("client", "--bank", bank.Address, "--name", "cy", "-c", "balance");
+        await bob.Page.ClickAsync(".confirmation summary");
         string code = await bob.Page.InnerTextAsync(".confirmation code");
         await bank.AsAliceAsync("t cy 1 --wait");
         await Assertions.Expect(bob.Page.Locator(".confirmation code")).Not.ToHaveTextAsync(code);

@@ -124,6 +124,30 @@ public sealed class ProjectorTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task The_live_page_shows_three_chains_with_the_diagram()
+    {
+        await using Site site = await Site.StartAsync(
+            new UiOptions { File = Repository.PathOf(Repository.TestProject, "Picture", "readme.jsonl") });
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/"), 1280, 720);
+
+        (await tab.Page.Locator(".replicas ol").Nth(2).EvaluateAsync<double>("it => it.getBoundingClientRect().bottom"))
+            .Should().BeInRange(1, 720);
+    }
+
+    [BrowserFact]
+    public async Task On_a_phone_the_steps_of_a_question_fill_the_diagram()
+    {
+        await using Site site = await Site.StartAsync(new UiOptions());
+        await using Tab tab = await browser.OpenAsync(site.PageOf("/worlds?lesson=tie"), 390, 760);
+        await tab.Page.Locator(".guesses").WaitForAsync();
+
+        double widest = await tab.Page.Locator(".message.request .wire").EvaluateAllAsync<double>(
+            "wires => Math.max(...wires.map(wire => wire.getBoundingClientRect().width))");
+
+        widest.Should().BeGreaterThan(390 / 5);
+    }
+
+    [BrowserFact]
     public async Task The_late_release_is_the_thickest_arrow_and_names_its_sender()
     {
         await using Site site = await Site.StartAsync(new UiOptions());

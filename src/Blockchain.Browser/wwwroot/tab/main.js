@@ -173,7 +173,7 @@ async function identifyBank(tellLoading) {
     const file = await fetchFile(
         "/client.json", { cache: "no-cache", onRetry: cause => tellLoading(`${cause} Trying again…`) });
     const config = JSON.parse(new TextDecoder().decode(file));
-    Object.assign(host, { pin: config.pin, isClass: Boolean(config.isClass) });
+    Object.assign(host, { pin: config.pin, api: config.api, isClass: Boolean(config.isClass) });
     return config;
 }
 

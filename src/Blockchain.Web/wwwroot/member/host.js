@@ -7,6 +7,9 @@ export const host = {
     /** In a tab, the pin of the bank's key. */
     pin: "",
 
+    /** In a tab of an exported site, the URL at which it reaches the bank. @type {string | null} */
+    api: null,
+
     /** Whether the tab's bank was running a lecture when the page loaded. */
     isClass: false,
 

@@ -57,13 +57,17 @@ function notices({ account, lacksBackup, hasPageMoved, copy, owed }) {
 }
 
 /** @param {Open} open */
-const confirmation = ({ copy, verified }) => copy && [
+const confirmation = ({ copy }) => copy?.confirmed
+    ? `Last confirmed by ${copy.confirmed.by} on ${when(Date.parse(copy.confirmed.at))}`
+    : "Not yet confirmed by another member";
+
+/** @param {Open} open */
+const confirmationDetails = ({ copy, verified }) => copy && [
     hint(copy.confirmed
-        ? `Last confirmed by ${copy.confirmed.by} on ${when(Date.parse(copy.confirmed.at))}: `
-            + "you both had the same records."
+        ? "You both had the same records."
             + (verified > copy.confirmed.block + 1 ? " Newer ones are not confirmed yet." : "")
-        : "No other member has confirmed these records yet. That happens when you are both online, if you both and the "
-            + "bank have version 0.6.0 or later."),
+        : "Your records are compared with another member's when you are both online. You both and the bank need "
+            + "version 0.6.0 or later."),
     h("p", { class: "soft" }, "Ledger code ", h("code", {}, copy.code),
         ". If another member sees the same number before the colon but another code, tell your treasurer."),
 ];
@@ -98,7 +102,8 @@ export function overviewScreen(/** @type {Open} */ open) {
     const balance = h("dl", { class: "card figures", "aria-live": "polite" });
     const [attention, waits] = [h("div", { class: "stack" }), h("div", { class: "stack" })];
     const outcome = h("div", { role: "status" });
-    const confirmed = h("div", { class: "confirmation" });
+    const [summary, details] = [h("summary", { class: "soft" }), h("div")];
+    const confirmed = h("details", { class: "confirmation" }, summary, details);
     const history = historyList(entry => `#/entry/${entry.block}`);
     return {
         element: page(named(open.account.owner), attention, balance,
@@ -108,7 +113,11 @@ export function overviewScreen(/** @type {Open} */ open) {
         update(now) {
             show(balance, figures(now.account));
             show(attention, notices(now));
-            show(confirmed, confirmation(now));
+            show(summary, confirmation(now));
+            show(details, confirmationDetails(now));
+            confirmed.hidden = !now.copy;
+            // The notice of a dispute refers to the ledger code.
+            confirmed.open ||= Boolean(now.copy?.disputed);
             show(waits, pending(now, outcome));
             history.update(now);
         },

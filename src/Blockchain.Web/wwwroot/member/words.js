@@ -11,7 +11,7 @@ export const onHere = () => `${host.isTab ? "in" : "on"} ${here()}`;
 export const runner = () => host.isTab ? "this page" : "the program";
 
 /** A ledger has no name, so a group is known by its bank's address. @param {import("./types.js").Account} account */
-export const bankOf = account => host.isTab ? location.host : account.bank;
+export const bankOf = account => host.isTab ? new URL(host.api ?? location.origin).host : account.bank;
 
 /** @type {Record<string, string>} */
 const REASONS = {
