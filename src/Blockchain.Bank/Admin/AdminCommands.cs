@@ -39,7 +39,7 @@ internal static class AdminCommands
     private static AdminAction Evict(string name) => async (bank, cancel) =>
     {
         AccountChangeDto result = await bank.EvictAsync(name, cancel);
-        return new(result, $"{result.Name} {(result.Changed ? "is taken out of the view" : "is not a member")}");
+        return new(result, result.Changed ? $"Evicted {result.Name}" : $"{result.Name} is not a member");
     };
 
     private static AdminAction Suspend(string name, bool suspended) => async (bank, cancel) =>

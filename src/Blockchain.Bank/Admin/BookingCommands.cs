@@ -144,7 +144,7 @@ internal static class BookingCommands
         Arguments arguments, CommandWord name, CommandWord text, string? date, AdminConsole console)
     {
         ThrowIfInvalid(MemberCells.ValueOf(text.Text) < 0
-            ? $"{FieldText.Excerpt(text.Text)} is refused: the amount must be more than 0. Only the account can lower "
+            ? $"the amount must be positive, not {FieldText.Excerpt(text.Text)}. Only the account can lower "
                 + "its balance: 'refund BLOCK' corrects a deposit, and 'withdraw AMOUNT' an opening balance. For an "
                 + "unclaimed account, run them with 'client --manage INVITATION'."
             : null);

@@ -141,6 +141,10 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
                 case var _ when words[0].ToLowerInvariant() is "trace" or "delay" or "queue" or "why" or "history":
                     await output.WriteLineAsync($"{words[0]} is a client's command. 'help' lists the bank's.");
                     break;
+                case var typed when typed.Split(' ') is ["print_chain" or "chain" or "block", ..]
+                    or ["print" or "p", "chain" or "blockchain" or "full" or "last" or [>= '0' and <= '9', ..], ..]:
+                    await output.WriteLineAsync("The clients show the chain. Type this at a client's prompt.");
+                    break;
                 case "clients":
                     await PrintClientsAsync(cancel);
                     break;

@@ -25,7 +25,7 @@ public static class FreshVerb
                 DataFolders folders = DataFolders.Find(context.Settings.Read(data));
                 context.Settings.ThrowIfFaulty();
                 Console.Out.WriteParagraph(PutAside(folders, TimeProvider.System) is { } place
-                    ? $"The bank and the clients are in {place} now. The next start creates a new ledger."
+                    ? $"Moved the old data to {place}. The next start creates a new ledger."
                     : $"There is no bank or client in {folders.Root}, so nothing was moved.");
                 return Task.FromResult(ExitCode.Done);
             });

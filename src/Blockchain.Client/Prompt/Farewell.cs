@@ -66,7 +66,7 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
             session.Told(transfer.Id);
         }
 
-        kept.Take(MostLines).Select(wording.Of).ToList().ForEach(tell);
+        kept.Take(MostLines).Select(transfer => $"{wording.Of(transfer)}: pending").ToList().ForEach(tell);
         if (kept.Count > MostLines)
         {
             tell($"and {kept.Count - MostLines} more");
@@ -81,9 +81,8 @@ public sealed class Farewell(IClientSession session, TimeProvider time, Action<s
                 return;
             }
 
-            tell(
-                $"{what} still pending and saved: the next start of {wording.Client(kept[0].Signer)} finishes {them} "
-                    + $"and reports on {them}.");
+            string resumes = kept.Count == 1 ? "it resumes" : "they resume";
+            tell($"{what} still pending and saved: {resumes} when you restart {wording.Client(kept[0].Signer)}.");
         }
 
         if (await _queries.HasPendingRetryAsync())

@@ -27,6 +27,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     private readonly EarlierPayments _earlier = new(session);
     private Dictionary<int, string> _names = [];
     private (int Count, long Minor) _more;
+    private Money? _balanceAfterReceived;
     private long _clock;
     private int _shownEpoch;
     private long _seenBlocks;
@@ -152,7 +153,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
             return;
         }
 
-        if (happened is ClientEvent.Settled)
+        if (happened is ClientEvent.Settled or ClientEvent.Affected)
         {
             // What came in before it may have made it possible.
             TellReceived();
@@ -180,7 +181,9 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
                 return Wording.Of(happened) + DescribeAgain(requested)
                     + (IsTraced ? string.Empty : $"   {Notices.Place(requested.Predecessor, session.Name)}");
             case ClientEvent.Entered when session.Internals.Hold is { Ticks: > 0 } hold:
-                return $"{session.Name} holds the lock, and waits {hold.TotalSeconds:0.###}s (--hold)";
+                return $"{session.Name} enters the critical section, and waits {hold.TotalSeconds:0.###}s (--hold)";
+            case ClientEvent.Entered when !IsTraced:
+                return $"{session.Name} enters the critical section";
             case ClientEvent.Left left when !IsTraced:
                 return $"release {left.Token}: {session.Name} leaves the critical section";
             case ClientEvent.Released released when !IsTraced:
@@ -379,6 +382,7 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     {
         lock (_received)
         {
+            _balanceAfterReceived = received.Balance;
             foreach (Transfer transfer in received.Index < _seenBlocks ? [] : received.Transfers)
             {
                 if (_received.Count < MostPayments)
@@ -397,15 +401,17 @@ internal sealed class PromptWatch(IClientSession session, LineEditor editor, Tim
     {
         lock (_received)
         {
-            foreach (Transfer transfer in _received)
+            string balance = _balanceAfterReceived is { } after ? $"   new balance {after}" : string.Empty;
+            foreach ((int i, Transfer transfer) in _received.Index())
             {
+                bool isLast = i == _received.Count - 1 && _more.Count == 0;
                 string memo = transfer.Memo.Length == 0 ? string.Empty : $"   {Wording.Plain(transfer.Memo)}";
-                Notice($"{Wording.Of(transfer)}{memo}");
+                Notice($"{Wording.Of(transfer)}: SUCCESS{(isLast ? balance : string.Empty)}{memo}");
             }
 
             if (_more.Count > 0)
             {
-                Notice($"{_more.Count} more transfers received, {new Money(_more.Minor)} in total");
+                Notice($"{_more.Count} more transfers received, {new Money(_more.Minor)} in total{balance}");
             }
 
             _received.Clear();

@@ -59,6 +59,9 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
     /// <summary>Why <see cref="Settle"/> last said <see cref="SettleResult.Invalid"/>.</summary>
     public LedgerFault Fault { get; private set; }
 
+    /// <summary>If set, each new block is added to this list, for the trace.</summary>
+    internal List<InsertedBlock>? Inserts { get; set; }
+
     /// <summary>Inserts a block at its sorted place and hashes what changed by it.</summary>
     /// <returns>False when it is there already, lies in the settled prefix, or there is no room.</returns>
     public bool Insert(Block block, long index) => Insert([block], index) == 1;
@@ -157,10 +160,11 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
             end++;
         }
 
+        HashSet<Hash>? known = Inserts is null ? null : [.. _provisional[place..end].Select(entry => entry.Hash)];
         _provisional.RemoveRange(place, end - place);
         _provisional.InsertRange(place, fetched);
         _contiguous = from + blocks.Count;
-        HashFrom(place);
+        HashFrom(place, known: known);
         return true;
     }
 
@@ -293,22 +297,30 @@ public sealed class LedgerChain(LedgerState settled, ISignatureScheme signatures
         return isMisreported ? LedgerFault.WrongOutcome : fault;
     }
 
-    private void HashFrom(int place, List<HashChange>? changes = null)
+    /// <param name="known">The hashes of replaced blocks. Fetching one of them again is not an insert.</param>
+    private void HashFrom(int place, List<HashChange>? changes = null, HashSet<Hash>? known = null)
     {
         Hash previous = place == 0 ? settled.Head : _provisional[place - 1].Hash;
         for (int i = place; i < _provisional.Count; i++)
         {
-            previous = _provisional[i].Block.HashAfter(previous);
+            ProvisionalBlock entry = _provisional[i];
+            Hash hash = entry.Block.HashAfter(previous);
             LinksHashed++;
-            if (_provisional[i].Hash != previous)
+            if (entry.Hash != hash)
             {
-                if (_provisional[i].Hash != default)
+                if (entry.Hash != default)
                 {
-                    changes?.Add(new HashChange(_provisional[i].Index, _provisional[i].Hash, previous));
+                    changes?.Add(new HashChange(entry.Index, entry.Hash, hash));
+                }
+                else if (known?.Contains(hash) != true)
+                {
+                    Inserts?.Add(new InsertedBlock(entry.Block, entry.Index, previous, hash));
                 }
 
-                _provisional[i] = _provisional[i] with { Hash = previous };
+                _provisional[i] = entry with { Hash = hash };
             }
+
+            previous = hash;
         }
     }
 

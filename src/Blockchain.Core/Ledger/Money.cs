@@ -34,7 +34,7 @@ public readonly record struct Money(long Minor) : IComparable<Money>
         AmountFault.Empty => "an amount is needed, for example 12 or 12.50",
         AmountFault.NotANumber => "the amount is not a number such as 12 or 12.50",
         AmountFault.TooManyDecimals => "an amount has at most two decimals",
-        AmountFault.NotPositive => "an amount must be more than 0",
+        AmountFault.NotPositive => "the amount must be positive",
         AmountFault.TooLarge => $"an amount is at most {new Money(Limits.AmountMinor)}",
         _ => "the amount is fine",
     };

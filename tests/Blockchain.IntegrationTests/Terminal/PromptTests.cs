@@ -39,7 +39,7 @@ public sealed class PromptTests : IAsyncLifetime
 
         await bob.TypeAsync("t 1 2.50 lunch\r");
         await bob.Screen.UntilRowAsync("balance 10.00 -> 7.50");
-        await alice.Screen.UntilRowAsync("bob pays alice 2.50   lunch");
+        await alice.Screen.UntilRowAsync("bob pays alice 2.50: SUCCESS   new balance 12.50   lunch");
         await LineAsync(alice, "b 2 # half|");
         alice.Screen.Rows.Count(row => row.Contains("half", StringComparison.Ordinal)).Should().Be(1);
         await alice.TypeAsync("\r");

@@ -23,6 +23,7 @@ public sealed class ThreeTerminalsTests
             Match hashes = Regex.Match(alice, @"block 14 rehashed: (\w+) -> (\w+)");
             hashes.Groups[1].Value.Should().NotBe(hashes.Groups[2].Value);
             alice.Should().MatchRegex($"(?m)^ +14 .* {hashes.Groups[2].Value}$");
+            alice.Should().MatchRegex($"insert block 14 .* hash {hashes.Groups[1].Value}");
             Regex.Count(alice, @"REQUEST \S+ from bob").Should().Be(4, "retransmissions are not shown");
             foreach (PseudoTerminal terminal in desk.Terminals.Values.Reverse())
             {
@@ -41,7 +42,7 @@ public sealed class ThreeTerminalsTests
         await desk.FollowAsync(await File.ReadAllTextAsync(Repository.PathOf("README.md")));
 
         desk.Terminals["alice"].Screen.Rows.SkipWhile(row => !row.EndsWith("t bob 5", StringComparison.Ordinal))
-            .Count(row => row is [>= '0' and <= '9', ..]).Should().Be(4, "the example leaves nothing out");
+            .Count(row => row is [>= '0' and <= '9', ..]).Should().Be(5, "the example leaves nothing out");
     }
 
     [TerminalFact]
@@ -65,7 +66,7 @@ public sealed class ThreeTerminalsTests
             """);
         await desk.Terminals["alice"].Screen.UntilRowAsync("waiting for");
         await desk.FollowAsync("alice", "alice @6> delay off");
-        await desk.FollowAsync("alice", "12:00:00  alice holds the lock, and waits 0.1s (--hold)");
+        await desk.FollowAsync("alice", "12:00:00  alice enters the critical section, and waits 0.1s (--hold)");
         await desk.FollowAsync("bob", "12:00:00  release (6,2): bob leaves the critical section");
 
         desk.Terminals["alice"].Screen.Rows.Should().NotContainMatch("*goes before*")
@@ -73,7 +74,7 @@ public sealed class ThreeTerminalsTests
     }
 
     [TerminalFact]
-    public async Task Print_leaves_out_a_canceled_request()
+    public async Task Print_leaves_out_a_canceled_request_and_queue_marks_it()
     {
         await using Desk desk = new();
         await StartAsync(desk, "--delay 60s");
@@ -84,6 +85,20 @@ public sealed class ThreeTerminalsTests
         await desk.Terminals["alice"].Screen.UntilRowAsync("  own");
 
         desk.Terminals["alice"].Screen.Rows.Should().ContainSingle(row => row.Contains("  pending"));
+        desk.Terminals["alice"].Screen.Rows.Should().ContainMatch("*1.00 -> bob (canceled)*own");
+    }
+
+    [TerminalFact]
+    public async Task Why_names_the_hold()
+    {
+        await using Desk desk = new();
+        await StartAsync(desk, "--hold 60s");
+
+        await desk.FollowAsync("alice", "alice @5> t bob 1");
+        await desk.Terminals["alice"].Screen.UntilRowAsync("and waits 60s");
+        await desk.FollowAsync("alice", "alice @8> why");
+
+        await desk.FollowAsync("alice", "  (6,1)  in the critical section, holding the lock for 60s (--hold)");
     }
 
     private static async Task StartAsync(Desk desk, string optionsOfAlice = "")

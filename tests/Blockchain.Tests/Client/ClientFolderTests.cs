@@ -52,7 +52,7 @@ public sealed class ClientFolderTests : IDisposable
 
         FluentActions.Invoking(() => ClientFolder.Open(_data.Path, "anna", Bank))
             .Should().Throw<StoreFaultException>().WithMessage(
-                $"anna is already open (process {Environment.ProcessId}): *in use by another process*");
+                $"anna is still running (process {Environment.ProcessId}): *in use by another process*");
     }
 
     [Theory]

@@ -145,7 +145,7 @@ public sealed class DistrustTests
     }
 
     [Theory]
-    [InlineData(false, "a prefix of the bank's ledger")]
+    [InlineData(false, "matches so far; the bank is at block ")]
     [InlineData(true, "parted from the bank's")]
     public async Task Verify_compares_a_shorter_chain_at_its_own_length(bool isForked, string comparison)
     {
@@ -167,7 +167,7 @@ public sealed class DistrustTests
 
         VerifyResult result = await OwnAudit.RunAsync(folder, count, calls, default);
 
-        result.Comparison.Should().StartWith(comparison);
+        OwnAudit.Describe(result.Comparison).Should().StartWith(comparison);
         (result.Fault is not null).Should().Be(isForked);
 
         async Task GrowAsync()

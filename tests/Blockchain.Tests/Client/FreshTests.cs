@@ -22,7 +22,7 @@ public sealed class FreshTests : IDisposable
         using (ClientFolder.Open(_data.Path, "anna", "http://127.0.0.1:8000/"))
         {
             FluentActions.Invoking(() => FreshVerb.PutAside(folders, TimeProvider.System))
-                .Should().Throw<StoreFaultException>().WithMessage("anna is already open*");
+                .Should().Throw<StoreFaultException>().WithMessage("anna is still running*");
             Directory.Exists(folders.Bank).Should().BeTrue("it is all or nothing");
         }
 

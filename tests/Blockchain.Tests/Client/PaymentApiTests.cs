@@ -61,7 +61,7 @@ public sealed class PaymentApiTests
         await AnswersAsync(token, """{"to":"bob","amount":1}""", 400, "must be a string");
         await AnswersAsync(token, """{"to":"bob"}""", 400, "are required");
         await AnswersAsync(token, string.Empty, 400, "not a valid JSON");
-        await AnswersAsync(token, """{"to":"bob","amount":"-1"}""", 400, "more than 0");
+        await AnswersAsync(token, """{"to":"bob","amount":"-1"}""", 400, "must be positive, not -1");
         await AnswersAsync(token, """{"to":"nobody","amount":"1"}""", 422, "there is no account named nobody");
         await AnswersAsync(token, """{"to":"2","amount":"1"}""", 200, "\"status\":\"SUCCESS\"");
         await AnswersAsync(token, """{"to":"2","amount":"2"}""", 422, "payment-key-used");

@@ -31,6 +31,27 @@ public sealed class ProtocolTraceTests
     }
 
     [Fact]
+    public void Each_insert_is_described_once_with_both_hashes()
+    {
+        TestNetwork network = new();
+        LedgerChain chain = network[3].Chain;
+        chain.Inserts = [];
+
+        network.Pay(1, 2, "1");
+        network.RunFor(500);
+
+        TraceLines.Describe(chain.Inserts).Should().ContainSingle().Which.Should().Match(
+            $"insert block 10 (8,1) * previous {chain.Settled.HashAt(9).Short}  hash {chain.Settled.Head.Short}");
+        TraceLines.Describe([.. Enumerable.Repeat(chain.Inserts[0], 25)]).Should().HaveCount(21)
+            .And.ContainMatch("insert 5 more, up to block 10 *");
+
+        _process.Chain.Inserts = [];
+        _process.Chain.Replace(10, [chain.Inserts[0].Block]);
+        _process.Chain.Replace(10, [chain.Inserts[0].Block]);
+        _process.Chain.Inserts.Should().ContainSingle("a block that is fetched again is not new");
+    }
+
+    [Fact]
     public void Lines_that_do_not_fit_the_buffer_are_counted()
     {
         ProtocolTrace trace = new(TimeProvider.System);

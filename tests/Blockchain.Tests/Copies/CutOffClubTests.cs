@@ -117,7 +117,7 @@ public sealed class CutOffClubTests : IAsyncLifetime
 
         await new Farewell(_club.Session, TimeProvider.System, lines.Add).TellAsync();
 
-        string.Concat(lines).Should().Match("*the next start of club*even if it was paid by hand*");
+        string.Concat(lines).Should().Match("*when you restart club*even if it was paid by hand*");
     }
 
     [Fact]

@@ -79,6 +79,8 @@ internal sealed class NetworkSession : IClientSession, IClientInternals, ISyncTa
 
     public TimeSpan Hold => TimeSpan.Zero;
 
+    public Token? HeldToken => null;
+
     public DelayLine Delays => new(PeerDelays.None, new Inbox(), _time);
 
     public WitnessLog? Witnesses => null;

@@ -87,7 +87,7 @@ public sealed class ScriptTests
     [InlineData("clocks atomic", "write 'clocks vectors'")]
     [InlineData("at 0ms bank pays 1 5.00", "the bank never pays")]
     [InlineData("at 0ms 1 pays 1 5.00", "a client pays another client")]
-    [InlineData("at 0ms 1 pays 2 0", "an amount must be more than 0")]
+    [InlineData("at 0ms 1 pays 2 0", "the amount must be positive")]
     [InlineData("REQUEST 1 to 2", "write 'REQUEST 1 to 2 takes 200ms' or 'REQUEST 1 to 2 is lost'")]
     [InlineData("REQUEST 1 to bank is lost", "REQUEST goes from a client to another")]
     [InlineData("RECEIPT 1 to 2 is lost", "RECEIPT goes from the bank to a client")]

@@ -118,9 +118,9 @@ public sealed class CommandGrammarTests
                 || line.StartsWith(name + " ", StringComparison.OrdinalIgnoreCase)));
 
     [Theory]
-    [InlineData("-5", "-5 is refused: an amount must be more than 0.")]
-    [InlineData("0", "0 is refused: an amount must be more than 0.")]
-    [InlineData("0.00", "0.00 is refused: an amount must be more than 0.")]
+    [InlineData("-5", "the amount must be positive, not -5.")]
+    [InlineData("0", "the amount must be positive, not 0.")]
+    [InlineData("0.00", "the amount must be positive, not 0.00.")]
     [InlineData("NaN", "NaN is refused: the amount is not a number such as 12 or 12.50.")]
     [InlineData("1e9", "1e9 is refused: the amount is not a number such as 12 or 12.50.")]
     [InlineData("1,5", "1,5 is refused: the amount is not a number such as 12 or 12.50.")]
@@ -170,17 +170,17 @@ public sealed class CommandGrammarTests
     [InlineData("balance 1 2", "balance: too many arguments. Usage: balance [CLIENT|all] [--at DATE]")]
     [InlineData("queue 1", "queue: too many arguments. Usage: queue")]
     [InlineData("history 2 5",
-        "history: 'last' and a number from 1 up are expected. Usage: history [CLIENT] [last N]")]
+        "history: expected 'last N', where N is at least 1. Usage: history [CLIENT] [last N]")]
     [InlineData("history 2 last 0",
-        "history: 'last' and a number from 1 up are expected. Usage: history [CLIENT] [last N]")]
+        "history: expected 'last N', where N is at least 1. Usage: history [CLIENT] [last N]")]
     [InlineData("history last",
-        "history: 'last' and a number from 1 up are expected. Usage: history [CLIENT] [last N]")]
+        "history: expected 'last N', where N is at least 1. Usage: history [CLIENT] [last N]")]
     [InlineData("history last 5 5",
-        "history: 'last' and a number from 1 up are expected. Usage: history [CLIENT] [last N]")]
-    [InlineData("print last", "print chain: a number of blocks from 1 up is expected. Usage: print chain "
+        "history: expected 'last N', where N is at least 1. Usage: history [CLIENT] [last N]")]
+    [InlineData("print last", "print chain: N must be at least 1. Usage: print chain "
         + "[full] [N|last N]")]
     [InlineData("p full 0",
-        "print chain: a number of blocks from 1 up is expected. Usage: print chain [full] [N|last N]")]
+        "print chain: N must be at least 1. Usage: print chain [full] [N|last N]")]
     [InlineData("block", "block: an index or the first digits of a hash are needed. Usage: block INDEX|HASH")]
     [InlineData("log 1001", "log: a number from 1 to 1000 is expected. Usage: log [N]")]
     [InlineData("t 2 1 \"open", "a closing quote is missing.")]

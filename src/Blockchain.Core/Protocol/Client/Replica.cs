@@ -18,6 +18,7 @@ internal sealed class Replica(
     private const int MaxUnsettled = 2 * Limits.FetchBlocks;
 
     private readonly List<Transfer> _received = [];
+    private Money? _balanceAfterReceived;
     private JoinAccepted? _unproven;
     private Checkpoint? _checkpointAhead;
     private Checkpoint? _checkpointEarly;
@@ -445,6 +446,7 @@ internal sealed class Replica(
         else if (block.Movement is (var received, Outcome.Success) && received.To == context.Id)
         {
             _received.Add(received);
+            _balanceAfterReceived = Ledger.Find(context.Id)?.Balance;
             if (_received.Count == Limits.FetchBlocks)
             {
                 TellReceived(index);
@@ -462,7 +464,7 @@ internal sealed class Replica(
     {
         if (_received.Count > 0)
         {
-            context.Tell(new ClientEvent.Received(index, [.. _received]));
+            context.Tell(new ClientEvent.Received(index, [.. _received]) { Balance = _balanceAfterReceived });
             _received.Clear();
         }
     }

@@ -35,6 +35,9 @@ internal sealed record ClientStatus(
 /// <summary>The request queue, earliest first.</summary>
 internal sealed record QueueStatus(int Id, int Epoch, IReadOnlyList<QueueEntry> Entries)
 {
+    /// <summary>This client's canceled transfers. Their request keeps its place until its turn.</summary>
+    public Transfer[] Canceled { get; init; } = [];
+
     public QueueEntryDto[] ToDtos() =>
     [
         .. Entries.Select(entry => new QueueEntryDto(
@@ -94,7 +97,14 @@ internal sealed class ClientQueries(IClientSession session)
         session.ReadAsync(process => TransferOrder.Resolve(account, process.Ledger));
 
     public Task<QueueStatus> QueueAsync() =>
-        session.ReadAsync(process => new QueueStatus(process.Id, process.View?.Epoch ?? 0, process.Queue));
+        session.ReadAsync(process => new QueueStatus(process.Id, process.View?.Epoch ?? 0, process.Queue)
+        {
+            Canceled =
+            [
+                .. process.Queue.Where(entry => entry.Token.Client == process.Id).SelectMany(entry => entry.Transfers)
+                    .Except(process.Pending).Where(each => !process.Ledger.TryFind(each.Id, out _, out _)),
+            ],
+        });
 
     /// <summary>The queue without a request that this client has canceled, which will add no block.</summary>
     public Task<QueueEntry[]> PendingRequestsAsync() => session.ReadAsync(process => process.Queue
@@ -124,7 +134,21 @@ internal sealed class ClientQueries(IClientSession session)
             ? (!own.Mandate.Approvals.IsEmpty, process.Ledger.IsRecoverable(own))
             : null);
 
-    public Task<WhyReport> WhyAsync() => session.ReadAsync(process => process.Why());
+    public Task<WhyReport> WhyAsync() => session.ReadAsync(Why);
+
+    /// <summary>Runs on the loop. The process does not know that <c>--hold</c> keeps its request from the bank.
+    /// </summary>
+    public WhyReport Why(ClientProcess process)
+    {
+        WhyReport report = process.Why();
+        if (report.Token is null || report.Token != session.Internals.HeldToken)
+        {
+            return report;
+        }
+
+        double seconds = session.Internals.Hold.TotalSeconds;
+        return report with { State = $"in the critical section, holding the lock for {seconds:0.###}s (--hold)" };
+    }
 
     public Task<PeerLine[]> PeersAsync() => session.ReadAsync(process => process.View?.Members
         .Where(member => member.Id != process.Id)

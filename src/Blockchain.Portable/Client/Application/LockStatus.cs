@@ -1,4 +1,5 @@
 using Blockchain.Client.Service;
+using Blockchain.Core.Exclusion;
 using Blockchain.Core.Protocol;
 
 namespace Blockchain.Client.Application;
@@ -15,9 +16,10 @@ internal sealed record LockStatus(
     int Id, long Clock, int View, string[] Members, string Request, string[] Missing, int Pending,
     QueuedRequest[] Queue)
 {
-    public static Task<LockStatus> ReadAsync(IClientSession session) => session.ReadAsync(Snapshot);
+    public static Task<LockStatus> ReadAsync(IClientSession session) =>
+        session.ReadAsync(process => Snapshot(process, new ClientQueries(session).Why(process)));
 
-    private static LockStatus Snapshot(ClientProcess process)
+    private static LockStatus Snapshot(ClientProcess process, WhyReport why)
     {
         Wording names = Wording.With(process.Ledger);
         string[] members = process is { Phase: ClientPhase.Member, View: { } view }
@@ -28,7 +30,7 @@ internal sealed record LockStatus(
             entry.Transfers is [var first, ..] ? names.Of(first) : names.Client(entry.Token.Client),
             entry.Transfers.Count));
         return new LockStatus(
-            process.Id, process.Clock, process.View?.Epoch ?? 0, members, process.Why().State,
+            process.Id, process.Clock, process.View?.Epoch ?? 0, members, why.State,
             [.. process.Unheard.Select(names.Account)], process.Pending.Count, [.. queue]);
     }
 }

@@ -12,6 +12,9 @@ internal sealed class HeldRequest(TimeSpan hold, Inbox inbox, BankLink bank, Tim
     private Token _token;
     private bool _isHeld;
 
+    /// <summary>The request that is being kept from the bank, if any. Read it on the loop.</summary>
+    public Token? Current => _isHeld ? _token : null;
+
     /// <summary>Asks the bank when the client has been inside long enough. The process asks again now and then; that
     /// waits no second time.</summary>
     public void Ask(ToBank.Apply apply, CancellationToken stoppingToken)

@@ -54,7 +54,15 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
 
     public async Task<Reply> BlockAsync(string which)
     {
-        StoredBlock? block = await FindAsync(which);
+        long settled = (await queries.StatusAsync()).Settled;
+        bool isIndex = long.TryParse(which, NumberStyles.None, CultureInfo.InvariantCulture, out long index);
+        StoredBlock? block = isIndex ? await FirstFromAsync(index, settled) : null;
+        if (block is not null && block.Index != index)
+        {
+            return Reply.Error(ExitCode.Failed, "not-found", $"block {index} has not arrived yet.");
+        }
+
+        block ??= await FindByHashAsync(which);
         if (block is null)
         {
             return Reply.Error(
@@ -62,9 +70,8 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
                 $"no block {which}. Give an index from 0, or the first {MinHashDigits} or more digits of a hash.");
         }
 
-        StoredBlock[] next = await session.ReadBlocksAsync(block.Index + 1, 1);
-        return new Reply(
-            ExitCode.Done, Whole(ToDto(block), next.FirstOrDefault()), new ChainAnswer("block", [ToDto(block)]));
+        StoredBlock? next = await FirstFromAsync(block.Index + 1, settled);
+        return new Reply(ExitCode.Done, Whole(ToDto(block), next), new ChainAnswer("block", [ToDto(block)]));
     }
 
     public async Task<Reply> HistoryAsync(int? account, long? last, Zone zone)
@@ -108,14 +115,28 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
         DateOnly DateOf(StoredBlock block) => zone.DayOf(times.Of(block.Block, block.Index));
     }
 
-    private async Task<StoredBlock?> FindAsync(string which)
+    /// <summary>The first block with at least this index. A late block leaves a gap among the provisional ones, so
+    /// only a settled block's index is also its position.</summary>
+    private async Task<StoredBlock?> FirstFromAsync(long index, long settled)
     {
-        bool isIndex = long.TryParse(which, NumberStyles.None, CultureInfo.InvariantCulture, out long index);
-        if (isIndex && index < await CountAsync())
+        if (index < settled)
         {
             return (await session.ReadBlocksAsync(index, 1)).FirstOrDefault();
         }
 
+        await foreach (StoredBlock block in EachAsync(settled))
+        {
+            if (block.Index >= index)
+            {
+                return block;
+            }
+        }
+
+        return null;
+    }
+
+    private async Task<StoredBlock?> FindByHashAsync(string which)
+    {
         if (which.Length < MinHashDigits)
         {
             return null;
@@ -152,9 +173,8 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
         return blocks;
     }
 
-    private async IAsyncEnumerable<StoredBlock> EachAsync()
+    private async IAsyncEnumerable<StoredBlock> EachAsync(long from = 0)
     {
-        long from = 0;
         while (await session.ReadBlocksAsync(from, Limits.FetchBlocks) is { Length: > 0 } page)
         {
             foreach (StoredBlock block in page)
@@ -233,13 +253,15 @@ internal sealed class ChainCommands(IClientSession session, ClientQueries querie
     {
         return folds ? ChainTable.Fold(blocks).SelectMany(Folded) : blocks.SelectMany(Fields);
 
-        string[] Fields(StoredBlock block) =>
-            Whole(ToDto(block), blocks.ElementAtOrDefault((int)(block.Index + 1 - blocks[0].Index)));
+        int PositionOf(StoredBlock block) =>
+            block.Settled ? (int)(block.Index - blocks[0].Index) : blocks.LastIndexOf(block);
+
+        string[] Fields(StoredBlock block) => Whole(ToDto(block), blocks.ElementAtOrDefault(PositionOf(block) + 1));
 
         string[] Folded(List<StoredBlock> run) => run is [var one]
             ? Fields(one)
             : [$"Blocks {run[0].Index}-{run[^1].Index}:  {run.Count} membership blocks; "
-                + $"'print full {blocks[^1].Index + 1 - run[0].Index}' shows them"];
+                + $"'print full {blocks.Count - PositionOf(run[0])}' shows them"];
     }
 
     private static string[] Whole(BlockDto block, StoredBlock? next)

@@ -242,7 +242,7 @@ public sealed class CommandRunner
         string[] lines = result.Fault is { } fault
             ? [$"block {fault.Index} is wrong: {fault.Explanation}"]
             : [$"{result.Count} blocks verified, head {result.Head.Short}, balances sum to {result.Total}; "
-                + $"{result.Comparison}"];
+                + OwnAudit.Describe(result.Comparison)];
         lines = result is { Fault: null, Reconciliation: { } sums } ? [.. lines, sums] : lines;
         lines = _isAtPrompt && result is { Fault: null, Count: > 0 } ? [.. lines, .. CopyText.Lines(copy)] : lines;
         return new Reply(result.Fault is null ? ExitCode.Done : ExitCode.Integrity, lines, answer);

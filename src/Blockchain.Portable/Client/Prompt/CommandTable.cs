@@ -91,7 +91,7 @@ public static class CommandTable
             new("print chain", ["print_chain", "print", "p", "chain", "print blockchain"], "[full] [N|last N]",
                 "show the chain, or its last N blocks", 3, ReadChain)
             {
-                Details = "'full' shows every field of every block.",
+                Details = "'full' shows every field of every block. " + HelpText.ResortRecipe,
             },
             new("block", [], "INDEX|HASH", "show one block in full", 1, ReadBlock),
             new("verify", [], "", "check your chain against the bank's", 0, _ => new Command.Verify()),
@@ -171,8 +171,7 @@ public static class CommandTable
 
         if (words.Count != (last ? 2 : 1) || !TryCount(words[^1], out long count))
         {
-            return new ParseFault(
-                "print chain: a number of blocks from 1 up is expected. Usage: print chain [full] [N|last N]");
+            return new ParseFault("print chain: N must be at least 1. Usage: print chain [full] [N|last N]");
         }
 
         return new Command.Chain(count, full);
@@ -197,7 +196,7 @@ public static class CommandTable
             0 => new Command.History(whose, null),
             2 when IsLast(words[^2]) && TryCount(words[^1], out long last) => new Command.History(whose, last),
             _ => new ParseFault(
-                "history: 'last' and a number from 1 up are expected. Usage: history [CLIENT] [last N]"),
+                "history: expected 'last N', where N is at least 1. Usage: history [CLIENT] [last N]"),
         };
     }
 

@@ -12,7 +12,7 @@ internal static class DelayCommand
         new("delay", [], "[CLIENT] [DURATION|off]", "delay messages from one peer, or all", int.MaxValue, Read)
         {
             Details = "'delay bob 5s' holds back what bob sends to this client, for at most 60s. 'delay off' delivers "
-                + "everything that is held, in order. 'delay' alone shows the settings.",
+                + "everything that is held, in order. 'delay' alone shows the settings. " + HelpText.ResortRecipe,
         };
 
     public static async Task<Reply> RunAsync(Command.Delay command, ClientApplication app)

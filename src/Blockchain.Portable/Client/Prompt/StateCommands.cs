@@ -62,12 +62,12 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
     public async Task<Reply> QueueAsync()
     {
         QueueStatus queue = await queries.QueueAsync();
-        (int id, _, IReadOnlyList<QueueEntry> entries) = queue;
+        IReadOnlyList<QueueEntry> entries = queue.Entries;
         (Transfer[] pending, ForeignTransfer[] foreign) = await queries.UnsettledAsync();
         Transfer[] waiting = [.. pending.Except(entries.SelectMany(entry => entry.Transfers))];
         Wording wording = await session.NamesAsync();
         string[] table =
-            entries.Count + waiting.Length == 0 ? ["the queue is empty"] : QueueTable(id, entries, waiting, wording);
+            entries.Count + waiting.Length == 0 ? ["the queue is empty"] : QueueTable(queue, waiting, wording);
         string[] held = [.. foreign.Where(each => each.IsHeld).Select(each => $"{each.Transfer.Id}")];
         QueueAnswer answer = new("queue", queue.ToDtos(), waiting.Length + foreign.Length - held.Length)
         {
@@ -150,31 +150,32 @@ internal sealed class StateCommands(IClientSession session, ClientQueries querie
     private static BalanceLine LineOf(AccountDto account) =>
         new(account.Id, account.Name, account.Balance) { DisplayName = account.DisplayName };
 
-    private static string[] QueueTable(
-        int id, IReadOnlyList<QueueEntry> entries, Transfer[] waiting, Wording wording)
+    private static string[] QueueTable(QueueStatus queue, Transfer[] waiting, Wording wording)
     {
         TextTable table = new("request", "transfers", "replies", string.Empty);
-        foreach (QueueEntry entry in entries)
+        foreach (QueueEntry entry in queue.Entries)
         {
-            bool isOwn = entry.Token.Client == id;
+            bool isOwn = entry.Token.Client == queue.Id;
             table.Add(
-                entry.Token.ToString(), Describe(entry.Transfers, isOwn, wording),
+                entry.Token.ToString(), Describe(entry.Transfers, isOwn, wording, queue.Canceled),
                 isOwn ? $"{entry.Heard}/{entry.Needed}" : "-", isOwn ? "own" : string.Empty);
         }
 
         if (waiting.Length > 0)
         {
-            table.Add("next", Describe(waiting, isOwn: true, wording), string.Empty, "own, not yet requested");
+            table.Add("next", Describe(waiting, isOwn: true, wording, []), string.Empty, "own, not yet requested");
         }
 
         return [.. table.Lines()];
     }
 
-    private static string Describe(IReadOnlyCollection<Transfer> transfers, bool isOwn, Wording wording)
+    private static string Describe(
+        IReadOnlyCollection<Transfer> transfers, bool isOwn, Wording wording, Transfer[] canceled)
     {
         int most = isOwn ? ShownOwn : ShownTransfers;
-        string shown = string.Join(
-            ", ", transfers.Take(most).Select(transfer => $"{transfer.Amount} -> {wording.Account(transfer.To)}"));
+        string shown = string.Join(", ", transfers.Take(most).Select(transfer =>
+            $"{transfer.Amount} -> {wording.Account(transfer.To)}"
+                + (canceled.Contains(transfer) ? " (canceled)" : string.Empty)));
         return transfers.Count > most ? $"{shown} and {transfers.Count - most} more" : shown;
     }
 }

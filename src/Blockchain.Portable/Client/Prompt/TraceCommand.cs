@@ -10,7 +10,8 @@ internal static class TraceCommand
         new("trace", [], "[on|off]", "show each REQUEST, REPLY and RELEASE", 1, Read)
         {
             Details = "Each line has the request's timestamp (clock,account), the sender's clock after '@', this "
-                + "client's clock before and after, and the resulting queue.",
+                + "client's clock before and after, and the resulting queue. Each block that is inserted into the "
+                + "chain gets a line with its previous hash and its hash.",
         };
 
     public static Reply Run(Command.Trace command, IClientSession session)

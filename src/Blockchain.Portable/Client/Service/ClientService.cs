@@ -3,6 +3,7 @@ using Blockchain.Client.Files;
 using Blockchain.Client.Links;
 using Blockchain.Core;
 using Blockchain.Core.Bytes;
+using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Core.Tracing;
@@ -62,6 +63,9 @@ internal sealed partial class ClientService(
     public ProtocolTrace Trace { get; } = new(time) { IsOn = options.Value.Trace };
 
     public TimeSpan Hold => options.Value.Hold;
+
+    /// <inheritdoc/>
+    public Token? HeldToken => _held.Current;
 
     /// <summary>Receives each step of the algorithm on the loop, so it must not wait.</summary>
     public Action<ClientStep>? OnStep { get; set; }
@@ -236,6 +240,8 @@ internal sealed partial class ClientService(
     private async ValueTask ApplyAsync(ClientInput input, CancellationToken stoppingToken)
     {
         long before = _process.Clock;
+        bool isTraced = Trace.IsOn;
+        _process.Chain.Inserts = isTraced ? [] : null;
         IReadOnlyList<ClientOutput> outputs = _process.Step(input);
         _isMember = _process.Phase == ClientPhase.Member;
         _freshness.Observe(input);
@@ -245,7 +251,6 @@ internal sealed partial class ClientService(
         }
 
         steps?.Tell(_process, before, input, outputs);
-        bool isTraced = Trace.IsOn;
         if (!isTraced)
         {
             Trace.RecordOvertaking(_process, outputs, _wording);
@@ -256,8 +261,12 @@ internal sealed partial class ClientService(
             OnStep?.Invoke(step);
             if (isTraced)
             {
-                Trace.Record(step, _wording);
+                Trace.Record(step, _wording, _process.Chain.Inserts);
             }
+        }
+        else if (_process.Chain.Inserts is [_, ..] fetched)
+        {
+            Trace.Record(fetched);
         }
 
         bool isDebug = logger.IsEnabled(LogLevel.Debug);

@@ -28,6 +28,8 @@ internal sealed class ExternalSession(IClientSession session) : IClientInternals
 
     public TimeSpan Hold => TimeSpan.Zero;
 
+    public Token? HeldToken => null;
+
     public DelayLine? Delays => null;
 
     public WitnessLog? Witnesses => null;

@@ -37,6 +37,9 @@ internal interface IClientInternals
     /// <inheritdoc cref="ClientOptions.Hold"/>
     TimeSpan Hold { get; }
 
+    /// <inheritdoc cref="HeldRequest.Current"/>
+    Token? HeldToken { get; }
+
     /// <summary>The artificial delays; null for an <see cref="ExternalSession"/>.</summary>
     DelayLine? Delays { get; }
 

@@ -13,6 +13,7 @@ namespace Blockchain.Client.Service;
 /// them.</summary>
 internal static class OwnAudit
 {
+    private const string Behind = "a prefix of the bank's ledger, which reaches";
     private const string NotCompared = "not compared";
 
     /// <summary>Audits a chain while its client runs.</summary>
@@ -48,6 +49,10 @@ internal static class OwnAudit
             Reconciliation = report.Reconciliation,
         };
     }
+
+    /// <summary>A comparison as a person reads it. JSON keeps the released text, which scripts may match.</summary>
+    public static string Describe(string comparison) =>
+        comparison.Replace(Behind, "matches so far; the bank is at block", StringComparison.Ordinal);
 
     private static async Task<(string Comparison, VerifyFault? Fault)> CompareAsync(
         LedgerAudit own, BankCalls bank, CancellationToken cancellationToken)
@@ -93,7 +98,7 @@ internal static class OwnAudit
         if (index < reach)
         {
             return index == own.Ledger.Count - 1
-                ? ($"a prefix of the bank's ledger, which reaches {reach}", null)
+                ? ($"{Behind} {reach}", null)
                 : ($"{NotCompared}: the bank did not sign the last of these blocks", null);
         }
 

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Core.Protocol;
 using Blockchain.Core.Tracing;
@@ -35,17 +36,14 @@ internal sealed class ProtocolTrace
     public void Interleave() => _isInterleaved = true;
 
     /// <summary>Called on the loop, before the step's events are published.</summary>
-    public void Record(ClientStep step, Wording names)
-    {
-        foreach (TraceItem item in TraceLines.Of(step, names).Where(item => item.Line is not null || _isInterleaved))
-        {
-            _items.Writer.TryWrite(item.Line is null ? item : Stamp(item.Line));
-        }
+    public void Record(ClientStep step, Wording names, IReadOnlyList<InsertedBlock>? inserts = null) =>
+        Write(TraceLines.Of(step, names, inserts));
 
-        _recorded.Writer.TryWrite(true);
-    }
+    /// <summary>Records blocks that arrived outside any step of the algorithm.</summary>
+    public void Record(IReadOnlyList<InsertedBlock> inserts) =>
+        Write(TraceLines.Describe(inserts).Select(line => new TraceItem(line)));
 
-    /// <summary>Called in place of <see cref="Record"/> while the trace is off. A prompt still shows that an earlier
+    /// <summary>Called in place of <c>Record</c> while the trace is off. A prompt still shows that an earlier
     /// request has overtaken its own, for which there is no event.</summary>
     public void RecordOvertaking(ClientProcess process, IReadOnlyList<ClientOutput> outputs, Wording names)
     {
@@ -121,6 +119,16 @@ internal sealed class ProtocolTrace
         where own.Token.Client == process.Id && request.Token < own.Token
         select $"{names.Client(request.Token.Client)}'s request {request.Token} arrives, and goes before {own.Token} "
             + $"in {names.Client(process.Id)}'s queue";
+
+    private void Write(IEnumerable<TraceItem> items)
+    {
+        foreach (TraceItem item in items.Where(item => item.Line is not null || _isInterleaved))
+        {
+            _items.Writer.TryWrite(item.Line is null ? item : Stamp(item.Line));
+        }
+
+        _recorded.Writer.TryWrite(true);
+    }
 
     private TraceItem Stamp(string line) => new($"{_time.GetLocalNow():HH:mm:ss}  {line}");
 }

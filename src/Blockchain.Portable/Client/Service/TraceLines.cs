@@ -12,6 +12,7 @@ internal readonly record struct TraceItem(string? Line, ClientEvent? Event = nul
 internal sealed class TraceLines
 {
     private const int ShownRequests = 8;
+    private const int ShownInserts = 20;
 
     private readonly List<Entry> _entries = [];
     private readonly ClientStep _step;
@@ -19,7 +20,7 @@ internal sealed class TraceLines
 
     private TraceLines(ClientStep step, Wording names) => (_step, _names) = (step, names);
 
-    public static TraceItem[] Of(ClientStep step, Wording names)
+    public static TraceItem[] Of(ClientStep step, Wording names, IReadOnlyList<InsertedBlock>? inserts = null)
     {
         // Messages that waited for a view are processed after it is installed. Otherwise they come first.
         List<ClientEvent> events = [.. step.Told];
@@ -27,8 +28,29 @@ internal sealed class TraceLines
         TraceLines lines = new(step, names);
         events[..installed].ForEach(lines.Add);
         lines.AddDelivered();
+        int position = lines._entries.Count;
         events[installed..].ForEach(lines.Add);
-        return lines.Render();
+        TraceItem[] items = lines.Render();
+        IEnumerable<TraceItem> blocks = Describe(inserts ?? []).Select(line => new TraceItem(line));
+        return [.. items[..position], .. blocks, .. items[position..]];
+    }
+
+    /// <summary>One line for each block. A long list or a download is cut short, so that it hides no messages.
+    /// </summary>
+    public static IEnumerable<string> Describe(IReadOnlyList<InsertedBlock> inserts)
+    {
+        foreach (InsertedBlock each in inserts.Take(ShownInserts))
+        {
+            string label = each.Block is Block.Payment ? $"{each.Block.Key.Token}" : each.Block.Operation;
+            string text = $"insert block {each.Index} {label}";
+            yield return $"{text,-29}  previous {each.Previous.Short}  hash {each.Hash.Short}";
+        }
+
+        if (inserts.Count > ShownInserts)
+        {
+            (int more, InsertedBlock last) = (inserts.Count - ShownInserts, inserts[^1]);
+            yield return $"insert {more} more, up to block {last.Index}  hash {last.Hash.Short}";
+        }
     }
 
     private void AddDelivered()

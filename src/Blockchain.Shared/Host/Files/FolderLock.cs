@@ -30,7 +30,7 @@ public sealed class FolderLock : IDisposable
         catch (IOException fault) when (IsTaken(folder, fault))
         {
             throw new StoreFaultException(
-                $"{Path.GetFileName(folder)} is already open{Holder(folder)}: the data folder {folder} is in use by "
+                $"{Path.GetFileName(folder)} is still running{Holder(folder)}: the data folder {folder} is in use by "
                     + "another process. Stop that process, or specify another folder.",
                 fault);
         }

@@ -28,6 +28,7 @@ public static partial class FieldText
             AmountFault.None => null,
             AmountFault.NotPositive when allowZero =>
                 number.Contains('-') ? $"{Excerpt(text)} is refused: the amount must be 0 or more." : null,
+            AmountFault.NotPositive => $"the amount must be positive, not {Excerpt(text)}.",
             var fault => $"{Excerpt(text)} is refused: {Money.Describe(fault)}.",
         };
     }
