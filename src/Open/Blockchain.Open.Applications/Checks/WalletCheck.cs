@@ -173,8 +173,11 @@ internal sealed class WalletCheck(string folder, Func<Uri, INodeApi> connect, Ti
         foreach (AskedNode node in nodes.Where(node => node.Fork is not null))
         {
             OwnerAccount other = payments.On(node.Chain);
-            HashSet<TransactionId> doubtful = [.. shown.Payments.Select(payment => payment.Id)];
-            doubtful.SymmetricExceptWith(other.Payments.Select(payment => payment.Id));
+            List<TransactionId> doubtful =
+            [
+                .. shown.Payments.Concat(other.Payments).OrderBy(each => each.Transaction is Transaction.Coinbase)
+                    .CountBy(each => each.Id).Where(each => each.Value == 1).Select(each => each.Key),
+            ];
             string more = doubtful.Count > NamedDoubts ? $" and {doubtful.Count - NamedDoubts} more" : string.Empty;
             yield return doubtful.Count == 0
                 ? $"The branch of {node.Name} has the same transactions of this wallet."

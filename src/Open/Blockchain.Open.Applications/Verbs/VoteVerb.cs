@@ -127,7 +127,7 @@ internal static class VoteVerb
         return ExitCode.Done;
     }
 
-    private static void Warn(string text) => Console.Error.WriteLine(PlainText.Line($"warning: {text}"));
+    private static void Warn(string text) => Console.Error.WriteLine(PlainText.Line($"Warning: {text}"));
 
     private static Command Key()
     {

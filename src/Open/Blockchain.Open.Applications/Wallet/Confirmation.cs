@@ -64,7 +64,7 @@ internal sealed class Confirmation(INodeApi node, BlockHash network, TimeProvide
                 heard = time.GetTimestamp();
                 if (time.GetElapsedTime(start) > patience)
                 {
-                    throw new TimeoutException($"timed out: transaction {transaction.Id} {Progress(depth)}.");
+                    throw new TimeoutException($"the wait ended: transaction {transaction.Id} {Progress(depth)}.");
                 }
             }
             catch (NetworkChangedException changed)

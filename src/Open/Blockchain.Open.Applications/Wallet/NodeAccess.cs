@@ -103,8 +103,9 @@ internal static class NodeAccess
         return (await node.SubmitAsync(new SubmitBody(hex), cancellation)).Txid;
     }
 
-    /// <summary>Whether the node has certainly not acted on the request. A proxy's 408 does not prove that.</summary>
-    public static bool IsRefusal(this ApiException fault) => fault.Status is >= 400 and < 500 and not 408;
+    /// <summary>Whether the node has certainly not acted on the request. A proxy's error does not prove that.</summary>
+    public static bool IsRefusal(this ApiException fault) =>
+        fault.Status is >= 400 and < 500 && fault.Type.StartsWith(ProblemTypes.Prefix, StringComparison.Ordinal);
 
     /// <summary>Whether the node already has this very transaction.</summary>
     public static bool IsDuplicate(this ApiException fault) => fault.Type is AlreadyPending or AlreadyOnChain;

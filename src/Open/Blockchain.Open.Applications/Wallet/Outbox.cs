@@ -14,6 +14,7 @@ namespace Blockchain.Open.Applications.Wallet;
 internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext context)
 {
     private const int Attempts = 5;
+    private const string SeeStates = "See docs/open-network.md#unconfirmed-payments.";
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(500);
     private readonly SentStore _store = new(context.Data, network);
 
@@ -38,8 +39,8 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
             return repeated;
         }
 
-        IReadOnlyList<CheckedTransaction> earlier =
-            await new OutboxReport(node, network, context).WarnAsync(request.Topic, [], cancellation);
+        OutboxReport report = new(node, network, context) { AdvisesResend = false };
+        IReadOnlyList<CheckedTransaction> earlier = await report.WarnAsync(request.Topic, [], cancellation);
         Transaction transaction = await sign(earlier);
         SentTransaction? known = Find(transaction, request);
         if (known is not null && request.Key is not null)
@@ -87,6 +88,7 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
         // The command that held the lock may have removed it.
         sent = Get(sent.Id);
         await RefuseIfRepeatedAsync(sent, cancellation);
+        context.Tell("Note: this is the same transaction as before, not a new one.");
         await DeliverAsync(sent, isFirst: false, acceptsDuplicate: true, cancellation);
     }
 
@@ -101,10 +103,10 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
         TransactionStatus status =
             await new Confirmation(node, network, context.Time).WaitAsync(transaction, depth, timeout, cancellation);
         Remember(topic, transaction, status);
-        string advice = status.State == TransactionState.Missing ? $" {Advise(transaction)}" : string.Empty;
+        string advice = status.State == TransactionState.Missing ? Advise(transaction) : SeeStates;
         return status.IsAtNode
             ? status
-            : throw new CliException(ExitCode.Failed, $"transaction {transaction.Id} {status.Text}.{advice}");
+            : throw new CliException(ExitCode.Failed, $"transaction {transaction.Id} {status.Text}. {advice}");
     }
 
     /// <summary>Stores what a command has reported, so that a later one can report a change.</summary>
@@ -268,7 +270,7 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
 
         // What follows a semicolon is advice to sign a new transaction.
         return $"the node refused the resubmission: {refusal.Message.Split(';')[0].TrimEnd('.')}. Transaction "
-            + $"{sent.Id} {state}.{(refusal.IsPassing() ? $" {Advise(sent.Transaction)}" : string.Empty)}";
+            + $"{sent.Id} {state}. {(refusal.IsPassing() ? Advise(sent.Transaction) : SeeStates)}";
     }
 
     private string OutcomeUnknown(Transaction transaction, string cause) =>

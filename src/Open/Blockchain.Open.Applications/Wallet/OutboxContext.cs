@@ -67,7 +67,7 @@ internal sealed class OutboxContext(string data, Action<string> write)
     {
         if (transaction is Transaction.Ballot or Transaction.Election)
         {
-            return "It is safe to enter the same again, because it counts only once.";
+            return $"It is safe to repeat this {transaction.Kind}, because it counts only once.";
         }
 
         string options = (node is null ? string.Empty : $" --node {Quote(node)}")

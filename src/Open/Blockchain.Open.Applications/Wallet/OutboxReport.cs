@@ -22,6 +22,9 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
     /// <summary>Whether <see cref="WarnAsync"/> names every transaction that is not in a block.</summary>
     public bool ListsUnconfirmed { get; init; }
 
+    /// <summary>False for a command that is about to send, which may itself make that advice unsafe.</summary>
+    public bool AdvisesResend { get; init; } = true;
+
     /// <summary>Warns about transactions that the node lacks, and notes those that it has again.</summary>
     /// <param name="skipped">Transactions that the caller reports itself.</param>
     public async Task<IReadOnlyList<CheckedTransaction>> WarnAsync(
@@ -44,7 +47,7 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
 
     /// <summary>Lists the payments of a wallet that its proven history lacks.</summary>
     public async Task<IReadOnlyList<CheckedTransaction>> ListAsync(
-        Address owner, CheckedAccount found, CancellationToken cancellation)
+        Address owner, CheckedAccount found, (string Name, INodeApi Api)[] others, CancellationToken cancellation)
     {
         OwnPayment[] payments = [.. found.Account.Payments.Where(each => each.Transaction is Transaction.Payment)];
         ConfirmedLog log = new(context.Data, network, $"{owner}");
@@ -54,6 +57,7 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
         }
 
         _probe.Provide(owner, payments);
+        _probe.Others = others;
         Dictionary<TransactionId, TransactionStatus> proven =
             payments.ToDictionary(each => each.Id, each => TransactionStatus.InBlock(each.Height, found.Height));
         CheckedTransaction[] all = await CheckAsync($"{owner}", [], proven, cancellation);
@@ -141,13 +145,13 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
         string line = $"{(status.IsAtNode ? "Note" : "Warning")}: {sent.Name} {status.Text}.";
         if (all.FirstOrDefault(other => other.Sent.Repeats.Contains(sent.Id)) is { } repeat)
         {
-            line += $" It was repeated as transaction {repeat.Sent.Id}.";
+            line += $" It was repeated as transaction {repeat.Sent.Id}, which {repeat.Status.Text}.";
         }
         else if (all.FirstOrDefault(other => other.Status.IsAtNode && sent.Repeats.Contains(other.Sent.Id)) is { } one)
         {
             line += $" It repeats transaction {one.Sent.Id}, which {one.Status.Text}.";
         }
-        else if (status.State is TransactionState.Missing or TransactionState.Unknown)
+        else if (AdvisesResend && status.State is TransactionState.Missing or TransactionState.Unknown)
         {
             line += $" {context.AdviseResend(sent.Transaction, NodeName)}";
         }

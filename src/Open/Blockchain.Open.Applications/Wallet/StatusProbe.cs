@@ -15,6 +15,9 @@ internal sealed class StatusProbe(INodeApi node)
     private readonly Dictionary<TransactionId, TransactionStatus> _longLost = [];
     private int? _maturity;
 
+    /// <summary>Further nodes, by name, to ask about a transaction that is missing.</summary>
+    public IReadOnlyList<(string Name, INodeApi Api)> Others { get; set; } = [];
+
     /// <summary>Spares the queries for the cause if the node still lacks this transaction. They would otherwise slow
     /// every command for good.</summary>
     public void AssumeStill(TransactionId id, TransactionState state) =>
@@ -76,12 +79,32 @@ internal sealed class StatusProbe(INodeApi node)
             Transaction.Election opening => await ExplainAsync(opening, cancellation),
             _ => null,
         };
+        if (explained?.State != TransactionState.Dropped)
+        {
+            explained = await FindElsewhereAsync(transaction.Id, cancellation) ?? explained;
+        }
+
         return explained ?? Missing("it is in neither the chain nor the mempool, but other nodes may still have it");
     }
 
     private static TransactionStatus Missing(string reason) => new(TransactionState.Missing, reason);
 
     private static TransactionStatus Dropped(string reason) => new(TransactionState.Dropped, reason);
+
+    private async Task<TransactionStatus?> FindElsewhereAsync(TransactionId id, CancellationToken cancellation)
+    {
+        foreach ((string name, INodeApi other) in Others)
+        {
+            if (await other.FindTransactionAsync($"{id}", cancellation).OrNullOnFailureAsync(cancellation) is { } found)
+            {
+                return found.Height is { } height
+                    ? Missing($"the chain shown here lacks it, but {name} has it in block {height}")
+                    : TransactionStatus.Pending with { Holder = name };
+            }
+        }
+
+        return null;
+    }
 
     private TransactionStatus? FindDoubleSpend(Transaction payment)
     {

@@ -28,12 +28,15 @@ internal sealed record TransactionStatus(
 {
     public static TransactionStatus Pending { get; } = new(TransactionState.Pending);
 
+    /// <summary>The node that has it in its mempool, if that is not the first one asked.</summary>
+    public string? Holder { get; init; }
+
     public bool IsAtNode => State is TransactionState.Pending or TransactionState.Confirmed;
 
     /// <summary>Completes a sentence that begins with the transaction.</summary>
     public string Text => State switch
     {
-        TransactionState.Pending => "is pending in the mempool",
+        TransactionState.Pending => $"is pending in the mempool{(Holder is null ? "" : $" of {Holder}")}",
         TransactionState.Confirmed => $"is confirmed in block {Height}, {Count(Confirmations)}",
         TransactionState.Missing => $"is missing at this node: {Reason}",
         TransactionState.Dropped => $"was dropped: {Reason}",

@@ -68,7 +68,19 @@ internal sealed class WalletQueries(
 
         using INodeApi best = check.Connect(found.Best);
         OutboxReport report = new(best, NodeAccess.NetworkOf(found.Best.Info!), context) { NodeName = found.Best.Name };
-        return await report.ListAsync(_address, found, cancellation);
+        (string Name, INodeApi Api)[] others =
+        [
+            .. found.Nodes.Where(node => node != found.Best && (node.Fault is null || node.Fork is not null))
+                .Select(node => (node.Name, check.Connect(node))),
+        ];
+        try
+        {
+            return await report.ListAsync(_address, found, others, cancellation);
+        }
+        finally
+        {
+            Array.ForEach(others, other => other.Api.Dispose());
+        }
     }
 
     private static string DescribeAgreement(CheckedAccount found)

@@ -23,6 +23,7 @@ public sealed class NodeReportTests : IAsyncLifetime
     public async Task A_fork_of_one_block_is_named_whatever_the_order_of_the_nodes()
     {
         string? id = (await _world.SendAsync(A, 20)).Sent;
+        (await _world.BalanceAsync(false, B, A)).Warnings.Should().Contain("pending in the mempool of http");
         await A.MineAsync();
         (await _world.BalanceAsync(false, A, B)).Output.Should().Contain("up to block 4; 2 nodes agree up to block 3");
         await B.MineAsync();
@@ -96,7 +97,7 @@ public sealed class NodeReportTests : IAsyncLifetime
     public async Task A_ballot_whose_reply_was_lost_is_no_second_vote()
     {
         VoteOutcome lost = await _world.Vote(Connection.Losing(A, replies: true)).AddAsync("ann", "red", default);
-        VoteText.Describe(lost).Should().Match($"Retry: outcome unknown*{lost.Txid}*enter the same again*");
+        VoteText.Describe(lost).Should().Match($"Retry: outcome unknown*{lost.Txid}*safe to repeat this ballot*");
         await _world.Vote(A).ReportReversalsAsync(default);
 
         (await _world.Vote(A).AddAsync("ann", "red", default)).Result.Should().Be(VoteResult.Accepted);

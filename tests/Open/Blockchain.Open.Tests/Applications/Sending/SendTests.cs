@@ -79,7 +79,7 @@ public sealed class SendTests : IAsyncLifetime
         CommandRun repeat = await _world.SendAsync(A, 7);
         CommandRun resend = await _world.ResendAsync(A, first.Advised);
 
-        repeat.Warnings.Should().Contain($"this repeats payment {first.Advised}");
+        repeat.Warnings.Should().Contain($"this repeats payment {first.Advised}").And.NotContain("resend");
         resend.Error.Should().Match($"*entered twice*{repeat.Sent} is pending*");
         (await A.MempoolAsync()).Should().ContainSingle();
     }
@@ -109,6 +109,20 @@ public sealed class SendTests : IAsyncLifetime
         CommandRun first = await _world.SendAsync(new Connection(A) { Duplicates = true }, 7, "rent");
 
         (await _world.SendAsync(A, 7, "rent")).Sent.Should().NotBeNull().And.Be(first.Sent);
+    }
+
+    [Fact]
+    public async Task An_error_of_a_proxy_does_not_free_a_key()
+    {
+        Connection proxied = new(A)
+        {
+            OnHop = hop => hop is (_, true, true)
+                ? throw new ApiException(429, "about:blank", "Too Many Requests", null)
+                : Task.CompletedTask,
+        };
+        CommandRun first = await _world.SendAsync(proxied, 7, "rent");
+
+        (await _world.SendAsync(A, 7, "rent")).Sent.Should().Be(first.Advised);
     }
 
     [Fact]

@@ -34,7 +34,7 @@ internal sealed partial record CommandRun(int Code, string Output, string Warnin
     [GeneratedRegex("\"txid\":\"(\\w+)")]
     private static partial Regex SentId();
 
-    [GeneratedRegex(@"^timed out: transaction (\w+)")]
+    [GeneratedRegex(@"^the wait ended: transaction (\w+)")]
     private static partial Regex AwaitedId();
 
     [GeneratedRegex(@"wallet resend (\w+)")]
