@@ -99,7 +99,7 @@ public sealed class VoteVerbTests(OpenNodeFixture node) : IClassFixture<OpenNode
         RunResult result = await node.RunAsync("vote", "key", new string('x', 65));
 
         result.ExitCode.Should().Be(0, result.ToString());
-        result.Errors.Should().StartWith("warning: this id cannot be on a roll: a voter's id has 1 to 64");
+        result.Errors.Should().StartWith("Warning: this id cannot be on a roll: a voter's id has 1 to 64");
     }
 
     [Fact]

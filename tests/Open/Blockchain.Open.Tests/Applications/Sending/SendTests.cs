@@ -1,4 +1,5 @@
 using Blockchain.Host.Files;
+using Blockchain.Host.Http;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core;
 using Blockchain.Open.Tests.Node;
