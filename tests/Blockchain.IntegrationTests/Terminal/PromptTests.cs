@@ -92,12 +92,12 @@ public sealed class PromptTests : IAsyncLifetime
         await LineAsync(bob, "> t alice 1 2|");
         await bob.TypeAsync("\r");
         await bob.Screen.UntilRowAsync("balance 10.00 -> 9.00");
+        await alice.Screen.UntilRowAsync("bob pays alice 1.00: SUCCESS   new balance 11.00   2");
         await LineAsync(bob, "> t alice 2 7|");
         await bob.TypeAsync("\r");
         await bob.Screen.UntilRowAsync("balance 9.00 -> 7.00");
 
-        await alice.Screen.UntilRowAsync("bob pays alice 1.00   2");
-        await alice.Screen.UntilRowAsync("bob pays alice 2.00   7");
+        await alice.Screen.UntilRowAsync("bob pays alice 2.00: SUCCESS   new balance 13.00   7");
     }
 
     [TerminalFact]

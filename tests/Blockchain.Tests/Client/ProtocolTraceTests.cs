@@ -52,6 +52,20 @@ public sealed class ProtocolTraceTests
     }
 
     [Fact]
+    public void Without_a_prompt_the_trace_reports_a_rehash()
+    {
+        ProtocolTrace trace = new(TimeProvider.System);
+        ClientEvent.Reordered late = new(new(20, 2), 10, [new HashChange(11, default, default)]);
+        ClientStep step = Step(FrameOf(2, 30, new PeerMessage.Release(late.Token, null)));
+        List<string> lines = [];
+
+        trace.Record(step with { Told = [late] }, Wording.Numbers);
+        trace.Flush(lines.Add);
+
+        lines.Should().ContainMatch("*block 10 (20,2) arrived late*rehashed block 11*");
+    }
+
+    [Fact]
     public void Lines_that_do_not_fit_the_buffer_are_counted()
     {
         ProtocolTrace trace = new(TimeProvider.System);

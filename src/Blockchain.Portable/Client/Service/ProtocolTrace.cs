@@ -35,9 +35,11 @@ internal sealed class ProtocolTrace
     /// event until it is passed to <see cref="Flush"/>. The caller must already be subscribed to the events.</summary>
     public void Interleave() => _isInterleaved = true;
 
-    /// <summary>Called on the loop, before the step's events are published.</summary>
+    /// <summary>Called on the loop, before the step's events are published. Without a prompt to report a re-sort, the
+    /// trace does, since later hashes depend on it.</summary>
     public void Record(ClientStep step, Wording names, IReadOnlyList<InsertedBlock>? inserts = null) =>
-        Write(TraceLines.Of(step, names, inserts));
+        Write(TraceLines.Of(step, names, inserts).Select(item =>
+            item.Event is ClientEvent.Reordered late && !_isInterleaved ? new TraceItem(names.Of(late)) : item));
 
     /// <summary>Records blocks that arrived outside any step of the algorithm.</summary>
     public void Record(IReadOnlyList<InsertedBlock> inserts) =>
