@@ -8,7 +8,7 @@ namespace Blockchain.Cli.Demo;
 internal sealed record ObservedInsert(BlockDto Late, BlockDto Before, BlockDto After);
 
 /// <summary>Runs the demo's three transfers so that the first client must re-sort its chain. Each step waits for what
-/// the clients report. Only the first client's delays change, because the others are busy with their transfers.
+/// the clients report. Only the first client holds messages, because the others are busy with their transfers.
 /// </summary>
 /// <param name="delay">The delay of all other messages.</param>
 internal sealed class StagedRace(DemoNetwork network, TimeSpan delay)
@@ -29,6 +29,10 @@ internal sealed class StagedRace(DemoNetwork network, TimeSpan delay)
         ViewDto view = await bank.GetMembersAsync(cancellation);
         using IClientApi alice = Connect(_alice), bob = Connect(_bob), carol = Connect(_carol);
 
+        // A sender's timeouts follow its longest delay, here one that applies to no peer. Otherwise it would
+        // retransmit what alice holds, and clutter the diagram.
+        await SetSenderDelaysAsync(((TimeSpan[])[delay * 4, ClientOptions.LongestDelay]).Min(), cancellation);
+
         // Without alice's reply, carol stays at the head of the queue until alice has replied to bob.
         await HoldAsync(_carol, cancellation);
         Task<TransferAnswer[]> carolPays = _carol.AskAsync(
@@ -45,6 +49,7 @@ internal sealed class StagedRace(DemoNetwork network, TimeSpan delay)
         await HoldAsync(null, cancellation);
         BlockDto inserted = await UntilBlockAsync(alice, late, cancellation);
         BlockDto after = await UntilBlockAsync(alice, last, cancellation);
+        await SetSenderDelaysAsync(delay, cancellation);
         return (transfers, before.Hash == after.Hash ? null : new(inserted, before, after));
 
         IClientApi Connect(DemoClient client) => Rest.Client(new Uri(
@@ -75,6 +80,17 @@ internal sealed class StagedRace(DemoNetwork network, TimeSpan delay)
             }
 
             await Task.Delay(PollInterval, cancellation);
+        }
+    }
+
+    private async Task SetSenderDelaysAsync(TimeSpan others, CancellationToken cancellation)
+    {
+        foreach (DemoClient sender in (DemoClient[])[_bob, _carol])
+        {
+            IEnumerable<string> peers =
+                network.Clients.Where(peer => peer != sender).Select(peer => $",{peer.Name}={DemoNetwork.Text(delay)}");
+            await sender.AskAsync(
+                $"delay {DemoNetwork.Text(others)}{string.Concat(peers)}", WireJson.Default.LinesAnswer, cancellation);
         }
     }
 
