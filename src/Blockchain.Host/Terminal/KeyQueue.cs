@@ -14,8 +14,10 @@ namespace Blockchain.Host.Terminal;
 internal sealed class KeyQueue(ITerminal terminal, Func<bool> isReading, Action interrupt, bool suspends)
 {
     private const int Ahead = 4_096;
+    private const ConsoleModifiers AltGr = ConsoleModifiers.Control | ConsoleModifiers.Alt;
     private readonly BlockingCollection<TerminalInput> _keys = new(Ahead);
-    private readonly InputReader _input = new(terminal.ReadKey, terminal.HasKey, findsBursts: true);
+    private readonly InputReader _input =
+        new(() => WithoutAltGr(terminal.ReadKey()), terminal.HasKey, findsBursts: true);
     private Exception? _fault;
     private bool _started;
 
@@ -39,6 +41,12 @@ internal sealed class KeyQueue(ITerminal terminal, Func<bool> isReading, Action 
 
         return _fault is null ? null : throw new IOException($"the terminal cannot be read: {_fault.Message}", _fault);
     }
+
+    // Windows reports AltGr as Ctrl and Alt together. A character typed with it is text, not a shortcut.
+    private static ConsoleKeyInfo? WithoutAltGr(ConsoleKeyInfo? read) =>
+        read is { } key && key.Modifiers.HasFlag(AltGr) && !char.IsControl(key.KeyChar)
+            ? new ConsoleKeyInfo(key.KeyChar, key.Key, shift: false, alt: false, control: false)
+            : read;
 
     private static bool IsControl(TerminalInput input, ConsoleKey key) =>
         input is TerminalInput.Key { Info: { Modifiers: ConsoleModifiers.Control } info } && info.Key == key;

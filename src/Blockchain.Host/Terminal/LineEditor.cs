@@ -303,10 +303,7 @@ public sealed class LineEditor
     private void Edit(ConsoleKeyInfo key, bool control)
     {
         bool alt = key.Modifiers.HasFlag(ConsoleModifiers.Alt);
-        bool printable = !char.IsControl(key.KeyChar);
-
-        // Some keyboards type characters such as @ with a key that counts as Ctrl and Alt together.
-        bool typed = printable && control == alt;
+        bool typed = !char.IsControl(key.KeyChar) && !control && !alt;
         if (typed || Action(key.Key, control, alt) is not { } action)
         {
             Type(key.KeyChar, typed);

@@ -31,6 +31,25 @@ public sealed class LineEditorTests : IDisposable
         Screen.Rows.Should().StartWith("> t 2 1");
     }
 
+    [Theory]
+    [InlineData('@', ConsoleKey.Q)]
+    [InlineData('ć', ConsoleKey.C)]
+    [InlineData('í', ConsoleKey.J)]
+    [InlineData('Đ', ConsoleKey.D)]
+    public async Task A_character_typed_with_AltGr_is_text_in_a_line_and_in_a_search(char letter, ConsoleKey key)
+    {
+        _terminal.Type("a");
+        _terminal.Press(key, ConsoleModifiers.Control | ConsoleModifiers.Alt, letter);
+        _terminal.Type("b\r");
+        (await ReadAsync().WaitAsync(Patience)).Should().Be($"a{letter}b");
+
+        _history.Add("other");
+        _terminal.Control('r');
+        _terminal.Press(key, ConsoleModifiers.Control | ConsoleModifiers.Alt, letter);
+        _terminal.Type("\r");
+        (await ReadAsync().WaitAsync(Patience)).Should().Be($"a{letter}b");
+    }
+
     public static readonly TheoryData<string, string> Typed = new()
     {
         // Control characters as terminals send them; a bar for the cursor.
