@@ -28,6 +28,12 @@ public static class Configuration
     internal static IConfigurationSection SectionOf(string verb, Command root)
     {
         IConfigurationRoot all = Load();
+        if (IsAccessDenied())
+        {
+            Console.Error.WriteLine(
+                $"warning: this user cannot access the working directory, so no {FileName} could be read there.");
+        }
+
         foreach (string warning in new UnknownSettings(root, verb).Warnings(all))
         {
             Console.Error.WriteLine($"warning: {warning}");
@@ -55,6 +61,11 @@ public static class Configuration
     {
         try
         {
+            if (IsAccessDenied())
+            {
+                return new ConfigurationBuilder().AddEnvironmentVariables().Build();
+            }
+
             if (WorkingDirectory() is not { } folder)
             {
                 throw new CliException(
@@ -84,6 +95,20 @@ public static class Configuration
                 $"{FileName} in the working directory cannot be read: {cause} Fix it. Without that file, commands "
                     + "may use another data folder or bank.",
                 fault);
+        }
+    }
+
+    private static bool IsAccessDenied()
+    {
+        try
+        {
+            // Unlike Exists, this throws if a folder on the path cannot be searched.
+            _ = new FileInfo(FileName).Attributes;
+            return false;
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            return fault is UnauthorizedAccessException;
         }
     }
 

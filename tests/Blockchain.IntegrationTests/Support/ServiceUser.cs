@@ -14,6 +14,9 @@ public sealed class ServiceUser : IDisposable
     public static string? WhyNot =>
         OperatingSystem.IsLinux() && Environment.IsPrivilegedProcess ? null : "acting as another user needs root";
 
+    /// <summary>A command prefix that makes file permissions apply to root too.</summary>
+    public static string WithoutPrivileges => WhyNot is null ? "setpriv --bounding-set=-all --inh-caps=-all" : "";
+
     /// <summary>Runs a shell command as root, which must succeed.</summary>
     /// <returns>Its lines of output.</returns>
     public static async Task<string[]> ShellAsync(TempFolder folder, string command)

@@ -1,0 +1,37 @@
+using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
+
+namespace Blockchain.IntegrationTests.Cli;
+
+public sealed class PermissionTests : IDisposable
+{
+    private readonly TempFolder _folder = new();
+
+    public PermissionTests() =>
+        File.Copy(Repository.PathOf("tests", "fixtures", "releases", "0.4.0", "export.jsonl"), _folder.Sub("ledger"));
+
+    public void Dispose() => _folder.Dispose();
+
+    [UnixFact]
+    public async Task A_command_runs_in_a_working_directory_that_it_cannot_access()
+    {
+        RunResult result = await ShellAsync($"""
+            top=$PWD
+            trap 'chmod 700 "$top/private"' EXIT
+            mkdir -p private/inner && cd private/inner && chmod 0 ..
+            export BLOCKCHAIN__VERIFY__JSON=true
+            {ServiceUser.WithoutPrivileges} {TestedProgram.ShellCommand} verify "$top/ledger"
+            """);
+
+        result.ExitCode.Should().Be(0, "{0}", result);
+        result.Output.Should().MatchRegex(@"\A[{\[]", "settings in the environment still apply");
+        result.Errors.Should().Contain("no appsettings.json could be read", Exactly.Once());
+    }
+
+    private async Task<RunResult> ShellAsync(string script)
+    {
+        await using ProcessRunner shell =
+            ProcessRunner.StartFile("sh", _folder, new Dictionary<string, string>(), "-ec", script);
+        return await shell.WaitForExitAsync();
+    }
+}
