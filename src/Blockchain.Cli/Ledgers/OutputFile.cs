@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
 using Blockchain.Host.Files;
@@ -45,7 +46,7 @@ internal static class OutputFile
                 file.Flush(flushToDisk: true);
                 if (target.Exists && !inPlace && !OperatingSystem.IsWindows())
                 {
-                    File.SetUnixFileMode(file.SafeFileHandle, target.UnixFileMode);
+                    CopyPermissions(target, file);
                 }
             }
 
@@ -63,6 +64,27 @@ internal static class OutputFile
         finally
         {
             FolderOwner.Delete(temporary);
+        }
+    }
+
+    [UnsupportedOSPlatform("windows")]
+    private static void CopyPermissions(FileInfo target, FileStream replacement)
+    {
+        try
+        {
+            File.SetUnixFileMode(replacement.SafeFileHandle, target.UnixFileMode);
+        }
+        catch (Exception fault) when (fault is UnauthorizedAccessException or IOException)
+        {
+            // Some network shares refuse chmod.
+            if (!target.UnixFileMode.HasFlag(File.GetUnixFileMode(replacement.SafeFileHandle)))
+            {
+                throw new CliException(
+                    ExitCode.Failed,
+                    $"--output '{target}' was not replaced: the file system refuses chmod, and the new file would "
+                        + "have wider permissions. Delete the file first, or name another.",
+                    fault);
+            }
         }
     }
 

@@ -28,6 +28,25 @@ public sealed class PermissionTests : IDisposable
         result.Errors.Should().Contain("no appsettings.json could be read", Exactly.Once());
     }
 
+    [StraceFact]
+    public async Task Where_chmod_is_refused_output_replaces_a_file_unless_that_widens_its_permissions()
+    {
+        RunResult replaced = await ExportAsync("644");
+        replaced.ExitCode.Should().Be(0, "{0}", replaced);
+        File.ReadAllText(_folder.Sub("out")).Should().StartWith("{");
+
+        RunResult refused = await ExportAsync("400");
+        refused.ExitCode.Should().Be(1);
+        refused.Errors.Should().Contain("wider permissions").And.NotContain("--data");
+        Directory.GetFiles(_folder.Path, "out*").Select(File.ReadAllText).Should().Equal("old\n");
+
+        Task<RunResult> ExportAsync(string mode) => ShellAsync($"""
+            echo old >out && chmod {mode} out
+            strace --follow-forks --seccomp-bpf --output strace.log --trace=fchmod --inject=fchmod:error=EPERM \
+                {TestedProgram.ShellCommand} export ./ledger --output out
+            """);
+    }
+
     private async Task<RunResult> ShellAsync(string script)
     {
         await using ProcessRunner shell =
