@@ -24,7 +24,9 @@ need_sdk() {
 
 # One build at a time in this checkout: two terminals may start at once. A lock whose holder is gone is taken over.
 lock_build() {
-    mkdir -p "$root/artifacts"
+    if ! mkdir -p "$root/artifacts" || [ ! -w "$root/artifacts" ]; then
+        fail "$root/artifacts is not writable. If a script ran with sudo, take the checkout back with 'sudo chown -R'."
+    fi
     lock="$root/artifacts/build.lock"
     waited=0
     until (set -C && echo $$ >"$lock") 2>/dev/null; do

@@ -47,6 +47,18 @@ public sealed class PermissionTests : IDisposable
             """);
     }
 
+    [UnixFact]
+    public async Task A_build_says_that_artifacts_is_not_writable_instead_of_waiting()
+    {
+        RunResult result = await ShellAsync($"""
+            mkdir scripts && mkdir -m 555 artifacts && cp '{Repository.PathOf("scripts", "common.sh")}' scripts
+            {ServiceUser.WithoutPrivileges} sh -euc '. "$0"; lock_build' scripts/common.sh
+            """);
+
+        result.ExitCode.Should().Be(1);
+        result.Errors.Should().Contain("artifacts is not writable").And.NotContain("another build");
+    }
+
     private async Task<RunResult> ShellAsync(string script)
     {
         await using ProcessRunner shell =
