@@ -47,7 +47,7 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
         await RunAsync("verify", "bank", "alice");
         await RunAsync("export", "bank", "--output", _outside.Sub("ledger.jsonl"));
         await RunAsync("fresh");
-        await ServiceUser.ShellAsync(_data, $"ln -s {_outside.Path} linked");
+        await ServiceUser.ShellAsync(_data, $"ln -s '{_outside.Path}' linked");
         (await ProcessRunner.RunAsync(_data, "restore", _data.Sub("linked", "backup"))).Errors.Should().Contain(backup);
         Directory.Exists(_data.Sub("bank")).Should().BeFalse("a restore is refused before it writes");
         await ServiceUser.ShellAsync(_data, "ln -s monday backups/latest");
@@ -144,14 +144,14 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
         (await ServiceUser.ShellAsync(_outside, "stat -c '%n %u %s' *")).Should().Equal("empty 0 0", "secret 0 8");
 
         Task PlantAsync(string command, string name) => ServiceUser.ShellAsync(
-            _data, $"{command.Insert(command.LastIndexOf(' ') + 1, $"{_outside.Path}/")} bank/{name}");
+            _data, $"{command.Insert(command.LastIndexOf(' ') + 1, $"'{_outside.Path}'/")} bank/{name}");
     }
 
     [RootFact]
     public async Task Root_only_reads_through_a_linked_folder_unless_the_data_folder_is_its_own()
     {
         await ServiceUser.ShellAsync(
-            _outside, $"chmod 755 . && mkdir disk && chown {Owner} disk && ln -s \"$PWD/disk\" {_data.Sub("bank")}");
+            _outside, $"chmod 755 . && mkdir disk && chown {Owner} disk && ln -s \"$PWD/disk\" '{_data.Sub("bank")}'");
         await using ProcessRunner bank = await StartBankAsync();
         string invitation = await RunAsync("invite");
 
@@ -170,7 +170,7 @@ public sealed class FolderOwnerTests(ServiceUser service) : IClassFixture<Servic
         await RunAsync("verify", "bank");
 
         // systemd links the data folder of a dynamic user.
-        await ServiceUser.ShellAsync(_outside, $"ln -s {_data.Path} state");
+        await ServiceUser.ShellAsync(_outside, $"ln -s '{_data.Path}' state");
         await RunAsync("wallet", "new", "--plain", "--data", _outside.Sub("state"));
         await RunAsync("export", "bank", "--output", "ledger.jsonl", "--data", _outside.Sub("state"));
         (await ServiceUser.ShellAsync(_outside, $"find disk ! -uid {ServiceUser.Id}")).Should().BeEmpty();

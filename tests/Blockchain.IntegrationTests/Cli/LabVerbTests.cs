@@ -25,7 +25,7 @@ public sealed class LabVerbTests : IDisposable
     [PythonFact]
     public async Task A_counterexample_shows_debug_output_and_replays_before_and_after_a_fix()
     {
-        string[] lab = ["lab", "--node", $"python3 {Write("node.py", Greedy)}", "--timeout", "30s"];
+        string[] lab = ["lab", "--node", $"python3 \"{Write("node.py", Greedy)}\"", "--timeout", "30s"];
         string trace = PathOf("failure.jsonl");
 
         RunResult found = await InProcess.RunAsync(null, [.. lab, "--trace", trace, "--html", PathOf("f.html")]);

@@ -104,15 +104,15 @@ public sealed class PsqlComparisonTests : IAsyncLifetime
 
     private static Row[] Sockets() =>
     [
-        new($"host={{dir}}/server {Pairs} sslmode=verify-full", Result.BothConnect),
-        new($"host={{dir}}/p:r:i {Pairs}", Result.BothConnect),
-        new($"host={{dir}}/a:b {Pairs}", Result.BothConnect),
-        new($"host={{dir}}/a:1 {Pairs}", Result.BothConnect),
-        new($"host={{dir}}/c:d/e {Pairs}", Result.BothConnect),
-        new($"host={{dir}}/link:x {Pairs}", Result.BothConnect),
-        new("host={dir}/missing,{dir}/p:r:i port=1,{port} user=plain dbname=postgres", Result.BothConnect),
-        new($"host={{dir}}/server {Pairs}", Result.OnlyProgram, "PGREQUIREPEER", "PGREQUIREPEER=missing"),
-        new($"host={{dir}}/server {Pairs} sslmode=9", Result.OnlyProgram, "'sslmode'"),
+        new($"host='{{dir}}/server' {Pairs} sslmode=verify-full", Result.BothConnect),
+        new($"host='{{dir}}/p:r:i' {Pairs}", Result.BothConnect),
+        new($"host='{{dir}}/a:b' {Pairs}", Result.BothConnect),
+        new($"host='{{dir}}/a:1' {Pairs}", Result.BothConnect),
+        new($"host='{{dir}}/c:d/e' {Pairs}", Result.BothConnect),
+        new($"host='{{dir}}/link:x' {Pairs}", Result.BothConnect),
+        new("host='{dir}/missing,{dir}/p:r:i' port=1,{port} user=plain dbname=postgres", Result.BothConnect),
+        new($"host='{{dir}}/server' {Pairs}", Result.OnlyProgram, "PGREQUIREPEER", "PGREQUIREPEER=missing"),
+        new($"host='{{dir}}/server' {Pairs} sslmode=9", Result.OnlyProgram, "'sslmode'"),
     ];
 
     private static Row[] Passwords() =>
@@ -122,7 +122,7 @@ public sealed class PsqlComparisonTests : IAsyncLifetime
         new(Bank, Result.BothConnect, Passwords: @"*:*:*:b\ank:ex\ample:comment"),
         new("postgresql://bank@127.0.0.1:{port}", Result.BothConnect, Passwords: "*:*:x:*:x\n*:*:bank:*:example"),
         new(Bank.Replace("bank", "spaced"), Result.BothConnect, Passwords: "*:*:*:*:example \n"),
-        new("host={dir}/p:r:i port={port} user=bank", Result.BothConnect, Passwords: "{dir}/p:r:i:*:*:*:example"),
+        new("host='{dir}/p:r:i' port={port} user=bank", Result.BothConnect, Passwords: "{dir}/p:r:i:*:*:*:example"),
         new("postgresql://bank@127.0.0.1:{port}", Result.OnlyProgram, Passwords: "*:*:x:*:example\n*:*:bank:*:x")
         {
             Manual = "match any database",
@@ -142,10 +142,10 @@ public sealed class PsqlComparisonTests : IAsyncLifetime
 
     private static Row[] NpgsqlForm() =>
     [
-        new("host={dir}/server:{port}", Result.OnlyProgram, "PGSSLMODE", "PGUSER=bank PGSSLMODE=require",
+        new("host='{dir}/server:{port}'", Result.OnlyProgram, "PGSSLMODE", "PGUSER=bank PGSSLMODE=require",
             Passwords: "*:*:*:*:example"),
-        new("host={dir}/server", Result.OnlyPsql, "PGPORT, PGDATABASE", "PGUSER=plain PGDATABASE=postgres"),
-        new("host={dir}/server:{port} user=plain dbname=postgres", Result.OnlyProgram) { Manual = "`HOST:PORT`" },
+        new("host='{dir}/server'", Result.OnlyPsql, "PGPORT, PGDATABASE", "PGUSER=plain PGDATABASE=postgres"),
+        new("host='{dir}/server:{port}' user=plain dbname=postgres", Result.OnlyProgram) { Manual = "`HOST:PORT`" },
     ];
 
     private async Task CompareAsync(Row[] rows)
@@ -198,12 +198,17 @@ public sealed class PsqlComparisonTests : IAsyncLifetime
         }
 
         string port = row.Text.Contains("{port}") ? "" : $"PGPORT={_server.Port}";
-        return $"HOME={home} {port} {Fill(row.Variables, home)}".Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Select(pair => pair.Split('=', 2)).ToDictionary(pair => pair[0], pair => pair[1]);
+        return $"HOME={{home}} {port} {row.Variables}".Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(pair => pair.Split('=', 2)).ToDictionary(pair => pair[0], pair => Fill(pair[1], home));
     }
 
-    private string Fill(string text, string home) =>
-        text.Replace("{port}", $"{_server.Port}").Replace("{dir}", _folder.Path).Replace("{home}", home);
+    private string Fill(string text, string home)
+    {
+        string filled = text.Replace("{port}", $"{_server.Port}");
+        return filled.Replace("{dir}", Escape(_folder.Path)).Replace("{home}", Escape(home));
+
+        string Escape(string path) => text.Contains("://") ? Uri.EscapeDataString(path) : path;
+    }
 
     private static void Write(string path, string text, UnixFileMode mode)
     {

@@ -75,7 +75,7 @@ public sealed class ArchiveTests
         await using ProcessRunner bank =
             ProcessRunner.StartFile(copy, data, environment, "bank", "--listen", "127.0.0.1:0");
 
-        (await typo.WaitForExitAsync()).Errors.Should().Contain($"'{copy} --help'");
+        (await typo.WaitForExitAsync()).Errors.Should().Contain($"'\"{copy}\" --help'");
         (await bank.WaitForExitAsync()).Errors.Should().Contain("Keep the unpacked folder").And.Contain("e_sqlite3")
             .And.NotContain("   at ");
     }

@@ -15,7 +15,7 @@ public static class InProcess
     static InProcess()
     {
         // Nothing may reach the data folder of who runs the tests, not even by a mistake in a test.
-        Environment.SetEnvironmentVariable("BLOCKCHAIN_DATA", Path.Combine(Path.GetTempPath(), "blockchain-tests"));
+        Environment.SetEnvironmentVariable("BLOCKCHAIN_DATA", Path.Combine(Path.GetTempPath(), "blockchain tests"));
         Console.SetOut(new Switch(Console.Out, static own => own.Output));
         Console.SetError(new Switch(Console.Error, static own => own.Errors));
     }

@@ -49,7 +49,7 @@ public sealed class PseudoTerminal : IAsyncDisposable
     /// <summary>What is seen.</summary>
     public Screen Screen { get; } = new(Columns);
 
-    /// <summary>Starts `blockchain` with these arguments; none of them has blanks or quotes.</summary>
+    /// <summary>Starts `blockchain` with these arguments; none of them has a single quote.</summary>
     public static PseudoTerminal Start(TempFolder data, string terminal, params string[] arguments) =>
         StartIn(data, terminal, "exec {0}", arguments);
 
@@ -57,7 +57,7 @@ public sealed class PseudoTerminal : IAsyncDisposable
     /// <param name="line">Has the command at {0}.</param>
     public static PseudoTerminal StartIn(TempFolder data, string terminal, string line, params string[] arguments)
     {
-        string program = $"{TestedProgram.ShellCommand} {string.Join(' ', arguments)}";
+        string program = $"{TestedProgram.ShellCommand} {string.Join(' ', arguments.Select(word => $"'{word}'"))}";
         string command = $"stty cols {Columns} rows 24; {line.Replace("{0}", program, StringComparison.Ordinal)}";
         ProcessStartInfo start = new(Script!)
         {

@@ -1,11 +1,11 @@
 namespace Blockchain.IntegrationTests.Support;
 
-/// <summary>A folder that exists as long as a test needs it.</summary>
+/// <summary>A folder that exists as long as a test needs it. The space in its name exposes unquoted paths.</summary>
 public sealed class TempFolder : IDisposable
 {
     public TempFolder()
     {
-        Path = Directory.CreateTempSubdirectory("blockchain-test-").FullName;
+        Path = Directory.CreateTempSubdirectory("blockchain test-").FullName;
     }
 
     /// <summary>Where it is.</summary>

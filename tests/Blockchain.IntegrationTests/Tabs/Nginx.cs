@@ -18,7 +18,8 @@ internal static class Nginx
         await File.WriteAllTextAsync(folder.Sub("privkey.pem"), key.ExportPkcs8PrivateKeyPem());
         string server = SampleIn("operations.md")
             .Replace("listen 443", $"listen 127.0.0.1:{port}").Replace(":8080;", $":{webPort};")
-            .Replace("bank.example.org", "bank.test").Replace("/etc/ssl/bank", folder.Path);
+            .Replace("bank.example.org", "bank.test");
+        server = Regex.Replace(server, "/etc/ssl/bank/([^;]+)", file => $"\"{folder.Sub(file.Groups[1].Value)}\"");
         server.Should().ContainAll($"listen 127.0.0.1:{port}", $"127.0.0.1:{webPort}");
         return await RunAsync(folder, server);
     }
@@ -26,7 +27,7 @@ internal static class Nginx
     /// <summary>Serves static files instead, with the default caching headers.</summary>
     public static Task<ProcessRunner> ServeAsync(TempFolder folder, int port, string root) => RunAsync(folder, $$"""
         types { text/html html; text/css css; text/javascript js; application/wasm wasm; }
-        server { listen 127.0.0.1:{{port}}; root {{root}}; gzip_static on; }
+        server { listen 127.0.0.1:{{port}}; root "{{root}}"; gzip_static on; }
         """);
 
     private static async Task<ProcessRunner> RunAsync(TempFolder folder, string server)

@@ -88,7 +88,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
         await _bank.RunAsync("admin", "deposit", "alice", "50", "--key", "funds");
         await File.WriteAllLinesAsync(
             list, ["to,amount,key", .. Enumerable.Range(0, Limits.FetchBlocks + 100).Select(i => $"bob,0.01,k{i}")]);
-        await _bank.AsAliceAsync($"t bob 3; pay {list} --yes");
+        await _bank.AsAliceAsync($"t bob 3; pay '{list}' --yes");
         await _bob.Page.Context.RouteAsync(new Regex(@"/ledger\?from=\d{4}"), _ => { });
 
         await _bob.Page.GotoAsync(site);

@@ -136,12 +136,13 @@ public sealed class PostgresHostingTests : IAsyncLifetime
         await _server.ConfigureAsync($"ssl_cert_file = '{root}'", default);
         await ReloadAsync("ssl", "on");
         string named = Url.Replace("127.0.0.1", "localhost");
+        string rootInUrl = Uri.EscapeDataString(root), otherInUrl = Uri.EscapeDataString(other);
 
-        (await TakeAsync($"{named}?sslmode=verify-full&sslrootcert={root}")).Close();
-        (await TakeAsync($"{Url}?sslmode=require&sslrootcert={root}")).Close();
+        (await TakeAsync($"{named}?sslmode=verify-full&sslrootcert={rootInUrl}")).Close();
+        (await TakeAsync($"{Url}?sslmode=require&sslrootcert={rootInUrl}")).Close();
 
-        Refusal($"{Url}?sslmode=verify-full&sslrootcert={root}").Should().Match("*was rejected*host name*");
-        Refusal($"{named}?sslmode=require&sslrootcert={other}").Should().Match("*was rejected*sslrootcert*");
+        Refusal($"{Url}?sslmode=verify-full&sslrootcert={rootInUrl}").Should().Match("*was rejected*host name*");
+        Refusal($"{named}?sslmode=require&sslrootcert={otherInUrl}").Should().Match("*was rejected*sslrootcert*");
         Refusal($"{named}?sslmode=require&channel_binding=require").Should().Contain("authentication method");
     }
 

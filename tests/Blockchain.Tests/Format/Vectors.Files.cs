@@ -25,7 +25,7 @@ internal sealed partial class Vectors
 
     private byte[] Intents()
     {
-        DirectoryInfo folder = Directory.CreateTempSubdirectory("blockchain-format-");
+        DirectoryInfo folder = Directory.CreateTempSubdirectory("blockchain format-");
         try
         {
             string path = Path.Combine(folder.FullName, "intents.log");

@@ -16,7 +16,7 @@ internal sealed class FileTargets : IDisposable
 {
     private const int ChecksumBytes = 4;
     private const int IntentPrefixBytes = 2;
-    private readonly string _folder = Directory.CreateTempSubdirectory("blockchain-fuzz-").FullName;
+    private readonly string _folder = Directory.CreateTempSubdirectory("blockchain fuzz-").FullName;
 
     public IReadOnlyList<FuzzTarget> All =>
     [

@@ -30,12 +30,12 @@ public sealed class ExamTests
     [InlineData("numbered.py", "reorder")]
     [InlineData("numbered.py", "loss")]
     public void A_right_program_passes(string file, string level) =>
-        Passes($"python3 {Node(file)}", level);
+        Passes($"python3 \"{Node(file)}\"", level);
 
     [ProgramFact("node", isLong: true)]
     [Trait("Stage", "lab")]
     public void The_rules_of_Ricart_and_Agrawala_pass() =>
-        Passes($"node {Node("agrawala.js")}", "exclusion");
+        Passes($"node \"{Node("agrawala.js")}\"", "exclusion");
 
     [ProgramTheory("node")]
     [Trait("Stage", "lab-javascript")]
@@ -45,7 +45,7 @@ public sealed class ExamTests
     [InlineData("reorder")]
     [InlineData("loss")]
     public void One_program_in_JavaScript_passes_every_level(string level) =>
-        Passes($"node {Node("lamport.js")}", level);
+        Passes($"node \"{Node("lamport.js")}\"", level);
 
     [ProgramTheory("go", isLong: true)]
     [Trait("Stage", "lab-go")]
@@ -62,7 +62,7 @@ public sealed class ExamTests
         build.WaitForExit();
         build.ExitCode.Should().Be(0);
 
-        Passes(program, level);
+        Passes($"\"{program}\"", level);
     }
 
     [Fact]

@@ -54,7 +54,7 @@ public sealed class FairVerdictTests
     [InlineData("safety,liveness", null)]
     [InlineData("order", Rule.Order)]
     public void A_coordinator_without_clocks_is_safe_and_live_but_not_ordered(string checks, Rule? broken) =>
-        Grade($"python3 {ExamTests.Node("coordinator.py")}", LevelOf("exclusion", checks), new() { LastSeed = 1 })
+        Grade($"python3 \"{ExamTests.Node("coordinator.py")}\"", LevelOf("exclusion", checks), new() { LastSeed = 1 })
             .Broken.Should().Be(broken);
 
     [ProgramFact("python3", isLong: true)]
@@ -86,7 +86,7 @@ public sealed class FairVerdictTests
         using TemporaryFolder folder = new();
         string source = File.ReadAllText(PathOf("resend_every_third_tick"));
         File.WriteAllText(folder.File("node.py"), source.Replace("% 3", $"% {interval}"));
-        using Nodes nodes = new(() => ExamTests.Start($"python3 {folder.File("node.py")}"));
+        using Nodes nodes = new(() => ExamTests.Start($"python3 \"{folder.File("node.py")}\""));
         Trial trial = new(nodes, LevelOf("loss"), [1, 0]);
         trial.Apply(new Choice(EventKind.Want, 1));
         trial.Apply(new Choice(EventKind.Lose, 2, From: 1));

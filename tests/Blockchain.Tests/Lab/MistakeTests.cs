@@ -144,7 +144,7 @@ public sealed class MistakeTests
     private static string Judge(TemporaryFolder folder, string level, ulong first, ulong last)
     {
         string file = folder.File(level is "reorder" or "loss" ? "numbered.py" : "lamport.py");
-        INode Start() => ExamTests.Start($"python3 {file}");
+        INode Start() => ExamTests.Start($"python3 \"{file}\"");
         Verdict verdict = ExamTests.Judge(Start, level, last, first);
         if (verdict.Broken is not { } rule)
         {

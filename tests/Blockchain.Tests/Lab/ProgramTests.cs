@@ -114,7 +114,7 @@ public sealed class ProgramTests
         string file = folder.File("node.py");
         File.WriteAllText(file, $"import sys\nfor line in sys.stdin:\n    {body}\n    sys.stdout.flush()\n");
         return ExamTests.Judge(
-            () => new NodeProcess($"python3 {file}", patience, CancellationToken.None), "exclusion", last: 1);
+            () => new NodeProcess($"python3 \"{file}\"", patience, CancellationToken.None), "exclusion", last: 1);
     }
 
     private static void Begins(string language)
@@ -124,14 +124,14 @@ public sealed class ProgramTests
         starter.Write(folder.Path);
         if (starter.Build.Length > 0)
         {
-            using Process build = Process.Start("sh", ["-c", $"cd {folder.Path} && {starter.Build}"]);
+            using Process build = Process.Start("sh", ["-c", $"cd '{folder.Path}' && {starter.Build}"]);
             build.WaitForExit();
             build.ExitCode.Should().Be(0);
         }
 
         Verdict verdict = ExamTests.Judge(
             () => new NodeProcess(
-                $"sh -c \"cd {folder.Path} && exec {starter.Run}\"", Patience, CancellationToken.None),
+                $"sh -c \"cd '{folder.Path}' && exec {starter.Run}\"", Patience, CancellationToken.None),
             "exclusion",
             last: 1);
 

@@ -4,7 +4,7 @@ namespace Blockchain.Tests.Terminal;
 
 public sealed class LineHistoryTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("blockchain-test-").FullName;
+    private readonly string _folder = Directory.CreateTempSubdirectory("blockchain test-").FullName;
 
     private string Path => System.IO.Path.Combine(_folder, "deep", "history");
 

@@ -10,22 +10,24 @@ public sealed class ListTests : IDisposable
 {
     private readonly TestNetwork _network = new();
     private readonly FakeSession _session;
-    private readonly string _file = Path.GetTempFileName();
+    private readonly TemporaryFolder _folder = new();
+    private readonly string _file;
 
     public ListTests()
     {
         _session = new FakeSession(_network, 1);
+        _file = _folder.File("list.csv");
     }
 
-    public void Dispose() => File.Delete(_file);
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task A_list_is_paid_in_one_critical_section_and_a_second_time_it_pays_nothing()
     {
         Write("to,amount,key,memo\nclient-2,1.50,a1,\"rent, May\"\n3,2,a2,\n");
 
-        (int exit, string first) = await RunAsync($"pay {_file}");
-        (_, string again) = await RunAsync($"pay {_file}; b");
+        (int exit, string first) = await RunAsync($"pay '{_file}'");
+        (_, string again) = await RunAsync($"pay '{_file}'; b");
 
         exit.Should().Be(0);
         first.Should().Be(
@@ -46,7 +48,7 @@ public sealed class ListTests : IDisposable
     {
         Write("Key;To;Amount\r\na1;2;1.50\r\n;;\r\n");
 
-        (int exit, string output) = await RunAsync($"pay {_file} --dry-run; b", json: true);
+        (int exit, string output) = await RunAsync($"pay '{_file}' --dry-run; b", json: true);
 
         exit.Should().Be(0);
         output.Should().Be(
@@ -66,7 +68,7 @@ public sealed class ListTests : IDisposable
     {
         Write($"to,amount,key\n{lines}\n");
 
-        (int exit, string output) = await RunAsync($"pay {_file}; b", keepGoing: true);
+        (int exit, string output) = await RunAsync($"pay '{_file}'; b", keepGoing: true);
 
         exit.Should().Be(1);
         output.TrimEnd().Split('\n').Should().HaveCount(faults.Split('|').Length + 1);
@@ -81,9 +83,9 @@ public sealed class ListTests : IDisposable
     public async Task A_file_that_is_no_list_is_refused_with_the_reason(string head, string fault)
     {
         Write(head);
-        (await RunAsync($"pay {_file}")).Output.Should().Match(fault);
+        (await RunAsync($"pay '{_file}'")).Output.Should().Match(fault);
         File.WriteAllBytes(_file, Encoding.Latin1.GetBytes("to,amount,key,memo\n2,1,a,M\u0081ller"));
-        (await RunAsync($"pay {_file}")).Output.Should().Contain("it is not UTF-8");
+        (await RunAsync($"pay '{_file}'")).Output.Should().Contain("it is not UTF-8");
         (await RunAsync("pay nowhere.csv")).Output.Should().StartWith("nowhere.csv cannot be paid: ");
         (await RunAsync("pay .")).Output.Should().StartWith(". cannot be paid: it is a folder.");
     }
@@ -93,7 +95,7 @@ public sealed class ListTests : IDisposable
     {
         await RunAsync("t 2 1 --key a1");
         Write("to,amount,key\n3,1,a1\n");
-        (await RunAsync($"pay {_file}")).Output.Should().StartWith(
+        (await RunAsync($"pay '{_file}'")).Output.Should().StartWith(
             "line 2: the idempotency key a1 belongs to another transfer (block 10: client-1 pays client-2 1.00).");
     }
 

@@ -16,7 +16,7 @@ public sealed class ExportTests(Chromium browser) : IDisposable
 {
     private const string Markup = "</script><img src=x><!-- $& {{content}} é";
     private static readonly Token Request = new(1, 1);
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("blockchain test-");
 
     public void Dispose() => _folder.Delete(recursive: true);
 

@@ -93,7 +93,7 @@ public sealed class ProjectorTests(Chromium browser)
     public async Task Every_lesson_fits_the_screen_with_a_large_label_on_every_arrow(
         int width, int height, bool isExported)
     {
-        DirectoryInfo folder = Directory.CreateTempSubdirectory();
+        DirectoryInfo folder = Directory.CreateTempSubdirectory("blockchain test-");
         try
         {
             await using Site site = await Site.StartAsync(new UiOptions());

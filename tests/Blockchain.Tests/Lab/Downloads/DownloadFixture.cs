@@ -11,7 +11,7 @@ public abstract class DownloadFixture : IDisposable
     protected const string Java = "public class Node { public static void main(String[] a) { Json.write(1); } }";
     protected const string JsonClass = "final class Json { }";
 
-    protected string Root { get; } = Directory.CreateTempSubdirectory("blockchain-test-").FullName;
+    protected string Root { get; } = Directory.CreateTempSubdirectory("blockchain test-").FullName;
 
     public void Dispose()
     {

@@ -93,7 +93,7 @@ public sealed class OpenFormatTests
     [PythonFact]
     public void The_verifier_in_Python_finds_a_vector_that_was_changed()
     {
-        string folder = Directory.CreateTempSubdirectory().FullName;
+        string folder = Directory.CreateTempSubdirectory("blockchain test-").FullName;
         string changed = System.IO.Path.Combine(folder, "changed.md");
         string text = File.ReadAllText(Path);
         Dictionary<string, Dictionary<string, string>> document = VectorDocument.Load(Path).Read();

@@ -256,7 +256,7 @@ public sealed class OriginalFaultTests
     [Fact]
     public async Task Nothing_at_a_node_can_be_written_from_outside_but_a_transaction_or_a_block()
     {
-        string folder = Directory.CreateTempSubdirectory().FullName;
+        string folder = Directory.CreateTempSubdirectory("blockchain test-").FullName;
         try
         {
             await using HostedNode node = await HostedNode.StartAsync(1, folder);
