@@ -91,24 +91,18 @@ checksums() {
 # Builds the browser client's static site in $browser if its sources have changed, and points the program to it.
 need_browser() {
     export BLOCKCHAIN_BROWSER_FILES="$browser"
-    notices=src/Blockchain.Cli/THIRD-PARTY-NOTICES.txt
     browser_sources=$(checksums src/Blockchain.Browser src/Blockchain.Portable src/Blockchain.Shared \
         src/Blockchain.Core src/Blockchain.Payments src/Blockchain.Web/wwwroot src/Directory.Build.props \
-        scripts/common.sh scripts/Bundler.cs src/Blockchain.Cli/Notices.targets "$notices")
+        scripts/common.sh scripts/Bundler.cs src/Blockchain.Cli/Notices.targets src/Blockchain.Cli/THIRD-PARTY-NOTICES.txt)
     ! is_browser_built || return 0
     need_sdk
     lock_build
     if ! is_browser_built; then
         tell "building the browser client, which takes a minute or two"
-        rm -rf "$browser.next" "$browser.built"
-        publish "$root/src/Blockchain.Browser" "$browser.next" -p:RunAnalyzers=false
-        # The site can be hosted without the program, so it has its own notices.
-        mv "$browser.next/licenses" "$browser.next/wwwroot"
-        cp "$root/$notices" "$browser.next/wwwroot"
-        cp "$root/LICENSE" "$browser.next/wwwroot/LICENSE.txt"
-        rm -rf "$browser"
-        mv "$browser.next/wwwroot" "$browser"
-        rm -rf "$browser.next"
+        compile "$root/artifacts/publish.log" publish "$root/src/Blockchain.Browser" -p:RunAnalyzers=false || {
+            cat "$log" >&2
+            fail "building the browser client failed. See the output above."
+        }
         printf '%s\n' "$browser_sources" >"$browser.built"
     fi
     unlock_build

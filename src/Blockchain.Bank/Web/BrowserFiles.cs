@@ -53,13 +53,24 @@ internal sealed partial class BrowserFiles
 
     public static string DefaultFolder => Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } chosen
         ? chosen
-        : Path.Combine(AppContext.BaseDirectory, "browser");
+        : FolderFor(AppContext.BaseDirectory);
+
+    /// <summary>The site beside a program, or the checkout's for a program that <c>dotnet run</c> built.</summary>
+    public static string FolderFor(string programFolder)
+    {
+        string beside = Path.Combine(programFolder, "browser");
+        DirectoryInfo? project = new DirectoryInfo(programFolder).Parent?.Parent?.Parent;
+        return project is { Name: "Blockchain.Cli", Parent.Parent: { } checkout } && !Directory.Exists(beside)
+            ? Path.Combine(checkout.FullName, "artifacts", "browser")
+            : beside;
+    }
 
     /// <returns>Null if the folder holds a site.</returns>
     public static string? FaultOf(string folder) => File.Exists(Path.Combine(folder, Index))
         ? null
-        : $"the browser client is missing: there is no {Index} in {folder}. Keep a release's 'browser' folder beside "
-            + $"the program, or set {Variable} to that folder.";
+        : $"the browser client is missing: there is no {Index} in {folder}. In a checkout, build it with "
+            + "'dotnet publish src/Blockchain.Browser'. Keep a release's 'browser' folder beside the program, "
+            + $"or set {Variable} to that folder.";
 
     /// <summary>Middleware for requests that match no route.</summary>
     public Task ServeAsync(HttpContext context, RequestDelegate next)

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
+using Blockchain.Bank.Web;
 using Blockchain.Cli;
 using Blockchain.Cli.Verbs;
 using Blockchain.Host.Http;
@@ -127,8 +128,20 @@ public sealed class WebSiteTests : IAsyncLifetime
         Directory.Delete(_bank.Options.Files, recursive: true);
 
         (await Assert.ThrowsAsync<OptionsValidationException>(_bank.StartAsync)).Failures
-            .Should().ContainSingle().Which.Should().StartWith("the browser client is missing");
+            .Should().ContainSingle().Which.Should().StartWith("the browser client is missing")
+            .And.Contain("'dotnet publish src/Blockchain.Browser'");
         Directory.Exists(_bank.Site.Folder.Path).Should().BeFalse();
+    }
+
+    [Theory]
+    [InlineData("src/Blockchain.Cli/bin/Debug/net10.0/", "artifacts/browser")]
+    [InlineData("artifacts/native/", "artifacts/native/browser")]
+    public void Only_a_program_in_its_project_folder_uses_the_site_of_the_checkout(string program, string site)
+    {
+        using TemporaryFolder checkout = new();
+
+        BrowserFiles.FolderFor(Path.GetFullPath(program, checkout.Path)).Should()
+            .Be(Path.GetFullPath(site, checkout.Path));
     }
 
     [Fact]
