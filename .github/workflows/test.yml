@@ -10,12 +10,15 @@ on:
 permissions:
   contents: read
 
+env:
+  BLOCKCHAIN_STRICT_AUDIT: 1
+
 jobs:
   test:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, windows-latest, macos-latest]
+        os: [ubuntu-latest, macos-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -24,8 +27,19 @@ jobs:
         with:
           global-json-file: global.json
       - run: scripts/test
-        shell: bash
         env:
-          # With CI=true, an unexpected skip fails the run. Windows and macOS skip the tests that need Linux.
+          # With CI=true, an unexpected skip fails the run. macOS skips the tests that need Linux.
           CI: ${{ runner.os == 'Linux' }}
-          BLOCKCHAIN_STRICT_AUDIT: 1
+
+  # The README's commands for Windows.
+  windows:
+    runs-on: windows-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - run: dotnet run --project src/Blockchain.Cli -- demo
+      - run: dotnet test
+      - run: dotnet publish src/Blockchain.Browser
