@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;
 using Fault = Blockchain.IntegrationTests.Tabs.FaultyNetwork.Fault;
@@ -88,6 +89,19 @@ public sealed class TabDownloadTests(Chromium browser) : IAsyncLifetime
         (await _phone.Page.EvaluateAsync<string>("performance.getEntriesByType('navigation')[0].type"))
             .Should().Be("navigate");
         _phone.ExpectNoErrors();
+    }
+
+    [TabFact]
+    public async Task A_manifest_in_the_form_of_the_first_SDK_loads()
+    {
+        string loader = await File.ReadAllTextAsync(Path.Combine(Site, "_framework", "dotnet.js"));
+        _network.Replacement = Encoding.UTF8.GetBytes(loader.Replace("\"hash\":", "\"integrity\":"));
+        _network.Plan("/_framework/dotnet.js", Fault.Replaced);
+
+        await OpenAsync();
+
+        await _phone.SeeAsync(Welcome);
+        _network.PlannedFaults.Should().Be(0);
     }
 
     [TabFact]
