@@ -99,12 +99,23 @@ public sealed class WebListenerTests
         run.Errors.Should().Contain(error);
     }
 
-    private static async Task<ProcessRunner> StartAsync(TempFolder data)
+    [Fact]
+    public async Task The_hints_of_a_starting_bank_name_the_program_as_it_was_started()
+    {
+        using TempFolder data = new();
+
+        await using ProcessRunner bank = await StartAsync(data, command: "./ledger");
+
+        bank.Output.Text.Should().ContainAll("'./ledger invite'", "'./ledger invite --web'");
+    }
+
+    private static async Task<ProcessRunner> StartAsync(TempFolder data, string command = "blockchain")
     {
         string site = Directory.CreateDirectory(data.Sub("site")).FullName;
         await File.WriteAllTextAsync(Path.Combine(site, "index.html"), "page");
         ProcessRunner bank = ProcessRunner.Start(
-            data, new Dictionary<string, string> { ["BLOCKCHAIN_BROWSER_FILES"] = site },
+            data,
+            new Dictionary<string, string> { ["BLOCKCHAIN_BROWSER_FILES"] = site, ["BLOCKCHAIN_COMMAND"] = command },
             "bank", "--listen", "127.0.0.1:0", "--tls", "--web", "127.0.0.1:0");
         await bank.WaitForOutputAsync("invite --web");
         return bank;
