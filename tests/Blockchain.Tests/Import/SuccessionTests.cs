@@ -76,7 +76,8 @@ public sealed class SuccessionTests
         await using ClientHost running = await Club.JoinAsync("maria", old.Data);
 
         await claim.Awaiting(each => each.InspectAsync(default)).Should().ThrowAsync<StoreFaultException>();
-        claim.Invoking(each => each.RetireEarlier()).Should().Throw<StoreFaultException>().WithMessage("*open*");
+        claim.Invoking(each => each.RetireEarlier())
+            .Should().Throw<StoreFaultException>().WithMessage("maria is still running*");
         await Club.ClaimAsync(invitation, next.Data);
         await claim.Awaiting(each => each.InspectAsync(default))
             .Should().ThrowAsync<CliException>().WithMessage("*already been claimed*");

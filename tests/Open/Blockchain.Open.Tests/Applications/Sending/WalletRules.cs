@@ -119,12 +119,13 @@ internal sealed partial class WalletRules(WalletWorld world)
         foreach (CastBallot ballot in session.Cast)
         {
             TransactionId id = ballot.Transaction.Id;
-            string truth = confirmed.OfType<Transaction.Ballot>().SingleOrDefault(each => each.Voter == ballot.Voter)
-                switch
-                {
-                    null => mempool.Any(each => each.Id == id) ? "unconfirmed" : "missing",
-                    var counted => counted.Id == id ? "confirmation" : "does not count",
-                };
+            Transaction? counted =
+                confirmed.OfType<Transaction.Ballot>().SingleOrDefault(each => each.Voter == ballot.Voter);
+            string truth = counted switch
+            {
+                null => mempool.Any(each => each.Id == id) ? "unconfirmed" : "missing",
+                _ => counted.Id == id ? "confirmation" : "does not count",
+            };
             Claims.Add(truth);
             Require(VoteText.DescribeFinal(ballot).Contains(truth), $"not {truth}: {VoteText.DescribeFinal(ballot)}");
         }
