@@ -211,6 +211,15 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
             return;
         }
 
+        if (isDuplicate && sent.Transaction is Transaction.Payment)
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                $"{refusal!.Message.TrimEnd('.')}. Transaction {sent.Id} pays once. Either the request arrived twice, "
+                    + "or a copy of this wallet has made the same payment. Repeating the command pays a second time.",
+                refusal);
+        }
+
         if (lost is null && isFirst)
         {
             context.Try(() => _store.Remove(sent.Id));

@@ -113,6 +113,17 @@ public sealed class SendTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_unkeyed_request_that_arrives_twice_is_named_and_listed()
+    {
+        CommandRun sent = await _world.SendAsync(new Connection(A) { Duplicates = true }, 7);
+
+        string id = $"{(await A.MempoolAsync()).Single().Id}";
+        sent.Code.Should().Be(1);
+        sent.Error.Should().Contain($"{id} pays once");
+        (await _world.HistoryAsync(A)).Warnings.Should().Match($"*{id}*is pending*");
+    }
+
+    [Fact]
     public async Task An_error_of_a_proxy_does_not_free_a_key()
     {
         Connection proxied = new(A)

@@ -123,7 +123,7 @@ internal sealed class WalletSimulation(WalletWorld world, Random random, bool fo
     private async Task<CommandRun> DisturbAsync(Purpose? purpose, Func<Connection, Task<CommandRun>> command)
     {
         using CancellationTokenSource kill = new();
-        Connection connection = Unreliable(AnyNode(), purpose?.Key is not null);
+        Connection connection = Unreliable(AnyNode());
         (int hops, string data) = (random.Next(16), world.Data);
         if (random.Next(5) == 0)
         {
@@ -148,13 +148,13 @@ internal sealed class WalletSimulation(WalletWorld world, Random random, bool fo
         }
     }
 
-    private Connection Unreliable(IsolatedNode node, bool isKeyed = false) => random.Next(7) switch
+    private Connection Unreliable(IsolatedNode node) => random.Next(7) switch
     {
         0 => Connection.Losing(node, replies: true, count: random.Next(1, 12)),
         1 => Connection.Losing(node, replies: false, count: random.Next(1, 12)),
         2 => new(node) { OnHop = _ => random.Next(6) == 0 ? throw new HttpRequestException() : Task.CompletedTask },
         3 => new(node) { OnHop = hop => hop is (_, true, true) ? node.MineAsync() : Task.CompletedTask },
-        4 => new(node) { Duplicates = isKeyed },
+        4 => new(node) { Duplicates = true },
         _ => new(node),
     };
 
