@@ -29,7 +29,7 @@ internal sealed class SentStore(string data, BlockHash network)
 
     private string Database => Path.Combine(_folder, "sent.db");
 
-    /// <summary>Waits until no other command is sending for a wallet or election. Creates a missing store.</summary>
+    /// <summary>Waits until no other command is sending for a wallet or election. Creates a new store.</summary>
     public async Task<IDisposable> LockAsync(string name, OutboxContext context, CancellationToken cancellation)
     {
         if (!File.Exists(Database))
@@ -163,6 +163,12 @@ internal sealed class SentStore(string data, BlockHash network)
         if (File.Exists(Database))
         {
             return;
+        }
+
+        // Lock folders are made only once the store exists. A new store would let every used key pay again.
+        if (Directory.EnumerateDirectories(_folder).Any())
+        {
+            throw new FormatException("it was deleted or moved");
         }
 
         string temporary = $"{Database}.new";

@@ -253,6 +253,7 @@ public sealed class SendTests : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData("deleted")]
     [InlineData("emptied")]
     [InlineData("overwritten")]
     [InlineData("key changed")]
@@ -263,6 +264,11 @@ public sealed class SendTests : IAsyncLifetime
         byte[] bytes = File.ReadAllBytes(_world.Store);
         bytes[bytes.AsSpan().LastIndexOf("rent"u8)] = (byte)'t';
         File.WriteAllBytes(_world.Store, damage switch { "emptied" => [], "key changed" => bytes, _ => bytes[9..] });
+        if (damage == "deleted")
+        {
+            File.Delete(_world.Store);
+        }
+
         if (damage == "unwritable")
         {
             Directory.Delete(Path.Combine(_world.Data, "sent"), recursive: true);
@@ -274,6 +280,18 @@ public sealed class SendTests : IAsyncLifetime
         (await _world.SendAsync(A, 8)).Code.Should().Be(0);
         (await _world.BalanceAsync(true, A)).Code.Should().Be(0);
         (await A.MempoolAsync()).Should().HaveCount(2);
+    }
+
+    [Fact]
+    public async Task New_keys_work_once_the_folder_of_a_lost_store_is_moved_aside()
+    {
+        await _world.SendAsync(A, 7, "rent");
+        string folder = Path.GetDirectoryName(_world.Store)!;
+        File.Delete(_world.Store);
+
+        Directory.Move(folder, $"{folder}.old");
+
+        (await _world.SendAsync(A, 8, "food")).Code.Should().Be(0);
     }
 
     [Fact]
