@@ -1,3 +1,4 @@
+using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 using static Blockchain.Bank.Admin.AdminParameter;
@@ -61,7 +62,7 @@ internal static class AdminCommands
         List<string> lines = [$"the access of {result.Name} {(result.Changed ? "is" : "was already")} revoked"];
         if (result.InvitationReplaced)
         {
-            lines.Add("the general invitation is replaced too. 'blockchain invite' prints the new one.");
+            lines.Add($"the general invitation is replaced too. '{Invocation.Command()} invite' prints the new one.");
         }
 
         return new(result, [.. lines, .. result.Warnings.Select(warning => $"warning: {warning}")]);
@@ -88,12 +89,13 @@ internal static class AdminCommands
         // A bank before 0.6.0 has no such command.
         if (status is { State: BankStates.Alarm, MissingFrom: not null })
         {
-            yield return "next       'blockchain admin resolve' shows both histories, and can end the ALARM.";
+            yield return Invocation.Here(
+                "next       'blockchain admin resolve' shows both histories, and can end the ALARM.");
         }
 
         if (status.MissingFrom is [_, ..] holders)
         {
-            yield return $"next       {BankStatus.DescribeMissing(holders)}";
+            yield return $"next       {Invocation.Here(BankStatus.DescribeMissing(holders))}";
         }
 
         if (status.SuspendedUnknown is [_, ..] names)

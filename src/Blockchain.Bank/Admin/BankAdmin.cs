@@ -3,6 +3,7 @@ using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Bank.Admin;
@@ -176,7 +177,7 @@ internal sealed class BankAdmin(
     /// <summary>The warning for a suspended name that the ledger lacks.</summary>
     public static string DescribeUnknown(string name) =>
         $"the ledger has no account named {name}. The suspension applies if one is recovered. If the name is a typo, "
-            + $"run 'blockchain admin resume {name}' and suspend the right one.";
+            + $"run '{Invocation.Command()} admin resume {name}' and suspend the right one.";
 
     private static string[] DescribeApprovals(LedgerState ledger, Account guardian, bool isSuspended) =>
     [

@@ -1,5 +1,6 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Host;
 using Blockchain.Host.Csv;
 
 namespace Blockchain.Bank.Admin;
@@ -84,9 +85,9 @@ internal sealed class ImportPlan
         return change switch
         {
             0 => " To change its terms, run 'admin limit', or 'allow', 'guardians' or 'display-name' as that account.",
-            > 0 => $"{Condition} run: blockchain admin deposit {account.Name} {rest}",
+            > 0 => $"{Condition} run: {Invocation.Command()} admin deposit {account.Name} {rest}",
             _ when account.IsManaged =>
-                $"{Condition} run: blockchain client --manage INVITATION -c \"withdraw {rest}\"",
+                $"{Condition} run: {Invocation.Command()} client --manage INVITATION -c \"withdraw {rest}\"",
             _ => $"{Condition} have {account.Name} run: withdraw {rest}",
         };
     }

@@ -28,7 +28,8 @@ internal static class LossCommands
 
         if (lost.Length > MaxShown)
         {
-            yield return $"lost       {lost.Length - MaxShown} more, which 'blockchain admin status --json' lists";
+            yield return Invocation.Here(
+                $"lost       {lost.Length - MaxShown} more, which 'blockchain admin status --json' lists");
         }
 
         // During a restore, clients may still supply the blocks.
@@ -38,7 +39,7 @@ internal static class LossCommands
         }
 
         yield return "next       repeat each one that you still want, and only once, with its key if it had one.";
-        yield return "next       'blockchain admin clear-losses' then clears this list.";
+        yield return Invocation.Here("next       'blockchain admin clear-losses' then clears this list.");
         if (lost.Any(entry => entry.Block is not null))
         {
             yield return "warning    a client that holds a lost block will raise an ALARM.";

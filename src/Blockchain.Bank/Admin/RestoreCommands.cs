@@ -96,7 +96,8 @@ internal static class RestoreCommands
             [
                 cause,
                 "The bank has no report of that history, so it cannot show what would be lost. Clients before 0.6.0",
-                "send none. Upgrade that client and start it again, or compare the two with 'blockchain diff'.",
+                "send none. Upgrade that client and start it again, or compare the two with "
+                    + $"'{Invocation.Command()} diff'.",
                 "Without a report, each client with another checkpoint of this fork can stop the bank again.",
             ];
         }
@@ -115,7 +116,8 @@ internal static class RestoreCommands
 
         if (sides.Omitted > 0)
         {
-            lines.Add($"{sides.Omitted} more entries are not shown. 'blockchain diff' lists them all.");
+            lines.Add(
+                Invocation.Here($"{sides.Omitted} more entries are not shown. 'blockchain diff' lists them all."));
         }
 
         return lines;
@@ -128,7 +130,7 @@ internal static class RestoreCommands
     {
         yield return $"fork {result.Fork} is resolved: the bank keeps its history";
         yield return "First repeat any lost import, with the same list: its members cannot rejoin until you do. "
-            + "With TLS, they also need the output of 'blockchain invite', for --bank.";
+            + $"With TLS, they also need the output of '{Invocation.Command()} invite', for --bank.";
         yield return $"Tell {result.Holder}, and every other member with that history, to run "
             + "'blockchain client rejoin --name NAME' once the bank is serving.";
         yield return "Other clients that have stopped only need to be started again.";

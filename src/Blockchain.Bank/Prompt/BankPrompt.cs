@@ -70,7 +70,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
     /// <summary>What an operator should see as it happens; null for what happens all the time.</summary>
     public static string? Describe(BankEvent happened, Wording names) => happened switch
     {
-        BankEvent.Alarm => $"{names.Of(happened)} {Remedy}",
+        BankEvent.Alarm => $"{names.Of(happened)} {Invocation.Here(Remedy)}",
         BankEvent.ViewMade made => ViewNotice.Of(made.View, made.Cause),
         _ when Tells(happened) => names.Of(happened),
         _ => null,

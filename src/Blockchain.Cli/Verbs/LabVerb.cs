@@ -130,9 +130,13 @@ internal static class LabVerb
 
     private static string NextSteps(string? trace, string? html)
     {
-        string view = html is not null ? $"open {html}"
-            : trace is not null ? Invocation.Here($"blockchain ui --open {trace}")
-            : "add --html failure.html";
+        trace = trace is null ? null : ShellText.Quote(trace, OperatingSystem.IsWindows());
+        string view = (html, trace) switch
+        {
+            (not null, _) => $"open {html}",
+            (_, not null) => $"{Invocation.Command()} ui --open {trace}",
+            _ => "add --html failure.html",
+        };
         string rerun = trace is null ? "save it with --trace failure.jsonl" : $"add --replay {trace}";
         return $"To view this schedule in a browser: {view}\nTo rerun it after a fix: {rerun}\n";
     }

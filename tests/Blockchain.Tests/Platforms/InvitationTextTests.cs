@@ -1,4 +1,8 @@
+using Blockchain.Bank.Admin;
 using Blockchain.Cli.Verbs;
+using Blockchain.Client.Prompt;
+using Blockchain.Core.Messages;
+using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Tests.Import;
 using Blockchain.Tests.Operations;
@@ -24,5 +28,15 @@ public sealed class InvitationTextTests : IDisposable
 
         File.ReadAllText(site.InvitationFile("maria")).Should().StartWith("blockchain client --claim ");
         InviteVerb.Explain(site.Invitation!).Should().StartWith("blockchain client --bank ");
+    }
+
+    [Fact]
+    public void Advice_for_this_machine_names_the_running_program()
+    {
+        Environment.SetEnvironmentVariable(Invocation.Variable, "bin/ledger");
+
+        BankAdmin.DescribeUnknown("maria").Should().Contain("'bin/ledger admin resume maria'");
+        StopReason.Of(new ClientEvent.JoinRefused(JoinRefusal.Forked))!.Lines
+            .Should().ContainMatch("*'bin/ledger client rejoin'*");
     }
 }

@@ -13,10 +13,10 @@ public static class StopReason
     /// <summary>The reply for an event that stops a client; null for every other.</summary>
     public static Reply? Of(ClientEvent happened) => happened switch
     {
-        ClientEvent.Alarm => Reply.Error(ExitCode.Integrity, "alarm", Wording.Numbers.Of(happened)),
+        ClientEvent.Alarm => Reply.Error(ExitCode.Integrity, "alarm", Describe(happened)),
         ClientEvent.JoinRefused refused => Reply.Error(
             refused.Reason == JoinRefusal.Forked ? ExitCode.Integrity : ExitCode.Failed, "join-refused",
-            Wording.Numbers.Of(happened)),
+            Describe(happened)),
         _ => null,
     };
 
@@ -40,4 +40,6 @@ public static class StopReason
                 ],
             }
             : Of(happened);
+
+    private static string Describe(ClientEvent happened) => Invocation.Here(Wording.Numbers.Of(happened));
 }

@@ -31,7 +31,7 @@ internal sealed class WalletList(KeyFolder folder, TextWriter output, TextWriter
 
         if (wallets.Count == 0 && exit == ExitCode.Done && !asJson)
         {
-            errors.WriteLine("there is no wallet yet: 'blockchain wallet new' creates one.");
+            errors.WriteLine(Invocation.Here("there is no wallet yet: 'blockchain wallet new' creates one."));
             return exit;
         }
 
