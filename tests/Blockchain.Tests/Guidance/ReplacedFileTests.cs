@@ -52,6 +52,25 @@ public sealed class ReplacedFileTests : IDisposable
     }
 
     [FileSwapTheory]
+    [InlineData("INSERT INTO meta VALUES ('note', 1)")]
+    [InlineData("UPDATE accounts SET balance = balance + 1")]
+    public void A_deleted_log_is_not_merged_into_a_backup_that_overwrote_its_database(string logged)
+    {
+        using SqliteLedgerStore store = SqliteLedgerStore.Open(Bank);
+        Append(store, 4);
+        store.Query("PRAGMA wal_checkpoint(TRUNCATE)");
+        byte[] backup = File.ReadAllBytes(Bank.Database);
+        Append(store, 1);
+        store.Query("PRAGMA wal_checkpoint(TRUNCATE)");
+        store.Query(logged);
+
+        File.WriteAllBytes(Bank.Database, backup);
+        File.Delete(Bank.Log);
+
+        CloseWithoutChanges(store);
+    }
+
+    [FileSwapTheory]
     [InlineData("ledger.db")]
     [InlineData("ledger.db-wal")]
     public void A_stop_after_a_replacement_keeps_what_was_confirmed(string name)

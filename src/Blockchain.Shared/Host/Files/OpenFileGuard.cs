@@ -9,7 +9,7 @@ namespace Blockchain.Host.Files;
 internal sealed class OpenFileGuard(string advice)
 {
     private readonly Dictionary<string, FileIdentity?> _files = [];
-    private (string Path, Func<string, object?> Query)? _log;
+    private (string Path, Func<string, object?> Query, Func<bool>? IsComplete)? _log;
 
     /// <summary>Remembers a file that has just been opened or reopened.</summary>
     public void Watch(string path)
@@ -24,9 +24,10 @@ internal sealed class OpenFileGuard(string advice)
     /// <summary>The same for a database's write-ahead log, which SQLite puts beside the target of a link.</summary>
     /// <param name="query">Runs SQL, for a checkpoint if the log alone has vanished. Its confirmed commits then exist
     /// only in this process's descriptor, and the next start reads the database without any log.</param>
-    public void WatchLogOf(string database, Func<string, object?> query)
+    /// <param name="isComplete">Whether the database and the log together still hold every commit.</param>
+    public void WatchLogOf(string database, Func<string, object?> query, Func<bool>? isComplete = null)
     {
-        _log = ($"{Resolve(Path.GetFullPath(database))}-wal", query);
+        _log = ($"{Resolve(Path.GetFullPath(database))}-wal", query, isComplete);
         Watch(_log.Value.Path);
     }
 
@@ -67,7 +68,8 @@ internal sealed class OpenFileGuard(string advice)
         {
             // Whoever deleted the log may also have overwritten the database in place, which the cache would hide.
             log.Query("PRAGMA shrink_memory");
-            return log.Query("PRAGMA integrity_check(1)") is "ok" && log.Query("PRAGMA wal_checkpoint(TRUNCATE)") is 0L;
+            return log.Query("PRAGMA integrity_check(1)") is "ok" && log.IsComplete?.Invoke() != false
+                && log.Query("PRAGMA wal_checkpoint(TRUNCATE)") is 0L;
         }
         catch (Exception fault) when (fault is StoreFaultException or IntegrityException)
         {
