@@ -169,7 +169,7 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
                 context.Tell($"Warning: this spends coins of {other.Sent.Name}, so only one can be confirmed.");
             }
             else if (request.HasTermsOf(other.Sent.Request)
-                && (request.Key is null || other.Sent is { Request.Key: null, IsAcknowledged: false }))
+                && (request.Key is null || other.Sent.Request.Key is null))
             {
                 repeated.Add(other.Sent.Id);
                 if (other.IsRecent && other.IsInDoubt)
@@ -195,7 +195,8 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
                 throw new CliException(
                     ExitCode.Failed,
                     $"this {sent.Transaction.Kind} was entered twice, and both transactions could count, so nothing "
-                        + $"was resubmitted. Transaction {other.Id} {status.Text}. Transaction {sent.Id} {own.Text}.");
+                        + $"was resubmitted. Transaction {other.Id} {status.Text}. Transaction {sent.Id} {own.Text}. "
+                        + SeeStates);
             }
         }
     }

@@ -94,14 +94,16 @@ public sealed class SendTests : IAsyncLifetime
         (await _world.SendAsync(A, 7)).Sent.Should().Be(first.Advised);
     }
 
-    [Fact]
-    public async Task A_payment_is_not_resent_after_a_retry_that_added_a_key()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_payment_is_not_resent_after_a_retry_that_added_a_key(bool wasAcknowledged)
     {
-        CommandRun first = await _world.SendAsync(Connection.Losing(A, replies: false), 7);
+        CommandRun first = await _world.SendAsync(wasAcknowledged ? B : Connection.Losing(A, replies: false), 7);
         await _world.SendAsync(A, 7, "rent");
 
         (await _world.HistoryAsync(A)).AdvisedInWarnings.Should().BeEmpty();
-        (await _world.ResendAsync(A, first.Advised)).Error.Should().Contain("entered twice");
+        (await _world.ResendAsync(A, first.Sent ?? first.Advised)).Error.Should().Contain("entered twice");
     }
 
     [Fact]
@@ -129,7 +131,7 @@ public sealed class SendTests : IAsyncLifetime
         Connection proxied = new(A)
         {
             OnHop = hop => hop is (_, true, true)
-                ? throw new ApiException(429, "about:blank", "Too Many Requests", null)
+                ? throw new ApiException(408, "about:blank", "Request Timeout", null)
                 : Task.CompletedTask,
         };
         CommandRun first = await _world.SendAsync(proxied, 7, "rent");
