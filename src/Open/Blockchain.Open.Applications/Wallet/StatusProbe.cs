@@ -81,7 +81,9 @@ internal sealed class StatusProbe(INodeApi node)
         };
         if (explained?.State != TransactionState.Dropped)
         {
-            explained = await FindElsewhereAsync(transaction.Id, cancellation) ?? explained;
+            // Another node's mempool does not help a transaction that this chain cannot take.
+            TransactionStatus? elsewhere = await FindElsewhereAsync(transaction.Id, cancellation);
+            explained = elsewhere is { IsAtNode: false } ? elsewhere : explained ?? elsewhere;
         }
 
         return explained ?? Missing("it is in neither the chain nor the mempool, but other nodes may still have it");

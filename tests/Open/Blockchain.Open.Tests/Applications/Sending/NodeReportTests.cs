@@ -20,6 +20,20 @@ public sealed class NodeReportTests : IAsyncLifetime
     public async Task DisposeAsync() => await _world.DisposeAsync();
 
     [Fact]
+    public async Task A_payment_from_a_stale_reward_is_not_called_pending()
+    {
+        await A.MineAsync(payee: WalletWorld.WalletSeed);
+        await A.MineAsync();
+        await _world.SendAsync(A, coins: null);
+        for (int i = 0; i < 3; i++)
+        {
+            await B.MineAsync();
+        }
+
+        (await _world.BalanceAsync(false, A, B)).Warnings.Should().Contain("is missing at this node: its coins came");
+    }
+
+    [Fact]
     public async Task A_fork_of_one_block_is_named_whatever_the_order_of_the_nodes()
     {
         string? id = (await _world.SendAsync(A, 20)).Sent;
