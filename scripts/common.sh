@@ -25,7 +25,7 @@ need_sdk() {
 # One build at a time in this checkout: two terminals may start at once. A lock whose holder is gone is taken over.
 lock_build() {
     if ! mkdir -p "$root/artifacts" || [ ! -w "$root/artifacts" ]; then
-        fail "$root/artifacts is not writable. If a script ran with sudo, take the checkout back with 'sudo chown -R'."
+        fail "$root/artifacts is not writable. If a script ran with sudo, run: sudo chown -R $(id -u) \"$root\""
     fi
     lock="$root/artifacts/build.lock"
     waited=0
@@ -93,7 +93,8 @@ need_browser() {
     export BLOCKCHAIN_BROWSER_FILES="$browser"
     browser_sources=$(checksums src/Blockchain.Browser src/Blockchain.Portable src/Blockchain.Shared \
         src/Blockchain.Core src/Blockchain.Payments src/Blockchain.Web/wwwroot src/Directory.Build.props \
-        scripts/common.sh scripts/Bundler.cs src/Blockchain.Cli/Notices.targets src/Blockchain.Cli/THIRD-PARTY-NOTICES.txt)
+        scripts/common.sh scripts/Bundler.cs src/Blockchain.Cli/Notices.targets \
+        src/Blockchain.Cli/THIRD-PARTY-NOTICES.txt)
     ! is_browser_built || return 0
     need_sdk
     lock_build

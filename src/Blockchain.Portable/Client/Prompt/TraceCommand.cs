@@ -11,7 +11,7 @@ internal static class TraceCommand
         {
             Details = "Each line has the request's timestamp (clock,account), the sender's clock after '@', this "
                 + "client's clock before and after, and the resulting queue. Each block that is inserted into the "
-                + "chain gets a line with its previous hash and its hash.",
+                + "chain gets a line with its previous hash and its hash, up to 20 at a time.",
         };
 
     public static Reply Run(Command.Trace command, IClientSession session)
