@@ -157,18 +157,20 @@ internal sealed class SentStore(string data, BlockHash network)
             TransactionId.TryParse(text, out TransactionId id) ? id : throw new FormatException("it is damaged");
     }
 
+    // Lock folders are made only once the store exists. A new store would let every used key pay again.
+    private bool Exists()
+    {
+        bool wasUsed = Directory.Exists(_folder) && Directory.EnumerateDirectories(_folder).Any();
+        bool exists = File.Exists(Database);
+        return wasUsed && !exists ? throw new FormatException("it was deleted or moved") : exists;
+    }
+
     // The file appears complete or not at all, so an empty one is damage and not a new store.
     private void Create()
     {
-        if (File.Exists(Database))
+        if (Exists())
         {
             return;
-        }
-
-        // Lock folders are made only once the store exists. A new store would let every used key pay again.
-        if (Directory.EnumerateDirectories(_folder).Any())
-        {
-            throw new FormatException("it was deleted or moved");
         }
 
         string temporary = $"{Database}.new";
@@ -187,7 +189,9 @@ internal sealed class SentStore(string data, BlockHash network)
     private List<SentTransaction> Select(string condition, params object?[] values)
     {
         List<SentTransaction> found = [];
-        if (File.Exists(Database))
+        bool exists = false;
+        Guard(() => exists = Exists());
+        if (exists)
         {
             Use(connection =>
             {

@@ -290,6 +290,7 @@ public sealed class SendTests : IAsyncLifetime
         await _world.SendAsync(A, 7, "rent");
         string folder = Path.GetDirectoryName(_world.Store)!;
         File.Delete(_world.Store);
+        (await _world.HistoryAsync(A)).Warnings.Should().Match("*not being tracked*deleted or moved*");
 
         Directory.Move(folder, $"{folder}.old");
 
