@@ -172,7 +172,7 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
                 && (request.Key is null || other.Sent.Request.Key is null))
             {
                 repeated.Add(other.Sent.Id);
-                if (other.IsRecent && other.IsInDoubt)
+                if (other.IsInDoubt && (other.IsRecent || !IsRepeated(other)))
                 {
                     context.Tell($"Warning: this repeats {other.Sent.Name} as a new transaction, so both may count.");
                 }
@@ -180,6 +180,8 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
         }
 
         return repeated;
+
+        bool IsRepeated(CheckedTransaction one) => earlier.Any(each => each.Sent.Repeats.Contains(one.Sent.Id));
     }
 
     private async Task RefuseIfRepeatedAsync(SentTransaction sent, CancellationToken cancellation)

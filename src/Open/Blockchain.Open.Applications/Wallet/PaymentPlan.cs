@@ -14,7 +14,7 @@ internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
     public static CliException NoOtherOutputs(SentTransaction earlier) => new(
         ExitCode.Failed,
         $"this attempt sent nothing: it would need the coins of {earlier.Name}, which this node does not have, and "
-            + "only one of the two could be paid. 'wallet resend' with that ID finishes it. Repeat this "
+            + "only one of the two could be paid. 'wallet resend' with that ID resubmits it. Repeat this "
             + "command once it is confirmed.");
 
     /// <returns>Null if the wallet cannot pay the amount.</returns>

@@ -107,6 +107,30 @@ public sealed class SendTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Sending_all_to_oneself_drops_a_missing_payment()
+    {
+        string? missing = (await _world.SendAsync(B, 7)).Sent;
+        await _world.SendAsync(A, 7, "rent");
+
+        await _world.SendAsync(A, WalletWorld.Order(coins: null) with { To = "alice" });
+        await A.MineAsync();
+
+        (await _world.HistoryAsync(A)).Warnings.Should().Match($"*{missing} of 7* was dropped*");
+    }
+
+    [Fact]
+    public async Task Only_the_first_repeat_of_a_long_missing_payment_warns()
+    {
+        await _world.SendAsync(B, 7);
+        await _world.HistoryAsync(A);
+        _world.Time = new FakeTimeProvider(DateTimeOffset.UtcNow.AddDays(30));
+
+        (await _world.SendAsync(A, 7, "february")).Warnings.Should().Contain("both may count");
+        await A.MineAsync();
+        (await _world.SendAsync(A, 7, "march")).Warnings.Should().BeEmpty();
+    }
+
+    [Fact]
     public async Task A_request_that_arrives_twice_keeps_its_key()
     {
         CommandRun first = await _world.SendAsync(new Connection(A) { Duplicates = true }, 7, "rent");
