@@ -45,7 +45,9 @@ public static partial class Invocation
 
     internal static string Rewrite(string text, string command, bool isWindows)
     {
-        string rewritten = CommandLine().Replace(text, _ => $"{command} ");
+        // Text may pass through twice, and a wrapper's command may itself end with the program's name.
+        string rewritten = CommandLine().Replace(text, match =>
+            text.AsSpan(0, match.Index + Program.Length).EndsWith(command) ? match.Value : $"{command} ");
         if (!isWindows || !command.StartsWith('"') || rewritten == text)
         {
             return rewritten;

@@ -39,4 +39,12 @@ public sealed class InvitationTextTests : IDisposable
         StopReason.Of(new ClientEvent.JoinRefused(JoinRefusal.Forked))!.Lines
             .Should().ContainMatch("*'bin/ledger client rejoin'*");
     }
+
+    [Fact]
+    public void Advice_names_a_wrapper_once()
+    {
+        Environment.SetEnvironmentVariable(Invocation.Variable, "sudo blockchain");
+
+        Invocation.Here(Invocation.Here("run blockchain fresh")).Should().Be("run sudo blockchain fresh");
+    }
 }
