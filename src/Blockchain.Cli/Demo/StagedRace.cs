@@ -14,6 +14,7 @@ internal sealed record ObservedInsert(BlockDto Late, BlockDto Before, BlockDto A
 internal sealed class StagedRace(DemoNetwork network, TimeSpan delay)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan AcknowledgmentTime = TimeSpan.FromMilliseconds(700);
     private readonly DemoClient _alice = network.Clients[0];
     private readonly DemoClient _bob = network.Clients[1];
     private readonly DemoClient _carol = network.Clients[2];
@@ -49,6 +50,9 @@ internal sealed class StagedRace(DemoNetwork network, TimeSpan delay)
         await HoldAsync(null, cancellation);
         BlockDto inserted = await UntilBlockAsync(alice, late, cancellation);
         BlockDto after = await UntilBlockAsync(alice, last, cancellation);
+
+        // No client reports acknowledgments. If alice's takes longer than this, bob merely retransmits his RELEASE.
+        await Task.Delay(delay == TimeSpan.Zero ? delay : delay + AcknowledgmentTime, cancellation);
         await SetSenderDelaysAsync(delay, cancellation);
         return (transfers, before.Hash == after.Hash ? null : new(inserted, before, after));
 
