@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Blockchain.Bank.Store;
 using Blockchain.Cli.Demo;
 using Blockchain.Client.Service;
 using Blockchain.Commands;
@@ -91,12 +92,15 @@ public static class DemoVerb
     private static async Task<int> RunAsync(VerbContext context, DemoOptions options)
     {
         Console.Out.WriteLine($"Starting a bank and {options.Names.Count} clients, which takes a few seconds.");
+        string balances = File.Exists(new LedgerFolder(new DataFolders(options.Data).Bank).Database)
+            ? "They continue the ledger in --data."
+            : $"Each has {options.Deposit}.";
         await using DemoNetwork network = await DemoNetwork.StartAsync(
             options, Console.Out.WriteLine, context.Stopping);
         string bank = network.Bank.GetLeftPart(UriPartial.Authority);
         Console.Out.WriteParagraph(
             $"A bank at {bank} and {options.Names.Count} clients, each in its own process: "
-                + $"{string.Join(", ", options.Names)}. Each has {options.Deposit}.");
+                + $"{string.Join(", ", options.Names)}. {balances}");
         UiOptions ui = new() { Bank = network.Bank, Own = new DemoControl(network) };
         await using UiHost? page = Prompting.IsTerminal
             ? await UiVerb.StartAsync(ui, isFixed: false, context.Stopping)

@@ -38,6 +38,18 @@ public sealed class DemoVerbTests : IDisposable
     }
 
     [Fact]
+    public async Task A_second_run_on_kept_data_does_not_claim_the_opening_balances()
+    {
+        foreach (string expected in (string[])["Each has 10.00.", "They continue the ledger"])
+        {
+            await using ProcessRunner demo = Start("--port", "0", "--data", _data.Sub("kept"));
+            demo.CloseInput();
+
+            (await demo.WaitForExitAsync(Patience)).Output.Should().Contain(expected).And.Contain("verified: ");
+        }
+    }
+
+    [Fact]
     public async Task A_port_that_was_asked_for_and_is_in_use_is_one_line()
     {
         using TcpListener taken = new(IPAddress.Loopback, 0);

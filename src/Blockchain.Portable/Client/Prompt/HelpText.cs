@@ -7,7 +7,7 @@ internal static class HelpText
 {
     public const string ResortRecipe = "To see the chain re-sorted, run alice, bob and carol. Type 'delay bob 10s' at "
         + "alice, 't alice 1' at bob, and within 10 seconds 't alice 2' at carol. About 20 seconds after bob's "
-        + "command, alice inserts his block before carol's and rehashes hers.";
+        + "command, alice inserts his block before carol's and rehashes hers. End with 'delay off'.";
 
     private const int Columns = 78;
     private const int SummaryColumn = 37;

@@ -58,7 +58,7 @@ internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
         Coins balance = NodeAccess.ToCoins((await node.GetAddressAsync($"{own}", 0, 1, cancellation)).Balance);
         string rest = balance > spendable
             ? $" {Amounts.Text(balance - spendable)} more cannot be spent yet: it is in immature rewards or "
-                + "unconfirmed transfers."
+                + "unconfirmed transfers. Wait for more blocks."
             : " Send less, or wait for an incoming transfer.";
         return new CliException(
             ExitCode.Failed,
