@@ -25,6 +25,9 @@ internal sealed class StepCollector(
     /// <summary>So many idle followers get a line in the diagram. The others are only counted.</summary>
     private const int MostFollowers = 8;
 
+    /// <summary>The bank reports an order at once, but serves the new balances only once they are on disk.</summary>
+    private const int BalancePollsPerOrder = 20;
+
     private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(500);
 
     private readonly Stroboscope _stroboscope = new(log.Add);
@@ -34,6 +37,9 @@ internal sealed class StepCollector(
     private readonly Dictionary<int, PublicKey> _keys = [];
     private readonly ConcurrentQueue<ReadAccess> _renewed = [];
     private int[] _balancesOf = [];
+    private string[] _balances = [];
+    private double _balancesAt;
+    private int _balancePollsLeft;
     private int[] _followers = [];
     private int _epoch;
 
@@ -168,17 +174,26 @@ internal sealed class StepCollector(
     {
         int[] accounts = [.. Members.Keys.Order().Take(MostBalances)];
         double ordered = Interlocked.Exchange(ref _ordered, 0);
-        if (accounts.Length == 0 || (ordered == 0 && accounts.SequenceEqual(_balancesOf)))
+        bool isNews = ordered > 0 || !accounts.SequenceEqual(_balancesOf);
+        _balancePollsLeft = isNews ? BalancePollsPerOrder : Math.Max(0, _balancePollsLeft - 1);
+        if (accounts.Length == 0 || _balancePollsLeft == 0)
         {
             return;
         }
 
         AccountDto[] found = await Task.WhenAll(accounts.Select(id => api.GetAccountAsync(id, cancel)));
-        _balancesOf = accounts;
+        string[] balances = [.. found.Select(account => account.Balance)];
+        if (!isNews && balances.SequenceEqual(_balances))
+        {
+            return;
+        }
+
+        // The page sorts by time, and must end with the latest reading.
+        (_balancesOf, _balances) = (accounts, balances);
+        _balancesAt = Math.Max(_balancesAt, ordered > 0 ? ordered : NowMs);
         log.Add(EventJson.Write(
-            ("event", "balances"), ("t", ordered > 0 ? ordered : NowMs), ("accounts", accounts),
-            ("names", found.Select(account => account.Name)),
-            ("balances", found.Select(account => account.Balance))));
+            ("event", "balances"), ("t", _balancesAt), ("accounts", accounts),
+            ("names", found.Select(account => account.Name)), ("balances", balances)));
     }
 
     private void Follow(ReadAccess process, CancellationToken cancel)

@@ -28,6 +28,8 @@ internal sealed class FakeBank : IAsyncDisposable
     /// <summary>How many blocks at the end of the ledger are not served yet.</summary>
     public int WithheldBlocks { get; set; }
 
+    public string Balance { get; set; } = "7.50";
+
     public MemberDto[]? Followers { get; set; }
 
     /// <param name="port">0 for a free one.</param>
@@ -61,7 +63,7 @@ internal sealed class FakeBank : IAsyncDisposable
         return new LedgerPageDto([.. all.Skip((int)from)], all.Count, $"{head}");
     }
 
-    private static AccountDto Account(int id) => new(id, $"client-{id}", "7.50", new string('0', 130));
+    private AccountDto Account(int id) => new(id, $"client-{id}", Balance, new string('0', 130));
 
     private void Map(WebApplication app)
     {
