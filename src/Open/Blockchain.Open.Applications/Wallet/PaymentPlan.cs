@@ -14,8 +14,8 @@ internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
     public static CliException NoOtherOutputs(SentTransaction earlier) => new(
         ExitCode.Failed,
         $"this attempt sent nothing: it would need the coins of {earlier.Name}, which this node does not have, and "
-            + "only one of the two could be paid. 'wallet resend' with that ID resubmits it. Repeat this "
-            + "command once it is confirmed.");
+            + "only one of the two could be paid. 'wallet resend' with that ID resubmits it. Only if a second "
+            + "payment is due, repeat this command once the first is confirmed.");
 
     /// <returns>Null if the wallet cannot pay the amount.</returns>
     /// <exception cref="CliException">A keyed payment would need the outputs of one with the same terms.</exception>
@@ -56,14 +56,15 @@ internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
         Coins needed = (order.Amount ?? new Coins(1)) + rule.Of(Math.Max(1, coins.Count), 1);
         Coins spendable = coins.Aggregate(Coins.Zero, (sum, coin) => sum + coin.Value);
         Coins balance = NodeAccess.ToCoins((await node.GetAddressAsync($"{own}", 0, 1, cancellation)).Balance);
-        string rest = balance > spendable
+        string locked = balance > spendable
             ? $" {Amounts.Text(balance - spendable)} more cannot be spent yet: it is in immature rewards or "
-                + "unconfirmed transfers. Wait for more blocks."
-            : " Send less, or wait for an incoming transfer.";
+                + "unconfirmed transfers."
+            : string.Empty;
+        string advice = balance >= needed ? " Wait for more blocks." : " Send less, or wait for an incoming transfer.";
         return new CliException(
             ExitCode.Failed,
             $"the wallet can spend {Amounts.Text(spendable)}, but needs {Amounts.Text(needed)} including the fee."
-                + rest);
+                + locked + advice);
     }
 
     private static IEnumerable<OutPoint> SourcesOf(SentTransaction[] payments) =>

@@ -58,7 +58,7 @@ public sealed class WalletCommandsTests : IDisposable
         Func<Task> send = () => SendAsync("bob", "5");
 
         (await send.Should().ThrowAsync<CliException>()).WithMessage(
-            "the wallet can spend 5.00, but needs 5.000* including the fee. 2.00 more cannot be spent yet*")
+            "the wallet can spend 5.00, but needs 5.000* including the fee. 2.00 more cannot be spent yet*more blocks.")
             .Which.ExitCode.Should().Be(1);
         _node.Pending.Should().BeEmpty();
     }
