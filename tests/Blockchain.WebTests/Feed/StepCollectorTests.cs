@@ -22,6 +22,7 @@ public sealed class StepCollectorTests
 
         await UntilLoggedAsync("22.00", times: 1);
         await collector.StopAsync(default);
+        log.After(0).Lines.Where(line => line.Contains("balances")).Should().HaveCount(3, "only a change is logged");
 
         async Task UntilLoggedAsync(string balance, int times)
         {
