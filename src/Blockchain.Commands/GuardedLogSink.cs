@@ -6,8 +6,9 @@ using Serilog.Formatting;
 
 namespace Blockchain.Commands;
 
-/// <summary>The rolling log that root writes in another user's folder. Serilog's file sink would follow links there.
-/// The files have the same names as that sink's: bank.log, bank_001.log and so on.</summary>
+/// <summary>The rolling log that root writes in another user's folder, or that several banks share. Serilog's file sink
+/// would follow links, and overwrite the other's lines. The files have the same names as that sink's: bank.log,
+/// bank_001.log and so on.</summary>
 internal sealed class GuardedLogSink(ITextFormatter formatter, string path, long maxBytes, int maxFiles)
     : ILogEventSink, IDisposable
 {
@@ -18,6 +19,8 @@ internal sealed class GuardedLogSink(ITextFormatter formatter, string path, long
 
     public void Emit(LogEvent logEvent)
     {
+        using StringWriter line = new(CultureInfo.InvariantCulture);
+        formatter.Format(logEvent, line);
         lock (_gate)
         {
             if (!_isClosed && (_file is null || _file.BaseStream.Position >= maxBytes))
@@ -27,7 +30,9 @@ internal sealed class GuardedLogSink(ITextFormatter formatter, string path, long
 
             if (_file is not null)
             {
-                formatter.Format(logEvent, _file);
+                // FileMode.Append seeks to the end only once.
+                _file.BaseStream.Position = Math.Max(_file.BaseStream.Position, _file.BaseStream.Length);
+                _file.Write(line.GetStringBuilder());
                 _file.Flush();
             }
         }

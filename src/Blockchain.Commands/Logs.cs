@@ -37,6 +37,9 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
     /// <summary>Whether the file has one JSON object per event, with all of its properties.</summary>
     public bool AsJson { get; init; }
 
+    /// <summary>Whether another process may write to the same file, as two banks do during a takeover.</summary>
+    internal bool IsShared { get; init; }
+
     /// <summary>Tells the faults that end a host but not the process. The framework would log them as fatal.</summary>
     internal Func<Exception, bool> Survives { get; init; } = static _ => false;
 
@@ -85,7 +88,9 @@ public sealed class Logs(LogLevel level, bool interactive) : IDisposable
             .Filter.ByExcluding(IsPortInUse)
             .Filter.ByExcluding(IsUnhealthyProbe);
         WithoutSecrets format = new(AsJson ? new JsonFormatter(renderMessage: true) : new LogLine());
-        if (FolderOwner.Guards(file))
+
+        // Windows locks the file, so that a second process takes the next one.
+        if (FolderOwner.Guards(file) || (IsShared && !OperatingSystem.IsWindows()))
         {
             configuration.WriteTo.Sink(new GuardedLogSink(format, file, MaxFileBytes, MaxFiles));
         }

@@ -32,6 +32,26 @@ public sealed class LogTests
         Write(asJson: false)[0].Should().Match("* FTL @5 ALARM at block 7: * [2014 ForkDetected]");
 
     [Fact]
+    public void A_bank_that_has_lost_the_ledger_does_not_overwrite_the_lines_of_its_successor()
+    {
+        using TemporaryFolder folder = new();
+        using (ILoggerFactory first = Open(), second = Open())
+        {
+            (BankLog old, BankLog next) = (new(first.CreateLogger("test")), new(second.CreateLogger("test")));
+            old.AdminDenied("127.0.0.1");
+            next.BlocksRewritten(3, 4);
+            old.LedgerLost("another bank has taken the ledger over");
+            next.SettingsRestored("'admin suspend bob'");
+        }
+
+        Directory.GetFiles(folder.Path).SelectMany(File.ReadAllLines)
+            .Should().HaveCount(4).And.ContainMatch("*[1041 *").And.ContainMatch("*[1040 *");
+
+        ILoggerFactory Open() => LoggerFactory.Create(logging =>
+            new Logs(LogLevel.Warning, interactive: true) { IsShared = true }.Configure(logging, folder.File("a.log")));
+    }
+
+    [Fact]
     public async Task Batched_lines_keep_their_format_and_order_and_none_is_lost()
     {
         using TemporaryFolder folder = new();
