@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Blockchain.Host.Files;
 using Serilog.Core;
 using Serilog.Events;
@@ -60,7 +61,10 @@ internal sealed class GuardedLogSink(ITextFormatter formatter, string path, long
                 current++;
             }
 
-            _file = new(FolderOwner.Open(PathOf(current), FileMode.Append, FileAccess.Write, FileShare.Read));
+            // The default encoding throws on an unpaired surrogate, and again on every later line.
+            _file = new(
+                FolderOwner.Open(PathOf(current), FileMode.Append, FileAccess.Write, FileShare.Read),
+                new UTF8Encoding(encoderShouldEmitUTF8Identifier: false));
             foreach (int old in numbers.Where(number => number != current).Skip(maxFiles - 1))
             {
                 FolderOwner.Delete(PathOf(old));

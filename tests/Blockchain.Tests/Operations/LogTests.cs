@@ -38,7 +38,7 @@ public sealed class LogTests
         using (ILoggerFactory first = Open(), second = Open())
         {
             (BankLog old, BankLog next) = (new(first.CreateLogger("test")), new(second.CreateLogger("test")));
-            old.AdminDenied("127.0.0.1");
+            old.InvitationUnreadable("an unpaired \ud800");
             next.BlocksRewritten(3, 4);
             old.LedgerLost("another bank has taken the ledger over");
             next.SettingsRestored("'admin suspend bob'");
