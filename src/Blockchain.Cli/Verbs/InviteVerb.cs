@@ -17,6 +17,9 @@ public static class InviteVerb
     internal const string PathHint =
         @"If blockchain is not on their PATH, they type ./blockchain (on Windows, .\blockchain) in its folder.";
 
+    // The command itself lacks the option: scripts run it, and a class wants every client in the lock group.
+    internal const string FollowHint = "Except in a class, they add --follow, so that an idle client delays nobody.";
+
     /// <summary>Makes the command.</summary>
     public static Command Create()
     {
@@ -92,6 +95,7 @@ public static class InviteVerb
         {
             Console.Out.WriteLine(Explain(line));
             Console.Error.WriteLine(PathHint);
+            Console.Error.WriteLine(FollowHint);
         }
 
         if (link is not null)
