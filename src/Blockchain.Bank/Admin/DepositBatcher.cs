@@ -7,7 +7,7 @@ namespace Blockchain.Bank.Admin;
 /// <summary>Chooses the deposits that share a view change. Use it only on the bank's loop.</summary>
 internal sealed class DepositBatcher
 {
-    /// <summary>A payer waits while the bank signs a batch and the members verify it. docs/reference/benchmarks.md
+    /// <summary>A payer waits while the bank signs a batch and the members verify it. The benchmarks' README
     /// has the measurements.</summary>
     public const int Size = 8;
 

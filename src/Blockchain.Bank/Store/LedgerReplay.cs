@@ -1,6 +1,6 @@
 using Blockchain.Core.Audit;
-using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Audit;
 using Blockchain.Host.Files;
 
 namespace Blockchain.Bank.Store;
@@ -11,7 +11,7 @@ namespace Blockchain.Bank.Store;
 public sealed class LedgerReplay(Action<long, Block>? visit = null)
 {
     private const int PageLength = 1024;
-    private readonly LedgerAudit _audit = new(new EcdsaP256(), later: static _ => { });
+    private readonly LedgerAudit _audit = new(SharedKeyCache.Scheme, later: static _ => { });
 
     /// <summary>What the blocks give so far.</summary>
     public LedgerState Ledger => _audit.Ledger;

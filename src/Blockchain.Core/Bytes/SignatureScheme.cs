@@ -19,8 +19,8 @@ public interface ISignatureScheme
 /// instance.</summary>
 public sealed class EcdsaP256 : ISignatureScheme
 {
-    private const int MaxCachedKeys = 1024;
-    private readonly Dictionary<PublicKey, ECDsa> _keys = [];
+    /// <summary>The instance's only state, so a thread-safe cache makes it thread-safe.</summary>
+    internal KeyCache Keys { get; init; } = new(KeyCache.DefaultCapacity);
 
     /// <summary>Imports a key into the platform's cryptography.</summary>
     internal Func<ECParameters, ECDsa> Import { get; init; } = PlatformEcdsa.Create;
@@ -32,12 +32,33 @@ public sealed class EcdsaP256 : ISignatureScheme
         Span<byte> signatureBytes = stackalloc byte[Signature.Size];
         digest.CopyTo(digestBytes);
         signature.CopyTo(signatureBytes);
-        return TryImport(key, out ECDsa? verifier) && verifier.VerifyHash(digestBytes, signatureBytes);
+        if (TakeOrImport(key) is not { } verifier)
+        {
+            return false;
+        }
+
+        try
+        {
+            return verifier.VerifyHash(digestBytes, signatureBytes);
+        }
+        finally
+        {
+            Keys.Return(key, verifier);
+        }
     }
 
     /// <summary>Whether the coordinates are a point of the curve, so that something can be signed by its
     /// holder.</summary>
-    public bool IsValid(PublicKey key) => TryImport(key, out _);
+    public bool IsValid(PublicKey key)
+    {
+        if (TakeOrImport(key) is not { } verifier)
+        {
+            return false;
+        }
+
+        Keys.Return(key, verifier);
+        return true;
+    }
 
     // y^2 = x^3 - 3x + b (mod p), with the parameters of NIST SP 800-186.
     private static bool IsOnCurve(ECPoint point)
@@ -50,11 +71,12 @@ public sealed class EcdsaP256 : ISignatureScheme
         static BigInteger Of(ReadOnlySpan<byte> bytes) => new(bytes, isUnsigned: true, isBigEndian: true);
     }
 
-    private bool TryImport(PublicKey key, [System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out ECDsa? verifier)
+    /// <returns>Null if the point is not on the curve.</returns>
+    private ECDsa? TakeOrImport(PublicKey key)
     {
-        if (_keys.TryGetValue(key, out verifier))
+        if (Keys.Take(key) is { } cached)
         {
-            return true;
+            return cached;
         }
 
         Span<byte> bytes = stackalloc byte[PublicKey.Size];
@@ -66,7 +88,7 @@ public sealed class EcdsaP256 : ISignatureScheme
         };
         try
         {
-            verifier = Import(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, Q = point });
+            return Import(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, Q = point });
         }
         catch (Exception fault) when (fault is CryptographicException or PlatformNotSupportedException)
         {
@@ -74,16 +96,7 @@ public sealed class EcdsaP256 : ISignatureScheme
             return IsOnCurve(point)
                 ? throw new PlatformNotSupportedException(
                     $"cannot check signatures: this system failed to load a valid P-256 key ({fault.Message})", fault)
-                : false;
+                : null;
         }
-
-        // Importing a key costs more than checking a signature, and a ledger has few keys.
-        if (_keys.Count >= MaxCachedKeys)
-        {
-            _keys.Clear();
-        }
-
-        _keys[key] = verifier;
-        return true;
     }
 }

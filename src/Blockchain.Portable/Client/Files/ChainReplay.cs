@@ -1,6 +1,7 @@
 using Blockchain.Core.Audit;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
+using Blockchain.Host.Audit;
 using Blockchain.Host.Files;
 
 namespace Blockchain.Client.Files;
@@ -11,7 +12,7 @@ namespace Blockchain.Client.Files;
 internal sealed class ChainReplay(string path, long required, ChainSnapshot? start = null)
 {
     private readonly List<(Block Block, Hash Hash, long End)> _group = [];
-    private readonly EcdsaP256 _signatures = new();
+    private readonly EcdsaP256 _signatures = SharedKeyCache.Scheme;
 
     /// <summary>The blocks that count.</summary>
     public LedgerState Ledger { get; } = start?.Ledger ?? new();

@@ -1,4 +1,5 @@
 using Blockchain.Core.Bytes;
+using Blockchain.Host.Audit;
 
 namespace Blockchain.Client.Service;
 
@@ -9,7 +10,7 @@ internal sealed class OwnSignatures(PublicKey self, ISignatureScheme? others = n
     // Requests are settled in order, soon after they are signed, and each once.
     private const int MostRemembered = 8;
     private readonly Queue<(Hash Digest, Signature Signature)> _made = new(MostRemembered);
-    private readonly ISignatureScheme _others = others ?? new EcdsaP256();
+    private readonly ISignatureScheme _others = others ?? SharedKeyCache.Scheme;
 
     /// <summary>Remembers what was signed with the client's key.</summary>
     public void Remember(Hash digest, Signature signature)

@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
 using Blockchain.Core.Audit;
-using Blockchain.Core.Bytes;
 
 namespace Blockchain.Host.Audit;
 
@@ -14,13 +12,12 @@ public sealed class ParallelAudit
     private const int TransfersAtOnce = 4_096;
     private static readonly int MaxChecks = 2 * Environment.ProcessorCount;
 
-    private readonly ConcurrentBag<EcdsaP256> _schemes = [];
     private readonly Queue<Lazy<RequestClaim?>> _checks = [];
     private readonly List<RequestClaim> _claims = [];
     private int _transfers;
 
     /// <summary>Makes an audit that has seen nothing yet.</summary>
-    public ParallelAudit() => Ledger = new LedgerAudit(new EcdsaP256(), Take);
+    public ParallelAudit() => Ledger = new LedgerAudit(SharedKeyCache.Scheme, Take);
 
     /// <summary>The audit. Its end is judged behind <see cref="Complete"/>.</summary>
     public LedgerAudit Ledger { get; }
@@ -78,7 +75,7 @@ public sealed class ParallelAudit
         RequestClaim[] claims = [.. _claims];
         _claims.Clear();
         _transfers = 0;
-        Lazy<RequestClaim?> check = new(() => Check(claims));
+        Lazy<RequestClaim?> check = new(() => RequestClaim.FindFalse(claims, SharedKeyCache.Scheme));
         _checks.Enqueue(check);
         _ = Task.Run(() => check.Value);
     }
@@ -89,18 +86,5 @@ public sealed class ParallelAudit
         {
             Ledger.Reject(claim);
         }
-    }
-
-    private RequestClaim? Check(RequestClaim[] claims)
-    {
-        // One thread at a time may use a scheme, and to import a key costs more than to check with it.
-        if (!_schemes.TryTake(out EcdsaP256? scheme))
-        {
-            scheme = new EcdsaP256();
-        }
-
-        RequestClaim? found = RequestClaim.FindFalse(claims, scheme);
-        _schemes.Add(scheme);
-        return found;
     }
 }

@@ -15,10 +15,8 @@ internal sealed class VerifiedSignatures(ISignatureScheme? single = null) : ISig
     // A list of deposits settles only as a whole. Signatures leave the set when they are checked.
     private const int MaxRemembered = 1 << 17;
 
-    private static readonly ConcurrentBag<EcdsaP256> Schemes = [];
-
     private readonly ConcurrentDictionary<Hash, (PublicKey, Signature)> _valid = [];
-    private readonly ISignatureScheme _single = single ?? new EcdsaP256();
+    private readonly ISignatureScheme _single = single ?? SharedKeyCache.Scheme;
 
     /// <summary>Says which of the signatures are valid. A tab sets it to WebCrypto, or to null where it has none.
     /// </summary>
@@ -58,21 +56,15 @@ internal sealed class VerifiedSignatures(ISignatureScheme? single = null) : ISig
         bool[] isValid = new bool[messages.Count];
         Parallel.For(
             0, messages.Count, new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount },
-            static () => Schemes.TryTake(out EcdsaP256? scheme) ? scheme : new EcdsaP256(),
-            (i, _, scheme) =>
-            {
-                isValid[i] = IsValid(messages[i], scheme);
-                return scheme;
-            },
-            Schemes.Add);
+            i => isValid[i] = IsValid(messages[i]));
         return isValid;
     }
 
-    private static bool IsValid(SignedMessage message, EcdsaP256 scheme)
+    private static bool IsValid(SignedMessage message)
     {
         try
         {
-            return scheme.Verify(message.Key, message.Digest, message.Signature);
+            return SharedKeyCache.Scheme.Verify(message.Key, message.Digest, message.Signature);
         }
         catch (PlatformNotSupportedException)
         {
