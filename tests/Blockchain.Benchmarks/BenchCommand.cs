@@ -14,6 +14,8 @@ using Blockchain.Benchmarks.Network;
 using Blockchain.Benchmarks.Newcomers;
 using Blockchain.Benchmarks.Peers;
 using Blockchain.Benchmarks.Recovery;
+using Blockchain.Benchmarks.Runs;
+using Blockchain.Benchmarks.Signers;
 using Blockchain.Benchmarks.Strangers;
 using Blockchain.Benchmarks.Tabs;
 using Blockchain.Benchmarks.Wallets;
@@ -34,13 +36,13 @@ internal static class BenchCommand
         "--clients", $"Numbers of clients, each {FewestClients} to {MostClients}.", "LIST", "3,5,10", ParseClients);
 
     private static readonly Setting<int[]> Callers = new(
-        "--callers", "Compare these numbers of HTTP callers at three clients with as many PostgreSQL connections. "
-            + "--seconds defaults to 1.",
+        "--callers", "Compare these numbers of HTTP callers at three clients with as many at PostgreSQL, and at three "
+            + "etcd nodes if etcd is installed. --seconds defaults to 1.",
         "LIST", null, text => ParseNumbers(text, 1, CallerLoad.MaxCallers));
 
     private static readonly Option<bool> Quick = new("--quick")
     {
-        Description = "The standard run: --callers 1,3,8,64. It takes under three minutes after the build.",
+        Description = "The standard run: --callers 1,3,8,64. It takes a few minutes after the build.",
     };
 
     private static readonly Setting<string?> Program = new(
@@ -213,6 +215,7 @@ internal static class BenchCommand
             scripts/bench --stranger
             scripts/bench --growth --blocks 1000,100000
             scripts/bench --pow
+            scripts/bench --signers 10000 --runs 3
             scripts/bench --native --wallet 12000
             scripts/bench --recovery
             scripts/bench --backup 1000000
@@ -230,9 +233,12 @@ internal static class BenchCommand
                 Stranger, Connections.Option, Growth, Blocks.Option, Pow, Recovery, Backup.Option, Import.Option,
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
                 Tabs.Option, RoundTrip.Option, Bursts.Option, Minutes.Option, Newcomer.Option, Callers.Option, Quick,
-                Program.Option, Native, Json, WalletRun.Blocks.Option, .. JoinCommand.Options,
+                Program.Option, Native, Json, WalletRun.Blocks.Option, SignerRun.Count.Option, RepeatedRun.Count.Option,
+                .. JoinCommand.Options,
             ],
-            RunAsync);
+            context => context.Settings.Read(RepeatedRun.Count) is > 1 and int runs
+                ? RepeatedRun.RunAsync(runs, context.Settings.Read(Json), context.Stopping)
+                : RunAsync(context));
         command.Options.Add(new HelpOption());
         return command;
     }
@@ -251,13 +257,13 @@ internal static class BenchCommand
 
     private static async Task<int> RunAsync(VerbContext context)
     {
-        SettingsReader settings = context.Settings;
+        (SettingsReader settings, CancellationToken cancel) = (context.Settings, context.Stopping);
         (int[] clients, HallCommand? hall) = (settings.Read(Clients) ?? [], HallCommand.Read(settings));
         (bool isTls, bool isStranger) = (settings.Read(Tls), settings.Read(Stranger));
         (int connections, int downloads) = (settings.Read(Connections), settings.Read(Phones));
         (int behind, JoinCommand? join) = (settings.Read(Newcomer), JoinCommand.Read(settings, Rounds, Peers));
         (int[]? callers, int mined) = (ReadCallers(context), settings.Read(WalletRun.Blocks));
-        BenchOptions options = ReadOptions(context, callers is not null);
+        (BenchOptions options, int keys) = (ReadOptions(context, callers is not null), settings.Read(SignerRun.Count));
         (bool isGrowth, int[] blocks) = ReadGrowth(settings);
         (bool asJson, bool isPow, bool isRecovery) = (settings.Read(Json), settings.Read(Pow), settings.Read(Recovery));
         (int backup, int imported, int entries) = (settings.Read(Backup), settings.Read(Import), settings.Read(Page));
@@ -274,16 +280,16 @@ internal static class BenchCommand
             (distance is not null, "--distance"), (tabs > 0, "--tabs"), (mined > 0, "--wallet"),
             (settings.IsGiven(Callers), "--callers"), (settings.Read(Quick), "--quick"), (hall is not null, "--hall"),
             (members + rows + behind == 0 && callers is null && distance is null && settings.IsGiven(Against),
-                "--against"),
+                "--against"), (keys > 0, "--signers"),
         ];
         RefuseCombination(settings, kinds);
-        ChooseProgram(settings, isInProcess: isPow || isGrowth || slowdown > 0);
+        ChooseProgram(settings, isInProcess: isPow || isGrowth || slowdown > 0 || keys > 0);
         Checkout? other = settings.Read(Against) is { } folder ? Checkout.At(folder)
             : isTls || options.Upgraded || options.Logging ? Checkout.Own : null;
         settings.ThrowIfFaulty();
-        if (isPow)
+        if (isPow || keys > 0)
         {
-            return RunPow(options, asJson, context.Stopping);
+            return isPow ? RunPow(options, asJson, cancel) : SignerRun.Run(keys, options.Rounds, asJson, cancel);
         }
 
         Tell($"measuring the {(Checkout.Own.IsNative ? "native" : "precompiled")} program");
@@ -291,28 +297,28 @@ internal static class BenchCommand
         try
         {
             options = options with { Data = scratch.FullName };
-            return callers is not null ? await CallerRun.RunAsync(options, callers, other, asJson, context.Stopping)
-                : tabs > 0 ? await TabRun.RunAsync(options, tabs, asJson, context.Stopping)
-                : distance is { } far ? await DistanceRun.RunAsync(far, options.Data, other, asJson, context.Stopping)
-                : isGrowth ? await GrowAsync(options, blocks, asJson, context.Stopping)
+            return callers is not null ? await CallerRun.RunAsync(options, callers, other, asJson, cancel)
+                : tabs > 0 ? await TabRun.RunAsync(options, tabs, asJson, cancel)
+                : distance is { } far ? await DistanceRun.RunAsync(far, options.Data, other, asJson, cancel)
+                : isGrowth ? await GrowAsync(options, blocks, asJson, cancel)
                 : phones is not null ? phones.Run(members, slowdown, asJson)
                 : slowdown > 0 ? ClassCommand.Simulate(members, slowdown, follow, asJson)
-                : follow ? await ClassCommand.RunFollowersAsync(options, members, other, asJson, context.Stopping)
-                : members > 0 ? await ClassCommand.RunAsync(options, members, other, asJson, context.Stopping)
-                : hall is not null ? await hall.RunAsync(options.Data, asJson, context.Stopping)
-                : join is not null ? await join.RunAsync(options.Data, asJson, context.Stopping)
-                : isStranger ? await BotherAsync(options, connections, asJson, context.Stopping)
-                : backup > 0 ? await BackUpAsync(options, backup, asJson, context.Stopping)
-                : imported > 0 ? await ImportRun.RunAsync(options, imported, asJson, context.Stopping)
-                : deposits > 0 ? await DepositRun.RunAsync(options, deposits, asJson, context.Stopping)
-                : rows > 0 ? await ListRun.RunAsync(options, rows, other, asJson, context.Stopping)
-                : downloads > 0 ? await DownloadRun.RunAsync(options, downloads, asJson, context.Stopping)
-                : behind > 0 ? await NewcomerRun.RunAsync(options.Data, behind, other, asJson, context.Stopping)
-                : entries > 0 ? await PageRun.RunAsync(options, entries, asJson, context.Stopping)
-                : mined > 0 ? await WalletRun.RunAsync(options, mined, asJson, context.Stopping)
-                : isRecovery ? await RecoverAsync(options, asJson, context.Stopping)
-                : other is null ? await RunAsync(options, clients, asJson, context.Stopping)
-                : await CompareAsync(options, clients, other, asJson, context.Stopping);
+                : follow ? await ClassCommand.RunFollowersAsync(options, members, other, asJson, cancel)
+                : members > 0 ? await ClassCommand.RunAsync(options, members, other, asJson, cancel)
+                : hall is not null ? await hall.RunAsync(options.Data, asJson, cancel)
+                : join is not null ? await join.RunAsync(options.Data, asJson, cancel)
+                : isStranger ? await BotherAsync(options, connections, asJson, cancel)
+                : backup > 0 ? await BackUpAsync(options, backup, asJson, cancel)
+                : imported > 0 ? await ImportRun.RunAsync(options, imported, asJson, cancel)
+                : deposits > 0 ? await DepositRun.RunAsync(options, deposits, asJson, cancel)
+                : rows > 0 ? await ListRun.RunAsync(options, rows, other, asJson, cancel)
+                : downloads > 0 ? await DownloadRun.RunAsync(options, downloads, asJson, cancel)
+                : behind > 0 ? await NewcomerRun.RunAsync(options.Data, behind, other, asJson, cancel)
+                : entries > 0 ? await PageRun.RunAsync(options, entries, asJson, cancel)
+                : mined > 0 ? await WalletRun.RunAsync(options, mined, asJson, cancel)
+                : isRecovery ? await RecoverAsync(options, asJson, cancel)
+                : other is null ? await RunAsync(options, clients, asJson, cancel)
+                : await CompareAsync(options, clients, other, asJson, cancel);
         }
         finally
         {
@@ -496,11 +502,11 @@ internal static class BenchCommand
 
         if (settings.IsGiven(Program) && (isInProcess || settings.Read(Native)))
         {
-            settings.Fault("--program: cannot take --native, --pow, --growth or --simulate");
+            settings.Fault("--program: cannot take --native, --pow, --growth, --signers or --simulate");
         }
         else if (settings.Read(Native) && (isInProcess || Checkout.Native is null))
         {
-            settings.Fault("--native: needs scripts/bench, and cannot take --pow, --growth or --simulate");
+            settings.Fault("--native: needs scripts/bench, and cannot take --pow, --growth, --signers or --simulate");
         }
     }
 

@@ -1,21 +1,21 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using Blockchain.Host;
+using Grpc.Core;
 
 namespace Blockchain.Benchmarks.Callers;
 
 /// <summary>Measures rounds of payments through one system, with a thread and a connection for each caller.</summary>
 internal sealed class CallerLoad(string name, IPaymentSystem system)
 {
-    /// <summary>The PostgreSQL baseline has an account for each caller, and one more.</summary>
+    /// <summary>The baselines have an account for each caller, and one more.</summary>
     public const int MaxCallers = 255;
-
-    // Each connection is a new PostgreSQL process, which plans a statement anew for its first five executions.
-    private const int WarmUpPayments = 10;
 
     private static readonly TimeSpan MeterInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly long[] _paid = new long[MaxCallers];
+
+    public string Name => name;
 
     /// <exception cref="CliException">A payment failed, or a balance is wrong afterward.</exception>
     public async Task<CallerFigures> RunAsync(int callers, TimeSpan duration, CancellationToken cancel)
@@ -28,7 +28,7 @@ internal sealed class CallerLoad(string name, IPaymentSystem system)
                 connections.Add(system.Connect(caller));
             }
 
-            for (int i = 0; i < WarmUpPayments; i++)
+            for (int i = 0; i < system.WarmUpPayments; i++)
             {
                 await PayAsync(connections, TimeSpan.Zero, cancel);
             }
@@ -43,7 +43,7 @@ internal sealed class CallerLoad(string name, IPaymentSystem system)
             // Ctrl-C also stops the servers.
             throw new OperationCanceledException(cancel);
         }
-        catch (SocketException fault)
+        catch (Exception fault) when (fault is SocketException or RpcException)
         {
             cancel.ThrowIfCancellationRequested();
             throw new CliException(ExitCode.Failed, $"a connection to {name} failed: {fault.Message}");

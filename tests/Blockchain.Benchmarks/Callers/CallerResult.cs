@@ -4,31 +4,48 @@ using Blockchain.Host.Terminal;
 
 namespace Blockchain.Benchmarks.Callers;
 
-/// <summary>The report for one number of callers. "There" is the program that <c>--against</c> names.</summary>
+/// <summary>A system in the report.</summary>
+/// <param name="Key">Its JSON field, in Pascal case.</param>
+internal sealed record CallerSide(string Key, string Title, CallerLoad Load);
+
+/// <summary>The report for one number of callers.</summary>
+/// <param name="Sides">This program, followed by its baselines.</param>
+/// <param name="Rounds">The figures of each side.</param>
 internal sealed record CallerResult(
-    int Callers, CallerFigures Here, CallerFigures Postgres, CallerFigures OverPostgres, CallerFigures? There,
-    CallerFigures? OverThere)
+    int Callers, string? EtcdVersion, IReadOnlyList<CallerSide> Sides, List<CallerFigures>[] Rounds)
 {
-    public string ToJson() => JsonSerializer.Serialize(this, JsonSerializerOptions.Web);
+    private IEnumerable<(string Key, string Title, CallerFigures Figures)> Rows =>
+    [
+        .. Sides.Zip(Rounds, (side, rounds) =>
+            (JsonNamingPolicy.CamelCase.ConvertName(side.Key), side.Title, CallerFigures.Median(rounds))),
+        .. Sides.Zip(Rounds, (side, rounds) =>
+            ($"over{side.Key}", $"here/{side.Title}", CallerFigures.Ratio(Rounds[0], rounds))).Skip(1),
+    ];
+
+    public string ToJson()
+    {
+        OrderedDictionary<string, object?> json = new() { ["callers"] = Callers, ["etcdVersion"] = EtcdVersion };
+        foreach ((string key, _, CallerFigures figures) in Rows)
+        {
+            json.Add(key, figures);
+        }
+
+        // These fields exist without --against too.
+        json.TryAdd("there", null);
+        json.TryAdd("overThere", null);
+        return JsonSerializer.Serialize(json, JsonSerializerOptions.Web);
+    }
 
     public string ToTable()
     {
         TextTable table = new(
             $"callers: {Callers}", ">payments/s", ">p50 ms", ">p99 ms", ">CPU ms", ">switches", ">generator CPU ms");
-        Add("here", Here);
-        Add("PostgreSQL", Postgres);
-        Add("there", There);
-        Add("here/PostgreSQL", OverPostgres);
-        Add("here/there", OverThere);
-        return string.Join(Environment.NewLine, table.Lines());
-
-        void Add(string title, CallerFigures? row)
+        foreach ((_, string title, CallerFigures row) in Rows)
         {
-            if (row is not null)
-            {
-                double[] values = [row.Tps, row.P50Ms, row.P99Ms, row.CpuMs, row.Switches, row.GeneratorCpuMs];
-                table.Add([title, .. values.Select(ClassCommand.Format)]);
-            }
+            double[] values = [row.Tps, row.P50Ms, row.P99Ms, row.CpuMs, row.Switches, row.GeneratorCpuMs];
+            table.Add([title, .. values.Select(ClassCommand.Format)]);
         }
+
+        return string.Join(Environment.NewLine, table.Lines());
     }
 }

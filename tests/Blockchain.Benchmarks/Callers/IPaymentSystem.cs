@@ -1,10 +1,14 @@
 namespace Blockchain.Benchmarks.Callers;
 
-/// <summary>A running system that callers pay through: a bank with its clients, or PostgreSQL.</summary>
+/// <summary>A running system that callers pay through: a bank with its clients, PostgreSQL or etcd.</summary>
 internal interface IPaymentSystem
 {
     /// <summary>The server processes. Their children belong to the system too.</summary>
     IReadOnlyList<int> ProcessIds { get; }
+
+    /// <summary>The unmeasured payments of each new caller. A PostgreSQL connection plans a statement anew for its
+    /// first five executions.</summary>
+    int WarmUpPayments => 10;
 
     /// <summary>Opens a connection for a caller, numbered from 0.</summary>
     ICaller Connect(int caller);

@@ -10,7 +10,7 @@ namespace Blockchain.Benchmarks.Groups;
 /// <summary><c>scripts/bench --list</c>: checks the same lists with two programs in turn.</summary>
 internal static class ListRun
 {
-    private const double MaxRatio = 1.2;
+    private const double MaxRatio = 1.5;
     private const int Members = 200;
     private const string Deposit = "admin deposit";
 

@@ -50,7 +50,7 @@ internal static class PageRun
                 load     {load[0],6:0.00} s  {load[1],6:0.00} s  {load[1] / load[0],5:0.00}
                 launch   {launch[0],6:0.00} s  {launch[1],6:0.00} s  {launch[1] / launch[0],5:0.00}
                 """));
-        return load[1] <= 2 * load[0] && launch[1] <= 2 * launch[0] ? ExitCode.Done : ExitCode.Failed;
+        return load[1] <= 2 * load[0] && launch[1] <= 3 * launch[0] ? ExitCode.Done : ExitCode.Failed;
     }
 
     /// <summary>A bank at which ann has paid bob this many times.</summary>

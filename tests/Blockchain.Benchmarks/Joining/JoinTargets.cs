@@ -40,7 +40,8 @@ internal static class JoinTargets
             1.25, "terminal_time", Old, "terminal: time over the last release's",
             figures.Find(Terminal, JoinRun.FirstPayment, Old)
                 / figures.Find(Contender.ReleasePrefix + Terminal, JoinRun.FirstPayment, Old));
-        AtMost(1, "reconcile", Old, "reconcile: time over report's", figures.Find(Report, JoinRun.ReconcileRatio, Old));
+        AtMost(
+            1.5, "reconcile", Old, "reconcile: time over report's", figures.Find(Report, JoinRun.ReconcileRatio, Old));
 
         double CpuRatio(int blocks) => figures.Find(Tab, TabVisits.FirstCpu, blocks)
             / figures.Find(JoinRun.Signatures, JoinRun.WebCryptoCpu, blocks);

@@ -29,7 +29,7 @@ internal static class BenchText
 
         yield return result.ChainsEqual
             ? Text($"  verified: all chains equal the bank's and are good; {result.Blocks:N0} blocks in two ledgers")
-            : "  WRONG: the chains are not all good and equal to the bank's";
+            : "  WRONG: a chain is invalid, or differs from the bank's";
     }
 
     private static TextTable Rates(BenchResult result)

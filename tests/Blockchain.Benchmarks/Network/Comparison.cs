@@ -63,7 +63,7 @@ internal sealed class Comparison(BenchOptions options, int clients, Checkout oth
         bool areGood = (await here.EndAsync(cancellation)).AreEqual & (await there.EndAsync(cancellation)).AreEqual;
         return areGood
             ? Compared.Of(rounds)
-            : throw new CliException(ExitCode.Integrity, "the ledgers of one side are not all good and equal.");
+            : throw new CliException(ExitCode.Integrity, "one side has an invalid or differing ledger.");
 
         async Task<double> MeasureAsync(BenchNetwork network)
         {

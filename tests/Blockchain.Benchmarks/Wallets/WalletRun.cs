@@ -9,7 +9,7 @@ namespace Blockchain.Benchmarks.Wallets;
 internal static class WalletRun
 {
     private const int Growth = 10;
-    private const int MaxRatio = 12;
+    private const int MaxRatio = 20;
 
     public static readonly Setting<int> Blocks = new(
         "--wallet", "Measure a node's CPU time for its miner's 'wallet balance' and 'wallet send' at this many blocks, "

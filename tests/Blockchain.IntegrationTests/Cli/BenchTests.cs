@@ -113,7 +113,7 @@ public sealed class BenchTests : IDisposable
         using JsonDocument document = JsonDocument.Parse(announced);
         string address = document.RootElement.GetProperty("address").GetString()!;
         await using ProcessRunner load = Start(
-            "load", "--bank", address, "--data", _data.Path, "--names", "ann,ben,cay");
+            _data, "load", "--bank", address, "--data", _data.Path, "--names", "ann,ben,cay");
 
         await load.SendLineAsync("join");
         await load.WaitForOutputAsync("addresses");
@@ -355,15 +355,17 @@ public sealed class BenchTests : IDisposable
             "blockchain: --blocks '10': it is one or more numbers from 1000 to 10000000, separated by commas");
     }
 
-    private async Task<RunResult> RunAsync(params string[] arguments)
+    internal static async Task<RunResult> RunAsync(TempFolder data, string[] arguments)
     {
-        await using ProcessRunner bench = Start(arguments);
+        await using ProcessRunner bench = Start(data, arguments);
         bench.CloseInput();
         return await bench.WaitForExitAsync(Patience);
     }
 
-    private ProcessRunner Start(params string[] arguments) =>
-        ProcessRunner.StartFile("dotnet", _data, new Dictionary<string, string>(), [Program, .. arguments]);
+    private Task<RunResult> RunAsync(params string[] arguments) => RunAsync(_data, arguments);
+
+    private static ProcessRunner Start(TempFolder data, params string[] arguments) =>
+        ProcessRunner.StartFile("dotnet", data, new Dictionary<string, string>(), [Program, .. arguments]);
 
     private static IEnumerable<string> Names(JsonElement element) =>
         element.EnumerateObject().Select(property => property.Name);

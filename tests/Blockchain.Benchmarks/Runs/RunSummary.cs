@@ -1,0 +1,56 @@
+using System.Text.Json;
+using Blockchain.Benchmarks.Classes;
+using Blockchain.Host.Terminal;
+
+namespace Blockchain.Benchmarks.Runs;
+
+/// <summary>The median and range of every number that several runs of a benchmark have reported.</summary>
+internal sealed class RunSummary
+{
+    private readonly OrderedDictionary<(int Line, string Figure), List<double>> _values = [];
+
+    /// <summary>Adds a run's JSON lines. A figure is identified by its line and its path there.</summary>
+    public void Add(IEnumerable<string> lines)
+    {
+        foreach ((int index, string line) in lines.Index())
+        {
+            foreach ((string path, double value) in Numbers(JsonElement.Parse(line), string.Empty))
+            {
+                (int, string) key = (index + 1, path.TrimStart('.'));
+                _values.TryAdd(key, []);
+                _values[key].Add(value);
+            }
+        }
+    }
+
+    public IEnumerable<string> Lines(bool asJson)
+    {
+        IEnumerable<Row> rows = _values.Select(each => new Row(
+            each.Key.Line, each.Key.Figure, Stats.Median(each.Value), each.Value.Min(), each.Value.Max(), each.Value));
+        if (asJson)
+        {
+            return rows.Select(row => JsonSerializer.Serialize(row, JsonSerializerOptions.Web));
+        }
+
+        TextTable table = new(">line", "figure", ">median", ">min", ">max", ">runs");
+        foreach (Row row in rows)
+        {
+            double[] values = [row.Median, row.Min, row.Max, row.Values.Count];
+            table.Add([$"{row.Line}", row.Figure, .. values.Select(ClassCommand.Format)]);
+        }
+
+        return table.Lines();
+    }
+
+    private static IEnumerable<(string Path, double Value)> Numbers(JsonElement json, string path) =>
+        json.ValueKind switch
+        {
+            JsonValueKind.Number => [(path, json.GetDouble())],
+            JsonValueKind.Array => json.EnumerateArray().SelectMany((item, i) => Numbers(item, $"{path}[{i}]")),
+            JsonValueKind.Object =>
+                json.EnumerateObject().SelectMany(field => Numbers(field.Value, $"{path}.{field.Name}")),
+            _ => [],
+        };
+
+    private sealed record Row(int Line, string Figure, double Median, double Min, double Max, List<double> Values);
+}
