@@ -101,7 +101,8 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
             Signed("u2 --strict", "bo,31,2020-02-05")).Was(
             "0.8.0", "0 0 0 bo 31.00", "A row weeks before an undated deposit", "holds the dues of every month"),
         new NearMiss("0.7.0", "0 0 bo 32.00", "admin deposit bo 32", Signed("u3 --strict", $"bo,32,{Day(1)}")).Was(
-            "0.7.0 0.8.0", "0 0 bo 64.00", "A slip of the previous day in UTC, under `--strict`", "credits it twice"),
+            "0.7.0 0.8.0", "0 0 bo 64.00", "A deposit by hand on the previous day in UTC, under `--strict`",
+            "credits it twice"),
         new NearMiss("0.7.0", "0 0 0 cy 33.00", "admin deposit cy 33", "cy refund BLOCK",
             Signed("u4 --strict", $"cy,33,{Day(0)}")).Was(
             "0.8.0", "0 0 0", "A row that matches a reversed deposit", "holds the real payment"),
@@ -150,6 +151,6 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
 
 /// <param name="Releases">Those that differ from this version, oldest first.</param>
 /// <param name="Then">What they give, in the form of <see cref="NearMiss.Now"/>.</param>
-/// <param name="Kind">The name of its row in docs/upgrading.md.</param>
+/// <param name="Kind">The name of its row in docs/upgrading.md or docs/reference/older-releases.md.</param>
 /// <param name="WrongResult">What justifies the difference.</param>
 internal sealed record Difference(string[] Releases, string Then, string Kind, string WrongResult);

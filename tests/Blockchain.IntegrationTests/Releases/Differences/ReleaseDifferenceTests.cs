@@ -93,6 +93,10 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
             .And.OnlyContain(reply => reply.Contains("_BEFORE") && !reply.Contains("SUCCESS"));
     }
 
+    private static async Task<string> ReadUpgradeNotesAsync() =>
+        await File.ReadAllTextAsync(Repository.PathOf("docs", "upgrading.md"))
+            + await File.ReadAllTextAsync(Repository.PathOf("docs", "reference", "older-releases.md"));
+
     private static Result ResultOf(Input input, ILookup<string, Booking> ledger)
     {
         if (!ledger.Contains(input.Id))
@@ -148,7 +152,7 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
         ];
         Assert.True(faults.Length == 0, $"Seed {ProcessFaults.Seed}:\n{string.Join("\n\n", faults)}");
         now.Select(booked => booked.Key).Should().BeSubsetOf(all.Select(input => input.Id), "no key may be lost");
-        string guide = await File.ReadAllTextAsync(Repository.PathOf("docs", "upgrading.md"));
+        string guide = await ReadUpgradeNotesAsync();
         stopped.Select(input => input.Stop!.Kind).Should().NotContain(kind => !guide.Contains($"| {kind} |"));
     }
 
@@ -165,7 +169,7 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
         ]);
 
         using AssertionScope scope = new();
-        string guide = await File.ReadAllTextAsync(Repository.PathOf("docs", "upgrading.md"));
+        string guide = await ReadUpgradeNotesAsync();
         foreach ((NearMiss input, (string result, string events)) in runs[^1])
         {
             result.Should().Be(input.Now, "this version ran {0}", input);
