@@ -109,8 +109,14 @@ internal sealed class EtcdSystem(EtcdCluster cluster, bool takesLock) : IPayment
         public void Pay()
         {
             LockResponse held = _locks.Lock(new LockRequest { Name = LockName, Lease = _lease }, EtcdCluster.Call);
-            inner.Pay();
-            _locks.Unlock(new UnlockRequest { Key = held.Key }, EtcdCluster.Call);
+            try
+            {
+                inner.Pay();
+            }
+            finally
+            {
+                _locks.Unlock(new UnlockRequest { Key = held.Key }, EtcdCluster.Call);
+            }
         }
 
         public void Dispose() => inner.Dispose();

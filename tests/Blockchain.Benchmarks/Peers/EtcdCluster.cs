@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Blockchain.Commands.Processes;
+using Blockchain.Core;
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
@@ -25,7 +26,7 @@ internal sealed class EtcdCluster : IAsyncDisposable
 
     public IReadOnlyList<int> ProcessIds => [.. _nodes.Select(node => node.Process.Id)];
 
-    /// <summary>Callers are spread evenly over the nodes.</summary>
+    /// <summary>Callers are spread evenly over the nodes. The first gets the leader, which is fastest.</summary>
     public GrpcChannel ChannelOf(int caller) => _nodes[caller % Nodes].Channel;
 
     /// <returns>The version of etcd.</returns>
@@ -51,7 +52,10 @@ internal sealed class EtcdCluster : IAsyncDisposable
         }
 
         await WaitForQuorumAsync(cancel);
-        return (await new Maintenance.MaintenanceClient(ChannelOf(0)).StatusAsync(new(), Call)).Version;
+        int leader = _nodes.FindIndex(node => StatusOf(node.Channel) is var own && own.Leader == own.Header.MemberId);
+        Invariant.Holds(leader >= 0, "a cluster that serves reads has a leader");
+        (_nodes[0], _nodes[leader]) = (_nodes[leader], _nodes[0]);
+        return StatusOf(ChannelOf(0)).Version;
     }
 
     public async ValueTask DisposeAsync()
@@ -63,6 +67,9 @@ internal sealed class EtcdCluster : IAsyncDisposable
             await process.DisposeAsync();
         }
     }
+
+    private static StatusResponse StatusOf(GrpcChannel node) =>
+        new Maintenance.MaintenanceClient(node).Status(new(), Call);
 
     private static string[] FreeUrls(int count)
     {
@@ -86,6 +93,7 @@ internal sealed class EtcdCluster : IAsyncDisposable
                 await process.EnsureRunningAsync();
             }
 
+            cancel.ThrowIfCancellationRequested();
             await reading;
         }
     }

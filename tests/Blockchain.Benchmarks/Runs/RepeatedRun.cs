@@ -5,7 +5,7 @@ using Blockchain.Host;
 namespace Blockchain.Benchmarks.Runs;
 
 /// <summary><c>scripts/bench --runs</c>: repeats a benchmark in new processes. A run that misses a limit counts like
-/// any other.</summary>
+/// any other, but a wrong ledger ends them all.</summary>
 internal static class RepeatedRun
 {
     private const string Flag = "--runs";
@@ -22,8 +22,9 @@ internal static class RepeatedRun
         for (int run = 1; run <= runs; run++)
         {
             (int exitCode, string output) = await RunOnceAsync(cancel);
-            if (exitCode == ExitCode.Usage)
+            if (exitCode is ExitCode.Usage or ExitCode.Integrity)
             {
+                Console.Error.Write(output);
                 return exitCode;
             }
 

@@ -7,16 +7,21 @@ namespace Blockchain.Benchmarks.Runs;
 /// <summary>The median and range of every number that several runs of a benchmark have reported.</summary>
 internal sealed class RunSummary
 {
-    private readonly OrderedDictionary<(int Line, string Figure), List<double>> _values = [];
+    private readonly OrderedDictionary<(string Case, string Figure), List<double>> _values = [];
 
-    /// <summary>Adds a run's JSON lines. A figure is identified by its line and its path there.</summary>
+    /// <summary>Adds a run's JSON lines. A figure is identified by its line, with that line's text fields, and its
+    /// path there.</summary>
     public void Add(IEnumerable<string> lines)
     {
         foreach ((int index, string line) in lines.Index())
         {
-            foreach ((string path, double value) in Numbers(JsonElement.Parse(line), string.Empty))
+            JsonElement json = JsonElement.Parse(line);
+            string title = string.Join(", ", json.EnumerateObject()
+                .Where(field => field.Value.ValueKind == JsonValueKind.String)
+                .Select(field => $"{field.Name} {field.Value}").Prepend($"{index + 1}"));
+            foreach ((string path, double value) in Numbers(json, string.Empty))
             {
-                (int, string) key = (index + 1, path.TrimStart('.'));
+                (string, string) key = (title, path.TrimStart('.'));
                 _values.TryAdd(key, []);
                 _values[key].Add(value);
             }
@@ -26,17 +31,17 @@ internal sealed class RunSummary
     public IEnumerable<string> Lines(bool asJson)
     {
         IEnumerable<Row> rows = _values.Select(each => new Row(
-            each.Key.Line, each.Key.Figure, Stats.Median(each.Value), each.Value.Min(), each.Value.Max(), each.Value));
+            each.Key.Case, each.Key.Figure, Stats.Median(each.Value), each.Value.Min(), each.Value.Max(), each.Value));
         if (asJson)
         {
             return rows.Select(row => JsonSerializer.Serialize(row, JsonSerializerOptions.Web));
         }
 
-        TextTable table = new(">line", "figure", ">median", ">min", ">max", ">runs");
+        TextTable table = new("case", "figure", ">median", ">min", ">max", ">runs");
         foreach (Row row in rows)
         {
             double[] values = [row.Median, row.Min, row.Max, row.Values.Count];
-            table.Add([$"{row.Line}", row.Figure, .. values.Select(ClassCommand.Format)]);
+            table.Add([row.Case, row.Figure, .. values.Select(ClassCommand.Format)]);
         }
 
         return table.Lines();
@@ -52,5 +57,5 @@ internal sealed class RunSummary
             _ => [],
         };
 
-    private sealed record Row(int Line, string Figure, double Median, double Min, double Max, List<double> Values);
+    private sealed record Row(string Case, string Figure, double Median, double Min, double Max, List<double> Values);
 }

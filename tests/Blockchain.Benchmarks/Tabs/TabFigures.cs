@@ -7,7 +7,7 @@ namespace Blockchain.Benchmarks.Tabs;
 /// <summary>Figures of the browser client's benchmarks, and the targets that were missed.</summary>
 internal sealed class TabFigures
 {
-    private readonly TextTable _table = new("figure", ">value", "target");
+    private readonly TextTable _table = new("figure", ">value", "limit");
     private readonly JsonObject _json = [];
     private readonly JsonArray _missed = [];
 
