@@ -9,13 +9,12 @@ internal sealed class RunSummary
 {
     private readonly OrderedDictionary<(string Case, string Figure), List<double>> _values = [];
 
-    /// <summary>Adds a run's JSON lines. A figure is identified by its line, with that line's text fields, and its
-    /// path there.</summary>
+    /// <summary>Adds a run's JSON lines, each an object or an array of them. An object is a case, which its position
+    /// and its text fields identify.</summary>
     public void Add(IEnumerable<string> lines)
     {
-        foreach ((int index, string line) in lines.Index())
+        foreach ((int index, JsonElement json) in lines.SelectMany(Cases).Index())
         {
-            JsonElement json = JsonElement.Parse(line);
             string title = string.Join(", ", json.EnumerateObject()
                 .Where(field => field.Value.ValueKind == JsonValueKind.String)
                 .Select(field => $"{field.Name} {field.Value}").Prepend($"{index + 1}"));
@@ -45,6 +44,12 @@ internal sealed class RunSummary
         }
 
         return table.Lines();
+    }
+
+    private static JsonElement[] Cases(string line)
+    {
+        JsonElement json = JsonElement.Parse(line);
+        return json.ValueKind == JsonValueKind.Array ? [.. json.EnumerateArray()] : [json];
     }
 
     private static IEnumerable<(string Path, double Value)> Numbers(JsonElement json, string path) =>

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Blockchain.Benchmarks.Tabs;
 using Blockchain.Commands.Settings;
-using Blockchain.Core;
 using Blockchain.Core.Bytes;
 using Blockchain.Host;
 using Blockchain.Host.Audit;
