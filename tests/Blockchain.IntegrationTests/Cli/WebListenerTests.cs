@@ -82,6 +82,7 @@ public sealed class WebListenerTests
 
         (await invite.WaitForExitAsync()).Should().Be(0);
         await invite.Screen.UntilRowAsync("client --bank");
+        await invite.Screen.UntilRowAsync("they add --follow");
         await invite.Screen.UntilRowAsync("████ ▄▄▄▄▄ █");
     }
 

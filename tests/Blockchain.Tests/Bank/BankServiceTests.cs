@@ -62,11 +62,8 @@ public sealed class BankServiceTests
         BankClient[] clients = await world.JoinAsync("alice", "bob");
         FromBank.NewView view = await clients[1].ExpectAsync<FromBank.NewView>();
 
-        // Held, since the commit of a checkpoint may come first, and must not end the bank before it is asked.
-        store.Hold();
         store.Fail(new StoreFaultException("the disk is full. Make room and start again."));
         clients[0].Apply(clients[0].Pay(view.View.Epoch, 100, 2, 1));
-        store.Release();
 
         Func<Task> running = () => world.Running.WaitAsync(BankWorld.Patience);
         await running.Should().ThrowAsync<StoreFaultException>().WithMessage("*disk is full*");
