@@ -149,7 +149,7 @@ internal static class BenchCommand
     private static readonly Setting<TimeSpan> RoundTrip = new(
         "--distance", $"Measure {DistanceResult.DefaultFollowers} followers, or --class N, at this round-trip time "
             + "from their bank, beside PostgreSQL and either the last release or --against. At 100ms and the default "
-            + "size, a missed target fails the run.",
+            + "size, a figure above its limit fails the run.",
         "DURATION", null, ParseDistance);
 
     private static readonly Setting<int> Bursts = new(
@@ -158,7 +158,7 @@ internal static class BenchCommand
 
     private static readonly Setting<int> Newcomer = new(
         "--newcomer", $"Measure how much a client that downloads this many blocks at {NewcomerRun.LinkKilobits} "
-            + "kbit/s delays a payer, beside the last release or --against. Fails above one view change.",
+            + "kbit/s delays a payer, beside the last release or --against. Fails above a view change plus 0.5 s.",
         "BLOCKS", null, Texts.Number(GrowthRun.FewestBlocks, NewcomerRun.MaxBlocks));
 
     private static readonly Setting<int> Minutes = new(

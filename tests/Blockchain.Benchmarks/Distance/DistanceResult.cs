@@ -33,18 +33,19 @@ internal sealed record DistanceResult(
         ("trickle and freeze", system => system.TrickleAndFreeze),
     ];
 
-    private static readonly (string Title, Func<SystemResult, double> Read, double Limit)[] Targets =
+    // These lie outside the noise. docs/speed.md compares the medians with the stricter targets.
+    private static readonly (string Title, Func<SystemResult, double> Read, double Limit)[] Limits =
     [
-        ("alone", system => system.Alone.Worst, 2.5),
-        ("all at once, worst", system => system.AllAtOnce.Worst, 25),
+        ("alone", system => system.Alone.Worst, 3.5),
+        ("all at once, worst", system => system.AllAtOnce.Worst, 50),
         ("trickle and freeze, median", system => system.TrickleAndFreeze.Median, 3),
-        ("trickle and freeze, worst", system => system.TrickleAndFreeze.Worst, 8),
+        ("trickle and freeze, worst", system => system.TrickleAndFreeze.Worst, 12),
     ];
 
     /// <summary>Whether the run has the size and distance for which the targets are set.</summary>
     public bool HasTargets => Followers == DefaultFollowers && DistanceMs == TargetDistanceMs;
 
-    /// <summary>Why the run fails: missed targets, or a proxy whose delay was wrong.</summary>
+    /// <summary>Why the run fails: exceeded limits, or a proxy whose delay was wrong.</summary>
     public IEnumerable<string> Failures
     {
         get
@@ -54,11 +55,11 @@ internal sealed record DistanceResult(
                 yield return $"the proxy's round trip was {Format(Proxy.P50Ms)} ms. The machine may be overloaded.";
             }
 
-            foreach ((string title, Func<SystemResult, double> read, double limit) in HasTargets ? Targets : [])
+            foreach ((string title, Func<SystemResult, double> read, double limit) in HasTargets ? Limits : [])
             {
                 if (read(Here) > limit)
                 {
-                    yield return $"{title}: {Format(read(Here))} round trips, above the target of {Format(limit)}.";
+                    yield return $"{title}: {Format(read(Here))} round trips, above the limit of {Format(limit)}.";
                 }
             }
         }

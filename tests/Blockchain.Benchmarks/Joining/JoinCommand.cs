@@ -21,7 +21,7 @@ internal sealed record JoinCommand(int[] Lengths, string[] Chosen, bool SkipsNot
 
     private static readonly Setting<int[]> Sizes = new(
         "--join", "Measure new clients at 100 ms, on ledgers of single payments with these numbers of blocks, beside "
-            + "the last release. A missed target fails the run.",
+            + "the last release. A figure above its limit fails the run.",
         "LIST", null, text => BenchCommand.ParseNumbers(text, 1_000, 1_000_000));
 
     private static readonly Setting<string[]> Parts = new(

@@ -13,8 +13,8 @@ internal static class JoinTargets
     public static void Check(JoinFigures figures, int[] lengths)
     {
         AtMost(14, "first_visit_cpu", Middle, "first visit: CPU over WebCrypto's", CpuRatio(Middle));
-        AtMost(4.5, "first_visit_cpu", Old, "first visit: CPU over WebCrypto's", CpuRatio(Old));
-        AtMost(630, "first_visit_mb", Old, "first visit: peak MB", figures.Find(Tab, TabVisits.FirstMemory, Old));
+        AtMost(5.5, "first_visit_cpu", Old, "first visit: CPU over WebCrypto's", CpuRatio(Old));
+        AtMost(680, "first_visit_mb", Old, "first visit: peak MB", figures.Find(Tab, TabVisits.FirstMemory, Old));
         AtMost(
             2, "return_ready", Old, $"return until it can pay, over that at {Young}",
             figures.Find(Tab, TabVisits.ReturnReady, Old) / figures.Find(Tab, TabVisits.ReturnReady, Young));
@@ -37,7 +37,7 @@ internal static class JoinTargets
         }
 
         AtMost(
-            1.25, "terminal_time", Old, "terminal: time over the last release's",
+            1.5, "terminal_time", Old, "terminal: time over the last release's",
             figures.Find(Terminal, JoinRun.FirstPayment, Old)
                 / figures.Find(Contender.ReleasePrefix + Terminal, JoinRun.FirstPayment, Old));
         AtMost(

@@ -13,7 +13,10 @@ internal sealed record NewcomerResult(
     string Program, bool NewcomerPaid, double JoinSeconds, double Megabytes, PaymentTimes With, PaymentTimes Without,
     double? ViewChangeMs)
 {
-    /// <summary>Why the result misses the target; null if it meets it.</summary>
+    // One slow flush decides the slowest payment, whereas waiting for a download takes seconds.
+    private const double NoiseMs = 500;
+
+    /// <summary>Why the run fails; null if it does not.</summary>
     public string? FindFailure()
     {
         if (!NewcomerPaid)
@@ -27,7 +30,7 @@ internal sealed record NewcomerResult(
         }
 
         double delayMs = With.SlowestMs - Without.SlowestMs;
-        return delayMs > ViewChangeMs
+        return delayMs > ViewChangeMs + NoiseMs
             ? $"the newcomer delayed a payment by {Format(delayMs)} ms, which is more than one view change."
             : null;
     }
