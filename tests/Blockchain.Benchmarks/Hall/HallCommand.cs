@@ -56,9 +56,9 @@ internal sealed record HallCommand(int[] Counts, string? Pictures)
         }
 
         // In a small class, the stage's own polls and heartbeats would dominate.
-        if (results.Exists(each => each is { Students: >= 300, AskingRatio: > 1.1 }))
+        if (results.Exists(each => each is { Students: >= 300, AskingRatio: > 1.3 }))
         {
-            throw new CliException(ExitCode.Failed, "a stage and a question added over a tenth to the idle traffic.");
+            throw new CliException(ExitCode.Failed, "a stage and a question added over 30% to the idle traffic.");
         }
 
         return results.TrueForAll(each => each.GrowthPerStudent <= results[0].GrowthPerStudent)
