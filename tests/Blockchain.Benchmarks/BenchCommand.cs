@@ -189,7 +189,7 @@ internal static class BenchCommand
         Command command = Verb.Create(
             "scripts/bench",
             "Benchmarks a bank and its clients against SQLite or PostgreSQL, building them first if necessary. With "
-                + "--clients above ten, ten share each process. See docs/speed.md.",
+                + "--clients above ten, ten share each process. See tests/Blockchain.Benchmarks/README.md.",
             """
             scripts/bench --quick
             scripts/bench --callers 1,8,64 --native --against ../older/artifacts/native/blockchain

@@ -31,7 +31,7 @@ internal sealed record NewcomerResult(
 
         double delayMs = With.SlowestMs - Without.SlowestMs;
         return delayMs > ViewChangeMs + NoiseMs
-            ? $"the newcomer delayed a payment by {Format(delayMs)} ms, which is more than one view change."
+            ? $"the newcomer delayed a payment by {Format(delayMs)} ms, more than a view change plus {NoiseMs} ms."
             : null;
     }
 

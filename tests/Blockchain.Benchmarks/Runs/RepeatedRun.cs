@@ -5,7 +5,7 @@ using Blockchain.Host;
 namespace Blockchain.Benchmarks.Runs;
 
 /// <summary><c>scripts/bench --runs</c>: repeats a benchmark in new processes. A run that misses a limit counts like
-/// any other, but a wrong ledger ends them all.</summary>
+/// any other, but one without valid results ends them all, so that the worst run is never left out.</summary>
 internal static class RepeatedRun
 {
     private const string Flag = "--runs";
@@ -22,7 +22,7 @@ internal static class RepeatedRun
         for (int run = 1; run <= runs; run++)
         {
             (int exitCode, string output) = await RunOnceAsync(cancel);
-            if (exitCode is ExitCode.Usage or ExitCode.Integrity)
+            if (output.Length == 0 || exitCode == ExitCode.Integrity)
             {
                 Console.Error.Write(output);
                 return exitCode;

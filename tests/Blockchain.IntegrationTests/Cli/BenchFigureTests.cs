@@ -35,12 +35,12 @@ public sealed class BenchFigureTests : IDisposable
     }
 
     [UnixFact]
-    public async Task A_failed_run_is_counted_and_not_replaced()
+    public async Task A_run_without_results_ends_all_runs_without_a_summary()
     {
         RunResult result = await RunAsync("--runs", "2", "--import", "3", "--program", "/usr/bin/false");
 
         result.ExitCode.Should().Be(1, result.ToString());
-        result.Errors.Should().EndWith("2 of 2 runs failed");
+        result.Output.Should().BeEmpty();
     }
 
     [LongFact]
