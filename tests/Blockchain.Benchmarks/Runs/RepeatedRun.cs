@@ -1,11 +1,14 @@
 using System.Diagnostics;
+using System.Text.Json;
+using Blockchain.Benchmarks.Classes;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
+using Blockchain.Host.Terminal;
 
 namespace Blockchain.Benchmarks.Runs;
 
-/// <summary><c>scripts/bench --runs</c>: repeats a benchmark in new processes. A run that misses a limit counts like
-/// any other, but one without valid results ends them all, so that the worst run is never left out.</summary>
+/// <summary><c>scripts/bench --runs</c>: repeats a benchmark in new processes. A run without results ends
+/// them all, so that the worst run is never left out.</summary>
 internal static class RepeatedRun
 {
     private const string Flag = "--runs";
@@ -18,24 +21,53 @@ internal static class RepeatedRun
     public static async Task<int> RunAsync(int runs, bool asJson, CancellationToken cancel)
     {
         RunSummary summary = new();
-        List<int> exitCodes = [];
         for (int run = 1; run <= runs; run++)
         {
             (int exitCode, string output) = await RunOnceAsync(cancel);
-            if (output.Length == 0 || exitCode == ExitCode.Integrity)
+            if (exitCode == ExitCode.Usage)
             {
-                Console.Error.Write(output);
                 return exitCode;
             }
 
             Console.Error.WriteLine($"{output}bench: run {run} of {runs} exited with {exitCode}");
-            summary.Add(output.Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries));
-            exitCodes.Add(exitCode);
+            if (!summary.TryAdd(exitCode, output.Split(Environment.NewLine, StringSplitOptions.RemoveEmptyEntries)))
+            {
+                Console.Error.WriteLine("bench: that run has no valid results, so there is no summary");
+                return exitCode;
+            }
         }
 
-        Console.Out.WriteLine(string.Join(Environment.NewLine, summary.Lines(asJson)));
-        Console.Error.WriteLine($"bench: {exitCodes.Count(code => code != ExitCode.Done)} of {runs} runs failed");
-        return exitCodes.Max();
+        foreach (string line in Format(summary.Complete, asJson))
+        {
+            Console.Out.WriteLine(line);
+        }
+
+        foreach (RunSummary.Row row in summary.Incomplete)
+        {
+            Console.Error.WriteLine(
+                $"bench: no median of {row.Figure} (case {row.Case}): it is in only {row.Values.Count} of {runs} runs");
+        }
+
+        int failed = summary.ExitCodes.Count(code => code != ExitCode.Done);
+        Console.Error.WriteLine($"bench: {failed} of {runs} runs failed");
+        return summary.ExitCodes.Max();
+    }
+
+    private static IEnumerable<string> Format(IEnumerable<RunSummary.Row> rows, bool asJson)
+    {
+        if (asJson)
+        {
+            return rows.Select(row => JsonSerializer.Serialize(row, JsonSerializerOptions.Web));
+        }
+
+        TextTable table = new("case", "figure", ">median", ">min", ">max", ">runs");
+        foreach (RunSummary.Row row in rows)
+        {
+            double[] values = [row.Median, row.Min, row.Max, row.Values.Count];
+            table.Add([row.Case, row.Figure, .. values.Select(ClassCommand.Format)]);
+        }
+
+        return table.Lines();
     }
 
     private static async Task<(int ExitCode, string Output)> RunOnceAsync(CancellationToken cancel)

@@ -1,6 +1,5 @@
 using System.Text.Json;
-using Blockchain.Benchmarks.Classes;
-using Blockchain.Host.Terminal;
+using Blockchain.Host;
 
 namespace Blockchain.Benchmarks.Runs;
 
@@ -8,11 +7,28 @@ namespace Blockchain.Benchmarks.Runs;
 internal sealed class RunSummary
 {
     private readonly OrderedDictionary<(string Case, string Figure), List<double>> _values = [];
+    private readonly List<int> _exitCodes = [];
+
+    public IReadOnlyList<int> ExitCodes => _exitCodes;
+
+    public IEnumerable<Row> Complete => Rows.Where(row => row.Values.Count == _exitCodes.Count);
+
+    /// <summary>The figures that a run lacks, such as after a timeout. Their median could omit the worst run.</summary>
+    public IEnumerable<Row> Incomplete => Rows.Where(row => row.Values.Count != _exitCodes.Count);
+
+    private IEnumerable<Row> Rows => _values.Select(each => new Row(
+        each.Key.Case, each.Key.Figure, Stats.Median(each.Value), each.Value.Min(), each.Value.Max(), each.Value));
 
     /// <summary>Adds a run's JSON lines, each an object or an array of them. An object is a case, which its position
-    /// and its text fields identify.</summary>
-    public void Add(IEnumerable<string> lines)
+    /// and its text fields identify. A run that exceeded a limit counts like any other.</summary>
+    /// <returns>False if the run has no results, or failed an integrity check.</returns>
+    public bool TryAdd(int exitCode, string[] lines)
     {
+        if (lines.Length == 0 || exitCode == ExitCode.Integrity)
+        {
+            return false;
+        }
+
         foreach ((int index, JsonElement json) in lines.SelectMany(Cases).Index())
         {
             string title = string.Join(", ", json.EnumerateObject()
@@ -25,25 +41,9 @@ internal sealed class RunSummary
                 _values[key].Add(value);
             }
         }
-    }
 
-    public IEnumerable<string> Lines(bool asJson)
-    {
-        IEnumerable<Row> rows = _values.Select(each => new Row(
-            each.Key.Case, each.Key.Figure, Stats.Median(each.Value), each.Value.Min(), each.Value.Max(), each.Value));
-        if (asJson)
-        {
-            return rows.Select(row => JsonSerializer.Serialize(row, JsonSerializerOptions.Web));
-        }
-
-        TextTable table = new("case", "figure", ">median", ">min", ">max", ">runs");
-        foreach (Row row in rows)
-        {
-            double[] values = [row.Median, row.Min, row.Max, row.Values.Count];
-            table.Add([row.Case, row.Figure, .. values.Select(ClassCommand.Format)]);
-        }
-
-        return table.Lines();
+        _exitCodes.Add(exitCode);
+        return true;
     }
 
     private static JsonElement[] Cases(string line)
@@ -62,5 +62,5 @@ internal sealed class RunSummary
             _ => [],
         };
 
-    private sealed record Row(string Case, string Figure, double Median, double Min, double Max, List<double> Values);
+    public sealed record Row(string Case, string Figure, double Median, double Min, double Max, List<double> Values);
 }

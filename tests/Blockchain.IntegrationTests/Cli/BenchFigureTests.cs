@@ -41,6 +41,7 @@ public sealed class BenchFigureTests : IDisposable
 
         result.ExitCode.Should().Be(1, result.ToString());
         result.Output.Should().BeEmpty();
+        result.Errors.Should().Contain("run 1 of 2 exited with 1").And.NotContain("run 2 of 2");
     }
 
     [LongFact]
