@@ -34,7 +34,8 @@ public sealed class SuccessorTests(Chromium browser)
         await StartSuccessorAsync(club);
         RunResult collector = await RunAsync(
             0, club.Office, "client", "--manage", InvitationOf(club, "club"), "--successor", "-c", "balance");
-        string[] claim = Documented("client --claim \"INVITATION\"", "\"INVITATION\"", InvitationOf(club, "maria"));
+        string[] claim =
+            Documented("client --claim \"INVITATION\" --follow", "\"INVITATION\"", InvitationOf(club, "maria"));
         RunResult refused = await RunAsync(1, home, [.. claim, "--yes"]);
         Directory.Exists(home.Sub("earlier")).Should().BeFalse();
         await RunAsync(0, home, [.. claim, "--successor", "--yes"]);
