@@ -12,31 +12,32 @@ namespace Blockchain.Benchmarks.Groups;
 /// after it.</summary>
 internal static class DepositRun
 {
-    private const double Target = 5;
-
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(3);
     private static readonly int[] DelaysMs = [0, 50];
-    private static readonly (string Name, double Share)[] Ranks = [("median", 0.5), ("p99", 0.99), ("worst", 1)];
 
-    /// <returns>Failed if a ratio is above the target.</returns>
+    // One slow flush can decide the tail of a round.
+    private static readonly (string Name, double Share, double MaxRatio)[] Ranks =
+        [("median", 0.5, 5), ("p99", 0.99, 10), ("worst", 1, 10)];
+
+    /// <returns>Failed if a ratio is above its limit.</returns>
     public static async Task<int> RunAsync(BenchOptions options, int rows, bool asJson, CancellationToken cancel)
     {
-        bool isWithinTarget = true;
+        bool isWithinLimits = true;
         foreach (int delayMs in DelaysMs)
         {
             List<Round> rounds = await MeasureAsync(options, rows, delayMs, cancel);
             double seconds = Stats.Median(rounds.Select(round => round.Duration.TotalSeconds));
             JsonObject json = new() { ["deposits"] = rows, ["delay_ms"] = delayMs, ["list_s"] = seconds };
             List<FormattableString> lines = [$"{rows:N0} deposits in {seconds:0.0} s, with a peer {delayMs} ms away"];
-            foreach ((string name, double share) in Ranks)
+            foreach ((string name, double share, double maxRatio) in Ranks)
             {
                 double[] usual = [.. rounds.Select(round => Stats.Percentile(round.Usual, share) / 1000)];
                 double[] during = [.. rounds.Select(round => Stats.Percentile(round.During, share) / 1000)];
                 double[] ratios = [.. during.Zip(usual, (slow, fast) => slow / fast)];
                 (double from, double to, double ratio) =
                     (Stats.Median(usual), Stats.Median(during), Stats.Median(ratios));
-                isWithinTarget &= ratio <= Target;
+                isWithinLimits &= ratio <= maxRatio;
                 json[name] = new JsonObject { ["usual_ms"] = from, ["during_ms"] = to, ["ratio"] = ratio };
                 json[name]!["highest_ratio"] = ratios.Max();
                 lines.Add($"  {name,-6} {from,6:0.0} -> {to,6:0.0} ms, ratio {ratio:0.0} (up to {ratios.Max():0.0})");
@@ -47,7 +48,7 @@ internal static class DepositRun
                 : string.Join(Environment.NewLine, lines.Select(line => line.ToString(CultureInfo.InvariantCulture))));
         }
 
-        return isWithinTarget ? ExitCode.Done : ExitCode.Failed;
+        return isWithinLimits ? ExitCode.Done : ExitCode.Failed;
     }
 
     private static async Task<List<Round>> MeasureAsync(

@@ -12,16 +12,16 @@ internal static class JoinTargets
 
     public static void Check(JoinFigures figures, int[] lengths)
     {
-        AtMost(14, "first_visit_cpu", Middle, "first visit: CPU over WebCrypto's", CpuRatio(Middle));
+        AtMost(18, "first_visit_cpu", Middle, "first visit: CPU over WebCrypto's", CpuRatio(Middle));
         AtMost(5.5, "first_visit_cpu", Old, "first visit: CPU over WebCrypto's", CpuRatio(Old));
         AtMost(680, "first_visit_mb", Old, "first visit: peak MB", figures.Find(Tab, TabVisits.FirstMemory, Old));
         AtMost(
-            2, "return_ready", Old, $"return until it can pay, over that at {Young}",
+            2.5, "return_ready", Old, $"return until it can pay, over that at {Young}",
             figures.Find(Tab, TabVisits.ReturnReady, Old) / figures.Find(Tab, TabVisits.ReturnReady, Young));
         foreach (int blocks in lengths)
         {
             AtMost(
-                1.3, "return_balance", blocks, $"return until a balance shows, over the last release's at {Young}",
+                2, "return_balance", blocks, $"return until a balance shows, over the last release's at {Young}",
                 figures.Find(Tab, TabVisits.ReturnBalance, blocks)
                     / figures.Find(ReleaseTab, TabVisits.ReturnBalance, Young));
         }

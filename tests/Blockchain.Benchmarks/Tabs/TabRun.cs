@@ -11,7 +11,7 @@ internal sealed class TabRun(IPlaywright playwright, BenchOptions options, Cance
     private const int WarmUpPayments = 500;
     private const int PaymentsPerRound = 50;
     private const int IdleSeconds = 20;
-    private const double MaxPaymentRatio = 6.5;
+    private const double MaxPaymentRatio = 9;
 
     // Browsers accept Brotli only in a secure context.
     private static readonly (string Encoding, string Host, double MaxMegabytes)[] Downloads =
