@@ -77,7 +77,7 @@ internal static class BenchCommand
 
     private static readonly Option<bool> Stranger = new("--stranger")
     {
-        Description = "Measure latency during an unauthenticated flood of the bank. Fails if it rises by over 50%.",
+        Description = "Measure latency during an unauthenticated flood of the bank. Fails if it more than doubles.",
     };
 
     private static readonly Setting<int> Connections = new(

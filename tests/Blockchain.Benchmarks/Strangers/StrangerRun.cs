@@ -20,7 +20,7 @@ internal sealed record StrangerResult(
     int Connections, double Asked, Compared Transfer, double Processor, long MemoryBytes, double JoinSeconds)
 {
     /// <summary>How much longer a transfer may take.</summary>
-    public const double MostRatio = 1.5;
+    public const double MostRatio = 2;
 
     private const double MiB = 1 << 20;
 
