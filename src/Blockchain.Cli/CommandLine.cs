@@ -6,6 +6,7 @@ using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Core.Ledger;
 using Blockchain.Host;
+using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Cli;
@@ -22,23 +23,22 @@ public static class CommandLine
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public static async Task<int> RunAsync(string[] arguments)
     {
-        if (arguments.FirstOrDefault(PlainText.IsDamaged) is { } damaged)
-        {
-            return End(
-                arguments, ExitCode.Usage,
-                $"'{damaged}' is not UTF-8, so characters were lost. Convert it to UTF-8.");
-        }
-
         EnsureHome();
         RootCommand root = Create(arguments.FirstOrDefault());
         arguments = arguments is ["help", .. string[] verb] ? [.. verb, "--help"] : arguments;
         ParseResult parsed = root.Parse(arguments, Parser);
+        if (arguments.FirstOrDefault(PlainText.IsDamaged) is { } damaged)
+        {
+            return End(
+                parsed, arguments, ExitCode.Usage,
+                $"'{damaged}' is not UTF-8, so characters were lost. Convert it to UTF-8.");
+        }
 
         // Help that is asked for something unknown is no help.
         if ((parsed.UnmatchedTokens.Count > 0 && parsed.Action is HelpAction)
             || (parsed.Errors.Count > 0 && parsed.Action is null or { ClearsParseErrors: false }))
         {
-            return End(arguments, ExitCode.Usage, Explain(parsed));
+            return End(parsed, arguments, ExitCode.Usage, Explain(parsed));
         }
 
         InvocationConfiguration configuration = new()
@@ -69,34 +69,43 @@ public static class CommandLine
         }
         catch (Exception fault)
         {
-            (int exitCode, string line) = Failures.Explain(fault);
+            (int exitCode, string line) = Subcommand.AttemptOf(parsed)?.Explain(fault) ?? Failures.Explain(fault);
             string? shown = (fault as CliException)?.PublicArgument;
             string[] others =
                 Array.FindAll(arguments, each => !each.Trim().Equals(shown, StringComparison.OrdinalIgnoreCase));
-            return End(others, exitCode, line);
+            return End(parsed, others, exitCode, line);
         }
     }
 
     /// <summary>Says why the process ends: to people on standard error, and to a program that wants JSON on standard
     /// output, too. Who starts a service as a part of itself reads the first.</summary>
-    private static int End(string[] arguments, int exitCode, string line)
+    private static int End(ParseResult parsed, string[] arguments, int exitCode, string line)
     {
         line = PassphrasesIn(arguments).Aggregate(line, (text, secret) => text.Replace(secret, Secrets.Mask));
         line = Invocation.Here(Secrets.Hide(line, [.. arguments, .. Configuration.Values()]));
-        Console.Error.WriteLine($"{CliException.Prefix}{line}");
-        try
+        TryWrite(Console.Error, $"{CliException.Prefix}{line}");
+        if (arguments.Contains("--json") && !arguments.Intersect(["--with-parent", "--commands"]).Any())
         {
-            if (arguments.Contains("--json") && !arguments.Intersect(["--with-parent", "--commands"]).Any())
-            {
-                Console.Out.WriteLine(Reply.Error(exitCode, KindOf(exitCode), line).JsonText);
-            }
-        }
-        catch (IOException)
-        {
-            // Nobody reads it.
+            WriteAttempt? attempt = Subcommand.AttemptOf(parsed);
+            Reply error = Reply.Error(exitCode, KindOf(exitCode), line);
+            ProblemDto problem = (ProblemDto)error.Json;
+            error = error with { Json = problem with { Outcome = attempt?.Outcome.Name(), Txid = attempt?.Txid } };
+            TryWrite(attempt is null ? Console.Out : new ResultWriter(Console.Out, Console.Error), error.JsonText);
         }
 
         return exitCode;
+    }
+
+    private static void TryWrite(TextWriter writer, string line)
+    {
+        try
+        {
+            writer.WriteLine(line);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The other stream and the exit code are all that is left.
+        }
     }
 
     // TLS in .NET throws if the user has no home folder, although it needs nothing there. The fallback is "/".

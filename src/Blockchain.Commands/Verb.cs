@@ -21,6 +21,12 @@ public sealed record VerbContext(ParseResult Parsed, SettingsReader Settings, In
 
     /// <summary>Cancelled when the process shall stop.</summary>
     public CancellationToken Stopping => Interruption.Token;
+
+    /// <summary>Every write to a ledger must be tracked here.</summary>
+    internal WriteAttempt Attempt { get; init; } = new();
+
+    /// <summary>Standard output, for a subcommand that writes to a ledger.</summary>
+    internal TextWriter Output { get; } = TextWriter.Synchronized(new ResultWriter(Console.Out, Console.Error));
 }
 
 /// <summary>Makes commands of the same manners: an example in --help, --log-level, settings from anywhere.</summary>
@@ -40,7 +46,7 @@ public static class Verb
         string indented = string.Join(
             Environment.NewLine, Invocation.Here(examples).Split('\n').Select(line => "  " + line.Trim()));
         string[] words = name.Split(' ');
-        Command command = new(
+        Subcommand command = new(
             words[^1],
             $"{description}{Environment.NewLine}{Environment.NewLine}Example:{Environment.NewLine}{indented}");
         foreach (Symbol symbol in symbols)
@@ -68,17 +74,33 @@ public static class Verb
             {
                 LogLevel = settings.Read(level),
                 IsLogLevelGiven = settings.IsGiven(level),
+                Attempt = command.Attempt,
             };
             try
             {
-                return await run(context);
+                int exitCode = await run(context);
+                await context.Output.FlushAsync(CancellationToken.None);
+                return exitCode;
             }
             catch (OperationCanceledException) when (interruption.Token.IsCancellationRequested)
             {
+                if (Subcommand.AttemptOf(parsed) is { } attempt)
+                {
+                    throw attempt.Fail(ExitCode.Interrupted, "the command was interrupted");
+                }
+
                 // Cut short, whoever asked for it; verbs that run until they are stopped do not come here.
                 return ExitCode.Interrupted;
             }
         });
+        return command;
+    }
+
+    /// <summary>Declares that a subcommand writes to a ledger, so that each of its failures has an outcome.</summary>
+    /// <param name="when">Which of its command lines do; null for all.</param>
+    internal static Command Writes(this Command command, Func<ParseResult, bool>? when = null)
+    {
+        ((Subcommand)command).IsWrite = when ?? (static _ => true);
         return command;
     }
 

@@ -20,6 +20,14 @@ public sealed record ProblemDto(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Advice { get; init; }
 
+    /// <summary>What became of a write: not-applied, unknown or applied. Null for an operation that reads.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Outcome { get; init; }
+
+    /// <summary>The ID of the write's transaction on the open network; null if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Txid { get; init; }
+
     /// <summary>True if this comes from the client's own chain, which may be behind the bank's.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LocalCopy { get; init; }
@@ -46,6 +54,12 @@ public sealed class ApiException(int status, string type, string title, string? 
 
     /// <summary>What happened this time.</summary>
     public string? Detail { get; } = detail;
+
+    /// <inheritdoc cref="ProblemDto.Outcome"/>
+    internal string? StatedOutcome { get; init; }
+
+    /// <summary>What became of the request, if it was a write.</summary>
+    internal WriteOutcome Outcome => WriteOutcomes.OfResponse(Status, Type, StatedOutcome);
 }
 
 /// <summary>The stable names of errors.</summary>

@@ -94,6 +94,9 @@ public static class Rest
             (int)answer.StatusCode,
             problem?.Type ?? "about:blank",
             problem?.Title ?? answer.ReasonPhrase ?? "refused",
-            problem?.Detail);
+            problem?.Detail)
+        {
+            StatedOutcome = problem?.Outcome,
+        };
     }
 }

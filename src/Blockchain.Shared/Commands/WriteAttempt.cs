@@ -1,0 +1,96 @@
+using Blockchain.Host;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Commands;
+
+/// <summary>Tracks the writes of one command or request, so that its failure has the right outcome whatever the cause.
+/// It is applied once any write is; otherwise unknown while any write is unresolved; otherwise not applied.</summary>
+internal sealed class WriteAttempt
+{
+    private int _unresolved;
+    private volatile bool _isApplied;
+
+    public WriteOutcome Outcome => (Volatile.Read(ref _unresolved), _isApplied) switch
+    {
+        (_, true) => WriteOutcome.Applied,
+        (0, _) => WriteOutcome.NotApplied,
+        _ => WriteOutcome.Unknown,
+    };
+
+    /// <summary>What is safe to do if the outcome is unknown.</summary>
+    public string? Advice { get; set; }
+
+    /// <summary>Whether it has several rows, so that the advice also holds after some were applied.</summary>
+    public bool IsList { get; set; }
+
+    /// <summary>The ID of its transaction on the open network; null if there is none.</summary>
+    public string? Txid { get; set; }
+
+    /// <summary>The outcome and its advice, for people.</summary>
+    public string Sentence => Outcome switch
+    {
+        WriteOutcome.Unknown => $"{WriteOutcome.Unknown.Sentence()} {Advice}".TrimEnd(),
+        WriteOutcome.Applied when IsList => $"Some or all rows were applied before this failure. {Advice}".TrimEnd(),
+        var outcome => outcome.Sentence(),
+    };
+
+    /// <summary>The outcome of one request that threw.</summary>
+    public static WriteOutcome OutcomeOf(Exception error) =>
+        error is ApiException response ? response.Outcome : WriteOutcomes.OfTransport(error);
+
+    /// <summary>Call it before a write can take effect.</summary>
+    public void Begin() => Interlocked.Increment(ref _unresolved);
+
+    /// <summary>Reports what became of a write that has begun.</summary>
+    public void End(WriteOutcome outcome)
+    {
+        if (outcome == WriteOutcome.Applied)
+        {
+            _isApplied = true;
+        }
+        else if (outcome == WriteOutcome.NotApplied)
+        {
+            Interlocked.Decrement(ref _unresolved);
+        }
+    }
+
+    /// <summary>Includes a write whose outcome was tracked elsewhere.</summary>
+    public void Add(WriteOutcome outcome)
+    {
+        Begin();
+        End(outcome);
+    }
+
+    /// <summary>Sends one request that writes, once.</summary>
+    public async Task<T> SendAsync<T>(Func<Task<T>> send)
+    {
+        Begin();
+        try
+        {
+            T result = await send();
+            End(WriteOutcome.Applied);
+            return result;
+        }
+        catch (Exception error)
+        {
+            End(OutcomeOf(error));
+            throw;
+        }
+    }
+
+    /// <summary>A cause, followed by <see cref="Sentence"/>.</summary>
+    public string Describe(string cause) => $"{cause.TrimEnd('.')}. {Sentence}";
+
+    /// <summary>A failure that states the outcome so far.</summary>
+    public CliException Fail(int exitCode, string cause, Exception? inner = null) =>
+        new(exitCode, Describe(cause), inner) { StatesOutcome = true };
+
+    /// <summary>Explains any failure of this attempt. A refusal needs no sentence about its outcome.</summary>
+    public (int ExitCode, string Line) Explain(Exception error)
+    {
+        (int exitCode, string line) = Failures.Explain(error);
+        bool isRefusal =
+            Outcome == WriteOutcome.NotApplied && exitCode is not (ExitCode.Unreachable or ExitCode.Interrupted);
+        return (exitCode, isRefusal || error is CliException { StatesOutcome: true } ? line : Describe(line));
+    }
+}
