@@ -70,7 +70,7 @@ public static class CommandLine
         catch (Exception fault)
         {
             (int exitCode, string line) = Subcommand.AttemptOf(parsed)?.Explain(fault) ?? Failures.Explain(fault);
-            string? shown = (fault as CliException)?.PublicArgument;
+            string? shown = Subcommand.AttemptOf(parsed)?.Txid; // It looks like a secret, but is not one.
             string[] others =
                 Array.FindAll(arguments, each => !each.Trim().Equals(shown, StringComparison.OrdinalIgnoreCase));
             return End(parsed, others, exitCode, line);

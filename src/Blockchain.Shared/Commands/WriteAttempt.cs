@@ -61,6 +61,14 @@ internal sealed class WriteAttempt
         End(outcome);
     }
 
+    /// <summary>Reports whether a node has the attempt's only transaction now. A node can lose one that it has
+    /// accepted, which makes the outcome unknown again.</summary>
+    public void Observe(bool isAtNode)
+    {
+        Volatile.Write(ref _unresolved, 1);
+        _isApplied = isAtNode;
+    }
+
     /// <summary>Sends one request that writes, once.</summary>
     public async Task<T> SendAsync<T>(Func<Task<T>> send)
     {

@@ -19,10 +19,6 @@ public sealed class CliException(int exitCode, string message, Exception? inner 
     /// <summary>Whether the message already says what became of a write.</summary>
     internal bool StatesOutcome { get; init; }
 
-    /// <summary>An argument that looks like a secret but has proved not to be one, so the message may show it.
-    /// </summary>
-    internal string? PublicArgument { get; init; }
-
     internal static CliException Failed(string summary, Advice advice) =>
         Advised(Host.ExitCode.Failed, summary, advice);
 

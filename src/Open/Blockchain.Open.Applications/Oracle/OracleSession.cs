@@ -1,4 +1,5 @@
 using System.Globalization;
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Open.Applications.Wallet;
@@ -88,7 +89,8 @@ internal sealed class OracleSession(
             PaymentMaker.Make(selection!, wallets[payment.To].Address, payment.Amount, payer, network);
         try
         {
-            string txid = await node.SubmitAsync(transaction, cancellation);
+            string txid = $"{transaction.Id}";
+            await SubmitAsync(transaction, cancellation);
             text.Sent(payment, transaction, txid);
             TransactionStatus status = await new Confirmation(node, network, time)
                 .WaitAsync(transaction, options.Depth, options.Patience, cancellation);
@@ -111,6 +113,19 @@ internal sealed class OracleSession(
         {
             text.Failed(transaction.Id.ToString(), late.Message);
             return false;
+        }
+    }
+
+    private async Task SubmitAsync(Transaction transaction, CancellationToken cancellationToken)
+    {
+        switch (await Delivery.PostAsync(node, transaction, new WriteAttempt(), time, onLost: null, cancellationToken))
+        {
+            case Delivery.Refused(var error):
+                throw error;
+            case Delivery.Unknown(var lost, _):
+                throw lost;
+            default:
+                return;
         }
     }
 

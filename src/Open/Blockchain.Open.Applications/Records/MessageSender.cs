@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Transactions;
@@ -18,7 +19,8 @@ internal static class MessageSender
     /// <param name="server">Host and port.</param>
     /// <returns>What the server answers.</returns>
     /// <exception cref="CliException">The text is no message, or the server does not answer as it should.</exception>
-    public static async Task<bool> SendAsync(Uri server, OwnerKey key, string text, CancellationToken cancellation)
+    public static async Task<bool> SendAsync(
+        Uri server, OwnerKey key, string text, WriteAttempt attempt, CancellationToken cancellation)
     {
         Transaction.Message message = new(key.PublicKey, text, nonce: null, default);
         if (TransactionForm.Check(message) is var refusal && refusal != Refusal.None)
@@ -27,17 +29,20 @@ internal static class MessageSender
                 ExitCode.Usage, $"{refusal.Describe()}. For other text, use 'blockchain record add'.");
         }
 
+        Ed25519Signature signature = key.Sign(message.SignedBytes());
+        attempt.Txid = $"{new Transaction.Message(key.PublicKey, text, nonce: null, signature).Id}";
+        attempt.Advice = "It is safe to send the same text to a node again, because it is recorded only once.";
         byte[] request = Encoding.UTF8.GetBytes(JsonLine.Of(writer =>
         {
             writer.WriteString("sender", message.SenderText);
             writer.WriteString("message", text);
-            writer.WriteString("signature", key.Sign(message.SignedBytes()).ToString());
+            writer.WriteString("signature", signature.ToString());
         }));
         using CancellationTokenSource patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         patience.CancelAfter(Patience);
         try
         {
-            return await AskAsync(server, request, patience.Token);
+            return await AskAsync(server, request, attempt, patience.Token);
         }
         catch (Exception fault) when (fault is SocketException or IOException or OperationCanceledException)
         {
@@ -60,18 +65,22 @@ internal static class MessageSender
         }
     }
 
-    private static async Task<bool> AskAsync(Uri server, byte[] request, CancellationToken cancellation)
+    private static async Task<bool> AskAsync(
+        Uri server, byte[] request, WriteAttempt attempt, CancellationToken cancellation)
     {
         using TcpClient client = new() { NoDelay = true };
         await client.ConnectAsync(server.DnsSafeHost, server.Port, cancellation);
         await using NetworkStream stream = client.GetStream();
         byte[] length = new byte[sizeof(ushort)];
         BinaryPrimitives.WriteUInt16BigEndian(length, (ushort)request.Length);
+        attempt.Begin();
         await stream.WriteAsync((byte[])[.. length, .. request], cancellation);
         await stream.ReadExactlyAsync(length, cancellation);
         byte[] answer = new byte[BinaryPrimitives.ReadUInt16BigEndian(length)];
         await stream.ReadExactlyAsync(answer, cancellation);
         using JsonDocument document = JsonDocument.Parse(answer);
-        return document.RootElement.GetProperty("response").GetBoolean();
+        bool isAccepted = document.RootElement.GetProperty("response").GetBoolean();
+        attempt.End(isAccepted ? WriteOutcome.Applied : WriteOutcome.NotApplied);
+        return isAccepted;
     }
 }

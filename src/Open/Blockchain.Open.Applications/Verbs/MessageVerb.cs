@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Text.Json;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
@@ -30,7 +31,7 @@ internal static class MessageVerb
             "Signs and sends a message, and reports whether the server accepted it.",
             "blockchain message send hello\nblockchain message send hello --to 192.0.2.7:7777",
             [text, To.Option, .. signer.Symbols, Json],
-            context => SendAsync(context, signer, context.Parsed.GetRequiredValue(text))));
+            context => SendAsync(context, signer, context.Parsed.GetRequiredValue(text))).Writes());
         return message;
     }
 
@@ -40,7 +41,7 @@ internal static class MessageVerb
         bool asJson = context.Settings.Read(Json);
         OwnerKey key = signer.Open(context);
         Uri server = named ?? await FindAsync(signer.Data(context), context.Stopping);
-        bool isTaken = await MessageSender.SendAsync(server, key, text, context.Stopping);
+        bool isTaken = await MessageSender.SendAsync(server, key, text, context.Attempt, context.Stopping);
         if (!isTaken && !asJson)
         {
             throw new CliException(
@@ -48,10 +49,18 @@ internal static class MessageVerb
                 $"{server.Authority} answered false: it rejected the message. See the server's output for the reason.");
         }
 
-        await Console.Out.WriteLineAsync(asJson
-            ? JsonLine.Of(writer => writer.WriteBoolean("response", isTaken))
-            : $"{server.Authority} has the message");
+        await context.Output.WriteLineAsync(asJson ? JsonLine.Of(Write) : $"{server.Authority} has the message");
         return isTaken ? ExitCode.Done : ExitCode.Failed;
+
+        void Write(Utf8JsonWriter writer)
+        {
+            writer.WriteBoolean("response", isTaken);
+            if (!isTaken)
+            {
+                writer.WriteString("outcome", context.Attempt.Outcome.Name());
+                writer.WriteString("txid", context.Attempt.Txid);
+            }
+        }
     }
 
     private static async Task<Uri> FindAsync(string? data, CancellationToken cancellation)

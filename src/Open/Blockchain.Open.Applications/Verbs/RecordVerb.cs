@@ -26,7 +26,7 @@ internal static class RecordVerb
             "blockchain record list",
             [Node.Option, Data.Option, Json],
             context => UseAsync(
-                context, context.Settings.Read(Data), commands => commands.ListAsync(context.Stopping))));
+                context, context.Settings.Read(Data), Console.Out, commands => commands.ListAsync(context.Stopping))));
         return record;
     }
 
@@ -50,19 +50,19 @@ internal static class RecordVerb
                 string? given = key.Read(context);
                 context.Settings.ThrowIfFaulty();
                 string said = RecordCommands.TextOf(context.Parsed.GetRequiredValue(text));
-                return UseAsync(context, signer.Data(context), commands =>
+                return UseAsync(context, signer.Data(context), context.Output, commands =>
                     commands.AddAsync(said, signer.Open(context), given, depth, patience, context.Stopping));
-            });
+            }).Writes();
     }
 
     private static async Task<int> UseAsync(
-        VerbContext context, string? data, Func<RecordCommands, Task<int>> run)
+        VerbContext context, string? data, TextWriter output, Func<RecordCommands, Task<int>> run)
     {
         Uri? named = context.Settings.Read(Node);
         bool asJson = context.Settings.Read(Json);
         context.Settings.ThrowIfFaulty();
         Uri address = await OpenSettings.FindNodeAsync(named, data, context.Stopping);
-        OutboxContext outbox = OutboxContext.OfConsole(data);
-        return await NodeAccess.UseAsync(address, node => run(new RecordCommands(node, outbox, Console.Out, asJson)));
+        OutboxContext outbox = OutboxContext.OfConsole(data, context.Attempt);
+        return await NodeAccess.UseAsync(address, node => run(new RecordCommands(node, outbox, output, asJson)));
     }
 }

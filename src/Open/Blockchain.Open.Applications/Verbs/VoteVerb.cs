@@ -59,7 +59,9 @@ internal static class VoteVerb
                 Passphrase.Option, Data.Option, Json,
             ],
             context => RunAsync(context, context.Parsed.GetValue(commands)));
-        vote.Subcommands.Add(Open());
+        vote.Writes(parsed =>
+            parsed.GetResult(commands)?.Tokens is not [var line] || !VoteDialogue.OnlyReads(line.Value));
+        vote.Subcommands.Add(Open().Writes());
         vote.Subcommands.Add(Key());
         return vote;
     }
@@ -108,7 +110,7 @@ internal static class VoteVerb
         }
 
         (string id, int height) = await session.OpenAsync(choices, voters, context.Stopping);
-        Console.Out.WriteLine(context.Settings.Read(Json)
+        context.Output.WriteLine(context.Settings.Read(Json)
             ? JsonLine.Of(writer =>
             {
                 writer.WriteString("command", "open");
@@ -179,7 +181,7 @@ internal static class VoteVerb
 
             using TextReader input = commands is null ? LineInput.OfConsole() : new StringReader(commands);
             bool showsPrompts = commands is null && !asJson;
-            console = new LineConsole(input, Console.Out, Console.Error, showsPrompts);
+            console = new LineConsole(input, context.Output, Console.Error, showsPrompts);
             return await new VoteDialogue(session, console, asJson).RunAsync(context.Stopping);
         });
 
@@ -193,7 +195,8 @@ internal static class VoteVerb
         Uri? named = context.Settings.Read(Node);
         DataFolders folders = DataFolders.Find(context.Settings.Read(Data));
         NetworkPin network = new();
-        Func<INodeApi, VoteSession> make = Session(context, id, network, new OutboxContext(folders.Root, tell));
+        OutboxContext outbox = new(folders.Root, tell) { Attempt = context.Attempt };
+        Func<INodeApi, VoteSession> make = Session(context, id, network, outbox);
         if (named is not null)
         {
             return await NodeAccess.UseAsync(named, node => run(make(node)));

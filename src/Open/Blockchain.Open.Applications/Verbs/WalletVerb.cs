@@ -41,7 +41,7 @@ internal static class WalletVerb
             "Prints the wallet's receiving address.",
             "blockchain wallet address --name alice",
             [Wallet.Option, Data.Option, Json],
-            context => Task.FromResult(Commands(context).ShowAddress())));
+            context => Task.FromResult(Commands(context, Console.Out).ShowAddress())));
         wallet.Subcommands.Add(Verb.Create(
             "wallet list",
             "Lists the wallets on this machine.",
@@ -79,11 +79,11 @@ internal static class WalletVerb
                     context.Settings.Fault("--plain and --passphrase-file cannot be used together");
                 }
 
-                return Task.FromResult(Commands(context).New(isPlain ? null : passphrases));
+                return Task.FromResult(Commands(context, Console.Out).New(isPlain ? null : passphrases));
             });
     }
 
-    private static Command Asking(
+    private static Command Sending(
         string name,
         string description,
         string examples,
@@ -97,10 +97,10 @@ internal static class WalletVerb
             {
                 Uri? address = context.Settings.Read(Node);
                 string? data = context.Settings.Read(Data);
-                WalletCommands commands = Commands(context);
+                WalletCommands commands = Commands(context, context.Output);
                 address = await OpenSettings.FindNodeAsync(address, data, context.Stopping);
                 return await NodeAccess.UseAsync(address, node => run(context, commands, node));
-            });
+            }).Writes();
 
     private static Command Checking(
         string name,
@@ -121,7 +121,7 @@ internal static class WalletVerb
                 DataFolders folders = DataFolders.Find(context.Settings.Read(Data));
                 WalletQueries queries = new(
                     new WalletCheck(folders.Headers, static node => NodeRest.Connect(node), TimeProvider.System), keys,
-                    wallet, OutboxContext.OfConsole(context.Settings.Read(Data)), Console.Out, asJson);
+                    wallet, OutboxContext.OfConsole(context.Settings.Read(Data), context.Attempt), Console.Out, asJson);
                 return await run(
                     context, queries, nodes.Count > 0 ? nodes : await FindNodesAsync(folders, context.Stopping));
             });
@@ -144,7 +144,7 @@ internal static class WalletVerb
             "Amount the payee receives, such as 12 or 0.5, or 'all'." };
         Setting<Coins?> fee = OpenSettings.Fee();
         KeyOption key = new();
-        return Asking(
+        return Sending(
             "send", "Sends coins to an address or a local wallet.",
             "blockchain wallet send bob 12.5 --name alice --key rent-may --wait\n"
             + "blockchain wallet send 0x20265f3730fb458df663f8d37a9d3878a3c9833f7f5a9174 0.5",
@@ -173,7 +173,7 @@ internal static class WalletVerb
                     key.Read(context));
                 PassphraseSource passphrases = PassphraseSource.Of(context.Settings.Read(Passphrase));
                 context.Settings.ThrowIfFaulty();
-                OutboxContext outbox = OutboxContext.OfConsole(context.Settings.Read(Data));
+                OutboxContext outbox = OutboxContext.OfConsole(context.Settings.Read(Data), context.Attempt);
                 return commands.SendAsync(node, order, passphrases, outbox, context.Stopping);
             });
     }
@@ -181,7 +181,7 @@ internal static class WalletVerb
     private static Command Resend()
     {
         Argument<string> txid = new("TXID") { Description = "The ID of a transaction sent from this data directory." };
-        return Asking(
+        return Sending(
             "resend", "Resubmits a stored transfer or record, whichever wallet signed it. It signs nothing new.",
             "blockchain wallet resend 0fe733c7045aa6544667588a4ed502c6643e00541570a27ea05fc18bc2ef320c",
             [txid, Wait, Confirmations.Option, Patience.Option],
@@ -194,7 +194,7 @@ internal static class WalletVerb
 
                 (int depth, TimeSpan timeout) = (ReadDepth(context), context.Settings.Read(Patience));
                 context.Settings.ThrowIfFaulty();
-                OutboxContext outbox = OutboxContext.OfConsole(context.Settings.Read(Data));
+                OutboxContext outbox = OutboxContext.OfConsole(context.Settings.Read(Data), context.Attempt);
                 return commands.ResendAsync(node, id, depth, timeout, outbox, context.Stopping);
             });
     }
@@ -231,12 +231,12 @@ internal static class WalletVerb
             });
     }
 
-    private static WalletCommands Commands(VerbContext context)
+    private static WalletCommands Commands(VerbContext context, TextWriter output)
     {
         string? name = context.Settings.Read(Wallet);
         bool asJson = context.Settings.Read(Json);
         KeyFolder folder = Folder(context);
-        return new WalletCommands(folder, name!, Console.Out, asJson);
+        return new WalletCommands(folder, name!, output, asJson);
     }
 
     private static KeyFolder Folder(VerbContext context)

@@ -1,3 +1,4 @@
+using Blockchain.Commands;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core.Transactions;
 
@@ -18,10 +19,12 @@ internal enum BallotState
 
 /// <summary>A ballot that was cast here, and where it was seen last. When its node ends, the one that takes the place
 /// may know neither the ballot nor its block: then it is handed in again.</summary>
-internal sealed class CastBallot(Transaction.Ballot ballot)
+internal sealed class CastBallot(Transaction.Ballot ballot, WriteAttempt attempt)
 {
     /// <summary>The signed ballot.</summary>
     public Transaction.Ballot Transaction => ballot;
+
+    public WriteAttempt Attempt => attempt;
 
     /// <summary>The voter's id.</summary>
     public string Voter => ballot.Voter;
@@ -64,6 +67,7 @@ internal sealed class CastBallot(Transaction.Ballot ballot)
         };
         (Height, Confirmations, Reason) = (status.Height, status.Confirmations, status.Reason ?? string.Empty);
         (IsSentAgain, IsElectionReplaced) = (isSentAgain, false);
+        attempt.Observe(status.IsAtNode);
     }
 
     /// <summary>Notes that another election has taken the name.</summary>

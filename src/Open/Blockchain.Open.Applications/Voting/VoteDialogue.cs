@@ -17,9 +17,26 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
     private int _exit = ExitCode.Done;
     private bool _isChangeTold;
 
+    /// <summary>Whether a line has only commands that cast no ballot.</summary>
+    public static bool OnlyReads(string line) => CommandTokenizer.Split(line).All(command =>
+        command.Words is [var word]
+        && word.ToLowerInvariant() is "d" or "display" or "tally" or "q" or "quit" or "exit");
+
     /// <summary>Asks until the person quits or the lines are used up.</summary>
     /// <returns>The exit code: of the first vote that did not count, else 0.</returns>
     public async Task<int> RunAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            return await AskAsync(cancellation);
+        }
+        finally
+        {
+            session.Conclude();
+        }
+    }
+
+    private async Task<int> AskAsync(CancellationToken cancellation)
     {
         await TryAsync(() => session.ReportReversalsAsync(cancellation));
         using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
@@ -57,7 +74,7 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
         switch (words.FirstOrDefault()?.ToLowerInvariant())
         {
             case null:
-                Fail(ExitCode.Usage, command.Fault!.Message);
+                FailUsage(command.Fault!.Message);
                 return true;
             case "a" or "add":
                 string? choice = words.Count > 2 ? string.Join(' ', words.Skip(2)) : null;
@@ -70,7 +87,7 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
                 return false;
             default:
                 string shown = PlainText.Of(Secrets.HideInValue(string.Join(' ', words)));
-                Fail(ExitCode.Usage, $"no such option: {shown}. Enter a, d or q.");
+                FailUsage($"no such option: {shown}. Enter a, d or q.");
                 return true;
         }
     }
@@ -81,14 +98,14 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
         choice ??= string.IsNullOrWhiteSpace(voter) ? voter : await console.AskAsync(VoteText.Choice, cancellation);
         if (voter is null || choice is null)
         {
-            Fail(ExitCode.Usage, "the input ended before the vote was complete.");
+            FailUsage("the input ended before the vote was complete.");
             return;
         }
 
         (voter, choice) = (VotingNames.Of(voter.Trim()), VotingNames.Of(choice.Trim()));
         if (voter.Length == 0 || choice.Length == 0)
         {
-            Fail(ExitCode.Usage, "nothing was entered, so no vote was cast.");
+            FailUsage("nothing was entered, so no vote was cast.");
             return;
         }
 
@@ -116,8 +133,8 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
         catch (Exception fault) when (fault is CliException or StoreFaultException or ApiException)
         {
             // A key that cannot be used, or an answer that is none: of this voter alone.
-            (int exitCode, string line) = Failures.Explain(fault);
-            Fail(exitCode, line);
+            (int exitCode, string line) = session.LastAttempt.Explain(fault);
+            Fail(exitCode, line, session.LastAttempt);
             return;
         }
 
@@ -127,7 +144,8 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
             return;
         }
 
-        string text = asJson ? VoteText.ToJson(voter, choice, outcome!) : VoteText.Describe(outcome!);
+        string text =
+            asJson ? VoteText.ToJson(voter, choice, outcome!, session.LastAttempt) : VoteText.Describe(outcome!);
         console.Tell(text);
         _exit = _exit == ExitCode.Done ? outcome!.Code : _exit;
     }
@@ -148,16 +166,21 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
         catch (Exception fault) when (fault is HttpRequestException or ApiException or CliException)
         {
             (int exitCode, string line) = Failures.Explain(fault);
-            Fail(exitCode, line);
+            Fail(exitCode, line, attempt: null);
         }
     }
 
-    private void Fail(int code, string message)
+    private void FailUsage(string message) => Fail(ExitCode.Usage, message, new WriteAttempt());
+
+    private void Fail(int code, string message, WriteAttempt? attempt)
     {
         message = Secrets.Hide(message);
         if (asJson)
         {
-            console.Tell(Reply.Error(code, "command", message).JsonText);
+            Reply error = Reply.Error(code, "command", message);
+            ProblemDto problem = (ProblemDto)error.Json;
+            error = error with { Json = problem with { Outcome = attempt?.Outcome.Name(), Txid = attempt?.Txid } };
+            console.Tell(error.JsonText);
         }
         else
         {
@@ -222,7 +245,8 @@ internal sealed class VoteDialogue(VoteSession session, IVoteConsole console, bo
         }
         catch (Exception fault) when (fault is HttpRequestException or ApiException)
         {
-            Fail(ExitCode.Unreachable, $"cannot get the status of the ballots: {fault.Message}");
+            WriteAttempt all = session.Conclude();
+            Fail(ExitCode.Unreachable, all.Describe($"cannot get the status of the ballots: {fault.Message}"), all);
         }
     }
 }

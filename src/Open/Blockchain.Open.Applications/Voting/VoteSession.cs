@@ -1,3 +1,4 @@
+using Blockchain.Commands;
 using Blockchain.Core.Bytes;
 using Blockchain.Host;
 using Blockchain.Host.Http;
@@ -25,6 +26,7 @@ internal sealed class VoteSession(
     INodeApi node, NetworkPin pin, VoterKeys keys, VoteOptions options, OutboxContext context)
 {
     private readonly List<CastBallot> _cast = [];
+    private readonly List<WriteAttempt> _attempts = [];
     private readonly SemaphoreSlim _turn = new(1);
     private readonly ElectionPin _opening = new(options.Data, options.Election, options.ElectionId);
     private readonly string _topic = VoterKeys.NameOf(options.Election);
@@ -33,7 +35,20 @@ internal sealed class VoteSession(
     /// <summary>Name of the election.</summary>
     public string Election => options.Election;
 
+    /// <summary>The attempt of the latest call of <see cref="AddAsync"/>.</summary>
+    public WriteAttempt LastAttempt => _attempts[^1];
+
     private Outbox Outbox => new(node, NodeAccess.NetworkOf(pin.First!), context);
+
+    /// <summary>Makes the ballots' outcomes that of the command. Call it when none can change any more.</summary>
+    public WriteAttempt Conclude()
+    {
+        _attempts.ForEach(each => context.Attempt.Add(each.Outcome));
+        context.Attempt.IsList = _attempts.Count > 1;
+        context.Attempt.Txid = _attempts is [var only] ? only.Txid : null;
+        context.Attempt.Advice = "It is safe to enter the same ballots again, because each counts only once.";
+        return context.Attempt;
+    }
 
     /// <summary>Warns about ballots that earlier commands sent, and that do not count.</summary>
     public async Task ReportReversalsAsync(CancellationToken cancellation)
@@ -71,6 +86,8 @@ internal sealed class VoteSession(
     /// <param name="cancellation">Ends the wait; what was cast goes on.</param>
     public async Task<VoteOutcome> AddAsync(string voter, string choice, CancellationToken cancellation)
     {
+        WriteAttempt attempt = new();
+        _attempts.Add(attempt);
         if (PlainText.IsDamaged(voter + choice))
         {
             return VoteOutcome.Refused("a name is not UTF-8, so characters were lost. Convert it to UTF-8");
@@ -101,8 +118,8 @@ internal sealed class VoteSession(
         ballot = ballot.WithSignature(key.Sign(ballot.SignedBytes(network)));
 
         // A voter who votes the same twice makes the same ballot: the second vote does not count.
-        return await SubmitAsync(ballot, acceptsDuplicate: false, cancellation)
-            ?? await WaitAsync(new CastBallot(ballot), network, cancellation);
+        return await SubmitAsync(ballot, attempt, acceptsDuplicate: false, cancellation)
+            ?? await WaitAsync(new CastBallot(ballot, attempt), network, cancellation);
     }
 
     /// <summary>The count now; null when there is neither an election of this name nor a vote.</summary>
@@ -127,6 +144,7 @@ internal sealed class VoteSession(
         BlockHash network = await pin.CheckAsync(node, cancellation);
         election = election.WithSignature(key.Sign(election.SignedBytes(network)));
         string txid = election.Id.ToString();
+        context.Attempt.Txid = txid;
         if (_opening.HasSeen(network, txid)
             && await node.FindTransactionAsync(txid, cancellation) is { Height: { } height })
         {
@@ -226,36 +244,40 @@ internal sealed class VoteSession(
     /// <exception cref="HttpRequestException">The node cannot take it now.</exception>
     private async Task<bool> TryResubmitAsync(Transaction.Ballot ballot, CancellationToken cancellation)
     {
-        VoteOutcome? failure = await SubmitAsync(ballot, acceptsDuplicate: true, cancellation);
+        VoteOutcome? failure = await SubmitAsync(ballot, new WriteAttempt(), acceptsDuplicate: true, cancellation);
         return failure?.Result == VoteResult.Retry ? throw new HttpRequestException(failure.Reason) : failure is null;
     }
 
     /// <returns>Null when the node has the ballot.</returns>
     private async Task<VoteOutcome?> SubmitAsync(
-        Transaction.Ballot ballot, bool acceptsDuplicate, CancellationToken cancellation)
+        Transaction.Ballot ballot, WriteAttempt attempt, bool acceptsDuplicate, CancellationToken cancellation)
     {
         try
         {
-            await Outbox.SubmitAsync(_topic, ballot, acceptsDuplicate, cancellation);
+            Outbox outbox = new(node, NodeAccess.NetworkOf(pin.First!), context) { Attempt = attempt };
+            await outbox.SubmitAsync(_topic, ballot, acceptsDuplicate, cancellation);
             return null;
         }
-        catch (Exception fault) when (fault is ApiException or CliException)
+        catch (Exception fault) when (fault is ApiException or CliException or HttpRequestException)
         {
-            if ((fault.InnerException ?? fault) is ApiException refusal && refusal.IsRefusal() && !refusal.IsPassing())
+            if ((fault.InnerException ?? fault) is ApiException refusal && refusal.IsFinalRefusal())
             {
                 return VoteOutcome.Refused(
                     refusal.IsDuplicate() ? Refusal.DuplicateVote.Describe() : refusal.Message.TrimEnd('.'));
             }
 
             string? txid = fault is CliException ? ballot.Id.ToString() : null;
-            return VoteOutcome.Again(fault.Message.TrimEnd('.')) with { Txid = txid };
+            string reason = attempt.Outcome == WriteOutcome.Unknown
+                ? $"outcome unknown: {fault.Message.TrimEnd('.')}. {attempt.Advice}"
+                : fault.Message;
+            return VoteOutcome.Again(reason.TrimEnd('.')) with { Txid = txid };
         }
     }
 
     private async Task<VoteOutcome> WaitAsync(CastBallot cast, BlockHash network, CancellationToken cancellation)
     {
         long start = context.Time.GetTimestamp();
-        Confirmation confirmation = new(node, network, context.Time);
+        Confirmation confirmation = new(node, network, context.Time) { Attempt = cast.Attempt };
         try
         {
             while (true)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Blockchain.Commands;
 using Blockchain.Host.Terminal;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Applications.Watch;
@@ -34,15 +35,20 @@ internal static class VoteText
     });
 
     /// <summary>The same as JSON.</summary>
-    public static string ToJson(string voter, string choice, VoteOutcome outcome) => JsonLine.Of(writer =>
+    public static string ToJson(
+        string voter, string choice, VoteOutcome outcome, WriteAttempt attempt) => JsonLine.Of(writer =>
     {
         writer.WriteString("command", "add");
         writer.WriteString("voter", voter);
         writer.WriteString("choice", choice);
         writer.WriteString("result", outcome.Result.ToString().ToLowerInvariant());
         WriteNumber(writer, "height", outcome.Height);
-        writer.WriteString("txid", outcome.Txid);
+        writer.WriteString("txid", attempt.Outcome == WriteOutcome.NotApplied ? outcome.Txid : attempt.Txid);
         writer.WriteString("reason", outcome.Reason.Length == 0 ? null : outcome.Reason);
+        if (outcome.Height is null)
+        {
+            writer.WriteString("outcome", attempt.Outcome.Name());
+        }
     });
 
     /// <summary>The count as a table.</summary>
@@ -147,6 +153,10 @@ internal static class VoteText
         writer.WriteNumber("confirmations", ballot.Confirmations);
         writer.WriteString("txid", ballot.Txid);
         writer.WriteString("reason", ballot.Reason.Length == 0 ? null : ballot.Reason);
+        if (ballot.Attempt.Outcome != WriteOutcome.Applied)
+        {
+            writer.WriteString("outcome", ballot.Attempt.Outcome.Name());
+        }
     });
 
     private static void WriteNumber(Utf8JsonWriter writer, string name, int? number)

@@ -1,3 +1,4 @@
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Open.Core.Proof;
@@ -22,6 +23,9 @@ internal sealed class Confirmation(INodeApi node, BlockHash network, TimeProvide
     /// <summary>What the node said last; null if it lacks the transaction or no longer answers.</summary>
     public TransactionStatus? Last { get; private set; }
 
+    /// <summary>Learns whether the node still has the transaction, however the wait ends.</summary>
+    public WriteAttempt? Attempt { get; init; }
+
     /// <summary>Waits.</summary>
     /// <param name="depth">Confirmations wanted; 1 is a place in the tip.</param>
     /// <param name="patience">The longest wait.</param>
@@ -41,6 +45,7 @@ internal sealed class Confirmation(INodeApi node, BlockHash network, TimeProvide
                 NetworkPin.Require(await node.GetStatusAsync(cancellation), network);
                 TransactionStatusDto? found = await node.FindTransactionAsync($"{transaction.Id}", cancellation);
                 Last = found is null ? null : TransactionStatus.Of(found);
+                Attempt?.Observe(isAtNode: found is not null);
                 if (Last is { Height: not null } && Last.Confirmations >= depth)
                 {
                     return Last;

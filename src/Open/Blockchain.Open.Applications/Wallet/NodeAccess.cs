@@ -15,6 +15,7 @@ internal static class NodeAccess
     private const int PageSize = 2_000;
     private const string AlreadyPending = ProblemTypes.Prefix + "already-pending";
     private const string AlreadyOnChain = ProblemTypes.Prefix + "already-on-chain";
+    private const string PoolFull = ProblemTypes.Prefix + "pool-full";
     private static readonly ConditionalWeakTable<INodeApi, Uri> Addresses = [];
 
     /// <summary>The current address of a node that <see cref="UseAsync"/> connected to; null for any other.</summary>
@@ -103,16 +104,12 @@ internal static class NodeAccess
         return (await node.SubmitAsync(new SubmitBody(hex), cancellation)).Txid;
     }
 
-    /// <summary>Whether the node has certainly not acted on the request. A proxy's error does not prove that.</summary>
-    public static bool IsRefusal(this ApiException fault) =>
-        fault.Status is >= 400 and < 500 && fault.Type.StartsWith(ProblemTypes.Prefix, StringComparison.Ordinal);
+    /// <summary>Whether the node itself has refused a transaction, and would do so again a little later.</summary>
+    public static bool IsFinalRefusal(this Exception error) =>
+        error is ApiException { Outcome: WriteOutcome.NotApplied, Status: not 429, Type: not PoolFull };
 
     /// <summary>Whether the node already has this very transaction.</summary>
     public static bool IsDuplicate(this ApiException fault) => fault.Type is AlreadyPending or AlreadyOnChain;
-
-    /// <summary>Whether the same transaction may be taken a little later.</summary>
-    public static bool IsPassing(this ApiException fault) =>
-        fault.Status == 429 || fault.Type == ProblemTypes.Prefix + "pool-full";
 
     /// <summary>Where a transaction stands; null when the node does not know it.</summary>
     public static Task<TransactionStatusDto?> FindTransactionAsync(

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Files;
@@ -13,10 +14,11 @@ namespace Blockchain.Open.Applications.Wallet;
 /// that the same bytes can be submitted again whatever becomes of the command.</summary>
 internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext context)
 {
-    private const int Attempts = 5;
     private const string SeeStates = "See docs/open-network.md#unconfirmed-payments.";
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(500);
     private readonly SentStore _store = new(context.Data, network);
+
+    /// <summary>Tracks the transaction's outcome. A command that sends several needs one for each.</summary>
+    public WriteAttempt Attempt { get; init; } = context.Attempt;
 
     /// <summary>Resubmits the transaction that the request's key names; null if it names none.</summary>
     public async Task<Transaction?> RepeatAsync(SendRequest request, CancellationToken cancellation)
@@ -27,8 +29,6 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
 
     /// <summary>Sends a payment or a record, or resubmits the one that the request's key names.</summary>
     /// <param name="sign">Makes the transaction, given the topic's earlier ones. It runs under the lock.</param>
-    /// <exception cref="ApiException">The node has refused it, and no node can have it.</exception>
-    /// <exception cref="CliException">The message says whether anything was sent.</exception>
     public async Task<Transaction> SendAsync(
         SendRequest request, Func<IReadOnlyList<CheckedTransaction>, Task<Transaction>> sign,
         CancellationToken cancellation)
@@ -83,6 +83,7 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
     /// <summary>Resubmits what <see cref="Get"/> returned.</summary>
     public async Task ResendAsync(SentTransaction sent, CancellationToken cancellation)
     {
+        Attempt.Txid = $"{sent.Id}";
         using IDisposable? held = await LockAsync(sent.Request, cancellation);
 
         // The command that held the lock may have removed it.
@@ -100,13 +101,17 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
     {
         await using CancellationTokenRegistration interrupted = cancellation.Register(
             () => context.Tell($"Stopped waiting. Transaction {transaction.Id} was sent, and may still be confirmed."));
-        TransactionStatus status =
-            await new Confirmation(node, network, context.Time).WaitAsync(transaction, depth, timeout, cancellation);
+        Confirmation confirmation = new(node, network, context.Time) { Attempt = Attempt };
+        Attempt.Advice = Advise(transaction);
+        TransactionStatus status = await confirmation.WaitAsync(transaction, depth, timeout, cancellation);
         Remember(topic, transaction, status);
-        string advice = status.State == TransactionState.Missing ? Advise(transaction) : SeeStates;
-        return status.IsAtNode
-            ? status
-            : throw new CliException(ExitCode.Failed, $"transaction {transaction.Id} {status.Text}. {advice}");
+        if (status.IsAtNode)
+        {
+            return status;
+        }
+
+        Attempt.Advice = status.State == TransactionState.Dropped ? SeeStates : Attempt.Advice;
+        throw new CliException(ExitCode.Failed, $"transaction {transaction.Id} {status.Text}.");
     }
 
     /// <summary>Stores what a command has reported, so that a later one can report a change.</summary>
@@ -118,12 +123,6 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
             new ConfirmedLog(context.Data, network, topic).Add(transaction, height);
         }
     }
-
-    private static CliException KeyUnusable(StoreFaultException fault) => new(
-        ExitCode.Failed,
-        $"this attempt sent nothing, because its key cannot be checked and stored: {OutboxContext.Cause(fault)}. "
-            + "Without that store, a key that has paid would pay again. See docs/reference/open-network.md#files.",
-        fault);
 
     private async Task<Transaction?> RepeatLockedAsync(SendRequest request, CancellationToken cancellation)
     {
@@ -143,9 +142,14 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
                     + $"repeat must have the same terms: {terms}."));
         }
 
+        Attempt.Txid = $"{sent.Id}";
         if (await node.FindTransactionAsync($"{sent.Id}", cancellation) is null)
         {
             await RefuseIfRepeatedAsync(sent, cancellation);
+        }
+        else
+        {
+            Attempt.Observe(isAtNode: true);
         }
 
         context.Tell($"Note: the key '{request.Key}' was used before, so this is the same transaction, not a new one.");
@@ -204,90 +208,58 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
     }
 
     private async Task DeliverAsync(
-        SentTransaction sent, bool isFirst, bool acceptsDuplicate, CancellationToken cancellation)
+        SentTransaction sent, bool isFirst, bool acceptsDuplicate, CancellationToken cancellationToken)
     {
-        (Exception? lost, ApiException? refusal) = await PostAsync(sent.Transaction, cancellation);
-        bool isDuplicate = refusal?.IsDuplicate() == true;
-        if ((lost is null && refusal is null) || (isDuplicate && (acceptsDuplicate || lost is not null)))
+        Attempt.Txid = $"{sent.Id}";
+        Attempt.Advice = $"Transaction {sent.Id} may have been accepted. {Advise(sent.Transaction)}";
+        try
         {
-            Remember(sent.Request.Topic, sent.Transaction, TransactionStatus.Pending);
-            return;
+            switch (await Delivery.PostAsync(node, sent.Transaction, Attempt, context.Time, OnLost, cancellationToken))
+            {
+                case Delivery.Accepted:
+                case Delivery.Duplicate when acceptsDuplicate:
+                    Attempt.Observe(isAtNode: true);
+                    Remember(sent.Request.Topic, sent.Transaction, TransactionStatus.Pending);
+                    return;
+                case Delivery.Duplicate(var response) when isFirst:
+                    Attempt.Add(WriteOutcome.Unknown);
+                    Attempt.Advice = $"Transaction {sent.Id} pays once. Either the request arrived twice, or a copy of "
+                        + "this wallet has made the same payment. Repeating the command pays a second time.";
+                    throw response;
+                case Delivery.Duplicate(var response):
+                    throw response;
+                case Delivery.Refused(ApiException refusal) when !isFirst:
+                    throw await ExplainRefusalAsync(sent, refusal, cancellationToken);
+                case Delivery.Refused(var error):
+                    throw error;
+                case Delivery.Unknown(var lost, var last):
+                    throw new CliException(Failures.Explain(lost).ExitCode, lost.Message, last);
+                default:
+                    throw new UnreachableException();
+            }
         }
-
-        if (isDuplicate && sent.Transaction is Transaction.Payment)
+        catch (Exception) when (isFirst && Attempt.Outcome == WriteOutcome.NotApplied)
         {
-            throw new CliException(
-                ExitCode.Failed,
-                $"{refusal!.Message.TrimEnd('.')}. Transaction {sent.Id} pays once. Either the request arrived twice, "
-                    + "or a copy of this wallet has made the same payment. Repeating the command pays a second time.",
-                refusal);
-        }
-
-        if (lost is null && isFirst)
-        {
+            // No node has it. Forgetting it frees its key, and keeps later commands from advising a resend.
             context.Try(() => _store.Remove(sent.Id));
-            throw refusal!;
+            throw;
         }
 
-        // A refusal says nothing about an earlier submission.
-        Exception cause = refusal ?? lost!;
-        string message = lost is null
-            ? await ExplainRefusalAsync(sent, refusal!, cancellation)
-            : OutcomeUnknown(sent.Transaction, lost.Message);
-        throw new CliException(Failures.Explain(lost ?? cause).ExitCode, message, cause);
+        void OnLost() => context.Tell($"The node has not acknowledged {sent.Transaction.Label()}. Resubmitting it.");
     }
 
-    /// <returns>The first failure that left the outcome open, and the last attempt's refusal. Both are null if the node
-    /// has accepted the transaction.</returns>
-    private async Task<(Exception? Lost, ApiException? Refusal)> PostAsync(
-        Transaction transaction, CancellationToken cancellation)
+    // The node's own sentence may advise signing a new transaction, which could pay twice.
+    private async Task<CliException> ExplainRefusalAsync(
+        SentTransaction sent, ApiException refusal, CancellationToken cancellationToken)
     {
-        Exception? lost = null;
-        for (int attempt = 1; attempt <= Attempts; attempt++)
-        {
-            try
-            {
-                await Task.Delay(attempt == 1 ? TimeSpan.Zero : RetryDelay, context.Time, cancellation);
-                await node.SubmitAsync(transaction, cancellation);
-                return default;
-            }
-            catch (ApiException refusal) when (refusal.IsRefusal())
-            {
-                if (!refusal.IsPassing() || attempt == Attempts)
-                {
-                    return (lost, refusal);
-                }
-            }
-            catch (Exception fault) when (!cancellation.IsCancellationRequested)
-            {
-                lost ??= fault;
-                context.Tell($"The node has not acknowledged {transaction.Label()}. Resubmitting it.");
-            }
-            catch (Exception fault)
-            {
-                context.Tell($"Warning: {OutcomeUnknown(transaction, "the command was interrupted")}");
-                throw new OperationCanceledException(null, fault, cancellation);
-            }
-        }
-
-        return (lost, null);
-    }
-
-    private async Task<string> ExplainRefusalAsync(
-        SentTransaction sent, ApiException refusal, CancellationToken cancellation)
-    {
-        TransactionStatus? status =
-            await new StatusProbe(node).FindAsync(sent.Transaction, cancellation).OrNullOnFailureAsync(cancellation);
+        TransactionStatus? status = await new StatusProbe(node).FindAsync(sent.Transaction, cancellationToken)
+            .OrNullOnFailureAsync(cancellationToken);
         string state = status is null ? "may still be mined elsewhere" : sent.Interpret(status).Text;
-
-        // What follows a semicolon is advice to sign a new transaction.
-        return $"the node refused the resubmission: {refusal.Message.Split(';')[0].TrimEnd('.')}. Transaction "
-            + $"{sent.Id} {state}. {(refusal.IsPassing() ? Advise(sent.Transaction) : SeeStates)}";
+        string rule = refusal.Type[ProblemTypes.Prefix.Length..];
+        string advice = refusal.IsFinalRefusal() ? SeeStates : Advise(sent.Transaction);
+        string message = $"the node refused the resubmission: {rule}. Transaction {sent.Id} {state}. {advice}";
+        return new CliException(ExitCode.Failed, message, refusal);
     }
-
-    private string OutcomeUnknown(Transaction transaction, string cause) =>
-        $"outcome unknown: {cause.TrimEnd('.')}. Transaction {transaction.Id} may have been accepted. "
-            + Advise(transaction);
 
     private string Advise(Transaction transaction)
     {
@@ -333,6 +305,18 @@ internal sealed class Outbox(INodeApi node, BlockHash network, OutboxContext con
     }
 
     // Only a key's promise depends on the store.
-    private void Tolerate(SendRequest request, StoreFaultException fault) =>
-        context.Warn(request.Key is null ? fault : throw KeyUnusable(fault));
+    private void Tolerate(SendRequest request, StoreFaultException fault)
+    {
+        if (request.Key is not null)
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                $"this attempt sent nothing, because its key cannot be checked and stored: {OutboxContext.Cause(fault)}"
+                    + ". Without that store, a key that has paid would pay again. See "
+                    + "docs/reference/open-network.md#files.",
+                fault);
+        }
+
+        context.Warn(fault);
+    }
 }

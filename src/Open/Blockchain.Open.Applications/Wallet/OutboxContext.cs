@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
 using Blockchain.Host.Files;
@@ -21,9 +22,16 @@ internal sealed class OutboxContext(string data, Action<string> write)
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
+    /// <summary>Tracks the outcome of the command.</summary>
+    public WriteAttempt Attempt { get; init; } = new();
+
     /// <param name="option">The value of <c>--data</c>.</param>
-    public static OutboxContext OfConsole(string? option) =>
-        new(DataFolders.Find(option).Root, Console.Error.WriteLine) { IsDataGiven = option is not null };
+    public static OutboxContext OfConsole(string? option, WriteAttempt attempt) =>
+        new(DataFolders.Find(option).Root, Console.Error.WriteLine)
+        {
+            IsDataGiven = option is not null,
+            Attempt = attempt,
+        };
 
     /// <summary>Writes a line unless this command has written it before.</summary>
     public void Tell(string line)

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
 using Blockchain.Open.Core;
@@ -104,16 +103,9 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
     {
         Outbox outbox = new(node, await node.GetNetworkAsync(cancellation), context);
         SentTransaction sent = outbox.Get(id);
-        try
-        {
-            await outbox.ResendAsync(sent, cancellation);
-            ShowSent(sent.Transaction);
-            return await FinishAsync(node, outbox, sent, depth, timeout, cancellation);
-        }
-        catch (Exception fault) when (fault is CliException or TimeoutException)
-        {
-            throw new CliException(Failures.Explain(fault).ExitCode, fault.Message, fault) { PublicArgument = $"{id}" };
-        }
+        await outbox.ResendAsync(sent, cancellation);
+        ShowSent(sent.Transaction);
+        return await FinishAsync(node, outbox, sent, depth, timeout, cancellation);
     }
 
     private async Task<int> FinishAsync(

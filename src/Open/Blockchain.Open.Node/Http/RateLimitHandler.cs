@@ -2,7 +2,8 @@ using System.Net;
 
 namespace Blockchain.Open.Node.Http;
 
-/// <summary>Waits and retries when a node's rate limit refuses a request, which then had no effect.</summary>
+/// <summary>Waits and repeats a read after status 429. It never repeats a write, because a proxy may have forwarded it
+/// before answering, and only the caller can account for that.</summary>
 internal sealed class RateLimitHandler : DelegatingHandler
 {
     // A query goes through these up to three times, which must fit into its timeout.
@@ -14,7 +15,7 @@ internal sealed class RateLimitHandler : DelegatingHandler
         for (int attempt = 0; ; attempt++)
         {
             HttpResponseMessage response = await base.SendAsync(request, cancellationToken);
-            if (response.StatusCode != HttpStatusCode.TooManyRequests)
+            if (response.StatusCode != HttpStatusCode.TooManyRequests || request.Method != HttpMethod.Get)
             {
                 return response;
             }

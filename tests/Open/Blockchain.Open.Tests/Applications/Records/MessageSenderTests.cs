@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Open.Applications.Records;
 using Blockchain.Open.Applications.Wallet;
@@ -16,6 +17,7 @@ namespace Blockchain.Open.Tests.Applications.Records;
 public sealed class MessageSenderTests
 {
     private readonly OwnerKey _key = OwnerKeys.Of(Sample.Seed(1));
+    private readonly WriteAttempt _attempt = new();
 
     [Fact]
     public async Task A_node_takes_the_message_and_its_signature()
@@ -34,6 +36,7 @@ public sealed class MessageSenderTests
 
         taken.Should().ContainSingle().Which.Should().BeOfType<Transaction.Message>()
             .Which.Text.Should().Be("größer");
+        (_attempt.Outcome, _attempt.Txid).Should().Be((WriteOutcome.Applied, $"{taken[0].Id}"));
     }
 
     [Theory]
@@ -49,6 +52,20 @@ public sealed class MessageSenderTests
         Func<Task> send = () => SendAsync(((IPEndPoint)server.LocalEndpoint).Port, "hello");
 
         (await send.Should().ThrowAsync<CliException>()).WithMessage(expected).Which.ExitCode.Should().Be(exitCode);
+        _attempt.Outcome.Should().Be(WriteOutcome.Unknown);
+        await serving;
+    }
+
+    [Fact]
+    public async Task A_rejected_message_is_not_applied()
+    {
+        using TcpListener server = new(IPAddress.Loopback, 0);
+        server.Start();
+        Task serving = ServeAsync(server, "\0\u0012{\"response\":false}");
+
+        (await SendAsync(((IPEndPoint)server.LocalEndpoint).Port, "hello")).Should().BeFalse();
+
+        _attempt.Outcome.Should().Be(WriteOutcome.NotApplied);
         await serving;
     }
 
@@ -67,7 +84,7 @@ public sealed class MessageSenderTests
     }
 
     private Task<bool> SendAsync(int port, string text) =>
-        MessageSender.SendAsync(new Uri($"tcp://127.0.0.1:{port}"), _key, text, CancellationToken.None);
+        MessageSender.SendAsync(new Uri($"tcp://127.0.0.1:{port}"), _key, text, _attempt, CancellationToken.None);
 
     private static async Task ServeAsync(TcpListener server, string answer)
     {

@@ -16,11 +16,14 @@ internal sealed class Connection(IsolatedNode node) : HttpMessageHandler
 
     public Func<Hop, Task> OnHop { get; set; } = _ => Task.CompletedTask;
 
-    /// <summary>Whether a request gets status 429.</summary>
+    /// <summary>Whether a request is refused by the node's own rate limit.</summary>
     public Func<Hop, bool> IsThrottled { get; init; } = _ => false;
 
     /// <summary>Whether each submission arrives twice, and gets the second reply.</summary>
     public bool Duplicates { get; init; }
+
+    /// <summary>The status with which a proxy replaces the node's reply; null to pass the reply on.</summary>
+    public Func<Hop, int?> ProxyStatus { get; init; } = _ => null;
 
     /// <summary>What the node took into its mempool.</summary>
     public List<Transaction> Accepted { get; } = [];
@@ -34,6 +37,22 @@ internal sealed class Connection(IsolatedNode node) : HttpMessageHandler
     {
         OnHop = hop => hop.IsPost && hop.IsReply == replies && count-- > 0
             ? throw new HttpRequestException("lost")
+            : Task.CompletedTask,
+    };
+
+    /// <summary>A proxy forwards the first submissions, and answers them with a status of its own.</summary>
+    /// <param name="thenBusy">Whether the node's rate limit refuses every later submission.</param>
+    public static Connection Proxied(IsolatedNode node, int status, int count, bool thenBusy) => new(node)
+    {
+        IsThrottled = hop => hop.IsPost && thenBusy && count <= 0,
+        ProxyStatus = hop => hop.IsPost && count-- > 0 ? status : null,
+    };
+
+    /// <summary>The node answers queries, but no submission can connect.</summary>
+    public static Connection Unreachable(IsolatedNode node) => new(node)
+    {
+        OnHop = hop => hop.IsPost
+            ? Task.FromException(new HttpRequestException(HttpRequestError.ConnectionError, "refused"))
             : Task.CompletedTask,
     };
 
@@ -51,12 +70,23 @@ internal sealed class Connection(IsolatedNode node) : HttpMessageHandler
             (await ForwardAsync(request)).Dispose();
         }
 
-        HttpResponseMessage response =
-            IsThrottled(hop) ? new(HttpStatusCode.TooManyRequests) : await ForwardAsync(request);
+        HttpResponseMessage response = IsThrottled(hop) ? Busy() : await ForwardAsync(request);
+        if (ProxyStatus(hop) is { } status)
+        {
+            response.Dispose();
+            response = new((HttpStatusCode)status);
+        }
+
         await OnHop(hop with { IsReply = true });
         cancel.ThrowIfCancellationRequested();
         return response;
     }
+
+    private static HttpResponseMessage Busy() => new(HttpStatusCode.TooManyRequests)
+    {
+        Content = new StringContent(
+            $$"""{"type":"{{ProblemTypes.Prefix}}too-many-requests","title":"Busy","status":429,"detail":"busy."}"""),
+    };
 
     private async Task<HttpResponseMessage> ForwardAsync(HttpRequestMessage request)
     {

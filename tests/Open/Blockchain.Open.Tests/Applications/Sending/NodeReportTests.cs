@@ -102,7 +102,7 @@ public sealed class NodeReportTests : IAsyncLifetime
         CommandRun payment = await _world.SendAsync(mining, WalletWorld.Order(7, depth: 9));
         VoteOutcome vote = await _world.Vote(mining, depth: 9).AddAsync("ann", "red", default);
 
-        payment.Error.Should().EndWith("is in block 4, with 1 of 9 confirmations.");
+        payment.Error.Should().Contain("is in block 4, with 1 of 9 confirmations.");
         VoteText.Describe(vote).Should().Match("Vote accepted: * is in block 5, with 1 of 9 confirmations");
         (payment.Code, vote.Code).Should().Be((3, 0));
     }

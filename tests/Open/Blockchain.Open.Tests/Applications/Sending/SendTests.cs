@@ -39,7 +39,7 @@ public sealed class SendTests : IAsyncLifetime
     {
         Connection lossy = Connection.Losing(A, replies: arrives);
         CommandRun run = await (isRecord ? _world.RecordAsync(lossy, "lamp", null) : _world.SendAsync(lossy, 7));
-        (run.Code, run.Error[..15]).Should().Be((3, "outcome unknown"));
+        (run.Code, run.Outcome, run.Txid).Should().Be((3, WriteOutcome.Unknown, run.Advised));
 
         (await _world.ResendAsync(A, run.Advised)).Sent.Should().Be(run.Advised);
 
@@ -55,7 +55,7 @@ public sealed class SendTests : IAsyncLifetime
 
         CommandRun run = await _world.SendAsync(stalled, 7);
 
-        run.Code.Should().Be(130);
+        (run.Code, run.Outcome).Should().Be((130, WriteOutcome.Unknown));
         run.AdvisedInWarnings.Should().Equal($"{stalled.Accepted.Single().Id}");
     }
 
@@ -144,7 +144,7 @@ public sealed class SendTests : IAsyncLifetime
         CommandRun sent = await _world.SendAsync(new Connection(A) { Duplicates = true }, 7);
 
         string id = $"{(await A.MempoolAsync()).Single().Id}";
-        sent.Code.Should().Be(1);
+        (sent.Code, sent.Outcome).Should().Be((1, WriteOutcome.Unknown));
         sent.Error.Should().Contain($"{id} pays once");
         (await _world.HistoryAsync(A)).Warnings.Should().Match($"*{id}*is pending*");
     }

@@ -63,6 +63,20 @@ internal sealed partial class WalletRules(WalletWorld world)
         await CheckTextAsync(connection.Node, run.Error);
     }
 
+    public async Task CheckOutcomeAsync(Connection connection, WriteOutcome outcome, string? txid)
+    {
+        Transaction[] held = [.. await connection.Node.ConfirmedAsync(), .. await connection.Node.MempoolAsync()];
+        bool isTrue = outcome switch
+        {
+            WriteOutcome.NotApplied => connection.Accepted.Count == 0,
+            WriteOutcome.Applied => held.Any(each => $"{each.Id}" == txid),
+            _ => txid is not null && connection.Requests.Any(hop => hop.IsPost),
+        };
+        Claims.Add(outcome.Name());
+        Require(isTrue, $"the outcome of {txid} is not {outcome.Name()}");
+        Require(connection.Accepted.All(each => $"{each.Id}" == txid), $"the node accepted another than {txid}");
+    }
+
     public async Task CheckPaymentsAsync()
     {
         Purpose[] keyed = [.. Purposes.Where(each => each.Key is not null)];

@@ -1,3 +1,4 @@
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Open.Applications.Voting;
 using Blockchain.Open.Applications.Wallet;
@@ -14,6 +15,7 @@ internal sealed class WalletSimulation(WalletWorld world, Random random, bool fo
 {
     private const int Steps = 16;
     private const int SharedAmount = 7;
+    private static readonly int[] ProxyStatuses = [400, 403, 404, 408, 499];
     private readonly WalletRules _rules = new(world);
     private readonly List<Func<Task>> _advice = [];
     private readonly Dictionary<IsolatedNode, (VoteSession Session, Connection Connection)> _stations = [];
@@ -134,6 +136,7 @@ internal sealed class WalletSimulation(WalletWorld world, Random random, bool fo
         CommandRun run = await command(connection);
         (world.Interrupt, world.Data) = (default, data);
         await _rules.NoteAsync(purpose, connection, run);
+        await _rules.CheckOutcomeAsync(connection, run.Outcome, run.Txid);
         if (run.Advised is { } id)
         {
             _advice.Add(() => ResendAsync(purpose, id));
@@ -148,13 +151,16 @@ internal sealed class WalletSimulation(WalletWorld world, Random random, bool fo
         }
     }
 
-    private Connection Unreliable(IsolatedNode node) => random.Next(7) switch
+    private Connection Unreliable(IsolatedNode node) => random.Next(10) switch
     {
         0 => Connection.Losing(node, replies: true, count: random.Next(1, 12)),
         1 => Connection.Losing(node, replies: false, count: random.Next(1, 12)),
         2 => new(node) { OnHop = _ => random.Next(6) == 0 ? throw new HttpRequestException() : Task.CompletedTask },
         3 => new(node) { OnHop = hop => hop is (_, true, true) ? node.MineAsync() : Task.CompletedTask },
         4 => new(node) { Duplicates = true },
+        5 => Connection.Proxied(node, 429, count: random.Next(1, 3), thenBusy: random.Next(2) == 0),
+        6 => Connection.Proxied(node, ProxyStatuses[random.Next(ProxyStatuses.Length)], random.Next(1, 8), false),
+        7 => random.Next(2) == 0 ? Connection.Unreachable(node) : new(node) { IsThrottled = hop => hop.IsPost },
         _ => new(node),
     };
 
@@ -205,8 +211,11 @@ internal sealed class WalletSimulation(WalletWorld world, Random random, bool fo
         }
 
         station.Connection.OnHop = Unreliable(node).OnHop;
+        station.Connection.Accepted.Clear();
         await station.Session.AddAsync($"{random.Next(2)}", node == world.A ? "red" : "blue", default);
         station.Connection.OnHop = _ => Task.CompletedTask;
+        WriteAttempt attempt = station.Session.LastAttempt;
+        await _rules.CheckOutcomeAsync(station.Connection, attempt.Outcome, attempt.Txid);
         await _rules.CheckBallotsAsync(station.Session, node);
     }
 }

@@ -17,7 +17,8 @@ public sealed class WalletSimulationTests
     [MemberData(nameof(Batches))]
     public async Task The_rules_hold_for_many_seeds_that_reach_every_claim(int first) =>
         (await RunAsync(first, Batch)).Should().Contain(
-            ["pending", "missing", "unknown", "dropped", "agree", "branches", "unconfirmed", "does not count"]);
+            ["pending", "missing", "unknown", "dropped", "agree", "branches", "unconfirmed", "does not count"])
+            .And.Contain(["applied", "not-applied"]);
 
     [Slow]
     [Theory]

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Open.Applications.Checks;
@@ -18,6 +17,10 @@ namespace Blockchain.Open.Tests.Applications.Sending;
 /// <summary>What a command printed, with its last error.</summary>
 internal sealed partial record CommandRun(int Code, string Output, string Warnings, string Error)
 {
+    public WriteOutcome Outcome { get; init; }
+
+    public string? Txid { get; init; }
+
     /// <summary>The transaction that it reported as sent; null for none.</summary>
     public string? Sent => Find(SentId(), Output) ?? Find(AwaitedId(), Error);
 
@@ -138,21 +141,27 @@ internal sealed class WalletWorld : IAsyncDisposable
     {
         using StringWriter output = new();
         using StringWriter warnings = new();
+        OutboxContext context = Context(warnings.WriteLine);
         (int code, string error) = (ExitCode.Interrupted, string.Empty);
         try
         {
-            code = await command(output, Context(warnings.WriteLine));
+            code = await command(output, context);
         }
         catch (Exception fault) when (fault is CliException or ApiException or HttpRequestException or TimeoutException)
         {
-            (code, error) = Failures.Explain(fault);
+            (code, error) = context.Attempt.Explain(fault);
         }
         catch (OperationCanceledException) when (Interrupt.IsCancellationRequested)
         {
             Interrupt = default;
+            await warnings.WriteLineAsync(context.Attempt.Sentence);
         }
 
-        return new(code, $"{output}", $"{warnings}", error);
+        return new(code, $"{output}", $"{warnings}", error)
+        {
+            Outcome = context.Attempt.Outcome,
+            Txid = context.Attempt.Txid,
+        };
     }
 
     public async ValueTask DisposeAsync()

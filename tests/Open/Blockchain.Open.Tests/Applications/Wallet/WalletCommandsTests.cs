@@ -1,3 +1,4 @@
+using Blockchain.Commands;
 using Blockchain.Core.Bytes;
 using Blockchain.Host;
 using Blockchain.Host.Http;
@@ -14,6 +15,7 @@ public sealed class WalletCommandsTests : IDisposable
 {
     private static readonly PassphraseSource Nobody = new(null, null);
     private readonly TemporaryFolder _data = new();
+    private readonly WriteAttempt _attempt = new();
     private readonly FakeNode _node = new();
     private readonly StringWriter _output = new();
     private readonly KeyFolder _folder;
@@ -108,7 +110,8 @@ public sealed class WalletCommandsTests : IDisposable
         Task<int> lost = SendAsync("bob", "6", depth: 1);
         _node.Forget();
         Func<Task> wait = () => lost.WaitAsync(TimeSpan.FromSeconds(30));
-        (await wait.Should().ThrowAsync<CliException>()).WithMessage("*is missing at this node*wallet resend*");
+        CliException error = (await wait.Should().ThrowAsync<CliException>()).Which;
+        _attempt.Explain(error).Line.Should().Match("*is missing at this node*outcome is unknown*wallet resend*");
     }
 
     [Fact]
@@ -157,7 +160,7 @@ public sealed class WalletCommandsTests : IDisposable
         _node,
         new SendOrder(to, amount is null ? null : CoinsOf(amount), null, depth, TimeSpan.FromSeconds(30)),
         Nobody,
-        new OutboxContext(_data.Path, _output.WriteLine),
+        new OutboxContext(_data.Path, _output.WriteLine) { Attempt = _attempt },
         CancellationToken.None);
 
     private WalletCommands Commands(string name) => new(_folder, name, _output, asJson: false);
