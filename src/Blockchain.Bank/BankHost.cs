@@ -62,6 +62,7 @@ public sealed class BankHost : LoopHost
         TakenLedger? taken = null)
     {
         WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(WireJson.Default, StopPatience);
+        builder.Services.AddWriteOutcomes();
         builder.Logging.ClearProviders();
         logging?.Invoke(builder.Logging);
         builder.Services.AddSingleton(time ?? TimeProvider.System);

@@ -50,17 +50,7 @@ internal static partial class Tab
     public static async Task HandleAsync(
         string method, string path, string[] query, string[] headers, byte[] body, JSObject response)
     {
-        ApiResponse result;
-        try
-        {
-            result = await _api!.HandleAsync(method, path, new TabRequest(query, headers, body))
-                ?? ApiResponse.NotFound($"{path} was not found.");
-        }
-        catch (Exception fault)
-        {
-            result = PageApi.Explain(fault);
-        }
-
+        ApiResponse result = await _api!.AnswerAsync(method, path, new TabRequest(query, headers, body));
         response.SetProperty("status", result.Status);
         response.SetProperty("type", result.ContentType ?? "application/json");
         response.SetProperty("body", result.Body switch

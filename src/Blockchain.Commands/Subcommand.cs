@@ -10,9 +10,15 @@ internal sealed class Subcommand(string name, string description) : Command(name
 
     public WriteAttempt Attempt { get; } = new();
 
-    /// <summary>The attempt whose outcome a failure must state; null for a command line that writes nothing.</summary>
-    public static WriteAttempt? AttemptOf(ParseResult parsed) => parsed.CommandResult.Command is Subcommand command
-        && (command.Attempt.Outcome != WriteOutcome.NotApplied || command.IsWrite?.Invoke(parsed) == true)
-        ? command.Attempt
-        : null;
+    /// <summary>Replaces <see cref="Attempt"/> in a script, where each order is an attempt of its own.</summary>
+    public Func<WriteAttempt?>? CurrentAttempt { get; set; }
+
+    /// <summary>The attempt whose outcome a failure must state; null if the failure concerns no write.</summary>
+    public static WriteAttempt? AttemptOf(ParseResult parsed) => (parsed.CommandResult.Command as Subcommand) switch
+    {
+        { CurrentAttempt: { } current } => current(),
+        { Attempt: { Outcome: not WriteOutcome.NotApplied } begun } => begun,
+        { IsWrite: { } isWrite, Attempt: var attempt } when isWrite(parsed) => attempt,
+        _ => null,
+    };
 }

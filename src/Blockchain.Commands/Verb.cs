@@ -22,8 +22,10 @@ public sealed record VerbContext(ParseResult Parsed, SettingsReader Settings, In
     /// <summary>Cancelled when the process shall stop.</summary>
     public CancellationToken Stopping => Interruption.Token;
 
+    internal Subcommand Command => (Subcommand)Parsed.CommandResult.Command;
+
     /// <summary>Every write to a ledger must be tracked here.</summary>
-    internal WriteAttempt Attempt { get; init; } = new();
+    internal WriteAttempt Attempt => Command.Attempt;
 
     /// <summary>Standard output, for a subcommand that writes to a ledger.</summary>
     internal TextWriter Output { get; } = TextWriter.Synchronized(new ResultWriter(Console.Out, Console.Error));
@@ -74,19 +76,24 @@ public static class Verb
             {
                 LogLevel = settings.Read(level),
                 IsLogLevelGiven = settings.IsGiven(level),
-                Attempt = command.Attempt,
             };
             try
             {
                 int exitCode = await run(context);
-                await context.Output.FlushAsync(CancellationToken.None);
+
+                // An interrupted command may have left a write blocked, for which the flush would wait.
+                if (exitCode != ExitCode.Interrupted)
+                {
+                    await context.Output.FlushAsync(CancellationToken.None);
+                }
+
                 return exitCode;
             }
             catch (OperationCanceledException) when (interruption.Token.IsCancellationRequested)
             {
                 if (Subcommand.AttemptOf(parsed) is { } attempt)
                 {
-                    throw attempt.Fail(ExitCode.Interrupted, "the command was interrupted");
+                    throw attempt.Fail(ExitCode.Interrupted, WriteAttempt.Interrupted);
                 }
 
                 // Cut short, whoever asked for it; verbs that run until they are stopped do not come here.

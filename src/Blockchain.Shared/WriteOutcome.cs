@@ -23,6 +23,8 @@ public enum WriteOutcome
 /// <summary>The rules that decide an outcome. It is unknown unless something proves otherwise.</summary>
 internal static class WriteOutcomes
 {
+    public const string Field = "outcome";
+
     private const string OwnProblem = "urn:blockchain:problem:";
 
     /// <summary>The value of the JSON field <c>outcome</c>.</summary>

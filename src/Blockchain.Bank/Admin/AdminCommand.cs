@@ -16,6 +16,19 @@ internal sealed record AdminReply(object Json, params string[] Lines)
 /// <summary>An admin command whose arguments have been parsed.</summary>
 internal delegate Task<AdminReply> AdminAction(IBankCommands bank, CancellationToken cancel);
 
+/// <summary>How the outcome of an admin command is found.</summary>
+internal enum AdminEffect
+{
+    /// <summary>Its action is a single request that writes.</summary>
+    OneWrite,
+
+    /// <summary>Its action also reads or asks, and so sends each write through <see cref="AdminConsole.Attempt"/>.
+    /// </summary>
+    SeveralSteps,
+
+    ReadOnly,
+}
+
 /// <summary>One command of <c>blockchain admin</c> and of the bank's prompt. Its parser, help, completion and reference
 /// all take the arguments and options from here.</summary>
 /// <param name="Form">Its arguments and options.</param>
@@ -38,6 +51,8 @@ internal sealed record AdminCommand(
     /// <summary>How long to wait for the bank, if its work grows with the input; otherwise null.</summary>
     public TimeSpan? Timeout { get; init; }
 
+    public AdminEffect Effect { get; init; }
+
     private AdminParameter[][] Forms => OtherForm is null ? [Form] : [Form, OtherForm];
 
     /// <summary>The options and choices that begin with a word.</summary>
@@ -51,7 +66,18 @@ internal sealed record AdminCommand(
 
     /// <summary>Parses the words after the name.</summary>
     /// <exception cref="CliException">They do not match.</exception>
-    public AdminAction Parse(CommandWords words, AdminConsole? console = null) =>
-        TryParse(new AdminLine(this, words, console ?? AdminConsole.None))
-            ?? throw new CliException(ExitCode.Usage, $"wrong arguments. Usage: {string.Join(" | ", Usages)}");
+    public AdminAction Parse(CommandWords words, AdminConsole? console = null)
+    {
+        console ??= AdminConsole.None;
+        if (TryParse(new AdminLine(this, words, console)) is not { } action)
+        {
+            throw new CliException(ExitCode.Usage, $"wrong arguments. Usage: {string.Join(" | ", Usages)}");
+        }
+
+        // Only a deposit can count twice, and it replaces this advice.
+        console.Attempt.Advice = "The command is safe to repeat.";
+        return Effect == AdminEffect.OneWrite
+            ? (bank, cancellationToken) => console.Attempt.SendAsync(() => action(bank, cancellationToken))
+            : action;
+    }
 }

@@ -13,7 +13,7 @@ internal static class AdminCommands
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
         new("status", [], "--json", "Shows the members, their versions, who holds the lock and who is awaited.",
-            static line => line.Words is [] ? StatusAsync : null),
+            static line => line.Words is [] ? StatusAsync : null) { Effect = AdminEffect.ReadOnly },
         new("evict", [Account], "bob", "Removes a member from the view; it may rejoin at once.",
             static line => line.Words is [var name] ? Evict(name) : null),
         new("suspend", [Account], "bob", "Keeps a member out, and stops collections from it, until 'resume'.",

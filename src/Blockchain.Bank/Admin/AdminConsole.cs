@@ -1,3 +1,4 @@
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Terminal;
 
@@ -8,7 +9,10 @@ namespace Blockchain.Bank.Admin;
 /// <param name="Ask">Shows a question and reads a line; null without a terminal.</param>
 internal sealed record AdminConsole(TextWriter Notices, Func<string, Task<string?>>? Ask)
 {
-    public static AdminConsole None { get; } = new(TextWriter.Null, null);
+    public static AdminConsole None => new(TextWriter.Null, null);
+
+    /// <summary>What the command has written so far, which its failure must tell the operator.</summary>
+    public WriteAttempt Attempt { get; init; } = new();
 
     public bool CanAsk => Ask is not null;
 

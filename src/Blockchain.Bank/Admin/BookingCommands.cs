@@ -73,11 +73,13 @@ internal static class BookingCommands
         new("import", ImportList, "members.csv --dry-run",
             "Opens an account for each member in a list, and writes their invitations.", Import)
         {
+            Effect = AdminEffect.SeveralSteps,
             Timeout = TimeSpan.FromMinutes(5),
         },
         new("deposit", SingleDeposit, "bob 50 dues --key slip-17",
             "Credits an account, or those in a list, at most once per KEY.", Deposit)
         {
+            Effect = AdminEffect.SeveralSteps,
             OtherForm = DepositList,
         },
         new("limit", [AdminParameter.Account, new("AMOUNT", "The credit limit; 0 for none."), LockOut], "bob 100",
@@ -167,7 +169,7 @@ internal static class BookingCommands
                     bank, deposit with { Amount = $"{amount}" }, doubt, console.ActionFor(arguments), console, cancel);
             }
 
-            BookingDto result = await SendAsync(bank, deposit, cancel);
+            BookingDto result = await SendAsync(bank, deposit, console, cancel);
             bool isPlanned = result is { DryRun: true, Block: null };
             string details = (memo.Length > 0 ? $"   memo \"{memo}\"" : "") + (date is null ? "" : $"   date {date}")
                 + (key is null ? "" : result.Changed || isPlanned ? $"   key {key}" : $"   deposited before as {key}");
@@ -191,18 +193,19 @@ internal static class BookingCommands
         CancellationToken cancel)
     {
         BookingDto? plan =
-            action == DoubtAction.Warn ? null : await SendAsync(bank, deposit with { DryRun = true }, cancel);
+            action == DoubtAction.Warn ? null : await SendAsync(bank, deposit with { DryRun = true }, console, cancel);
         await console.SettleAsync(
             plan is { Block: null } ? action : DoubtAction.Warn, [doubt],
             () => [$"{plan!.Name} would receive a deposit of {deposit.Amount}   memo \"{deposit.Memo}\""], "deposit");
     }
 
-    private static Task<BookingDto> SendAsync(IBankAdmin bank, DepositBody deposit, CancellationToken cancel)
+    private static Task<BookingDto> SendAsync(
+        IBankAdmin bank, DepositBody deposit, AdminConsole console, CancellationToken cancel)
     {
-        string advice = deposit.Key is null ? OrderOutcome.CheckUnkeyed : OrderOutcome.RepeatKeyed;
+        string advice = deposit.Key is null ? BookingCall.CheckUnkeyed : BookingCall.RepeatKeyed;
         return ListRequest.SendAsync(
-            deposit.ExpectTotal != null, () => bank.DepositAsync(deposit, cancel), deposit.DryRun ? null : advice,
-            cancel);
+            console.Attempt, deposit.ExpectTotal != null, () => bank.DepositAsync(deposit, cancel),
+            deposit.DryRun ? null : advice, cancel);
     }
 
     private static AdminAction? Limit(AdminLine line)

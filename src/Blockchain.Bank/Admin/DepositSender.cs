@@ -1,10 +1,11 @@
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Bank.Admin;
 
 /// <summary>Sends the rows of a checked deposit list to the bank, in order.</summary>
-internal sealed class DepositSender(IBankControl bank, bool isConfirmed, bool isStrict = false)
+internal sealed class DepositSender(IBankControl bank, WriteAttempt attempt, bool isConfirmed, bool isStrict = false)
 {
     private bool _takesBatches = true;
 
@@ -19,6 +20,7 @@ internal sealed class DepositSender(IBankControl bank, bool isConfirmed, bool is
             DepositPlanner.Errors.ThrowIfUnconfirmed(plan.Warnings, isConfirmed);
         }
 
+        attempt.IsList = true;
         string? clockWarning = null;
         while (ready.Count > 0)
         {
@@ -31,6 +33,7 @@ internal sealed class DepositSender(IBankControl bank, bool isConfirmed, bool is
             }
         }
 
+        attempt.Advice = BookingCall.RepeatKeyed;
         return plan with
         {
             DryRun = false,
@@ -42,10 +45,10 @@ internal sealed class DepositSender(IBankControl bank, bool isConfirmed, bool is
     /// <returns>The results of the first rows, at least one.</returns>
     private async Task<BookingDto[]> SendAsync(DepositRowDto[] rows, CancellationToken cancel)
     {
-        string advice = $"Any ready rows above line {rows[0].Line} are deposited. {OrderOutcome.RepeatKeyed}";
+        string advice = $"Any ready rows above line {rows[0].Line} are deposited. {BookingCall.RepeatKeyed}";
         try
         {
-            return await OrderOutcome.SendAsync(BookAsync, advice, cancel);
+            return await BookingCall.SendAsync(attempt, BookAsync, advice, cancel);
         }
         catch (ApiException missing) when (missing.Status == 404 && _takesBatches)
         {
@@ -55,10 +58,9 @@ internal sealed class DepositSender(IBankControl bank, bool isConfirmed, bool is
         }
         catch (Exception error) when (error is ApiException or HttpRequestException)
         {
-            throw new CliException(
+            throw attempt.Fail(
                 error is ApiException ? ExitCode.Failed : ExitCode.Unreachable,
-                $"the list stopped at line {rows[0].Line}: {error.Message.TrimEnd('.')}. {advice}",
-                error);
+                $"the list stopped at line {rows[0].Line}: {error.Message}", error);
         }
 
         async Task<BookingDto[]> BookAsync() => _takesBatches

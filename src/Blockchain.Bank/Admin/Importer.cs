@@ -171,8 +171,7 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
         }
         catch (StoreFaultException fault)
         {
-            throw OrderRunner.Conflict(
-                "refused",
+            throw OrderRunner.Unfinished(
                 $"the accounts are imported, but not all invitations are written: {fault.Message} Then repeat the "
                     + "import.");
         }

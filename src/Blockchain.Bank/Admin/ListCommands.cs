@@ -1,4 +1,5 @@
 using System.Globalization;
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
@@ -14,13 +15,15 @@ internal static class ListCommands
         (byte[] file, ListOptions? options) =
             await request.LoadAsync((content, chosen) => MemberList.Parse(content, chosen).Columns, cancel);
         ImportBody body = new(file, request.IsDryRun, request.IsConfirmed) { Options = options };
-        ImportDto result = await ImportAsync(bank, request.ReviewsFirst ? body with { DryRun = true } : body, cancel);
+        WriteAttempt attempt = request.Console.Attempt;
+        ImportDto result =
+            await ImportAsync(bank, request.ReviewsFirst ? body with { DryRun = true } : body, attempt, cancel);
         await request.ReviewAsync(
             result.Remarks, result.Doubts, result.Warnings, result.Rows.Select(row => row.Status), () => Table(result),
             "import");
         if (request.ReviewsFirst)
         {
-            result = await ImportAsync(bank, body, cancel);
+            result = await ImportAsync(bank, body, attempt, cancel);
         }
 
         int open = result.Rows.Count(row => row.Managed);
@@ -47,14 +50,16 @@ internal static class ListCommands
             cancel);
         DepositListBody body =
             new(file, date, allowSimilar) { Options = options, Strict = isStrict, ExpectTotal = total };
+        WriteAttempt attempt = request.Console.Attempt;
         DepositListDto list = await ListRequest.SendAsync(
-            options is not null || total is not null, () => bank.CheckDepositsAsync(body, cancel), null, cancel);
+            attempt, options is not null || total is not null, () => bank.CheckDepositsAsync(body, cancel), null,
+            cancel);
         await request.ReviewAsync(
             list.Remarks, list.Doubts, list.Warnings, list.Rows.Select(row => row.Status), () => Table(list),
             "deposit");
         if (!request.IsDryRun)
         {
-            list = await new DepositSender(bank, request.IsConfirmed, isStrict).SendAsync(list, cancel);
+            list = await new DepositSender(bank, attempt, request.IsConfirmed, isStrict).SendAsync(list, cancel);
         }
 
         return new(list with { Warnings = [.. list.Warnings, .. list.Doubts ?? []] },
@@ -95,18 +100,19 @@ internal static class ListCommands
         return [.. table.Lines(), .. Summary(list.Total, list.Rows.ToLookup(row => row.Status, row => row.Amount))];
     }
 
-    private static async Task<ImportDto> ImportAsync(IBankControl bank, ImportBody body, CancellationToken cancel)
+    private static async Task<ImportDto> ImportAsync(
+        IBankControl bank, ImportBody body, WriteAttempt attempt, CancellationToken cancel)
     {
         try
         {
             return await ListRequest.SendAsync(
-                body.Options is not null, () => bank.ImportAsync(body, cancel),
-                body.DryRun ? null : OrderOutcome.RepeatImport, cancel);
+                attempt, body.Options is not null, () => bank.ImportAsync(body, cancel),
+                body.DryRun ? null : BookingCall.RepeatImport, cancel);
         }
         catch (CliException error) when (error.InnerException is ApiException { Status: >= 500 })
         {
             // Unlike that of a deposit, the dry run of an import has this exit code too.
-            throw new CliException(ExitCode.Unreachable, error.Message, error);
+            throw new CliException(ExitCode.Unreachable, error.Message, error) { StatesOutcome = true };
         }
     }
 

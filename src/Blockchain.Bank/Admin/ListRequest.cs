@@ -1,3 +1,4 @@
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
@@ -17,13 +18,13 @@ internal sealed record ListRequest(
     private bool MayAsk => Console.CanAsk && !IsDryRun && !IsConfirmed;
 
     /// <summary>Sends a request, and explains why an older bank refuses its options.</summary>
-    /// <inheritdoc cref="OrderOutcome.SendAsync" path="/param"/>
+    /// <inheritdoc cref="BookingCall.SendAsync" path="/param"/>
     public static async Task<T> SendAsync<T>(
-        bool hasOptions, Func<Task<T>> send, string? advice, CancellationToken cancel)
+        WriteAttempt attempt, bool hasOptions, Func<Task<T>> send, string? advice, CancellationToken cancel)
     {
         try
         {
-            return await OrderOutcome.SendAsync(send, advice, cancel);
+            return await BookingCall.SendAsync(attempt, send, advice, cancel);
         }
         catch (ApiException error) when (error.Status == 400 && hasOptions)
         {

@@ -11,7 +11,10 @@ internal static class LossCommands
 
     public static AdminCommand Clear { get; } = new(
         "clear-losses", [], "--json", "Clears the list of entries that a failover has lost, and prints it.",
-        static line => line.Words is [] ? ClearAsync : null);
+        static line => line.Words is [] ? (bank, cancel) => ClearAsync(bank, line.Console, cancel) : null)
+    {
+        Effect = AdminEffect.SeveralSteps,
+    };
 
     public static IEnumerable<string> StatusLines(BankStatusDto status)
     {
@@ -46,14 +49,14 @@ internal static class LossCommands
         }
     }
 
-    private static async Task<AdminReply> ClearAsync(IBankCommands bank, CancellationToken cancel)
+    private static async Task<AdminReply> ClearAsync(IBankCommands bank, AdminConsole console, CancellationToken cancel)
     {
         if ((await bank.GetStatusAsync(cancel)).Lost is null)
         {
             throw new CliException(ExitCode.Failed, "the active bank is older than 0.9.0, and keeps no such list.");
         }
 
-        ClearedLossesDto result = await bank.ClearLossesAsync(cancel);
+        ClearedLossesDto result = await console.Attempt.SendAsync(() => bank.ClearLossesAsync(cancel));
         return result.Cleared is []
             ? new(result, "there are no losses to clear")
             : new(result, [.. result.Cleared.Select(entry => $"cleared  {Describe(entry)}")]);

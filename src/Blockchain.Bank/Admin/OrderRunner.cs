@@ -14,6 +14,13 @@ internal sealed class OrderRunner(BankService service)
     public static ApiException Conflict(string type, string message) =>
         new(StatusCodes.Status409Conflict, ProblemTypes.Prefix + type, "The order is refused", message);
 
+    /// <summary>The order took effect, but a later step failed. Programs know this error as a refusal.</summary>
+    public static ApiException Unfinished(string message) =>
+        new(StatusCodes.Status409Conflict, ProblemTypes.Prefix + "refused", "The order is unfinished", message)
+        {
+            StatedOutcome = WriteOutcome.Applied.Name(),
+        };
+
     public static ApiException ClockInDoubt(BankProcess bank) =>
         Conflict("clock-in-doubt", string.Join(' ', bank.ClockWarnings.Append("Nothing was changed.")));
 
@@ -43,7 +50,7 @@ internal sealed class OrderRunner(BankService service)
         {
             return await RunUntilDurableAsync(Track, call.Token);
         }
-        catch (BankBusyException)
+        catch (BankBusyException busy)
         {
             await call.CancelAsync();
             if (Volatile.Read(ref isHandedOver))
@@ -51,6 +58,7 @@ internal sealed class OrderRunner(BankService service)
                 throw BankBusyException.Unconfirmed();
             }
 
+            busy.IsNotApplied = true;
             throw;
         }
 

@@ -17,7 +17,10 @@ internal static class RestoreCommands
                 new(Yes, "Do not ask for confirmation."),
             ],
             "bob", "Stops waiting for one client's blocks, or for all. Can cause a fork.",
-            static line => Parse(line) is var (name, yes) ? Release(name, yes, line.Console) : null),
+            static line => Parse(line) is var (name, yes) ? Release(name, yes, line.Console) : null)
+        {
+            Effect = AdminEffect.SeveralSteps,
+        },
         new("resolve",
             [
                 new("[FORK]", "The ID of the fork that you reviewed; any other fork is left unresolved."),
@@ -26,6 +29,7 @@ internal static class RestoreCommands
             "", "Shows both sides of a fork, and ends the ALARM by keeping the bank's.",
             static line => Parse(line) is var (id, yes) ? Resolve(id, yes, line.Console) : null)
         {
+            Effect = AdminEffect.SeveralSteps,
             Timeout = TimeSpan.FromMinutes(5),
         },
     ];
@@ -47,7 +51,8 @@ internal static class RestoreCommands
             throw new CliException(ExitCode.Failed, "nothing was released.");
         }
 
-        ReleaseDto result = await (name is null ? bank.ReleaseAsync(cancel) : bank.ReleaseAccountAsync(name, cancel));
+        ReleaseDto result = await console.Attempt.SendAsync(
+            () => name is null ? bank.ReleaseAsync(cancel) : bank.ReleaseAccountAsync(name, cancel));
         return new(result, result.Skipped.Length > 0
             ? $"no longer waiting for {string.Join(", ", result.Skipped)}; transfers that only they hold will be lost"
             : $"the bank is not waiting for {name ?? "any account"}");
@@ -82,7 +87,7 @@ internal static class RestoreCommands
             };
         }
 
-        ForkDto result = await bank.ResolveForkAsync(fork.Fork, cancel);
+        ForkDto result = await console.Attempt.SendAsync(() => bank.ResolveForkAsync(fork.Fork, cancel));
         return new(result with { Sides = fork.Sides }, [.. lines, .. NextSteps(result)]);
     };
 
@@ -135,7 +140,7 @@ internal static class RestoreCommands
             + "'blockchain client rejoin --name NAME' once the bank is serving.";
         yield return "Other clients that have stopped only need to be started again.";
         yield return "Repeat the lost deposits, limits and closings. Payers must repeat their lost transfers. "
-            + "Use the original idempotency keys, and first check the history for an entry that had none.";
+            + "Use the original idempotency keys. For an entry that had none, see docs/api.md#paying-exactly-once.";
         if (result.AnotherFork)
         {
             yield return "warning: a different fork was also reported, so the ALARM continues. Run 'resolve' again.";

@@ -27,7 +27,7 @@ internal sealed class Revoker(BankService service, KeyPair keys, Invitation gene
         }
         catch (StoreFaultException fault)
         {
-            throw Refuse(
+            throw OrderRunner.Unfinished(
                 $"the key of {result.Name} is revoked, but the invitation that its client stores is still valid: "
                     + $"{fault.Message} Then repeat this command.");
         }
@@ -66,7 +66,7 @@ internal sealed class Revoker(BankService service, KeyPair keys, Invitation gene
         }
         catch (StoreFaultException fault)
         {
-            throw Refuse(
+            throw OrderRunner.Unfinished(
                 $"the old invitation of {result.Name} is void, but the new one is not written: {fault.Message} Then "
                     + "repeat this command.");
         }

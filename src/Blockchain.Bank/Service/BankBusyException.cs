@@ -14,6 +14,9 @@ public sealed class BankBusyException : Exception
     {
     }
 
+    /// <summary>Whether an order is known not to have reached the ledger.</summary>
+    internal bool IsNotApplied { get; set; }
+
     /// <summary>The bank cannot show that it still holds the ledger.</summary>
     internal static BankBusyException WaitingForStore() =>
         new("the bank is waiting for its database; try again later");

@@ -151,7 +151,8 @@ internal static class AdminEndpoints
         }
         catch (ApiException refused)
         {
-            return Problems.Of(refused.Status, refused.Type, refused.Title, refused.Message);
+            ProblemDto problem = new(refused.Type, refused.Title, refused.Status, refused.Message);
+            return new ApiResponse(refused.Status, problem with { Outcome = refused.StatedOutcome }).ToResult();
         }
     }
 

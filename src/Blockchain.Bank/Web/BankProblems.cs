@@ -36,6 +36,8 @@ internal static class BankProblems
     /// <summary>The page for an exception of the bank's; null for those of others.</summary>
     public static IResult? Of(Exception? fault, BankService service) => fault switch
     {
+        BankBusyException { IsNotApplied: true } =>
+            ApiResponse.Unavailable(fault.Message + ".").WithOutcome(WriteOutcome.NotApplied).ToResult(),
         BankBusyException => Problems.Unavailable(fault.Message + "."),
 
         // The store is closed before the listener is.

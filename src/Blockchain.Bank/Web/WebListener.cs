@@ -28,6 +28,7 @@ internal sealed class WebListener : IHostedService, IAsyncDisposable
     public WebListener(IServiceProvider bank, WebListenerOptions options, string?[] hosts)
     {
         WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(WireJson.Default, StopTimeout, options.ClassSize);
+        builder.Services.AddWriteOutcomes();
         Share<ILoggerFactory>();
         Share<TimeProvider>();
         Share<KeyPair>();

@@ -68,18 +68,23 @@ internal static class AdminVerb
                 LedgerFolder folder = new(DataFolders.Find(context.Settings.Read(data)).Bank);
                 bool asJson = context.Settings.Read(json);
                 context.Settings.ThrowIfFaulty();
-                AdminConsole console = OpenConsole(context.Stopping) with { IsScripted = asJson };
+                AdminConsole console =
+                    OpenConsole(context.Stopping) with { IsScripted = asJson, Attempt = context.Attempt };
                 AdminAction action = command.Parse(context.Parsed.GetValue(words) ?? [], console);
                 AdminReply reply = await RunningBank.CallAsync(
                     folder, (bank, _) => action(bank, context.Stopping),
-                    "Start it, or check --data. If it is running as a standby, use the active bank instead."
-                        + (command.Name is "deposit" or "import" ? $" {OrderOutcome.NothingBooked}" : ""),
+                    "Start it, or check --data. If it is running as a standby, use the active bank instead.",
                     command.Timeout);
-                Console.Out.WriteLine(asJson
-                    ? JsonSerializer.Serialize(reply.Json, reply.Json.GetType(), AdminJson.Default)
-                    : string.Join(Environment.NewLine, reply.Lines));
+                context.Output.WriteLine(
+                    asJson ? JsonOf(reply, context.Attempt) : string.Join(Environment.NewLine, reply.Lines));
                 return reply.ExitCode;
-            });
+            }).Writes(_ => command.Effect != AdminEffect.ReadOnly);
+    }
+
+    private static string JsonOf(AdminReply reply, WriteAttempt attempt)
+    {
+        string json = JsonSerializer.Serialize(reply.Json, reply.Json.GetType(), AdminJson.Default);
+        return reply.ExitCode == ExitCode.Done ? json : attempt.AddTo(json);
     }
 
     // Standard output is only for the result, which may be JSON.

@@ -4,6 +4,7 @@ using Blockchain.Cli.Ledgers;
 using Blockchain.Client;
 using Blockchain.Client.Application;
 using Blockchain.Client.Service;
+using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
 using Blockchain.Host.Keys;
@@ -31,6 +32,8 @@ internal sealed class ClaimOptions
     };
 
     public IReadOnlyList<Symbol> Symbols => [_claim.Option, _manage.Option, _yes, _successor];
+
+    public bool IsClaim(ParseResult parsed) => parsed.GetResult(_claim.Option) is { Implicit: false };
 
     /// <summary>Reads the options; null if neither is given.</summary>
     public Request? Read(SettingsReader reader, ClientOptions options)
@@ -68,10 +71,10 @@ internal sealed class ClaimOptions
     /// <returns>The client to run. Without a person or commands it only shows the balance, which also gives it a copy
     /// of the chain with the claim in it.</returns>
     public static async Task<(ClientOptions, ClientManner)> RunAsync(
-        Request request, ClientOptions options, ClientManner manner, CancellationToken cancel)
+        Request request, ClientOptions options, ClientManner manner, WriteAttempt attempt, CancellationToken cancel)
     {
         DownloadProgress.ShowForAccount();
-        using AccountClaim claim = new(request.Invitation, options.DataDirectory, options.Bank);
+        using AccountClaim claim = new(request.Invitation, options.DataDirectory, options.Bank) { Attempt = attempt };
         options = options with { Name = request.Invitation.Name };
         if (!request.IsClaim)
         {

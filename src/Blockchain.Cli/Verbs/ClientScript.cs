@@ -19,24 +19,31 @@ internal sealed class ClientScript : IDisposable
     private readonly ClientManner _manner;
     private readonly TextReader _input;
     private readonly Script _script;
+    private readonly CancellationToken _signal;
     private LineInput? _console;
 
-    public ClientScript(ClientManner manner)
+    public ClientScript(ClientManner manner, VerbContext context)
     {
-        _manner = manner;
+        (_manner, _signal) = (manner, context.Stopping);
         _input = manner.Commands is { } commands ? new StringReader(commands) : _console = LineInput.OfConsole();
         ScriptOptions options = Prompting.IsDumbTerminal && manner is { Commands: null, Json: false }
             ? new ScriptOptions(Json: false, KeepGoing: true, "> ")
             : new ScriptOptions(manner.Json, manner.KeepGoing);
         bool isComplete = manner.Commands is not null || StandardInput.IsFile();
-        _script = new Script(isComplete ? new ContinuedLines(_input) : _input, Console.Out, Console.Error, options)
+        _script = new Script(isComplete ? new ContinuedLines(_input) : _input, context.Output, Console.Error, options)
         {
+            Attempt = Subcommand.AttemptOf(context.Parsed),
             IsScripted = manner.Commands is not null || manner.Json,
             ReadAnswer = Console.IsInputRedirected || Console.IsErrorRedirected
                 ? null
                 : cancellation => (_console ??= LineInput.OfConsole()).ReadLineAsync(cancellation).AsTask(),
         };
+        context.Command.CurrentAttempt = () => _script.Attempt;
     }
+
+    /// <summary>Whether the text of <c>-c</c> may write to the ledger.</summary>
+    public static bool HasOrder(string? commands) =>
+        $"{commands}".Split('\r', '\n').SelectMany(CommandParser.Parse).Any(read => read.MayBeOrder);
 
     /// <summary>Uses the running client of this name if there is one, and otherwise starts one. If the running client
     /// stops between two commands, the script continues with the next.</summary>
@@ -92,7 +99,8 @@ internal sealed class ClientScript : IDisposable
                 _ => stop.CancelAsync(), cancellation, TaskContinuationOptions.None, TaskScheduler.Default);
         }
 
-        return await new LocalTarget(session, _script, TimeProvider.System).RunScriptAsync(stop.Token);
+        LocalTarget local = new(session, _script, TimeProvider.System) { Signal = _signal };
+        return await local.RunScriptAsync(stop.Token);
     }
 
     public void Dispose()

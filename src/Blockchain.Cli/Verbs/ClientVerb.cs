@@ -44,7 +44,7 @@ public static class ClientVerb
         client.Subcommands.Add(NewKeyVerb.Create());
         client.Subcommands.Add(RecoverVerb.Create());
         client.Subcommands.Add(RejoinVerb.Create());
-        return client;
+        return client.Writes(parsed => settings.MayOrder(parsed) || claim.IsClaim(parsed));
     }
 
     private static async Task<int> RunAsync(
@@ -57,12 +57,20 @@ public static class ClientVerb
         context.Settings.ThrowIfFaulty();
         if (request is not null)
         {
-            (options, manner) = await ClaimOptions.RunAsync(request, options, manner, context.Stopping);
+            // A script that also pays must not take the claim's outcome for that of its payment.
+            WriteAttempt attempt = ClientScript.HasOrder(manner.Commands) ? new() : context.Attempt;
+            (options, manner) = await ClaimOptions.RunAsync(request, options, manner, attempt, context.Stopping);
         }
         else if (options.Name is not null && !manner.WithParent)
         {
             NameNotice.WarnIfMistyped(options.DataDirectory, options.Name);
             manner = manner with { AnnouncesAccount = true };
+        }
+
+        if (page is not null || manner.IsAttended || manner.Stay)
+        {
+            // A failure of a long-running client does not concern its claim.
+            context.Command.CurrentAttempt = static () => null;
         }
 
         if (page is not null)
@@ -97,7 +105,7 @@ public static class ClientVerb
     {
         if (manner is { IsInteractive: false, Stay: false })
         {
-            using ClientScript script = new(manner);
+            using ClientScript script = new(manner, context);
             return await script.RunAsync(
                 options, async own => (await RunOnceAsync(own, manner, context, script)).ExitCode, context.Stopping);
         }

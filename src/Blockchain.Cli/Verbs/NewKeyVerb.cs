@@ -32,10 +32,11 @@ public static class NewKeyVerb
 
                 context.Settings.ThrowIfFaulty();
                 NameNotice.WarnIfMistyped(root, client);
-                await KeyReplacement.RunAsync(root, client!, address, context.Stopping);
-                Console.Out.WriteLine($"{client} has a new key. The old key is no longer valid.");
-                Console.Out.WriteLine("Earlier backups and recovery texts no longer work. Save a new backup now.");
+                context.Attempt.Advice = "Repeat the command to finish the rotation.";
+                await KeyReplacement.RunAsync(root, client!, address, context.Attempt, context.Stopping);
+                context.Output.WriteLine($"{client} has a new key. The old key is no longer valid.");
+                context.Output.WriteLine("Earlier backups and recovery texts no longer work. Save a new backup now.");
                 return ExitCode.Done;
-            });
+            }).Writes();
     }
 }

@@ -1,5 +1,6 @@
 using Blockchain.Client.Application;
 using Blockchain.Client.Service;
+using Blockchain.Commands;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
@@ -13,9 +14,12 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
     // A program that keeps the pipe open expects a running member, not a one-shot query.
     private static readonly TimeSpan JoinWhenIdleFor = TimeSpan.FromSeconds(1);
 
-    private readonly CommandRunner _runner = new(session, time, script.Notice);
+    private readonly ClientApplication _app = new(session, time);
     private readonly BankWait _wait = new(session, time, script.Notice);
     private readonly EarlierPayments _earlier = new(session);
+
+    /// <summary>Canceled by a signal such as Ctrl-C, but not by the end of the client.</summary>
+    public CancellationToken Signal { get; init; }
 
     /// <returns>The exit code.</returns>
     public async Task<int> RunScriptAsync(CancellationToken cancellation)
@@ -29,29 +33,41 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
         {
             if (StopReason.Find(session) is { } reason)
             {
-                await script.PrintAsync(reason);
+                await script.PrintAsync(script.Attempt is { } order ? Replies.WithOutcome(reason, order) : reason);
                 return reason.Exit;
             }
+
+            await ReportInterruptedOrderAsync();
 
             // Any other cause is a failure of the host, which reports it.
             return cancellation.IsCancellationRequested ? ExitCode.Interrupted : ExitCode.Failed;
         }
     }
 
-    public async Task<Reply> RunAsync(Command command, string source, CancellationToken cancellation)
+    public async Task<Reply> RunAsync(
+        Command command, string source, WriteAttempt attempt, CancellationToken cancellation)
     {
-        if (command is Command.Cancel && await _wait.UntilCheckedAsync(cancellation) is { } unreachable)
+        if (command is Command.Cancel)
         {
-            return Replies.Of(unreachable);
+            if (await _wait.UntilCheckedAsync(cancellation) is { } unreachable)
+            {
+                return Replies.Of(unreachable);
+            }
+
+            // The transfer may have settled since the last run.
+            await (session.Unfinished.Count > 0
+                ? _wait.ReadyAsync(Needs.View, cancellation)
+                : _wait.CatchUpWithoutJoiningAsync(cancellation));
         }
 
-        if (await _runner.WaitForMembershipAsync(command, cancellation) is { } problem)
+        CommandRunner runner = new(_app, script.Notice) { Attempt = attempt };
+        if (await runner.WaitForMembershipAsync(command, cancellation) is { } problem)
         {
             return problem;
         }
 
-        await _runner.BeforeAsync(command, ReportEarlierAsync(cancellation));
-        return await _runner.RunAsync(command, cancellation);
+        await ReportEarlierAsync(cancellation);
+        return await runner.RunAsync(command, cancellation);
     }
 
     public void Printed(Reply reply) => reply.Outcomes.ToList().ForEach(session.Told);
@@ -74,6 +90,24 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
         {
             await _wait.ReadyAsync(Needs.View, cancellation);
             await ReportEarlierAsync(cancellation);
+        }
+    }
+
+    private async Task ReportInterruptedOrderAsync()
+    {
+        if (script.Attempt is not { } attempt)
+        {
+            return;
+        }
+
+        if (Signal.IsCancellationRequested)
+        {
+            await script.PrintAsync(
+                Reply.Error(ExitCode.Interrupted, "failed", attempt.Describe(WriteAttempt.Interrupted)));
+        }
+        else
+        {
+            script.Notice(attempt.Sentence);
         }
     }
 

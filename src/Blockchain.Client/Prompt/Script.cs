@@ -1,3 +1,5 @@
+using Blockchain.Client.Application;
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Terminal;
@@ -8,7 +10,7 @@ namespace Blockchain.Client.Prompt;
 internal interface IScriptTarget
 {
     /// <param name="source">The command as it was written.</param>
-    Task<Reply> RunAsync(Command command, string source, CancellationToken cancellation);
+    Task<Reply> RunAsync(Command command, string source, WriteAttempt attempt, CancellationToken cancellation);
 
     /// <summary>Called once the user has been shown a reply.</summary>
     void Printed(Reply reply);
@@ -26,6 +28,11 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
 {
     private readonly Queue<ReadResult> _unrun = new();
     private int _exit = ExitCode.Done;
+    private WriteAttempt? _lastOrder;
+
+    /// <summary>The attempt whose outcome a failure states: the order in progress, or at the end the last one. Null
+    /// between orders, where a program would take the failure for the reply to its next command.</summary>
+    public WriteAttempt? Attempt { get; set; }
 
     /// <summary>Where a person answers questions; null if there is none.</summary>
     public Func<CancellationToken, Task<string?>>? ReadAnswer { get; init; }
@@ -40,11 +47,17 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
         ListDialog? dialog = ReadAnswer is null ? null : new(Notice, question => AskAsync(question, cancellation));
         while (await PeekAsync(target, cancellation) is { Command: not Command.Exit } read)
         {
+            WriteAttempt attempt = new() { Advice = OrderAdvice.Single };
+            if (read.MayBeOrder)
+            {
+                Attempt = _lastOrder = attempt;
+            }
+
             Reply reply = read.Command is null
                 ? Reply.Error(ExitCode.Usage, "command", read.Fault!.Message)
                 : await Confirmation.RunAsync(
-                    read.Command, (step, options) => target.RunAsync(step, read.Source + options, cancellation), dialog,
-                    cancellation);
+                    read.Command, (step, options) => target.RunAsync(step, read.Source + options, attempt, cancellation),
+                    dialog, cancellation);
             _unrun.Dequeue();
             await PrintAsync(reply.WithoutSecretsOf(read.Source));
             target.Printed(reply);
@@ -53,8 +66,11 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
             {
                 return _exit;
             }
+
+            Attempt = _lastOrder is null ? Attempt : null;
         }
 
+        Attempt ??= _lastOrder;
         await target.FinishAsync(cancellation);
         return _exit;
     }
@@ -66,7 +82,8 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
     {
         if (options.Json)
         {
-            await output.WriteLineAsync(reply.JsonText);
+            WriteAttempt? failed = reply.Exit == ExitCode.Done ? null : Attempt;
+            await output.WriteLineAsync(failed?.AddTo(reply.JsonText) ?? reply.JsonText);
         }
         else
         {

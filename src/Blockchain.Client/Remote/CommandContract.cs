@@ -27,9 +27,10 @@ internal sealed record CommandRequest(
 }
 
 /// <summary>A notice, or else the command's reply, which is last.</summary>
+/// <param name="Outcome">What the command has written. Clients before 0.11.0 omit it.</param>
 internal sealed record CommandOutput(
     string? Notice = null, int Exit = 0, IReadOnlyList<string>? Lines = null, JsonElement? Answer = null,
-    ProblemDto? Problem = null);
+    ProblemDto? Problem = null, string? Outcome = null);
 
 /// <summary>Where a running client listens. It is valid only while that process holds the folder's lock.</summary>
 /// <param name="Page">The URL of its account page, with the access key; null for none.</param>

@@ -5,6 +5,7 @@ using Blockchain.Client.Application;
 using Blockchain.Client.Files;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Web;
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Files;
@@ -111,7 +112,8 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
     {
         http.Response.ContentType = "application/x-ndjson";
         Channel<string> notices = Channel.CreateUnbounded<string>();
-        Task<Reply> running = RunAsync(request, notices.Writer, http.RequestAborted);
+        WriteAttempt attempt = new() { Advice = OrderAdvice.Single };
+        Task<Reply> running = RunAsync(request, attempt, notices.Writer, http.RequestAborted);
         await foreach (string notice in notices.Reader.ReadAllAsync(http.RequestAborted))
         {
             await WriteAsync(new CommandOutput(notice), http);
@@ -121,16 +123,17 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
         JsonElement? answer = request.Json
             ? JsonSerializer.SerializeToElement(reply.Json, reply.Json.GetType(), WireJson.Default)
             : null;
-        await WriteAsync(
-            new CommandOutput(null, reply.Exit, request.Json ? [] : reply.Lines, answer, reply.Json as ProblemDto),
-            http);
+        CommandOutput output = new(
+            null, reply.Exit, request.Json ? [] : reply.Lines, answer, reply.Json as ProblemDto,
+            attempt.Outcome.Name());
+        await WriteAsync(output, http);
         reply.Outcomes.ToList().ForEach(app.Session.Told);
     }
 
     private async Task<Reply> RunAsync(
-        CommandRequest request, ChannelWriter<string> notices, CancellationToken cancellation)
+        CommandRequest request, WriteAttempt attempt, ChannelWriter<string> notices, CancellationToken cancellation)
     {
-        string? outcome = null;
+        bool submits = false;
         try
         {
             if (CommandParser.Parse(request.Source) is not [{ Command: { } command }])
@@ -141,14 +144,15 @@ internal sealed class CommandServer(ClientApplication app, ClientFolder folder)
 
             command = command is Command.Pay pay ? pay with { Content = request.File ?? [] } : command;
             command = command with { Attendance = request.Attendance, IsScripted = request.IsScripted };
-            CommandRunner runner = new(app, line => notices.TryWrite(line)) { OutcomeNotice = line => outcome = line };
+            submits = command.Requirement.Submits;
+            CommandRunner runner = new(app, line => notices.TryWrite(line)) { Attempt = attempt };
             return await runner.WaitForMembershipAsync(command, cancellation)
                 ?? await runner.RunAsync(command, cancellation);
         }
         catch (OperationCanceledException)
         {
             Reply stopped = StopReason.Find(app.Session) ?? RemoteTarget.Interrupted;
-            return outcome is null ? stopped : Replies.WithOutcome(stopped, outcome);
+            return submits ? Replies.WithOutcome(stopped, attempt) : stopped;
         }
         finally
         {

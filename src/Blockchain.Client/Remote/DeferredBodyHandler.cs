@@ -10,8 +10,10 @@ namespace Blockchain.Client.Remote;
 internal sealed class DeferredBodyHandler : DelegatingHandler
 {
     private readonly Action _sending;
+    private bool _hasCalled;
 
-    /// <param name="sending">Called before any part of a body leaves this process.</param>
+    /// <param name="sending">Called once, before any part of a body leaves this process or a response is returned.
+    /// </param>
     public DeferredBodyHandler(Uri address, Action sending)
     {
         _sending = sending;
@@ -20,12 +22,24 @@ internal sealed class DeferredBodyHandler : DelegatingHandler
         InnerHandler = direct;
     }
 
-    protected override Task<HttpResponseMessage> SendAsync(
+    protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken)
     {
         request.Headers.ExpectContinue = true;
         request.Content = new Body(request.Content!, this) { Headers = { ContentType = new("application/json") } };
-        return base.SendAsync(request, cancellationToken);
+        HttpResponseMessage response = await base.SendAsync(request, cancellationToken);
+
+        // The body can still follow an early response.
+        OnSending();
+        return response;
+    }
+
+    private void OnSending()
+    {
+        if (!Interlocked.Exchange(ref _hasCalled, true))
+        {
+            _sending();
+        }
     }
 
     private sealed class Body(HttpContent content, DeferredBodyHandler owner) : HttpContent
@@ -36,7 +50,7 @@ internal sealed class DeferredBodyHandler : DelegatingHandler
         protected override Task SerializeToStreamAsync(
             Stream stream, TransportContext? context, CancellationToken cancellationToken)
         {
-            owner._sending();
+            owner.OnSending();
             return content.CopyToAsync(stream, context, cancellationToken);
         }
 

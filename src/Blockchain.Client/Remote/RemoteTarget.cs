@@ -3,6 +3,7 @@ using System.Net.Http.Headers;
 using System.Text.Json;
 using Blockchain.Client.Application;
 using Blockchain.Client.Prompt;
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 using Blockchain.Host.Terminal;
@@ -22,6 +23,13 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
 
     private static readonly TimeSpan SilenceNotice = TimeSpan.FromSeconds(10);
 
+    // The problem types with which a client before 0.11.0 refuses an order.
+    private static readonly string[] Refusals =
+    [
+        "bad-request", "cancelled", "collection-held", "command", "held", "key-lookalike", "not-found",
+        "payment-key-used", "refused", "unconfirmed", "upgrade-required",
+    ];
+
     /// <summary>How many commands a running client has answered.</summary>
     public int Answered { get; private set; }
 
@@ -30,18 +38,21 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         Uri.TryCreate(RunningAddress.Find(folder)?.Address, UriKind.Absolute, out Uri? address) ? address : null;
 
     /// <exception cref="ClientGoneException">The command was not run.</exception>
-    public async Task<Reply> RunAsync(Command command, string source, CancellationToken cancellation)
+    public async Task<Reply> RunAsync(
+        Command command, string source, WriteAttempt attempt, CancellationToken cancellation)
     {
-        Submission submission = new();
-        try
+        if (bank is not null && await bank.CheckAsync(command.Requirement.Needs, cancellation) is { } unreachable)
         {
-            return await SendAsync(command, source, submission, cancellation);
+            return Replies.Of(unreachable);
         }
-        catch (Exception error) when (command.Requirement.Submits && error is not ClientGoneException)
+
+        if (command is Command.Pay or Command.CollectOwed)
         {
-            script.Notice(submission.Outcome);
-            throw;
+            (attempt.IsList, attempt.Advice) = (true, OrderAdvice.List);
         }
+
+        // Sending a read or a dry run must not count as a write.
+        return await SendAsync(command, source, command.Requirement.Submits ? attempt : new(), cancellation);
     }
 
     public void Printed(Reply reply) => Answered++;
@@ -50,19 +61,22 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
 
     public Task FinishAsync(CancellationToken cancellation) => Task.CompletedTask;
 
-    private async Task<Reply> SendAsync(
-        Command command, string source, Submission submission, CancellationToken cancellation)
+    private static WriteOutcome OutcomeOf(CommandOutput reply) => reply switch
     {
-        if (bank is not null && await bank.CheckAsync(command.Requirement.Needs, cancellation) is { } unreachable)
-        {
-            return Replies.Of(unreachable);
-        }
+        { Outcome: { } stated } => WriteOutcomes.Parse(stated),
+        { Exit: ExitCode.Done } => WriteOutcome.Applied,
+        _ when Refusals.Any(kind => reply.Problem?.Type == ProblemTypes.Prefix + kind) => WriteOutcome.NotApplied,
+        _ => WriteOutcome.Unknown,
+    };
 
+    private async Task<Reply> SendAsync(
+        Command command, string source, WriteAttempt attempt, CancellationToken cancellation)
+    {
         Command.Pay? pay = command as Command.Pay;
         bool asJson = json || command is Command.CollectOwed { IsProbe: true };
 
         Uri address = Find() ?? throw new ClientGoneException();
-        using DeferredBodyHandler handler = new(address, submission.HandOver);
+        using DeferredBodyHandler handler = new(address, attempt.Begin);
         using ICommandApi api = Connect(address, handler);
         try
         {
@@ -70,18 +84,28 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
                 api.RunAsync(
                     new(source, asJson, pay?.Content, command.Attendance) { IsScripted = command.IsScripted },
                     cancellation));
-            return response.StatusCode switch
+            if (response.StatusCode != HttpStatusCode.OK)
             {
-                HttpStatusCode.OK =>
-                    await ReadAsync(await response.Content.ReadAsStreamAsync(cancellation), cancellation)
-                        ?? Failed(Interrupted),
-                HttpStatusCode.Gone => throw new ClientGoneException(),
-                var status => Failed(Reply.Error(
-                    ExitCode.Failed, "refused", $"the running client answered HTTP {(int)status}. See its log.")),
-            };
+                attempt.End(WriteAttempt.OutcomeOf(await Rest.RefusedAsync(response)));
+                if (response.StatusCode == HttpStatusCode.Gone && IsUnsent())
+                {
+                    throw new ClientGoneException();
+                }
+
+                string cause = $"the running client answered HTTP {(int)response.StatusCode}. See its log.";
+                return Failed(Reply.Error(ExitCode.Failed, "refused", cause));
+            }
+
+            if (await ReadAsync(await response.Content.ReadAsStreamAsync(cancellation), cancellation) is not { } reply)
+            {
+                return Failed(Interrupted);
+            }
+
+            attempt.End(OutcomeOf(reply));
+            return new Reply(reply.Exit, reply.Lines ?? [], (object?)reply.Problem ?? reply.Answer.GetValueOrDefault());
         }
         catch (Exception error) when (error is WrongKeyException or OperationCanceledException
-            && !submission.IsHandedOver && !cancellation.IsCancellationRequested)
+            && IsUnsent() && !cancellation.IsCancellationRequested)
         {
             // The TLS handshake timed out, or another process has the address. Trying again would not help.
             return Reply.Error(
@@ -91,11 +115,17 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         catch (Exception error) when (error is HttpRequestException or IOException or JsonException
             || (error is OperationCanceledException && !cancellation.IsCancellationRequested))
         {
-            return submission.IsHandedOver ? Failed(Interrupted) : throw new ClientGoneException();
+            if (IsUnsent())
+            {
+                throw new ClientGoneException();
+            }
+
+            return Failed(Interrupted);
         }
 
-        Reply Failed(Reply error) =>
-            command.Requirement.Submits ? Replies.WithOutcome(error, submission.Outcome) : error;
+        bool IsUnsent() => attempt.Outcome == WriteOutcome.NotApplied;
+
+        Reply Failed(Reply error) => command.Requirement.Submits ? Replies.WithOutcome(error, attempt) : error;
     }
 
     private ICommandApi Connect(Uri address, HttpMessageHandler handler)
@@ -124,7 +154,7 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         return await response;
     }
 
-    private async Task<Reply?> ReadAsync(Stream body, CancellationToken cancellation)
+    private async Task<CommandOutput?> ReadAsync(Stream body, CancellationToken cancellation)
     {
         using StreamReader reader = new(body);
         while (await reader.ReadLineAsync(cancellation) is { } line
@@ -132,8 +162,7 @@ internal sealed class RemoteTarget(string folder, Script script, bool json, Requ
         {
             if (output.Notice is null)
             {
-                return new Reply(
-                    output.Exit, output.Lines ?? [], (object?)output.Problem ?? output.Answer.GetValueOrDefault());
+                return output;
             }
 
             script.Notice(output.Notice);

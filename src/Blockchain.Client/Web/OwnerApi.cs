@@ -14,7 +14,7 @@ namespace Blockchain.Client.Web;
 internal static class OwnerApi
 {
     /// <param name="token">The bearer token that the routes require.</param>
-    public static void AddOwnerApi(this IServiceCollection services, string token) => services
+    public static void AddOwnerApi(this IServiceCollection services, string token) => services.AddWriteOutcomes()
         .AddSingleton(new OwnerAccess.Token(token)).ConfigureHttpJsonOptions(
             static json => json.SerializerOptions.TypeInfoResolverChain.Add(PaymentJson.Default));
 

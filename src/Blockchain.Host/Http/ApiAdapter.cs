@@ -33,6 +33,11 @@ internal static class ApiAdapter
             result.ProblemDetails.Extensions["advice"] = advice;
         }
 
+        if (problem.Outcome is { } outcome)
+        {
+            result.ProblemDetails.Extensions[WriteOutcomes.Field] = outcome;
+        }
+
         if (problem.LocalCopy)
         {
             result.ProblemDetails.Extensions["localCopy"] = true;

@@ -20,6 +20,7 @@ internal sealed class CommonProblems : IOpenApiDocumentTransformer
     [
         ("summary", JsonSchemaType.String, "The detail without its advice for the command line."),
         ("advice", JsonSchemaType.String, "A stable code for what to do about the problem."),
+        (WriteOutcomes.Field, JsonSchemaType.String, "What became of a write: not-applied, unknown or applied."),
         ("localCopy", JsonSchemaType.Boolean, "True if the answer comes from a chain that may be behind the bank's."),
         ("incomplete", JsonSchemaType.Boolean, "True if that chain is only partly downloaded."),
         ("traceId", JsonSchemaType.String, "Identifies the request."),

@@ -1,5 +1,6 @@
 using Blockchain.Client.Files;
 using Blockchain.Client.Links;
+using Blockchain.Commands;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
 using Blockchain.Host;
@@ -31,6 +32,8 @@ internal sealed class AccountClaim : IDisposable
     }
 
     public ClaimChain Chain { get; private set; }
+
+    public WriteAttempt Attempt { get; init; } = new();
 
     /// <summary>Whether the account's folder is taken by an account at a bank with another key.</summary>
     public bool IsFolderTaken =>
@@ -103,6 +106,7 @@ internal sealed class AccountClaim : IDisposable
     public async Task<ClaimTerms> AcceptAsync(CancellationToken cancel)
     {
         RequireFolder();
+        Attempt.Advice = "Keep this device's data, which may hold the only key.";
         try
         {
             using KeyPair? stored = ClientFolder.FindKeysOf(Folder);
@@ -125,7 +129,7 @@ internal sealed class AccountClaim : IDisposable
             Chain.StoreIn(folder);
             return ClaimTerms.Of(Account, Ledger.State);
         }
-        catch (ApiException refused) when (refused.Status == 403)
+        catch (ApiException refused) when (refused is { Status: 403, Outcome: WriteOutcome.NotApplied })
         {
             throw Claimed();
         }
@@ -332,7 +336,7 @@ internal sealed class AccountClaim : IDisposable
             Record(folder);
         }
 
-        await KeyReplacement.RunAsync(_dataDirectory, Name, _bank, cancel).ConfigureAwait(false);
+        await KeyReplacement.RunAsync(_dataDirectory, Name, _bank, Attempt, cancel).ConfigureAwait(false);
     }
 
     // Opening the folder stores a new key. The account's number follows only when the bank has accepted that key.
@@ -344,7 +348,7 @@ internal sealed class AccountClaim : IDisposable
         folder.Update(folder.Identity.KeyHistory.With(handover));
         try
         {
-            await KeyRotation.SendAsync(Address, handover, cancel).ConfigureAwait(false);
+            await Attempt.SendAsync(() => KeyRotation.SendAsync(Address, handover, cancel)).ConfigureAwait(false);
             Record(folder);
         }
         catch (Exception fault) when (folder.IsNew && KeyRotation.IsWithoutEffect(fault))

@@ -1,5 +1,6 @@
 using Blockchain.Client.Files;
 using Blockchain.Client.Links;
+using Blockchain.Commands;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
 
@@ -14,8 +15,11 @@ public static class KeyReplacement
     /// <exception cref="StoreFaultException">The client runs, never joined, or its disk fails.</exception>
     /// <exception cref="ApiException">The bank refuses.</exception>
     /// <exception cref="HttpRequestException">The bank does not answer.</exception>
-    public static async Task RunAsync(
-        string dataDirectory, string name, Uri? bank, CancellationToken cancellationToken)
+    public static Task RunAsync(string dataDirectory, string name, Uri? bank, CancellationToken cancellationToken) =>
+        RunAsync(dataDirectory, name, bank, new WriteAttempt(), cancellationToken);
+
+    internal static async Task RunAsync(
+        string dataDirectory, string name, Uri? bank, WriteAttempt attempt, CancellationToken cancellationToken)
     {
         if (!Directory.Exists(ClientFolder.PathOf(dataDirectory, name)))
         {
@@ -28,6 +32,6 @@ public static class KeyReplacement
             throw new StoreFaultException($"{name} has no account yet, so there is nothing to replace.");
         }
 
-        await KeyRotation.RunAsync(folder, cancellationToken).ConfigureAwait(false);
+        await KeyRotation.RunAsync(folder, attempt, cancellationToken).ConfigureAwait(false);
     }
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Blockchain.Host;
 using Blockchain.Host.Http;
 
@@ -7,6 +8,8 @@ namespace Blockchain.Commands;
 /// It is applied once any write is; otherwise unknown while any write is unresolved; otherwise not applied.</summary>
 internal sealed class WriteAttempt
 {
+    public const string Interrupted = "the command was interrupted";
+
     private int _unresolved;
     private volatile bool _isApplied;
 
@@ -20,7 +23,7 @@ internal sealed class WriteAttempt
     /// <summary>What is safe to do if the outcome is unknown.</summary>
     public string? Advice { get; set; }
 
-    /// <summary>Whether it has several rows, so that the advice also holds after some were applied.</summary>
+    /// <summary>Whether it has several rows or steps, so that the advice also holds after some were applied.</summary>
     public bool IsList { get; set; }
 
     /// <summary>The ID of its transaction on the open network; null if there is none.</summary>
@@ -30,7 +33,7 @@ internal sealed class WriteAttempt
     public string Sentence => Outcome switch
     {
         WriteOutcome.Unknown => $"{WriteOutcome.Unknown.Sentence()} {Advice}".TrimEnd(),
-        WriteOutcome.Applied when IsList => $"Some or all rows were applied before this failure. {Advice}".TrimEnd(),
+        WriteOutcome.Applied when IsList => $"The order was applied wholly or in part before this failure. {Advice}",
         var outcome => outcome.Sentence(),
     };
 
@@ -75,7 +78,7 @@ internal sealed class WriteAttempt
         Begin();
         try
         {
-            T result = await send();
+            T result = await send().ConfigureAwait(false);
             End(WriteOutcome.Applied);
             return result;
         }
@@ -86,8 +89,24 @@ internal sealed class WriteAttempt
         }
     }
 
+    /// <inheritdoc cref="SendAsync{T}"/>
+    public Task SendAsync(Func<Task> send) => SendAsync(async () =>
+    {
+        await send().ConfigureAwait(false);
+        return true;
+    });
+
     /// <summary>A cause, followed by <see cref="Sentence"/>.</summary>
     public string Describe(string cause) => $"{cause.TrimEnd('.')}. {Sentence}";
+
+    /// <summary>Sets the outcome in the JSON object of a failure, which is a problem or a result such as an abort.
+    /// </summary>
+    public string AddTo(string json)
+    {
+        JsonNode failure = JsonNode.Parse(json)!;
+        failure[WriteOutcomes.Field] = Outcome.Name();
+        return failure.ToJsonString();
+    }
 
     /// <summary>A failure that states the outcome so far.</summary>
     public CliException Fail(int exitCode, string cause, Exception? inner = null) =>

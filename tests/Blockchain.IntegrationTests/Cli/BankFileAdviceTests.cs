@@ -38,7 +38,7 @@ public sealed class BankFileAdviceTests : IAsyncLifetime, IDisposable
 
         // A checkpoint may have stopped the bank first.
         string said = await RunAsync("admin deposit alice 100", exit: 3);
-        said.Should().MatchRegex("outcome is unknown.*--dry-run|This attempt booked nothing");
+        said.Should().MatchRegex("outcome is unknown.*--dry-run|This attempt changed nothing");
         (await _bank.WaitForExitAsync()).ToString().Should().Match("exit 1*replaced*--restored*");
         (await RunAsync("admin deposit alice 100 --dry-run", exit: 3)).Should().Contain("an earlier one may have");
         await RestartAsync(isRestored: true);

@@ -76,7 +76,7 @@ public sealed class DepositBatchTests
         await site.AdminAsync("deposit", "ann", "1", "--key", "row1");
         await site.AdminAsync("close", "gone");
         using HttpClient http = Connect(site, hasRoute);
-        DepositSender sender = new(Rest.Over<IBankControl>(http, AdminJson.Default), isConfirmed: false);
+        DepositSender sender = new(Rest.Over<IBankControl>(http, AdminJson.Default), new(), isConfirmed: false);
 
         (await sender.SendAsync(plan with { Rows = plan.Rows[..3] }, default)).Rows.Select(row => row.Status)
             .Should().Equal("SUCCESS", "DEPOSITED_BEFORE", "SUCCESS");

@@ -10,7 +10,7 @@ namespace Blockchain.Tests.Client;
 public sealed class BankWaitTests
 {
     [Theory]
-    [InlineData(false, "*This attempt sent nothing*")]
+    [InlineData(false, "*This attempt changed nothing*")]
     [InlineData(true, "*Earlier transfers are still pending (1)*")]
     public async Task A_command_that_cannot_reach_the_bank_mentions_what_is_still_pending(bool isPending, string text)
     {

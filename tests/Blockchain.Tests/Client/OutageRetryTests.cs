@@ -15,7 +15,7 @@ public sealed class OutageRetryTests : IAsyncLifetime
 {
     private const string Rent = """{"to":"bob","amount":"2","key":"rent"}""";
     private const string Paid = """200*"SUCCESS"*"replayed":true*"localCopy":true*""";
-    private const string Unsent = "*This attempt sent nothing*";
+    private const string Unsent = "*This attempt changed nothing*";
 
     private SmallNetwork _network = null!;
     private ClientHost _alice = null!;

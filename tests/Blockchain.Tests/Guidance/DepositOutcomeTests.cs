@@ -49,7 +49,7 @@ public sealed class DepositOutcomeTests : IAsyncLifetime, IDisposable
         (await TypeAsync("deposit alice 100 --dry-run")).Should().Contain("alice has no deposit of 100.00");
         (await InterruptAsync("deposit alice 100")).Should().Match("*outcome is unknown*Do not repeat*--dry-run*");
         (await InterruptAsync("deposit alice 100 --dry-run")).Should()
-            .Contain("This attempt booked nothing, but an earlier one may have.");
+            .Contain("This attempt changed nothing, but an earlier one may have.");
 
         Task<string> check = TypeAsync("deposit alice 100 --dry-run");
         await BalanceAsync();
@@ -91,9 +91,10 @@ public sealed class DepositOutcomeTests : IAsyncLifetime, IDisposable
     public async Task Any_failure_after_sending_is_an_unknown_outcome(Exception failure, int exit)
     {
         CliException error = await Assert.ThrowsAsync<CliException>(
-            () => OrderOutcome.SendAsync(() => Task.FromException<int>(failure), OrderOutcome.CheckUnkeyed, default));
+            () => BookingCall.SendAsync(
+                new(), () => Task.FromException<int>(failure), BookingCall.CheckUnkeyed, default));
 
-        error.Message.Should().StartWith("the outcome is unknown").And.NotContain("try again");
+        error.Message.Should().Contain("The outcome is unknown").And.NotContain("try again");
         error.ExitCode.Should().Be(exit);
     }
 

@@ -53,6 +53,24 @@ internal sealed class PageApi(MemberClient client)
             "the account that this was meant for is not open, so nothing was done.");
     }
 
+    /// <summary>Handles a request in a tab, which has no web server to render errors and add their outcome.</summary>
+    public async Task<ApiResponse> AnswerAsync(string method, string path, ApiRequest request)
+    {
+        ApiResponse response;
+        WriteOutcome outcome = WriteOutcome.Unknown;
+        try
+        {
+            response = await HandleAsync(method, path, request) ?? ApiResponse.NotFound($"{path} was not found.");
+            outcome = WriteOutcomes.OfResponse(response.Status, (response.Body as ProblemDto)?.Type, null);
+        }
+        catch (Exception fault)
+        {
+            response = Explain(fault);
+        }
+
+        return method == "POST" ? response.WithOutcome(outcome) : response;
+    }
+
     /// <returns>Null if there is no such route.</returns>
     public async Task<ApiResponse?> HandleAsync(string method, string path, ApiRequest request) => (method, path) switch
     {

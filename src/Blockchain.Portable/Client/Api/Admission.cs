@@ -15,23 +15,32 @@ internal static partial class Admission
     public static async Task<ApiResponse> AnswerAsync(
         this ClientApplication app, Requirement requirement, ApiRequest request, Func<Operation, Task<ApiResponse>> run)
     {
-        Submission submission = new();
+        WriteAttempt attempt = new() { Advice = OrderAdvice.Single };
+        ApiResponse response = await RunAsync(app, requirement, request, attempt, run);
+        return requirement.Submits ? response.WithOutcome(attempt.Outcome) : response;
+    }
+
+    private static async Task<ApiResponse> RunAsync(
+        ClientApplication app, Requirement requirement, ApiRequest request, WriteAttempt attempt,
+        Func<Operation, Task<ApiResponse>> run)
+    {
         try
         {
             Rejection? unready = await app.Wait().ReadyAsync(requirement.Needs, request.Aborted);
-            Caller caller = new(null, unready, request.Aborted) { Submission = submission };
+            Caller caller = new(null, unready, request.Aborted) { Attempt = attempt };
             (ApiResponse response, CopyState copy) =
                 await app.RunAsync(requirement, caller, run, static rejection => rejection.ToProblem());
             return Mark(response, copy);
         }
         catch (OperationCanceledException) when (requirement.Submits && !request.Aborted.IsCancellationRequested)
         {
-            return ApiResponse.Unavailable($"the client has stopped, or the request timed out. {submission.Outcome}");
+            return ApiResponse.Unavailable($"the client has stopped, or the request timed out. {attempt.Sentence}");
         }
-        catch (Exception error) when (submission.IsHandedOver && !request.Aborted.IsCancellationRequested)
+        catch (Exception error)
+            when (attempt.Outcome != WriteOutcome.NotApplied && !request.Aborted.IsCancellationRequested)
         {
             // No host may turn this into a refusal.
-            string detail = $"{submission.Outcome} The cause: {Failures.Explain(error).Line}";
+            string detail = $"{attempt.Sentence} The cause: {Failures.Explain(error).Line}";
             if (error is TimeoutException or HttpRequestException)
             {
                 return ApiResponse.Unavailable(detail);

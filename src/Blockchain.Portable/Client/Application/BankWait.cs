@@ -126,6 +126,10 @@ internal sealed class BankWait(
         return null;
     }
 
+    /// <summary>Catches up a client that has had no reason to join.</summary>
+    public Task CatchUpWithoutJoiningAsync(CancellationToken cancellationToken) =>
+        TryCatchUpWithoutJoiningAsync(new DownloadWatch(session, time, notice), cancellationToken);
+
     /// <summary>Waits until the client knows which of its stored transfers are held.</summary>
     /// <returns>Null to go ahead; otherwise why not.</returns>
     public async Task<Rejection?> UntilCheckedAsync(CancellationToken cancellationToken) =>
@@ -316,11 +320,10 @@ internal sealed class BankWait(
         };
     }
 
-    // An earlier attempt with the same idempotency key may have been paid.
     private async Task<string> DescribeUnsentAsync()
     {
         int pending = (await _queries.PendingAsync()).Count;
-        return $" {Submission.NothingSent} It can be repeated."
+        return $" {WriteOutcome.NotApplied.Sentence()}"
             + (pending == 0 ? "" : $" Earlier transfers are still pending ({pending}); 'queue' lists them.");
     }
 

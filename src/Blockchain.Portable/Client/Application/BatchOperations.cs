@@ -1,4 +1,5 @@
 using Blockchain.Client.Service;
+using Blockchain.Commands;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 
@@ -6,13 +7,14 @@ namespace Blockchain.Client.Application;
 
 /// <summary>Pays lists of transfers.</summary>
 internal sealed class BatchOperations(
-    IClientSession session, IdempotencyResolver keys, CopyGuard copy, Submission submission)
+    IClientSession session, IdempotencyResolver keys, CopyGuard copy, WriteAttempt attempt)
 {
     private readonly RetryWatch _retries = new(keys);
 
     /// <summary>Checks a list, submits the rows whose keys are new, and waits for every row's outcome.</summary>
     public async Task<BatchResult> RunAsync(BatchOrder order, BankWait wait, CancellationToken cancellation)
     {
+        (attempt.IsList, attempt.Advice) = (true, OrderAdvice.List);
         IEnumerable<string> rowKeys = order.Rows.Select(row => row.Order?.Key ?? "");
         if (order is { IsCollection: true, DryRun: false })
         {
@@ -34,6 +36,7 @@ internal sealed class BatchOperations(
 
         if (copy.Obstacle is not null)
         {
+            attempt.Begin();
             return await FinishAsync(plan, []);
         }
 
@@ -57,7 +60,7 @@ internal sealed class BatchOperations(
         order.Paying?.Invoke(plan);
         int before = await CountKeyedAsync();
         PaymentOrder[] orders = OrdersOf(plan, order);
-        submission.HandOver();
+        attempt.Begin();
         Task<ClientEvent[]> paying = orders.Length == 0 ? Task.FromResult<ClientEvent[]>([])
             : order.IsAtomic ? session.SubmitAtomicAsync(orders)
             : session.SubmitAllAsync(orders);
@@ -92,6 +95,16 @@ internal sealed class BatchOperations(
         }
 
         return order.NeedsConfirmation(plan) ? BatchEnd.Unconfirmed : null;
+    }
+
+    private static WriteOutcome OutcomeOf(BatchPlan finished)
+    {
+        if (finished.Items.Any(item => item.Status == BatchStatus.Success))
+        {
+            return WriteOutcome.Applied;
+        }
+
+        return finished.Pending.Any() ? WriteOutcome.Unknown : WriteOutcome.NotApplied;
     }
 
     private static IEnumerable<TransferId> IdsOf(IEnumerable<BatchItem> items) => items.Select(one => one.Transfer.Id);
@@ -187,6 +200,7 @@ internal sealed class BatchOperations(
         }
 
         plan = plan with { Items = items };
+        attempt.End(OutcomeOf(plan));
         return new BatchResult(plan.Pending.Any() ? BatchEnd.Pending : BatchEnd.Done, plan);
     }
 

@@ -1,4 +1,5 @@
 using Blockchain.Client.Service;
+using Blockchain.Commands;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -14,7 +15,7 @@ internal readonly record struct Caller(Action<string>? Notice, Rejection? Unread
     public bool IsAtPrompt { get; init; }
 
     /// <summary>Null if the caller does not report failures.</summary>
-    public Submission? Submission { get; init; }
+    public WriteAttempt? Attempt { get; init; }
 }
 
 /// <summary>
@@ -54,7 +55,7 @@ internal sealed class ClientApplication(IClientSession session, TimeProvider tim
             return (refuse(obstacle), CopyState.Current);
         }
 
-        T answer = await run(new Operation(this, copy, caller.Submission ?? new()));
+        T answer = await run(new Operation(this, copy, caller.Attempt ?? new()));
         return (answer, copy.State);
     }
 

@@ -86,7 +86,7 @@ internal sealed class ClientQueries(IClientSession session)
             ? new Rejection(
                 RejectionCode.Unreachable,
                 "this client stopped on a fork in an earlier run, and cannot confirm a payment until the bank has "
-                    + "accepted its chain again. This attempt sent nothing.")
+                    + $"accepted its chain again. {WriteOutcome.NotApplied.Sentence()}")
             : null;
     }
 

@@ -1,11 +1,12 @@
 using Blockchain.Client.Service;
+using Blockchain.Commands;
 using Blockchain.Core.Ledger;
 
 namespace Blockchain.Client.Application;
 
 /// <summary>One command's or request's access to the books. An adapter gets it from
 /// <see cref="ClientApplication.RunAsync"/>, by declaring a <see cref="Requirement"/>.</summary>
-internal sealed class Operation(ClientApplication app, CopyGuard copy, Submission submission)
+internal sealed class Operation(ClientApplication app, CopyGuard copy, WriteAttempt attempt)
 {
     private readonly IdempotencyResolver _keys = IdempotencyResolver.Of(app.Session);
 
@@ -17,11 +18,11 @@ internal sealed class Operation(ClientApplication app, CopyGuard copy, Submissio
 
     public CopyGuard Copy => copy;
 
-    public TransferOperations Transfers => new(Session, Queries, _keys, copy, submission);
+    public TransferOperations Transfers => new(Session, Queries, _keys, copy, attempt);
 
     public MandateOperations Mandates => new(Session, Transfers);
 
-    public BatchOperations Batches => new(Session, _keys, copy, submission);
+    public BatchOperations Batches => new(Session, _keys, copy, attempt);
 
     public OwedOperations Owed => new(Session);
 
@@ -73,7 +74,15 @@ internal sealed class Operation(ClientApplication app, CopyGuard copy, Submissio
 
         if (copy.Obstacle is { } obstacle)
         {
-            return await Transfers.RecallAsync(transfer) ?? new TransferResult.Rejected(obstacle);
+            TransferResult known = await Transfers.RecallAsync(transfer) ?? new TransferResult.Rejected(obstacle);
+            attempt.Add(dryRun ? WriteOutcome.NotApplied : known.Effect);
+            return known;
+        }
+
+        if (transfer.Terms is Setting.ApproveCorrection)
+        {
+            // The approval may be followed by the correction itself.
+            (attempt.IsList, attempt.Advice) = (true, OrderAdvice.List);
         }
 
         TransferResult result =

@@ -1,4 +1,5 @@
 using Blockchain.Client.Service;
+using Blockchain.Commands;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 
@@ -6,7 +7,7 @@ namespace Blockchain.Client.Application;
 
 /// <summary>Pays, previews, looks up and cancels single transfers, with or without terms.</summary>
 internal sealed class TransferOperations(
-    IClientSession session, ClientQueries queries, IdempotencyResolver keys, CopyGuard copy, Submission submission)
+    IClientSession session, ClientQueries queries, IdempotencyResolver keys, CopyGuard copy, WriteAttempt attempt)
 {
     private RetryWatch? _retry;
 
@@ -31,7 +32,7 @@ internal sealed class TransferOperations(
         TransferResult? result;
         using (await keys.Locks.AcquireAsync([order.Key]))
         {
-            submission.HandOver();
+            attempt.Begin();
             (check, result) = await CheckAndSubmitAsync(order, cancellation);
         }
 
@@ -41,7 +42,7 @@ internal sealed class TransferOperations(
             copy.OnOutcome();
         }
 
-        return result switch
+        result = result switch
         {
             null => (await KnownResultAsync(check))!,
             TransferResult.Rejected => result,
@@ -49,6 +50,8 @@ internal sealed class TransferOperations(
                 await AwaitOutcomeAsync(order, check, submitted, wait, cancellation),
             _ => result with { Warnings = Warnings(check) },
         };
+        attempt.End(result.Effect);
+        return result;
     }
 
     /// <summary>What the chain and the pending transfers say about an order's key. Nothing is submitted.</summary>
@@ -98,16 +101,21 @@ internal sealed class TransferOperations(
     public async Task<TransferResult> CancelAsync(TransferId id)
     {
         TransferResult? found = await FindAsync(id);
-        await (found is null ? copy.RefreshAsync() : Task.CompletedTask);
         ForeignTransfer? foreign = (found as TransferResult.Foreign)?.Stored;
         if ((foreign?.Transfer ?? (found as TransferResult.Pending)?.Transfer) is { } transfer
             && await session.CancelAsync(id))
         {
+            string[] batch = transfer.Terms is TransferTerms.Atomic ? ["its whole batch is cancelled."] : [];
             return new TransferResult.Cancelled(transfer)
             {
                 Names = foreign?.Names,
-                Warnings = transfer.Terms is TransferTerms.Atomic ? ["its whole batch is cancelled."] : [],
+                Warnings = [.. batch, .. await WarnIfPaidAsync(transfer.PaymentKey)],
             };
+        }
+
+        if (found is null or TransferResult.Pending)
+        {
+            await copy.RefreshAsync();
         }
 
         return new TransferResult.Rejected(await FindAsync(id) switch
@@ -123,6 +131,21 @@ internal sealed class TransferOperations(
 
     private static string[] Warnings(OrderCheck check) =>
         [.. new[] { check.Warning, check.PayeeWarning }.OfType<string>()];
+
+    // Another device may have paid the key. This comes after canceling, which must not wait for the bank.
+    private async Task<string[]> WarnIfPaidAsync(string key)
+    {
+        if (key is "")
+        {
+            return [];
+        }
+
+        await copy.RefreshAsync();
+        return await FindIdAsync(key) is { } id
+            && await FindAsync(id) is TransferResult.Recorded { Effect: WriteOutcome.Applied } paid
+            ? [$"an earlier transfer with this key was paid in block {paid.Index}, and stays paid."]
+            : [];
+    }
 
     private TransferResult ResultOf(Transfer order, SubmitResult submitted) => submitted.Fault switch
     {

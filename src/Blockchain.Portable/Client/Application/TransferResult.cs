@@ -20,6 +20,16 @@ internal abstract record TransferResult
     /// <summary>Whether an earlier request with the same idempotency key created the transfer.</summary>
     public bool IsReplay { get; init; }
 
+    /// <summary>The outcome of the order that has this result. An abort moves no money, so it is not applied.
+    /// </summary>
+    public WriteOutcome Effect => this switch
+    {
+        Settled { Event.Block.Outcome: Outcome.Success } => WriteOutcome.Applied,
+        Recorded { Block.Movement.Outcome: Outcome.Success } => WriteOutcome.Applied,
+        Settled or Recorded or Preview or Unrecorded or Cancelled or Rejected => WriteOutcome.NotApplied,
+        _ => WriteOutcome.Unknown,
+    };
+
     /// <summary>It is stored on disk, and the caller did not wait for more.</summary>
     public sealed record Accepted(SubmitResult Submission) : TransferResult;
 

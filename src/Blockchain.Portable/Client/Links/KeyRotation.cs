@@ -1,5 +1,6 @@
 using System.Runtime.ExceptionServices;
 using Blockchain.Client.Files;
+using Blockchain.Commands;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
@@ -16,7 +17,7 @@ internal static class KeyRotation
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(3);
 
     /// <summary>Rotates the key of a stopped client, or finishes an interrupted rotation.</summary>
-    public static async Task RunAsync(ClientFolder folder, CancellationToken cancellationToken)
+    public static async Task RunAsync(ClientFolder folder, WriteAttempt attempt, CancellationToken cancellationToken)
     {
         string? state = await ProbeAsync(folder, cancellationToken).ConfigureAwait(false);
         if (BankStates.WhyKeysAreFrozen(state) is { } reason)
@@ -24,21 +25,26 @@ internal static class KeyRotation
             throw new ApiException(409, ProblemTypes.Prefix + "not-ready", "The bank is not ready", reason);
         }
 
+        // Once the next key is on disk, any later start finishes the rotation.
+        attempt.Begin();
         KeyHandover handover = Prepare(folder);
         try
         {
             await SendAsync(folder, handover, cancellationToken).ConfigureAwait(false);
+            attempt.End(WriteOutcome.Applied);
             Adopt(folder);
         }
         catch (Exception fault) when (!folder.HasNextKeys && IsWithoutEffect(fault))
         {
             folder.DropNextKeys();
             folder.Update(folder.Identity.KeyHistory.Without(handover.To.PublicKey));
+            attempt.End(WriteOutcome.NotApplied);
             throw;
         }
         catch (ApiException refused) when (state == BankStates.Serving && IsDefinite(refused))
         {
             folder.SetNextKeysAside();
+            attempt.End(WriteOutcome.NotApplied);
             throw;
         }
     }
@@ -114,14 +120,8 @@ internal static class KeyRotation
 
     // Nothing was sent, or the bank has said no. A browser may resend a request unasked, so there a refusal can be
     // the answer to the repeat of one that succeeded.
-    public static bool IsWithoutEffect(Exception fault) => !OperatingSystem.IsBrowser() && fault
-        is ApiException { Status: >= 400 and < 500 }
-        or WrongKeyException
-        or HttpRequestException
-        {
-            HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError
-                or HttpRequestError.SecureConnectionError,
-        };
+    public static bool IsWithoutEffect(Exception fault) =>
+        !OperatingSystem.IsBrowser() && WriteAttempt.OutcomeOf(fault) == WriteOutcome.NotApplied;
 
     // An unknown account or a bad signature is not definite: a restored bank may lack the account or the previous key.
     private static bool IsDefinite(ApiException refused) =>

@@ -1,6 +1,7 @@
 using Blockchain.Client.Application;
 using Blockchain.Client.Links;
 using Blockchain.Client.Service;
+using Blockchain.Commands;
 using Blockchain.Host;
 using Blockchain.Host.Files;
 using Blockchain.Host.Http;
@@ -41,8 +42,9 @@ public sealed class CommandRunner
         _state = new StateCommands(app.Session, app.Queries, _isAtPrompt);
     }
 
-    /// <summary>Receives the outcome of an order that has thrown, for a caller that adds it to its own reply.</summary>
-    internal Action<string>? OutcomeNotice { get; init; }
+    /// <summary>Tracks the one command that this runner is for. The caller then reports the outcome of an order that
+    /// throws; if null, a notice does.</summary>
+    internal WriteAttempt? Attempt { get; init; }
 
     /// <summary>Carries out one command and waits for its outcome.</summary>
     /// <exception cref="OperationCanceledException">The caller, or the client, has stopped.</exception>
@@ -50,12 +52,12 @@ public sealed class CommandRunner
         RunAsync(command, unready: null, cancellationToken);
 
     private Task<Reply> RunAsync(Command command, Rejection? unready, CancellationToken cancellationToken) =>
-        ReportOutcomeAsync(command, async submission =>
+        ReportOutcomeAsync(command, async attempt =>
         {
             Caller caller = new(_notice, unready, cancellationToken)
             {
                 IsAtPrompt = _isAtPrompt,
-                Submission = submission,
+                Attempt = attempt,
             };
             try
             {
@@ -70,21 +72,21 @@ public sealed class CommandRunner
                     throw;
                 }
 
-                return command.Requirement.Submits ? Replies.WithOutcome(reply, submission.Outcome) : reply;
+                return command.Requirement.Submits ? Replies.WithOutcome(reply, attempt) : reply;
             }
         });
 
     /// <summary>Runs a step of a command. If an order ends without a reply, a notice says what became of it.</summary>
-    private async Task<T> ReportOutcomeAsync<T>(Command? command, Func<Submission, Task<T>> step)
+    private async Task<T> ReportOutcomeAsync<T>(Command? command, Func<WriteAttempt, Task<T>> step)
     {
-        Submission submission = new();
+        WriteAttempt attempt = Attempt ?? new() { Advice = OrderAdvice.Single };
         try
         {
-            return await step(submission);
+            return await step(attempt);
         }
-        catch when (command is { Requirement.Submits: true })
+        catch when (Attempt is null && command is { Requirement.Submits: true })
         {
-            (OutcomeNotice ?? _notice)?.Invoke(submission.Outcome);
+            _notice?.Invoke(attempt.Sentence);
             throw;
         }
     }
@@ -129,24 +131,20 @@ public sealed class CommandRunner
 
     /// <inheritdoc cref="BankWait.ReadyAtPromptAsync"/>
     internal Task RefreshAsync(Command? command, CancellationToken cancellationToken) =>
-        BeforeAsync(command, _app.Wait(_notice)
-            .ReadyAtPromptAsync(command?.Requirement ?? Requirement.Nothing, cancellationToken)
-            .WaitAsync(cancellationToken));
-
-    /// <summary>Awaits a step that comes before a command. If that fails, an order has sent nothing.</summary>
-    internal Task BeforeAsync(Command? command, Task step) => ReportOutcomeAsync(command, async _ =>
-    {
-        await step;
-        return true;
-    });
+        ReportOutcomeAsync(command, async _ =>
+        {
+            await _app.Wait(_notice).ReadyAtPromptAsync(command?.Requirement ?? Requirement.Nothing, cancellationToken)
+                .WaitAsync(cancellationToken);
+            return true;
+        });
 
     /// <summary>Hands a transfer to the client, which keeps it whatever happens from then on.</summary>
     /// <returns>The transfer under way, or the reply that refuses it or says that it was made before.</returns>
     public async Task<(SubmitResult? Accepted, Reply? Answered)> SubmitAsync(Command.Transfer transfer)
     {
         ((SubmitResult? accepted, Reply? answered), CopyState copy) = await ReportOutcomeAsync(
-            transfer, submission => _app.RunAsync(
-                transfer.Requirement, new Caller(_notice, null, CancellationToken.None) { Submission = submission },
+            transfer, attempt => _app.RunAsync(
+                transfer.Requirement, new Caller(_notice, null, CancellationToken.None) { Attempt = attempt },
                 op => Transfers(op).SubmitAsync(transfer), static rejection => (null, Replies.Of(rejection))));
         return (accepted, Mark(answered, copy));
     }

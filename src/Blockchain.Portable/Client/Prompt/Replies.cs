@@ -1,5 +1,6 @@
 using System.Text;
 using Blockchain.Client.Application;
+using Blockchain.Commands;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
@@ -77,9 +78,9 @@ public static class Replies
         Reply.Error(exit, kind, string.Join('\n', lines)) with { Lines = lines };
 
     /// <summary>Adds to the error of an order whether it may still be paid.</summary>
-    internal static Reply WithOutcome(Reply error, string outcome)
+    internal static Reply WithOutcome(Reply error, WriteAttempt attempt)
     {
-        string text = $"{error.Lines[0].TrimEnd('.')}. {outcome}";
+        string text = attempt.Describe(error.Lines[0]);
         return error with { Lines = [text], Json = (ProblemDto)error.Json with { Detail = text } };
     }
 

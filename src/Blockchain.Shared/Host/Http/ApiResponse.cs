@@ -34,6 +34,11 @@ internal sealed record ApiResponse(int Status, object? Body = null, string? Cont
 
     public ApiResponse WithHeader(string name, string value) => this with { Headers = Headers.Add((name, value)) };
 
+    /// <summary>Sets the outcome of a problem that has none. Any other response stays as it is.</summary>
+    public ApiResponse WithOutcome(WriteOutcome outcome) => Body is ProblemDto { Outcome: null } problem
+        ? this with { Body = problem with { Outcome = outcome.Name() } }
+        : this;
+
     /// <summary>Adds <see cref="ProblemDto.Summary"/> and <see cref="ProblemDto.Advice"/> to a problem.</summary>
     public ApiResponse With(string? summary, Advice? advice)
     {

@@ -31,6 +31,13 @@ public sealed class DirectHandler(Uri address, KeyPair? self = null) : Delegatin
         request.Headers.Authorization = Pin.RightOf(address) is { } right
             ? new(Scheme, right)
             : request.Headers.Authorization;
+
+        // .NET repeats a request without content if the connection closes before the response.
+        if (request.Method == HttpMethod.Post)
+        {
+            request.Content ??= new ByteArrayContent([]);
+        }
+
         try
         {
             return await base.SendAsync(request, cancellationToken).ConfigureAwait(false);

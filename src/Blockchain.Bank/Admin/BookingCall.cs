@@ -1,0 +1,41 @@
+using Blockchain.Commands;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>Sends one request of a deposit or import, and gives its failure an exit code and advice.</summary>
+internal static class BookingCall
+{
+    public const string RepeatKeyed = "Repeat the same command; an idempotency key is booked only once.";
+
+    public const string RepeatImport = "Repeat the same command; a list is imported as a whole, and only once.";
+
+    // A history lacks a deposit that is waiting for the disk, whereas a dry run waits for it.
+    public const string CheckUnkeyed =
+        "Do not repeat it yet, not even with --key. Run it with --dry-run, and without any --expect-total, until that "
+            + "succeeds: its note says when this amount was last deposited.";
+
+    /// <param name="advice">What is safe if the outcome is unknown; null for a request that books nothing.</param>
+    public static async Task<T> SendAsync<T>(
+        WriteAttempt attempt, Func<Task<T>> send, string? advice, CancellationToken cancellationToken)
+    {
+        attempt.Advice = advice;
+        try
+        {
+            return await (advice is null ? send() : attempt.SendAsync(send));
+        }
+        catch (Exception error) when (error is ApiException { Status: >= 500 } || IsInDoubt(error))
+        {
+            int exit = error is ApiException { Status: < 500 } || (error is ApiException && advice is null)
+                ? ExitCode.Failed
+                : ExitCode.Unreachable;
+
+            // An older bank's own message says "try again", which is not safe.
+            string cause = advice is not null && IsInDoubt(error) ? "the bank did not confirm it" : error.Message;
+            throw attempt.Fail(cancellationToken.IsCancellationRequested ? ExitCode.Interrupted : exit, cause, error);
+        }
+    }
+
+    private static bool IsInDoubt(Exception error) => WriteAttempt.OutcomeOf(error) == WriteOutcome.Unknown;
+}
