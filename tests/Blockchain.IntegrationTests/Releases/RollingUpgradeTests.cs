@@ -31,6 +31,9 @@ public sealed class RollingUpgradeTests
     [CommitFact(Commit090)]
     public Task A_rolling_upgrade_from_0_9_0_loses_nothing() => UpgradeUnderLoadAsync(Commit090);
 
+    [CommitFact(Commit0100)]
+    public Task A_rolling_upgrade_from_0_10_0_loses_nothing() => UpgradeUnderLoadAsync(Commit0100);
+
     [CommitFact(Commit060)]
     public Task Followers_of_0_6_0_and_of_this_version_pay_together_at_either_bank() => PayTogetherAsync(Commit060);
 
@@ -42,6 +45,9 @@ public sealed class RollingUpgradeTests
 
     [CommitFact(Commit090)]
     public Task Followers_of_0_9_0_and_of_this_version_pay_together_at_either_bank() => PayTogetherAsync(Commit090);
+
+    [CommitFact(Commit0100)]
+    public Task Followers_of_0_10_0_and_of_this_version_pay_together_at_either_bank() => PayTogetherAsync(Commit0100);
 
     [CommitFact(Commit050)]
     public async Task Release_0_5_0_refuses_a_ledger_or_backup_with_a_revocation_or_an_alarm()

@@ -13,10 +13,11 @@ internal static class ReleasedProgram
     public const string Commit070 = "d3414b5d";
     public const string Commit080 = "dbab1632";
     public const string Commit090 = "03319481";
+    public const string Commit0100 = "02730214";
 
     /// <summary>The only release that the gate runs beside this version.</summary>
-    public const string LastCommit = Commit090;
-    public const string LastVersion = "0.9.0";
+    public const string LastCommit = Commit0100;
+    public const string LastVersion = "0.10.0";
 
     private static string Cache => Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } chosen
         ? chosen

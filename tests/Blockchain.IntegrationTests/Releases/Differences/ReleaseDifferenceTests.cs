@@ -29,7 +29,8 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
     [CommitFact(ReleasedProgram.Commit040)]
     public Task Each_difference_is_a_payment_that_was_wrong_or_input_that_is_newly_accepted() => CompareBookingsAsync(
         ("0.4.0", ReleasedProgram.Commit040), ("0.5.0", ReleasedProgram.Commit050),
-        ("0.6.0", ReleasedProgram.Commit060), ("0.8.0", ReleasedProgram.Commit080));
+        ("0.6.0", ReleasedProgram.Commit060), ("0.8.0", ReleasedProgram.Commit080),
+        ("0.9.0", ReleasedProgram.Commit090));
 
     [CommitFact(ReleasedProgram.LastCommit)]
     public Task Input_near_a_check_has_the_results_of_the_last_release_unless_the_guide_says_why() =>
@@ -39,7 +40,8 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
     public Task Input_near_a_check_keeps_its_exit_code_balances_and_events_unless_the_guide_says_why() =>
         CompareNearMissesAsync(
             ("0.5.0", ReleasedProgram.Commit050), ("0.6.0", ReleasedProgram.Commit060),
-            ("0.7.0", ReleasedProgram.Commit070), ("0.8.0", ReleasedProgram.Commit080));
+            ("0.7.0", ReleasedProgram.Commit070), ("0.8.0", ReleasedProgram.Commit080),
+            ("0.9.0", ReleasedProgram.Commit090));
 
     [CommitFact(ReleasedProgram.Commit060)]
     public Task A_list_that_0_6_0_booked_with_derived_keys_is_not_booked_again() =>
@@ -57,6 +59,10 @@ public sealed class ReleaseDifferenceTests(ITestOutputHelper output)
     [CommitFact(ReleasedProgram.Commit090)]
     public Task A_list_that_0_9_0_booked_with_derived_keys_is_not_booked_again() =>
         ShouldNotBookAgainAsync(ReleasedProgram.Commit090, RepeatedInputs.WithDerivedKeys());
+
+    [CommitFact(ReleasedProgram.Commit0100)]
+    public Task A_list_that_0_10_0_booked_with_derived_keys_is_not_booked_again() =>
+        ShouldNotBookAgainAsync(ReleasedProgram.Commit0100, RepeatedInputs.WithDerivedKeys());
 
     [CommitFact(ReleasedProgram.Commit080)]
     public async Task An_older_bank_refuses_an_expected_total()
