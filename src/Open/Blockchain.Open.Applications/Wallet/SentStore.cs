@@ -1,3 +1,4 @@
+using System.Data;
 using Blockchain.Core.Bytes;
 using Blockchain.Host;
 using Blockchain.Host.Files;
@@ -42,9 +43,9 @@ internal sealed class SentStore(string data, BlockHash network)
     }
 
     /// <summary>Oldest first.</summary>
-    public List<SentTransaction> Read(string topic) => Select("topic = $0", topic);
+    public List<SentTransaction> Read(string topic) => Select("topic = $topic", ("$topic", topic));
 
-    public SentTransaction? Find(TransactionId id) => Select("txid = $0", $"{id}").FirstOrDefault();
+    public SentTransaction? Find(TransactionId id) => Select("txid = $txid", ("$txid", $"{id}")).FirstOrDefault();
 
     public SentTransaction? FindKey(string wallet, string key)
     {
@@ -57,20 +58,25 @@ internal sealed class SentStore(string data, BlockHash network)
                 throw new FormatException("it is damaged");
             }
         });
-        return Select("wallet = $0 AND key = $1", wallet, key).FirstOrDefault();
+        return Select("wallet = $wallet AND key = $key", ("$wallet", wallet), ("$key", key)).FirstOrDefault();
     }
 
     /// <summary>Stores a transaction durably. One that is already stored keeps its request and its state.</summary>
     public void Add(SentTransaction sent) => Use(connection => Execute(
         connection,
-        "INSERT INTO sent VALUES ($0, $1, $2, $3, $4, $5, $6, $7, 0, 0, 0, NULL) "
-            + "ON CONFLICT (txid) DO UPDATE SET repeats = $7",
-        $"{sent.Id}", sent.Transaction.Canonical.ToArray(), sent.Request.Topic, sent.Request.Wallet, sent.Request.Terms,
-        sent.Request.Fee, sent.Request.Key, string.Join(' ', sent.Repeats)));
+        """
+        INSERT INTO sent (txid, bytes, topic, wallet, terms, fee, key, repeats, acknowledged, was_confirmed, state)
+        VALUES ($txid, $bytes, $topic, $wallet, $terms, $fee, $key, $repeats, FALSE, FALSE, $unknown)
+        ON CONFLICT (txid) DO UPDATE SET repeats = $repeats
+        """,
+        ("$txid", $"{sent.Id}"), ("$bytes", sent.Transaction.Canonical.ToArray()), ("$topic", sent.Request.Topic),
+        ("$wallet", sent.Request.Wallet), ("$terms", sent.Request.Terms), ("$fee", sent.Request.Fee),
+        ("$key", sent.Request.Key), ("$repeats", string.Join(' ', sent.Repeats)),
+        ("$unknown", (int)TransactionState.Unknown)));
 
     /// <summary>Only for a transaction that no node can have accepted.</summary>
     public void Remove(TransactionId id) =>
-        Use(connection => Execute(connection, "DELETE FROM sent WHERE txid = $0", $"{id}"));
+        Use(connection => Execute(connection, "DELETE FROM sent WHERE txid = $txid", ("$txid", $"{id}")));
 
     /// <summary>Needs no lock, because a late update cannot undo an acknowledgment.</summary>
     public void Update(
@@ -82,9 +88,14 @@ internal sealed class SentStore(string data, BlockHash network)
             {
                 Execute(
                     connection,
-                    "UPDATE sent SET state = iif($1 = 0, state, $1), since = $2, acknowledged = acknowledged OR $3, "
-                        + "was_confirmed = was_confirmed OR $4 WHERE txid = $0",
-                    $"{id}", (int)state, now.ToUnixTimeSeconds(), isAcknowledged, state == TransactionState.Confirmed);
+                    """
+                    UPDATE sent SET state = iif($state = $unknown, state, $state), since = $since,
+                        acknowledged = acknowledged OR $acknowledged, was_confirmed = was_confirmed OR $confirmed
+                    WHERE txid = $txid
+                    """,
+                    ("$txid", $"{id}"), ("$state", (int)state), ("$unknown", (int)TransactionState.Unknown),
+                    ("$since", now.ToUnixTimeSeconds()), ("$acknowledged", isAcknowledged),
+                    ("$confirmed", state == TransactionState.Confirmed));
             }
 
             transaction.Commit();
@@ -120,15 +131,19 @@ internal sealed class SentStore(string data, BlockHash network)
         new SqliteConnectionStringBuilder { DataSource = path, Mode = SqliteOpenMode.ReadWrite, Pooling = false }
             .ToString());
 
-    private static SqliteCommand Prepare(SqliteConnection connection, string text, object?[] values)
+    private static SqliteCommand Prepare(SqliteConnection connection, string text, (string, object?)[] values)
     {
         SqliteCommand command = connection.CreateCommand();
         command.CommandText = text;
-        command.Parameters.AddRange(values.Select((value, i) => new SqliteParameter($"${i}", value ?? DBNull.Value)));
+        foreach ((string name, object? value) in values)
+        {
+            command.Parameters.AddWithValue(name, value ?? DBNull.Value);
+        }
+
         return command;
     }
 
-    private static object? Execute(SqliteConnection connection, string text, params object?[] values)
+    private static object? Execute(SqliteConnection connection, string text, params (string, object?)[] values)
     {
         using SqliteCommand command = Prepare(connection, text, values);
         return command.ExecuteScalar();
@@ -136,43 +151,57 @@ internal sealed class SentStore(string data, BlockHash network)
 
     private static SentTransaction ReadRow(SqliteDataReader row)
     {
-        Transaction transaction = Transaction.Decode(row.GetFieldValue<byte[]>(1));
-        if (transaction.Id != IdOf(row.GetString(0)))
+        try
         {
-            throw new FormatException("it is damaged");
+            Transaction transaction = Transaction.Decode(row.GetFieldValue<byte[]>("bytes"));
+            if (transaction.Id != ParseId(row.GetString("txid")))
+            {
+                throw new FormatException("it is damaged");
+            }
+
+            SendRequest request =
+                new(row.GetString("topic"), row.GetString("wallet"), row.GetString("terms"), Text("fee"), Text("key"));
+            string[] repeats = row.GetString("repeats").Split(' ', StringSplitOptions.RemoveEmptyEntries);
+            return new(transaction, request)
+            {
+                Repeats = [.. repeats.Select(ParseId)],
+                IsAcknowledged = row.GetBoolean("acknowledged"),
+                WasConfirmed = row.GetBoolean("was_confirmed"),
+                State = (TransactionState)row.GetInt32("state"),
+                Since = row.IsDBNull("since") ? null : DateTimeOffset.FromUnixTimeSeconds(row.GetInt64("since")),
+            };
+        }
+        catch (Exception error) when (
+            error is FormatFaultException or InvalidOperationException or ArgumentException or OverflowException)
+        {
+            throw new FormatException("it is damaged", error);
         }
 
-        return new(transaction, new(row.GetString(2), row.GetString(3), row.GetString(4), Text(5), Text(6)))
-        {
-            Repeats = [.. row.GetString(7).Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(IdOf)],
-            IsAcknowledged = row.GetBoolean(8),
-            WasConfirmed = row.GetBoolean(9),
-            State = (TransactionState)row.GetInt32(10),
-            Since = row.IsDBNull(11) ? null : DateTimeOffset.FromUnixTimeSeconds(row.GetInt64(11)),
-        };
-
-        string? Text(int column) => row.IsDBNull(column) ? null : row.GetString(column);
-
-        static TransactionId IdOf(string text) =>
-            TransactionId.TryParse(text, out TransactionId id) ? id : throw new FormatException("it is damaged");
+        string? Text(string column) => row.IsDBNull(column) ? null : row.GetString(column);
     }
 
+    private static TransactionId ParseId(string text) =>
+        TransactionId.TryParse(text, out TransactionId id) ? id : throw new FormatException("it is damaged");
+
     // Lock folders are made only once the store exists. A new store would let every used key pay again.
-    private bool Exists()
+    private void ThrowIfDeleted()
     {
         bool wasUsed = Directory.Exists(_folder) && Directory.EnumerateDirectories(_folder).Any();
-        bool exists = File.Exists(Database);
-        return wasUsed && !exists ? throw new FormatException("it was deleted or moved") : exists;
+        if (wasUsed && !File.Exists(Database))
+        {
+            throw new FormatException("it was deleted or moved");
+        }
     }
 
     // The file appears complete or not at all, so an empty one is damage and not a new store.
     private void Create()
     {
-        if (Exists())
+        if (File.Exists(Database))
         {
             return;
         }
 
+        ThrowIfDeleted();
         string temporary = $"{Database}.new";
         FolderOwner.Create(temporary).Dispose();
         FolderOwner.PrepareDatabase(temporary, isWritten: true);
@@ -186,25 +215,25 @@ internal sealed class SentStore(string data, BlockHash network)
         Array.ForEach([_folder, Path.GetDirectoryName(_folder)!, data], DurableFile.FlushFolder);
     }
 
-    private List<SentTransaction> Select(string condition, params object?[] values)
+    private List<SentTransaction> Select(string condition, params (string, object?)[] values)
     {
         List<SentTransaction> found = [];
-        bool exists = false;
-        Guard(() => exists = Exists());
-        if (exists)
+        if (!File.Exists(Database))
         {
-            Use(connection =>
-            {
-                using SqliteCommand query =
-                    Prepare(connection, $"SELECT * FROM sent WHERE {condition} ORDER BY rowid", values);
-                using SqliteDataReader rows = query.ExecuteReader();
-                while (rows.Read())
-                {
-                    found.Add(ReadRow(rows));
-                }
-            });
+            Guard(ThrowIfDeleted);
+            return found;
         }
 
+        Use(connection =>
+        {
+            using SqliteCommand query =
+                Prepare(connection, $"SELECT * FROM sent WHERE {condition} ORDER BY rowid", values);
+            using SqliteDataReader rows = query.ExecuteReader();
+            while (rows.Read())
+            {
+                found.Add(ReadRow(rows));
+            }
+        });
         return found;
     }
 
@@ -230,8 +259,7 @@ internal sealed class SentStore(string data, BlockHash network)
             access();
         }
         catch (Exception fault) when (fault is SqliteException or IOException or UnauthorizedAccessException
-            or FormatException or FormatFaultException or InvalidOperationException or ArgumentException
-            or OverflowException)
+            or FormatException)
         {
             throw new StoreFaultException($"{Database} cannot be used: {fault.Message.TrimEnd('.')}.", fault);
         }

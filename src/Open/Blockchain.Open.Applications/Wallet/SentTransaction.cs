@@ -16,6 +16,17 @@ internal sealed record SendRequest(
 }
 
 /// <summary>A signed transaction that this data folder has submitted, or was about to.</summary>
+/// <remarks>
+/// The invariant: a transaction that any node may have stays stored, with the same bytes, request and key.
+/// <code>
+/// not stored -> Unknown                      before its first request
+/// Unknown    -> not stored                   the command that stored it knows that no node took it
+/// any state  -> Pending, Confirmed, Dropped  a node has it, or has a conflicting one in a block
+/// those      -> Missing                      a node has neither
+/// </code>
+/// No state is final, and none leads back to Unknown. <see cref="IsAcknowledged"/> and <see cref="WasConfirmed"/> never
+/// become false again.
+/// </remarks>
 internal sealed record SentTransaction(Transaction Transaction, SendRequest Request)
 {
     public TransactionId Id => Transaction.Id;

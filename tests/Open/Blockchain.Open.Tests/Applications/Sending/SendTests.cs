@@ -3,6 +3,7 @@ using Blockchain.Host.Http;
 using Blockchain.Open.Applications.Wallet;
 using Blockchain.Open.Core;
 using Blockchain.Open.Tests.Node;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Blockchain.Open.Tests.Applications.Sending;
@@ -306,6 +307,25 @@ public sealed class SendTests : IAsyncLifetime
         (await _world.SendAsync(A, 8)).Code.Should().Be(0);
         (await _world.BalanceAsync(true, A)).Code.Should().Be(0);
         (await A.MempoolAsync()).Should().HaveCount(2);
+    }
+
+    [Theory]
+    [InlineData("UPDATE sent SET bytes = x'00'")]
+    [InlineData("UPDATE sent SET state = 1 << 40")]
+    [InlineData("UPDATE sent SET since = 1 << 60")]
+    [InlineData("ALTER TABLE sent DROP COLUMN fee")]
+    public async Task A_damaged_row_stops_only_a_keyed_command(string damage)
+    {
+        await _world.SendAsync(A, 7, "rent");
+        using (SqliteConnection database = new($"Data Source={_world.Store};Pooling=false"))
+        {
+            await database.OpenAsync();
+            using SqliteCommand command = new(damage, database);
+            await command.ExecuteNonQueryAsync();
+        }
+
+        (await _world.SendAsync(A, 7, "rent")).Error.Should().StartWith("this attempt sent nothing");
+        (await _world.SendAsync(A, 8)).Code.Should().Be(0);
     }
 
     [Fact]
