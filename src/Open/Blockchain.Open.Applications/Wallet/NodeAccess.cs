@@ -5,6 +5,7 @@ using Blockchain.Host.Http;
 using Blockchain.Open.Core;
 using Blockchain.Open.Core.Proof;
 using Blockchain.Open.Core.Transactions;
+using Blockchain.Open.Node;
 using Blockchain.Open.Node.Http;
 
 namespace Blockchain.Open.Applications.Wallet;
@@ -38,6 +39,22 @@ internal static class NodeAccess
 
         // A block that arrives between two pages can shift an output onto the next one.
         return [.. coins.DistinctBy(coin => coin.Source)];
+    }
+
+    /// <summary>The IDs of the payments from an address that are in a block, oldest first.</summary>
+    public static async Task<List<string>> GetOutgoingIdsAsync(
+        this INodeApi node, Address owner, CancellationToken cancellationToken)
+    {
+        List<string> ids = [];
+        int? from = 0;
+        while (from is { } start)
+        {
+            AddressDto page = await node.GetAddressAsync($"{owner}", start, NodeLimits.Page, cancellationToken);
+            ids.AddRange(page.Entries.Where(entry => entry.Received == 0).Select(entry => entry.Txid));
+            from = page.Next > start ? page.Next : null;
+        }
+
+        return ids;
     }
 
     /// <summary>Which network the node is of: what signatures are made for.</summary>

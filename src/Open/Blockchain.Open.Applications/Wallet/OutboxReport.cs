@@ -42,6 +42,20 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
             [.. all.Where(each => each.Status != Reconciler.Unchecked || each.Sent.State != TransactionState.Confirmed)];
     }
 
+    /// <summary>Warns if a key that seems new may have paid already, because the store is an older copy.</summary>
+    public async Task WarnOfUnstoredAsync(Address owner, CancellationToken cancellationToken)
+    {
+        string? id = await new Reconciler(node, network, context, $"{owner}")
+            .FindUnstoredAsync(owner, cancellationToken).OrNullOnFailureAsync(cancellationToken);
+        if (id is not null)
+        {
+            context.Tell(
+                $"Warning: the chain has payment {id} from this wallet, but this data directory has no record of it. A "
+                    + "key that was used in a newer or another copy of the directory pays again here. Check 'wallet "
+                    + "history' before you repeat any other payment.");
+        }
+    }
+
     /// <summary>Lists the payments of a wallet that its proven history lacks.</summary>
     public async Task<IReadOnlyList<CheckedTransaction>> ListAsync(
         Address owner, CheckedAccount found, (string Name, INodeApi Api)[] others, CancellationToken cancellation)

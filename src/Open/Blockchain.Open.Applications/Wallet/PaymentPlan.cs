@@ -56,6 +56,8 @@ internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
         Coins needed = (order.Amount ?? new Coins(1)) + rule.Of(Math.Max(1, coins.Count), 1);
         Coins spendable = coins.Aggregate(Coins.Zero, (sum, coin) => sum + coin.Value);
         Coins balance = NodeAccess.ToCoins((await node.GetAddressAsync($"{own}", 0, 1, cancellation)).Balance);
+        Coins leaving = balance > spendable ? await SumLeavingAsync(node, $"{own}", cancellation) : Coins.Zero;
+        balance = balance > leaving ? balance - leaving : Coins.Zero;
         string locked = balance > spendable
             ? $" {Amounts.Text(balance - spendable)} more cannot be spent yet: it is in immature rewards or "
                 + "unconfirmed transfers."
@@ -65,6 +67,15 @@ internal sealed class PaymentPlan(SendOrder order, IReadOnlyList<Coin> coins)
             ExitCode.Failed,
             $"the wallet can spend {Amounts.Text(spendable)}, but needs {Amounts.Text(needed)} including the fee."
                 + locked + advice);
+    }
+
+    // The balance still includes what pending payments spend, of which only the change comes back.
+    private static async Task<Coins> SumLeavingAsync(INodeApi node, string own, CancellationToken cancellationToken)
+    {
+        TransactionsDto mempool = await node.GetPendingAsync(cancellationToken);
+        return NodeAccess.ToCoins(mempool.Transactions
+            .Where(each => each.Inputs?.All(input => input.Address == own) == true)
+            .Sum(each => each.Fee + each.Outputs?.Where(paid => paid.Address != own).Sum(paid => paid.Value)) ?? 0);
     }
 
     private static IEnumerable<OutPoint> SourcesOf(SentTransaction[] payments) =>

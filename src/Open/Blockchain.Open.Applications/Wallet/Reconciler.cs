@@ -81,6 +81,18 @@ internal sealed class Reconciler(INodeApi node, BlockHash network, OutboxContext
         bool IsOld(SentTransaction sent) => context.Time.GetUtcNow() - sent.Since > ReminderPeriod;
     }
 
+    /// <summary>The ID of a payment that the store lacks, and that the chain has after the wallet's last payment with a
+    /// stored key; null if there is none.</summary>
+    public async Task<string?> FindUnstoredAsync(Address owner, CancellationToken cancellationToken)
+    {
+        // The chain is read first, because a concurrent command stores its payment before it sends it.
+        IEnumerable<string> paid = await node.GetOutgoingIdsAsync(owner, cancellationToken);
+        List<SentTransaction> stored = [];
+        context.Try(() => stored = _store.Read(topic));
+        Dictionary<string, string?> keys = stored.ToDictionary(sent => $"{sent.Id}", sent => sent.Request.Key);
+        return paid.Reverse().TakeWhile(id => keys.GetValueOrDefault(id) is null).Except(keys.Keys).FirstOrDefault();
+    }
+
     /// <param name="acknowledges">Whether the user has been told of each transaction that the node has.</param>
     public void Save(Findings findings, bool acknowledges)
     {

@@ -190,15 +190,7 @@ internal sealed class StatusProbe(INodeApi node)
 
     private async Task<OwnPayment[]> ReadOutgoingAsync(Address owner, CancellationToken cancellation)
     {
-        List<string> ids = [];
-        int? from = 0;
-        while (from is { } start)
-        {
-            AddressDto page = await node.GetAddressAsync($"{owner}", start, NodeLimits.Page, cancellation);
-            ids.AddRange(page.Entries.Where(entry => entry.Received == 0).Select(entry => entry.Txid));
-            from = page.Next > start ? page.Next : null;
-        }
-
+        List<string> ids = await node.GetOutgoingIdsAsync(owner, cancellation);
         List<ProvenDto> proofs = await ReadProofsAsync(ids, cancellation);
         return [.. proofs.Select(each => new OwnPayment(NodeAccess.Decode(each), each.Proof.Height, 0))];
     }

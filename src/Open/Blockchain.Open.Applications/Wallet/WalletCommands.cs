@@ -73,6 +73,11 @@ internal sealed class WalletCommands(KeyFolder folder, string name, TextWriter o
         Transaction? payment = await outbox.RepeatAsync(request, cancellation);
         if (payment is null)
         {
+            if (order.Key is not null)
+            {
+                await new OutboxReport(node, network, context).WarnOfUnstoredAsync(own, cancellation);
+            }
+
             // The wallet must not be locked while its passphrase is typed.
             OwnerKey owner = OwnerKeys.Open(folder, name, passphrases);
             payment = await outbox.SendAsync(request, earlier => SignAsync(owner, earlier), cancellation);

@@ -326,7 +326,7 @@ internal sealed class FakeNode : INodeApi
         throw new NotSupportedException();
 
     public Task<TransactionsDto> GetPendingAsync(CancellationToken cancellationToken) =>
-        throw new NotSupportedException();
+        Task.FromResult(new TransactionsDto(Pending.Count, [.. Pending.Select(NodeConvert.ToDto)]));
 
     public Task<RecordPage> GetRecordsAsync(int from, int limit, CancellationToken cancellationToken) =>
         throw new NotSupportedException();

@@ -82,6 +82,17 @@ public sealed class NodeReportTests : IAsyncLifetime
         (await _world.BalanceAsync(false, failing)).Code.Should().Be(3);
     }
 
+    [Theory]
+    [InlineData(408)]
+    [InlineData(502)]
+    [InlineData(504)]
+    public async Task A_gateway_error_is_not_a_false_response(int status)
+    {
+        Connection failing = new(A) { ProxyStatus = hop => hop.Path.Contains("address") ? status : null };
+
+        (await _world.BalanceAsync(false, failing)).Code.Should().Be(3);
+    }
+
     [Fact]
     public async Task A_rate_limit_only_delays_a_ballot_and_a_balance()
     {

@@ -329,6 +329,40 @@ public sealed class SendTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_new_key_warns_if_the_store_lacks_a_later_payment()
+    {
+        await PayAsync(1, "first");
+        string backup = _world.CopyData();
+        CommandRun forgotten = await PayAsync(7, "rent");
+        forgotten.Warnings.Should().BeEmpty();
+        _world.Data = backup;
+
+        (await PayAsync(2, key: null)).Warnings.Should().BeEmpty();
+        (await PayAsync(7, "rent")).Warnings.Should().Match($"Warning: *{forgotten.Sent}*pays again*");
+        (await PayAsync(3, "food")).Warnings.Should().BeEmpty();
+
+        async Task<CommandRun> PayAsync(int coins, string? key)
+        {
+            CommandRun run = await _world.SendAsync(A, coins, key);
+            await A.MineAsync();
+            return run;
+        }
+    }
+
+    [Theory]
+    [InlineData(9, true)]
+    [InlineData(10, false)]
+    public async Task Waiting_for_blocks_is_advised_only_if_it_helps(int coins, bool helps)
+    {
+        await _world.SendAsync(A, 90);
+
+        (await _world.SendAsync(A, coins)).Error.Contains("Wait for more blocks").Should().Be(helps);
+
+        await A.MineAsync();
+        (await _world.SendAsync(A, coins)).Code.Should().Be(helps ? 0 : 1);
+    }
+
+    [Fact]
     public async Task New_keys_work_once_the_folder_of_a_lost_store_is_moved_aside()
     {
         await _world.SendAsync(A, 7, "rent");
