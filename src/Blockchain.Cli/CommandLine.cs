@@ -26,12 +26,18 @@ public static class CommandLine
         EnsureHome();
         RootCommand root = Create(arguments.FirstOrDefault());
         arguments = arguments is ["help", .. string[] verb] ? [.. verb, "--help"] : arguments;
-        ParseResult parsed = root.Parse(arguments, Parser);
+        (string[] words, string? misread) = OptionText.Protect(root, arguments);
+        ParseResult parsed = root.Parse(words, Parser);
         if (arguments.FirstOrDefault(PlainText.IsDamaged) is { } damaged)
         {
             return End(
                 parsed, arguments, ExitCode.Usage,
                 $"'{damaged}' is not UTF-8, so characters were lost. Convert it to UTF-8.");
+        }
+
+        if (misread is not null)
+        {
+            return End(parsed, arguments, ExitCode.Usage, misread);
         }
 
         // Help that is asked for something unknown is no help.
@@ -134,7 +140,7 @@ public static class CommandLine
         _ => "failed",
     };
 
-    private static RootCommand Create(string? subcommand)
+    internal static RootCommand Create(string? subcommand)
     {
         RootCommand root = new();
         foreach (Command verb in All.For(subcommand))

@@ -33,6 +33,11 @@ internal static class AdminVerb
     public static IEnumerable<(string Term, string Description)> ParametersOf(Command subcommand) =>
         Find(subcommand)?.Parameters.Select(each => (each.Term, each.Description)) ?? [];
 
+    /// <summary>Whether a word is one of those options, and has the next word as its value.</summary>
+    public static bool TakesValue(Command subcommand, string word) => Find(subcommand) is { } command
+        && command.Parameters.Any(each => each is { IsOption: true, TakesValue: true }
+            && each.Name.Equals(word, StringComparison.OrdinalIgnoreCase));
+
     /// <summary>The help of an admin command; null for any other subcommand.</summary>
     public static string? HelpOf(Command subcommand, Command root)
     {
