@@ -6,8 +6,8 @@ namespace Blockchain.Host.Files;
 /// <summary>The device and inode that a path names.</summary>
 internal readonly record struct FileIdentity(ulong Device, ulong Inode)
 {
-    private const int WorkingDirectory = -100;
-    private const uint InodeField = 0x100;
+    private const int WorkingDirectory = -100; // AT_FDCWD in <fcntl.h>
+    private const uint InodeField = 0x100; // STATX_INO in <linux/stat.h>
 
     // FAT, exFAT, FUSE and network file systems may renumber a file that is open.
     private static readonly string[] StableFileSystems =
@@ -35,7 +35,7 @@ internal readonly record struct FileIdentity(ulong Device, ulong Inode)
         byte[] name = Encoding.UTF8.GetBytes(path + '\0');
         if (OperatingSystem.IsLinux())
         {
-            return LinuxStat(WorkingDirectory, name, 0, InodeField, out LinuxStatus status) == 0
+            return LinuxStat(WorkingDirectory, name, flags: 0, InodeField, out LinuxStatus status) == 0
                 ? new FileIdentity(status.Device, status.Inode)
                 : null;
         }
@@ -54,10 +54,15 @@ internal readonly record struct FileIdentity(ulong Device, ulong Inode)
     [DllImport("libc", EntryPoint = "stat64")]
     private static extern int IntelMacStat(byte[] path, out MacStatus status);
 
+    // struct statx in <linux/stat.h>, which is the same on every architecture.
     [StructLayout(LayoutKind.Explicit, Size = 256)]
     private readonly record struct LinuxStatus(
-        [field: FieldOffset(32)] ulong Inode, [field: FieldOffset(136)] ulong Device);
+        [field: FieldOffset(32)] ulong Inode, // stx_ino
+        [field: FieldOffset(136)] ulong Device); // stx_dev_major and stx_dev_minor
 
+    // struct stat in <sys/stat.h> with 64-bit inodes, which on Intel is struct stat64.
     [StructLayout(LayoutKind.Explicit, Size = 144)]
-    private readonly record struct MacStatus([field: FieldOffset(0)] uint Device, [field: FieldOffset(8)] ulong Inode);
+    private readonly record struct MacStatus(
+        [field: FieldOffset(0)] uint Device, // st_dev
+        [field: FieldOffset(8)] ulong Inode); // st_ino
 }

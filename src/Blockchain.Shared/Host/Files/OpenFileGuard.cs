@@ -21,7 +21,7 @@ internal sealed class OpenFileGuard(string advice)
         }
     }
 
-    /// <summary>The same for a database's write-ahead log, which SQLite puts beside the target of a link.</summary>
+    /// <summary>Remembers a database's write-ahead log, which SQLite puts beside the target of a link.</summary>
     /// <param name="query">Runs SQL, for a checkpoint if the log alone has vanished. Its confirmed commits then exist
     /// only in this process's descriptor, and the next start reads the database without any log.</param>
     /// <param name="isComplete">Whether the database and the log together still hold every commit.</param>
@@ -32,34 +32,33 @@ internal sealed class OpenFileGuard(string advice)
     }
 
     /// <summary>Call it after a write and before its confirmation, and before changing a file by its path.</summary>
-    /// <exception cref="StoreFaultException">A file is no longer at its path.</exception>
+    /// <exception cref="StoreFaultException">A file is no longer at its path. If that is only the write-ahead log, it
+    /// is first saved in the database.</exception>
     public void Check()
     {
-        if (FindFault() is { } fault)
+        if (FindLostPaths() is [_, ..] lost)
         {
-            throw fault;
+            bool isSaved = TrySaveLog(lost);
+            throw Explain(lost[0], isSaved);
         }
     }
 
-    public StoreFaultException? FindFault()
-    {
-        string[] lost = [.. _files.Where(file => FileIdentity.Of(file.Key) != file.Value).Select(file => file.Key)];
-        if (lost is not [var path, ..])
-        {
-            return null;
-        }
+    /// <summary>The paths that no longer name their open files.</summary>
+    private string[] FindLostPaths() =>
+        [.. _files.Where(file => FileIdentity.Of(file.Key) != file.Value).Select(file => file.Key)];
 
-        return new StoreFaultException(lost.Length == 1 && TrySaveLog(path)
+    private StoreFaultException Explain(string path, bool isSaved) =>
+        new(isSaved
             ? $"{path} was deleted or moved while it was in use. Its contents have been saved in the database, so do "
                 + "not put it back. Turn off any sync or cleanup tool for this folder, and start again."
             : $"{path} was deleted, moved or replaced while it was in use, or is no longer accessible. The "
                 + "latest changes may be lost. Turn off any sync tool for this folder, and put back whatever "
                 + $"was moved. {advice}");
-    }
 
-    private bool TrySaveLog(string path)
+    /// <summary>Checkpoints the write-ahead log if it alone has vanished and the database is intact.</summary>
+    private bool TrySaveLog(string[] lost)
     {
-        if (_log is not { } log || log.Path != path || Path.Exists(path))
+        if (_log is not { } log || lost is not [var path] || log.Path != path || Path.Exists(path))
         {
             return false;
         }
@@ -68,8 +67,13 @@ internal sealed class OpenFileGuard(string advice)
         {
             // Whoever deleted the log may also have overwritten the database in place, which the cache would hide.
             log.Query("PRAGMA shrink_memory");
-            return log.Query("PRAGMA integrity_check(1)") is "ok" && log.IsComplete?.Invoke() != false
-                && log.Query("PRAGMA wal_checkpoint(TRUNCATE)") is 0L;
+            if (log.Query("PRAGMA integrity_check(1)") is not "ok" || log.IsComplete?.Invoke() == false)
+            {
+                return false;
+            }
+
+            object? busy = log.Query("PRAGMA wal_checkpoint(TRUNCATE)");
+            return busy is 0L;
         }
         catch (Exception fault) when (fault is StoreFaultException or IntegrityException)
         {

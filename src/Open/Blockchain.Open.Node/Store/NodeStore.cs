@@ -280,8 +280,25 @@ public sealed class NodeStore : INodeStore
 
     private void CheckFiles()
     {
-        _fault ??= _files.FindFault();
+        RecordFileFault();
         ThrowIfUnusable();
+    }
+
+    private void RecordFileFault()
+    {
+        if (_fault is not null)
+        {
+            return;
+        }
+
+        try
+        {
+            _files.Check();
+        }
+        catch (StoreFaultException fault)
+        {
+            _fault = fault;
+        }
     }
 
     private void ThrowIfUnusable()
@@ -301,7 +318,8 @@ public sealed class NodeStore : INodeStore
         }
 
         _closed = true;
-        if ((_fault ?? _files.FindFault()) is not null)
+        RecordFileFault();
+        if (_fault is not null)
         {
             // What failed once is left as it is: closing would try to write the log into the database.
             raw.sqlite3_db_config(_connection.Handle, NoCheckpointOnClose, 1, out _);
