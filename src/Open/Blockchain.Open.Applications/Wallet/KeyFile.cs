@@ -36,6 +36,7 @@ internal sealed record KeyFile
     internal const string Name = "blockchain key";
     internal const int Version = 1;
     private const int ChecksumBytes = 8;
+    private const char ByteOrderMark = '\uFEFF';
 
     /// <summary>The public half.</summary>
     public required Bytes32 PublicKey { get; init; }
@@ -76,7 +77,7 @@ internal sealed record KeyFile
             Nonce = RandomNumberGenerator.GetBytes(NonceBytes),
             Secret = new byte[SecretBytes + TagBytes],
         };
-        byte[] key = file.Stretch(passphrase);
+        byte[] key = file.Stretch(WithoutMark(passphrase));
         using AesGcm cipher = new(key, TagBytes);
         cipher.Encrypt(
             file.Nonce, secret, file.Secret.AsSpan(0, SecretBytes), file.Secret.AsSpan(SecretBytes), file.Open());
@@ -101,22 +102,15 @@ internal sealed record KeyFile
             return KeyFileFault.PassphraseNeeded;
         }
 
-        byte[] key = Stretch(passphrase);
-        byte[] opened = new byte[SecretBytes];
-        using AesGcm cipher = new(key, TagBytes);
-        CryptographicOperations.ZeroMemory(key);
-        try
-        {
-            cipher.Decrypt(Nonce, Secret.AsSpan(0, SecretBytes), Secret.AsSpan(SecretBytes), opened, Open());
-        }
-        catch (AuthenticationTagMismatchException)
-        {
-            return KeyFileFault.WrongPassphrase;
-        }
-
-        secret = opened;
-        return KeyFileFault.None;
+        // Releases up to 0.10.0 sealed a key with the byte order mark of its passphrase file.
+        string words = WithoutMark(passphrase);
+        secret = Decrypt(words) ?? Decrypt(ByteOrderMark + words);
+        return secret is null ? KeyFileFault.WrongPassphrase : KeyFileFault.None;
     }
+
+    /// <summary>Removes a byte order mark, which can also reach a variable or a prompt from a file.</summary>
+    public static string WithoutMark(string passphrase) =>
+        passphrase.StartsWith(ByteOrderMark) ? passphrase[1..] : passphrase;
 
     /// <summary>The first bytes of the SHA-256 of everything in the file.</summary>
     internal byte[] Checksum()
@@ -140,6 +134,24 @@ internal sealed record KeyFile
         writer.U32(Rounds);
         writer.Prefixed(Salt);
         return writer.ToArray();
+    }
+
+    private byte[]? Decrypt(string passphrase)
+    {
+        byte[] key = Stretch(passphrase);
+        byte[] opened = new byte[SecretBytes];
+        using AesGcm cipher = new(key, TagBytes);
+        CryptographicOperations.ZeroMemory(key);
+        try
+        {
+            cipher.Decrypt(Nonce, Secret.AsSpan(0, SecretBytes), Secret.AsSpan(SecretBytes), opened, Open());
+        }
+        catch (AuthenticationTagMismatchException)
+        {
+            return null;
+        }
+
+        return opened;
     }
 
     private byte[] Stretch(string passphrase) => Rfc2898DeriveBytes.Pbkdf2(

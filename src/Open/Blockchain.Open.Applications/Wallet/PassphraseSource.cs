@@ -45,7 +45,7 @@ internal sealed class PassphraseSource(string? file, Func<string, string>? typed
     {
         if (Given() is { } given)
         {
-            return given;
+            return Checked(given, isNew: true);
         }
 
         if (typed is null)
@@ -53,7 +53,7 @@ internal sealed class PassphraseSource(string? file, Func<string, string>? typed
             throw Missing();
         }
 
-        string first = Checked(typed($"New passphrase of {what}: "));
+        string first = Checked(typed($"New passphrase of {what}: "), isNew: true);
         return typed("Repeat the passphrase: ") == first
             ? first
             : throw new CliException(ExitCode.Usage, "the two passphrases differ, so nothing was written.");
@@ -75,7 +75,7 @@ internal sealed class PassphraseSource(string? file, Func<string, string>? typed
         {
             using StreamReader reader = new(
                 path, new UTF8Encoding(false, throwOnInvalidBytes: true), detectEncodingFromByteOrderMarks: false);
-            char[] buffer = new char[MaxLength + 2];
+            char[] buffer = new char[MaxLength + "\uFEFF\r\n".Length];
             int read = reader.ReadBlock(buffer);
             return new string(buffer, 0, read).Split('\n', 2)[0].TrimEnd('\r');
         }
@@ -94,14 +94,24 @@ internal sealed class PassphraseSource(string? file, Func<string, string>? typed
         }
     }
 
-    private static string Checked(string passphrase) => passphrase.Length switch
+    private static string Checked(string passphrase, bool isNew = false)
     {
-        0 => throw new CliException(
-            ExitCode.Usage, "the passphrase is empty. Enter one, or use --plain for an unencrypted key."),
-        > MaxLength => throw new CliException(
-            ExitCode.Usage, $"the passphrase is longer than {MaxLength} characters. Choose a shorter one."),
-        _ => passphrase,
-    };
+        // An existing key may be sealed with nothing but a byte order mark.
+        string words = KeyFile.WithoutMark(passphrase);
+        if ((isNew ? words : passphrase).Length == 0)
+        {
+            throw new CliException(
+                ExitCode.Usage, "the passphrase is empty. Enter one, or use --plain for an unencrypted key.");
+        }
+
+        if (words.Length > MaxLength)
+        {
+            throw new CliException(
+                ExitCode.Usage, $"the passphrase is longer than {MaxLength} characters. Choose a shorter one.");
+        }
+
+        return passphrase;
+    }
 
     private static CliException Missing() => new(
         ExitCode.Usage,

@@ -54,6 +54,31 @@ public sealed class PassphraseTests : IDisposable
         new PassphraseSource(path, null).Choose("x").Should().Be(expected);
     }
 
+    [Theory]
+    [InlineData("\uFEFF", "")]
+    [InlineData("", "\uFEFF")]
+    public void A_byte_order_mark_is_no_part_of_the_passphrase(string atSealing, string atOpening)
+    {
+        KeyFolder keys = new(_folder.Path, "wallet");
+        string words = new('a', PassphraseSource.MaxLength);
+        OwnerKey made = OwnerKeys.AddNew(keys, "ann", FileWith(atSealing + words).Choose("ann"));
+
+        OwnerKeys.Open(keys, "ann", FileWith(atOpening + words)).PublicKey.Should().Be(made.PublicKey);
+        FileWith("\uFEFF").Invoking(source => source.Choose("bo"))
+            .Should().Throw<CliException>().WithMessage("the passphrase is empty*");
+    }
+
+    [Theory]
+    [InlineData("\uFEFF")]
+    [InlineData("")]
+    public void A_key_that_0_10_0_sealed_with_the_mark_opens_with_or_without_it(string mark)
+    {
+        KeyFolder keys = new(Repository.PathOf("tests", "fixtures", "inputs"), "wallet");
+
+        OwnerKeys.Open(keys, "sealed-with-bom", FileWith($"{mark}green tea 42")).PublicKey.Value
+            .Should().Be(keys.Read("sealed-with-bom").PublicKey);
+    }
+
     [Fact]
     public void An_empty_too_long_or_missing_one_is_refused()
     {
@@ -81,6 +106,12 @@ public sealed class PassphraseTests : IDisposable
         source.Choose("x").Should().Be("one");
         Action choose = () => source.Choose("x");
         choose.Should().Throw<CliException>().WithMessage("*differ*");
+    }
+
+    private PassphraseSource FileWith(string line)
+    {
+        File.WriteAllText(_folder.File("passphrase"), $"{line}\r\n");
+        return new PassphraseSource(_folder.File("passphrase"), null);
     }
 
     private static InputReader Keys(string text)
