@@ -149,6 +149,11 @@ internal sealed class AccountClaim : IDisposable
         bool hasJoined = HasJoined();
         using KeyPair? stored = ClientFolder.FindKeysOf(Folder);
         bool isOther = stored is not null && stored.PublicKey != _temporary.PublicKey;
+        if (isOther && !hasJoined)
+        {
+            await RequireKnownKeyAsync(stored!, cancel).ConfigureAwait(false);
+        }
+
         if (isOther && await IsUnclaimedAsync(cancel).ConfigureAwait(false) != true)
         {
             throw HasOwnKey();
@@ -214,6 +219,19 @@ internal sealed class AccountClaim : IDisposable
 
     private CliException HasOwnKey() =>
         RefuseForGood($"{Folder} has its own key for {Name}. Use --name {Name} instead, or another --data.");
+
+    // An unknown key is not replaced, because it may be waiting for a recovery or belong to another ledger.
+    private async Task RequireKnownKeyAsync(KeyPair stored, CancellationToken cancellationToken)
+    {
+        await ReadLedgerAsync(stored, cancellationToken).ConfigureAwait(false);
+        if (!Ledger.State.HasKey(stored.PublicKey))
+        {
+            RequireUnclaimed();
+            throw RefuseForGood(
+                $"{Folder} has a key that this ledger has never had. {StorageAdvice.MoveClient(Folder)} Then repeat "
+                    + "this command.");
+        }
+    }
 
     /// <summary>Whether a stored key is one that <c>--manage</c> left here before a reinvitation, and so is void.
     /// </summary>

@@ -1,4 +1,5 @@
 using Blockchain.Bank;
+using Blockchain.Client.Files;
 using Blockchain.IntegrationTests.Support;
 
 namespace Blockchain.IntegrationTests.Cli;
@@ -39,5 +40,31 @@ public sealed class ClaimVerbTests
             .Where(path => Path.GetFileName(path) != "lock").Select(File.ReadAllText)
             .Concat(results.Append(import).Select(result => result.ToString()))
             .Should().NotContain(text => text.Contains(line.Substring(line.Length - 40)));
+    }
+
+    [Fact]
+    public async Task A_key_that_never_joined_reads_nothing_and_gets_advice_that_works()
+    {
+        using TempFolder data = new();
+        await using BankHost bank =
+            BankHost.Build(new BankOptions { Listen = "127.0.0.1:0", DataDirectory = data.Path });
+        await bank.StartAsync(CancellationToken.None);
+        await ProcessRunner.RunAsync(data, "name,balance\ncarol,500\n", ["admin", "import", "-"]);
+        string folder = data.Sub("clients", "carol");
+        ClientFolder.Open(data.Path, "carol", $"{bank.Address}").Dispose();
+
+        RunResult reads = await ProcessRunner.RunAsync(
+            data, "client", "--name", "carol", "--bank", $"{bank.Address}", "--json", "--keep-going",
+            "-c", "owed; history; statement; print; verify; balance all --at 2020");
+
+        reads.ExitCode.Should().Be(1);
+        reads.Lines.Should().HaveCount(6).And.AllSatisfy(line =>
+            line.Should().Match("*problem:refused*another client has this name*"));
+
+        string[] manage = ["client", "--manage", data.Sub("bank", "invitations", "carol.txt"), "-c", "b"];
+        $"{await ProcessRunner.RunAsync(data, manage)}".Should()
+            .Match($"exit 1*has never had*move the whole folder {folder} aside*").And.NotContain("--name");
+        Directory.Move(folder, data.Sub("aside"));
+        $"{await ProcessRunner.RunAsync(data, manage)}".Should().Match("exit 0*500.00*");
     }
 }

@@ -172,6 +172,7 @@ public sealed class CommandRunner
     private async Task<Reply> DispatchAsync(
         Command command, Operation op, CancellationToken cancellationToken) => command switch
     {
+        { Requirement.Needs: Needs.Chain } when await CheckAccountAsync(command) is { } none => Replies.Of(none),
         Command.Transfer transfer => await Transfers(op).RunAsync(transfer, cancellationToken),
         Command.Place place => await Transfers(op).RunAsync(place, place.Order, place.DryRun, cancellationToken),
         Command.ShowMandate mandate => await MandateCommands.RunAsync(mandate, op),
@@ -204,6 +205,25 @@ public sealed class CommandRunner
         Command.Help help => Replies.Help(help.Topic),
         _ => new Reply(ExitCode.Done, [], new LinesAnswer(command.GetType().Name.ToLowerInvariant(), [])),
     };
+
+    /// <summary>A client without an account has no entries or debts to report, and no ledger once it is refused.
+    /// </summary>
+    private async Task<Rejection?> CheckAccountAsync(Command read)
+    {
+        if (await _app.Queries.OwnAccountAsync() != 0)
+        {
+            return null;
+        }
+
+        if (StopReason.Find(_app.Session) is { } stop)
+        {
+            return Rejection.Refused(string.Join(' ', stop.Lines));
+        }
+
+        return read is Command.Owed or Command.History { Account: null }
+            ? Rejection.NoSuchAccount(string.Empty, hasJoined: false)
+            : null;
+    }
 
     private async Task<Reply> UnlessRestoringAsync(int exit, string kind, string message) =>
         Reply.Error(exit, kind, await _app.Session.IsBankRestoringAsync() ? $"{BankRefusal.Restoring}." : message);
