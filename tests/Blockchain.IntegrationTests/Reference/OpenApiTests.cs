@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Blockchain.Host.Keys;
 using Blockchain.OpenApi;
 
 namespace Blockchain.IntegrationTests.Reference;
@@ -22,6 +23,23 @@ public sealed class OpenApiTests(Servers servers) : IClassFixture<Servers>
                 hasSchema.Should().Be(status != "204", "{0} {1} declares {2}", method, path, status);
             }
         }
+    }
+
+    [Theory]
+    [InlineData("bank")]
+    [InlineData("client")]
+    [InlineData("node")]
+    [InlineData("tracker")]
+    public async Task No_field_has_a_default_that_a_generator_would_make_required(string role)
+    {
+        (_, string body) =
+            await servers.GetAsync(role, "/openapi/v1.json", role == "bank" ? Pin.RightOf(servers.Invitation) : null);
+        IEnumerable<JsonNode?> requests =
+            (await servers.OperationsAsync(role)).Select(operation => operation.Details["requestBody"]);
+
+        requests.Concat(JsonNode.Parse(body)!["components"]!["schemas"]!.AsObject().Select(schema => schema.Value))
+            .Where(schema => $"{schema}".Contains("\"default\":")).Select(schema => schema!.GetPath())
+            .Should().BeEmpty();
     }
 
     [Theory]
