@@ -1,10 +1,10 @@
 // Each package stands alone, so it compiles this file into its own namespace.
-#if PAYMENTS_PACKAGE
-namespace Blockchain.Payments;
-#elif RECORDS_PACKAGE
-namespace Blockchain.Records;
-#else
+#if !PAYMENTS_PACKAGE && !RECORDS_PACKAGE
 namespace Blockchain;
+#elif PAYMENTS_PACKAGE
+namespace Blockchain.Payments;
+#else
+namespace Blockchain.Records;
 #endif
 
 /// <summary>Whether an attempt to write to a ledger took effect.</summary>

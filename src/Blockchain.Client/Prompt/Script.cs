@@ -56,8 +56,9 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
             Reply reply = read.Command is null
                 ? Reply.Error(ExitCode.Usage, "command", read.Fault!.Message)
                 : await Confirmation.RunAsync(
-                    read.Command, (step, options) => target.RunAsync(step, read.Source + options, attempt, cancellation),
-                    dialog, cancellation);
+                    read.Command,
+                    (step, options) => target.RunAsync(step, read.Source + options, attempt, cancellation), dialog,
+                    cancellation);
             _unrun.Dequeue();
             await PrintAsync(reply.WithoutSecretsOf(read.Source));
             target.Printed(reply);

@@ -51,7 +51,7 @@ public sealed class BankWaitTests
         BankWait wait = new(new FakeSession(network, 2), new HastyTime(), null);
         Rejection? result = await wait.ReadyAsync(Needs.Membership, default);
 
-        (result?.Message ?? "ready").Should().Match(hasAnchor ? "ready" : "*in line*stored transfers*sent nothing*")
+        (result?.Message ?? "ready").Should().Match(hasAnchor ? "ready" : "*in line*stored transfers*changed nothing*")
             .And.NotContain("bank is back");
 
         static bool IsApply(TestNetwork.Envelope envelope) => envelope.Message is ToBank.Apply;
@@ -83,7 +83,7 @@ public sealed class BankWaitTests
         BankWait wait = new(new FakeSession(Behind(), 1), new HastyTime(), null);
 
         (await wait.ReadyAsync(Needs.Membership, default))!.Message.Should()
-            .Match("*catching up*no blocks for 30 s*sent nothing*");
+            .Match("*catching up*no blocks for 30 s*changed nothing*");
     }
 
     [Fact]

@@ -189,7 +189,7 @@ public sealed partial class ArrowTests
             text = Comment().Replace(text, string.Empty);
             Path = path;
             string folder = System.IO.Path.GetDirectoryName(path)!.Replace('\\', '/');
-            Folder = ReleasedNamespaces.GetValueOrDefault(folder) ?? Regex.Replace(folder, @"\.(Portable|Shared)/", ".")
+            Folder = ReleasedNamespaces.GetValueOrDefault(folder) ?? Regex.Replace(folder, @"\.(Portable|Shared)\b", "")
                 .Replace("src/Open/", string.Empty).Replace("src/", string.Empty).Replace('/', '.');
             Namespace = NamespaceLine().Match(text).Groups[1].Value;
             Sees = [.. UsingLine().Matches(text).Select(line => line.Groups[1].Value)];
