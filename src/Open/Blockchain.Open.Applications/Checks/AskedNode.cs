@@ -162,7 +162,8 @@ internal sealed class AskedNode(Uri address, INodeApi api) : IDisposable
             Fault = lie.Message;
             IsLying = true;
         }
-        catch (Exception silence) when (silence is HttpRequestException or ApiException { Status: 408 or 429 or >= 500 })
+        catch (Exception silence)
+            when (silence is HttpRequestException or ApiException { Status: 408 or 429 or >= 500 })
         {
             IsSilent = true;
             Fault = $"does not answer: {silence.Message.TrimEnd('.')}";

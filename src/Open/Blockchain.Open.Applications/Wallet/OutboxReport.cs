@@ -38,8 +38,8 @@ internal sealed class OutboxReport(INodeApi node, BlockHash network, OutboxConte
         }
 
         reconciler.Save(findings, acknowledges: false);
-        return
-            [.. all.Where(each => each.Status != Reconciler.Unchecked || each.Sent.State != TransactionState.Confirmed)];
+        return [.. all.Where(each =>
+            each.Status != Reconciler.Unchecked || each.Sent.State != TransactionState.Confirmed)];
     }
 
     /// <summary>Warns if a key that seems new may have paid already, because the store is an older copy.</summary>
