@@ -12,7 +12,7 @@ public static class PaymentApi
 {
     private const int MostBytes = 4 << 20;
 
-    /// <summary>The client that listens at an address.</summary>
+    /// <summary>The client that listens at an address. Each call times out after 100 s.</summary>
     /// <param name="address">For example http://127.0.0.1:8101, or https as the client says.</param>
     /// <param name="folder">Its data folder: there are the token that lets one pay, and the key that shows with https
     /// that it is this client.</param>
@@ -25,6 +25,27 @@ public static class PaymentApi
 
     /// <summary>Like <see cref="ConnectAccount"/>, with dues, guardians and display names too.</summary>
     public static IMandateApi ConnectMandates(string address, string folder)
+    {
+        HttpClient http = new(CreateHandler(address, folder)) { BaseAddress = new Uri(address) };
+        return RestService.ForGenerated<IMandateApi>(http, RefitSettings.ForJsonContext(PaymentJson.Default));
+    }
+
+    /// <summary>Settings for <c>AddRefitGeneratedClient</c>. Their primary handler sends the token and checks the
+    /// client's key, as <see cref="Connect"/> does. Add no handler that repeats a POST.</summary>
+    /// <param name="address">The client's address, which must also be the HTTP client's base address.</param>
+    /// <param name="folder">Its data folder, which is read whenever a handler is created.</param>
+    public static RefitSettings CreateSettings(string address, string folder)
+    {
+        RefitSettings settings = RefitSettings.ForJsonContext(PaymentJson.Default);
+        settings.HttpMessageHandlerFactory = () => CreateHandler(address, folder);
+        return settings;
+    }
+
+    /// <summary>Whether a call that threw changed the ledger, provided that no handler repeated its request.</summary>
+    /// <param name="exception">Whatever the call threw, including a timeout or cancellation.</param>
+    public static WriteOutcome OutcomeOf(Exception exception) => RefitFailure.OutcomeOf(exception);
+
+    private static TokenHandler CreateHandler(string address, string folder)
     {
         string token = File.ReadAllText(Path.Combine(folder, "token")).Trim();
 
@@ -45,12 +66,19 @@ public static class PaymentApi
         }
 
         WholeAnswerHandler limited = new(MostBytes) { InnerHandler = handler };
-        return RestService.ForGenerated<IMandateApi>(
-            new HttpClient(new KeyLookupHandler { InnerHandler = limited })
-            {
-                BaseAddress = new Uri(address),
-                DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Bearer", token) },
-            },
-            RefitSettings.ForJsonContext(PaymentJson.Default));
+        return new TokenHandler(new("Bearer", token))
+        {
+            InnerHandler = new KeyLookupHandler { InnerHandler = limited },
+        };
+    }
+
+    private sealed class TokenHandler(AuthenticationHeaderValue token) : DelegatingHandler
+    {
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            request.Headers.Authorization = token;
+            return base.SendAsync(request, cancellationToken);
+        }
     }
 }

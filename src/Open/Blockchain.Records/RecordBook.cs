@@ -35,6 +35,15 @@ public sealed record Addition(AddResult Result, string? Reason, Record? Record)
 {
     /// <summary>The record's transaction ID; null if the node did not return one.</summary>
     public string? Txid { get; init; }
+
+    /// <summary>Whether the record was stored. One that is in a block is applied, even if it does not count.</summary>
+    public WriteOutcome Outcome => Result switch
+    {
+        AddResult.Added => WriteOutcome.Applied,
+        AddResult.Invalid when Txid is not null => WriteOutcome.Applied,
+        AddResult.Invalid or AddResult.Retry => WriteOutcome.NotApplied,
+        _ => WriteOutcome.Unknown,
+    };
 }
 
 /// <summary>The records of one application on an open network.</summary>
@@ -43,40 +52,45 @@ public sealed record Addition(AddResult Result, string? Reason, Record? Record)
 public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisposable
 {
     private const int MostBytes = 32 << 20;
+    private const string PoolFull = "urn:blockchain:problem:pool-full";
     private static readonly TimeSpan LookAgain = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan MinBackoff = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryLimit = TimeSpan.FromMinutes(5);
 
     internal TimeProvider Time { get; init; } = TimeProvider.System;
 
-    /// <summary>The records that a node has.</summary>
+    /// <summary>The records that a node has. Each request times out after 100 s.</summary>
     /// <param name="address">For example http://127.0.0.1:8100.</param>
     /// <param name="rule">Which records count; null for all.</param>
     public static RecordBook Open(string address, RecordRule? rule = null)
     {
+        HttpClient http = new(CreateHandler(address)) { BaseAddress = new Uri(address) };
+        return new RecordBook(RestService.ForGenerated<IRecordApi>(http, CreateSettings(address)), rule);
+    }
+
+    /// <summary>Settings for <c>AddRefitGeneratedClient</c>, with the primary handler that <see cref="Open"/> uses. Add
+    /// no handler that repeats a POST.</summary>
+    /// <param name="address">The node's address, which must also be the HTTP client's base address.</param>
+    public static RefitSettings CreateSettings(string address)
+    {
         RefitSettings settings = RefitSettings.ForJsonContext(RecordJson.Default);
+        settings.HttpMessageHandlerFactory = () => CreateHandler(address);
 
-        // Without it, Refit gives a fault of its own kind to whoever wants to know that no node answers.
-        settings.TransportExceptionFactory = static (_, fault, _) => fault.InnerException is TimeoutException
-            ? new HttpRequestException("the node did not answer in time", fault)
-            : fault;
-
-        // .NET applies http_proxy to loopback too.
-        HttpClientHandler handler = new() { UseProxy = !new Uri(address).IsLoopback };
-        return new RecordBook(
-            RestService.ForGenerated<IRecordApi>(
-                new HttpClient(new WholeAnswerHandler(MostBytes) { InnerHandler = handler })
-                {
-                    BaseAddress = new Uri(address),
-                },
-                settings),
-            rule);
+        // IRecordApi promises one exception for a missing response, whichever handler gave up. Misuse is not that.
+        settings.TransportExceptionFactory = static (_, fault, cancellationToken) => fault switch
+        {
+            { InnerException: TimeoutException } => new HttpRequestException("the node did not answer in time", fault),
+            OperationCanceledException when cancellationToken.IsCancellationRequested => fault,
+            HttpRequestException or InvalidOperationException or ArgumentException or NotSupportedException => fault,
+            _ => new HttpRequestException(fault.Message, fault),
+        };
+        return settings;
     }
 
     /// <summary>The records that count, in chain order and all from one branch.</summary>
     /// <exception cref="HttpRequestException">The node does not answer, or its chain keeps reorganizing.</exception>
     public async Task<IReadOnlyList<Record>> ReadAsync(CancellationToken cancellationToken = default) =>
-        ApplyRule(await ReadAllAsync(cancellationToken));
+        ApplyRule(await ReadAllAsync(cancellationToken).ConfigureAwait(false));
 
     /// <summary>Adds a record, and waits until it is in a block, even across a restart of the node.</summary>
     /// <param name="data">A text, an object or a list.</param>
@@ -85,12 +99,12 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
     {
         try
         {
-            if (rule?.Invoke(await ReadAsync(cancellationToken), data) is { } reason)
+            if (rule?.Invoke(await ReadAsync(cancellationToken).ConfigureAwait(false), data) is { } reason)
             {
                 return new Addition(AddResult.Invalid, reason, null);
             }
         }
-        catch (Exception fault) when (fault is ApiException or HttpRequestException)
+        catch (Exception fault) when (IsFailedRequest(fault))
         {
             return new Addition(AddResult.Retry, fault.Message, null);
         }
@@ -98,37 +112,39 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
         RecordReceipt receipt;
         try
         {
-            receipt = await SendAsync(token => node.AddAsync(new RecordRequest(data), token), cancellationToken);
+            receipt = await SendAsync(token => node.AddAsync(new(data), token), isWrite: true, cancellationToken)
+                .ConfigureAwait(false);
         }
-        catch (Exception fault) when (fault is ApiException or HttpRequestException)
+        catch (Exception fault) when (IsFailedRequest(fault))
         {
             return FailedSubmission(fault);
         }
 
-        return await WaitAsync(receipt.Txid, cancellationToken) with { Txid = receipt.Txid };
+        return await WaitAsync(receipt.Txid, cancellationToken).ConfigureAwait(false) with { Txid = receipt.Txid };
     }
 
     /// <inheritdoc/>
     public void Dispose() => node.Dispose();
 
+    // .NET applies http_proxy to loopback too.
+    private static WholeAnswerHandler CreateHandler(string address) =>
+        new(MostBytes) { InnerHandler = new HttpClientHandler { UseProxy = !new Uri(address).IsLoopback } };
+
+    private static bool IsFailedRequest(Exception fault) =>
+        fault is ApiException or ApiRequestException or HttpRequestException;
+
     // The node signs each submission with a new key, so only one that certainly had no effect is safe to repeat.
-    // Status 503 does not prove that: a node also sends it when it stops after storing the record.
+    private static bool HadNoEffect(Exception fault) => RefitFailure.OutcomeOf(fault) == WriteOutcome.NotApplied;
+
     private static Addition FailedSubmission(Exception fault) => fault switch
     {
-        ApiException { StatusCode: HttpStatusCode.BadRequest } refused =>
-            new(IsPoolFull(refused) ? AddResult.Retry : AddResult.Invalid, refused.Content, null),
-        ApiException { StatusCode: > HttpStatusCode.BadRequest and < HttpStatusCode.InternalServerError } =>
-            new(AddResult.Retry, fault.Message, null),
-        HttpRequestException failed when IsUnsent(failed) => new(AddResult.Retry, fault.Message, null),
-        _ => Unknown(fault.Message),
+        _ when !HadNoEffect(fault) => Unknown(fault.Message),
+        ApiException { StatusCode: HttpStatusCode.BadRequest } refused => new(
+            RefitFailure.Field(refused, "type") == PoolFull ? AddResult.Retry : AddResult.Invalid,
+            refused.Content,
+            null),
+        _ => new(AddResult.Retry, fault.Message, null),
     };
-
-    private static bool IsPoolFull(ApiException refused) =>
-        refused.Content?.Contains("pool-full\"", StringComparison.Ordinal) == true;
-
-    private static bool IsUnsent(HttpRequestException fault) =>
-        fault.HttpRequestError is HttpRequestError.NameResolutionError or HttpRequestError.ConnectionError
-            or HttpRequestError.SecureConnectionError or HttpRequestError.ProxyTunnelError;
 
     private static Addition Unknown(string cause) => new(
         AddResult.Unknown, $"the outcome is unknown, and adding the record again can store it twice: {cause}", null);
@@ -141,17 +157,18 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
             string cause = "the node no longer lists it, but another node may have it";
             try
             {
-                RecordReceipt receipt = await SendAsync(token => node.FindAsync(txid, token), cancellationToken);
+                RecordReceipt receipt = await SendAsync(
+                    token => node.FindAsync(txid, token), isWrite: false, cancellationToken).ConfigureAwait(false);
                 if (receipt.Status != "confirmed")
                 {
                     lastSeen = Time.GetTimestamp();
                 }
-                else if (FindOutcome(await ReadAllAsync(cancellationToken), txid) is { } outcome)
+                else if (FindOutcome(await ReadAllAsync(cancellationToken).ConfigureAwait(false), txid) is { } outcome)
                 {
                     return outcome;
                 }
             }
-            catch (Exception fault) when (fault is ApiException or HttpRequestException)
+            catch (Exception fault) when (IsFailedRequest(fault))
             {
                 cause = fault is ApiException { StatusCode: HttpStatusCode.NotFound } ? cause : fault.Message;
             }
@@ -161,7 +178,7 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
                 return Unknown(cause);
             }
 
-            await Task.Delay(LookAgain, Time, cancellationToken);
+            await Task.Delay(LookAgain, Time, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -193,20 +210,25 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
     }
 
     private async Task<List<Record>> ReadAllAsync(CancellationToken cancellationToken) =>
-        await RecordPager.ReadAsync(from => SendAsync(token => node.GetAsync(from, token), cancellationToken))
+        await RecordPager
+            .ReadAsync(from => SendAsync(token => node.GetAsync(from, token), isWrite: false, cancellationToken))
+            .ConfigureAwait(false)
             ?? throw new HttpRequestException(RecordPager.Unstable);
 
-    /// <summary>Sends a request, and retries it while the node responds with 429.</summary>
-    private async Task<T> SendAsync<T>(Func<CancellationToken, Task<T>> request, CancellationToken cancellationToken)
+    /// <summary>Sends a request, and retries it after status 429. A write is retried only after the node's own 429,
+    /// because a proxy may have forwarded it.</summary>
+    private async Task<T> SendAsync<T>(
+        Func<CancellationToken, Task<T>> request, bool isWrite, CancellationToken cancellationToken)
     {
         long start = Time.GetTimestamp();
         while (true)
         {
             try
             {
-                return await request(cancellationToken);
+                return await request(cancellationToken).ConfigureAwait(false);
             }
-            catch (ApiException fault) when (fault.StatusCode == HttpStatusCode.TooManyRequests)
+            catch (ApiException fault)
+                when (fault.StatusCode == HttpStatusCode.TooManyRequests && (!isWrite || HadNoEffect(fault)))
             {
                 TimeSpan delay = fault.Headers.RetryAfter?.Delta is { Ticks: > 0 } asked ? asked : MinBackoff;
                 if (Time.GetElapsedTime(start) + delay > RetryLimit)
@@ -214,7 +236,7 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
                     throw;
                 }
 
-                await Task.Delay(delay, Time, cancellationToken);
+                await Task.Delay(delay, Time, cancellationToken).ConfigureAwait(false);
             }
         }
     }

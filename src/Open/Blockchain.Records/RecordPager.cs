@@ -16,7 +16,7 @@ internal static class RecordPager
         List<Record>? earlier = null;
         for (int attempt = 0; attempt < Attempts; attempt++)
         {
-            (List<Record>? records, bool isLinked) = await ReadOnceAsync(getPage);
+            (List<Record>? records, bool isLinked) = await ReadOnceAsync(getPage).ConfigureAwait(false);
             if (isLinked)
             {
                 return records;
@@ -37,7 +37,7 @@ internal static class RecordPager
     /// <returns>The records, or null after a reorganization; and whether block hashes link all pages.</returns>
     private static async Task<(List<Record>? Records, bool IsLinked)> ReadOnceAsync(Func<int, Task<RecordPage>> getPage)
     {
-        RecordPage page = await getPage(0);
+        RecordPage page = await getPage(0).ConfigureAwait(false);
         List<Record> records = [.. page.Records];
         bool isLinked = true;
         int from = 0;
@@ -45,7 +45,7 @@ internal static class RecordPager
         {
             from = page.Next.Value;
             string? lastBlock = page.LastBlock;
-            page = await getPage(from);
+            page = await getPage(from).ConfigureAwait(false);
             if (page.PreviousBlock != lastBlock)
             {
                 return (null, false);

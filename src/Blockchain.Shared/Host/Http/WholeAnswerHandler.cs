@@ -13,13 +13,13 @@ internal sealed class WholeAnswerHandler(long maxBytes) : DelegatingHandler
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        HttpResponseMessage answer = await base.SendAsync(request, cancellationToken);
+        HttpResponseMessage answer = await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
         bool isStreamed = answer.IsSuccessStatusCode && request.Options.TryGetValue(IsStreamed, out _);
         if (!isStreamed && answer.Content.Headers.ContentType?.MediaType != "text/event-stream")
         {
             try
             {
-                await answer.Content.LoadIntoBufferAsync(maxBytes, cancellationToken);
+                await answer.Content.LoadIntoBufferAsync(maxBytes, cancellationToken).ConfigureAwait(false);
             }
             catch (HttpRequestException cut) when (cut.InnerException is IOException)
             {

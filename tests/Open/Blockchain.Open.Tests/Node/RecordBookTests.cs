@@ -17,6 +17,7 @@ public sealed class RecordBookTests
     private static readonly RecordPage Empty = new([], null);
     private static readonly RecordPage Listed = new([Own], null);
     private static readonly Addition Added = new(AddResult.Added, null, Own) { Txid = Own.Txid };
+    private static readonly (int, string) Busy = (429, "too-many-requests");
     private readonly HastyTime _time = new();
 
     [Fact]
@@ -36,12 +37,12 @@ public sealed class RecordBookTests
     [Fact]
     public async Task A_record_after_a_conflicting_one_is_invalid() =>
         (await AddAsync(Empty, Accepted, Confirmed, new RecordPage([Own with { Txid = "other" }, Own], null)))
-            .Should().BeEquivalentTo(new { Result = AddResult.Invalid, Own.Txid });
+            .Should().BeEquivalentTo(new { Result = AddResult.Invalid, Own.Txid, Outcome = WriteOutcome.Applied });
 
     [Fact]
     public async Task Every_request_waits_as_long_as_a_429_asks()
     {
-        (await AddAsync(429, Empty, 429, Accepted, 429, Confirmed, 429, Listed)).Should().Be(Added);
+        (await AddAsync(429, Empty, Busy, Accepted, 429, Confirmed, 429, Listed)).Should().Be(Added);
 
         _time.GetElapsedTime(0).Should().Be(TimeSpan.FromMinutes(4));
     }
@@ -59,11 +60,23 @@ public sealed class RecordBookTests
     [InlineData(HttpRequestError.ResponseEnded, AddResult.Unknown)]
     [InlineData(HttpRequestError.Unknown, AddResult.Unknown)]
     [InlineData(503, AddResult.Unknown)]
-    [InlineData(429, AddResult.Retry)]
-    [InlineData(400, AddResult.Invalid)]
-    [InlineData("""{"type":"urn:blockchain:problem:pool-full"}""", AddResult.Retry)]
+    [InlineData(429, AddResult.Unknown)]
+    [InlineData(408, AddResult.Unknown)]
+    [InlineData(400, AddResult.Unknown)]
     public async Task Only_a_submission_without_effect_may_be_retried(object failure, AddResult expected) =>
         (await AddAsync(Empty, failure)).Result.Should().Be(expected);
+
+    [Theory]
+    [InlineData(429, "too-many-requests", AddResult.Retry)]
+    [InlineData(400, "pool-full", AddResult.Retry)]
+    [InlineData(400, "not-pool-full", AddResult.Invalid)]
+    [InlineData(503, "unavailable", AddResult.Unknown)]
+    public async Task A_refusal_is_recognized_by_its_problem_type(int status, string type, AddResult expected) =>
+        (await AddAsync(Empty, (status, type))).Result.Should().Be(expected);
+
+    [Fact]
+    public async Task A_submission_is_not_repeated_after_the_429_of_a_proxy() =>
+        (await AddAsync(Empty, 429, Accepted, Confirmed, Listed)).Result.Should().Be(AddResult.Unknown);
 
     private static string? OnlyOne(IReadOnlyList<Record> before, JsonNode _) => before.Count > 0 ? "taken" : null;
 
@@ -73,7 +86,7 @@ public sealed class RecordBookTests
         return await book.AddAsync("lamp");
     }
 
-    /// <summary>Replies in order, and repeats the last reply. A number is a status; a string is a 400's body.</summary>
+    /// <summary>Replies in order, and repeats the last reply. A number is a status; a pair is a problem.</summary>
     private sealed class ScriptedNode(Queue<object> replies) : IRecordApi
     {
         public Task<RecordPage> GetAsync(int from, CancellationToken cancellationToken) => NextAsync<RecordPage>();
@@ -102,7 +115,8 @@ public sealed class RecordBookTests
         {
             HttpRequestError error => throw new HttpRequestException(error),
             int status => throw await FailAsync(status, "{}"),
-            string problem => throw await FailAsync(400, problem),
+            (int status, string type) =>
+                throw await FailAsync(status, $$"""{"type":"urn:blockchain:problem:{{type}}"}"""),
             var reply => (T)reply,
         };
     }
