@@ -65,7 +65,7 @@ public static class PaymentApi
                 && certificate.PublicKey.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(expected);
         }
 
-        WholeAnswerHandler limited = new(MostBytes) { InnerHandler = handler };
+        WholeAnswerHandler limited = new(MostBytes) { InnerHandler = new RedirectGuard { InnerHandler = handler } };
         return new TokenHandler(new("Bearer", token))
         {
             InnerHandler = new KeyLookupHandler { InnerHandler = limited },

@@ -70,9 +70,17 @@ internal static class WriteOutcomes
     }
 
     /// <summary>The outcome of a request that got no response. Only a failure to connect is definite.</summary>
-    public static WriteOutcome OfTransport(Exception? error) => (error as HttpRequestException)?.HttpRequestError
-        is HttpRequestError.NameResolutionError or HttpRequestError.ConnectionError
-        or HttpRequestError.SecureConnectionError or HttpRequestError.ProxyTunnelError
-        ? WriteOutcome.NotApplied
-        : WriteOutcome.Unknown;
+    public static WriteOutcome OfTransport(Exception? error)
+    {
+        bool isUnconnected = (error as HttpRequestException)?.HttpRequestError
+            is HttpRequestError.NameResolutionError or HttpRequestError.ConnectionError
+            or HttpRequestError.SecureConnectionError or HttpRequestError.ProxyTunnelError;
+        if (!isUnconnected)
+        {
+            return WriteOutcome.Unknown;
+        }
+
+        // A handler's diagnosis, such as "the server requires TLS", does not show that the request was never read.
+        return error?.InnerException is HttpRequestException cause ? OfTransport(cause) : WriteOutcome.NotApplied;
+    }
 }

@@ -74,7 +74,7 @@ internal sealed record AdminCommand(
             throw new CliException(ExitCode.Usage, $"wrong arguments. Usage: {string.Join(" | ", Usages)}");
         }
 
-        // Only a deposit can count twice, and it replaces this advice.
+        // 'deposit' and 'resolve' are not, and replace this advice.
         console.Attempt.Advice = "The command is safe to repeat.";
         return Effect == AdminEffect.OneWrite
             ? (bank, cancellationToken) => console.Attempt.SendAsync(() => action(bank, cancellationToken))

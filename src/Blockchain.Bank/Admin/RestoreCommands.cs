@@ -87,6 +87,8 @@ internal static class RestoreCommands
             };
         }
 
+        // Without the ID, a repeat could resolve the next fork unreviewed.
+        console.Attempt.Advice = $"Repeat it only as 'resolve {fork.Fork} --yes'.";
         ForkDto result = await console.Attempt.SendAsync(() => bank.ResolveForkAsync(fork.Fork, cancel));
         return new(result with { Sides = fork.Sides }, [.. lines, .. NextSteps(result)]);
     };

@@ -48,7 +48,9 @@ internal sealed class Script(TextReader input, TextWriter output, TextWriter err
         while (await PeekAsync(target, cancellation) is { Command: not Command.Exit } read)
         {
             WriteAttempt attempt = new() { Advice = OrderAdvice.Single };
-            if (read.MayBeOrder)
+
+            // "t bob 5 pizza; beer" has paid, so it must not end with "not-applied".
+            if (read.MayBeOrder && (_lastOrder is null || !read.IsStrayText))
             {
                 Attempt = _lastOrder = attempt;
             }

@@ -126,9 +126,12 @@ public sealed class RecordBook(IRecordApi node, RecordRule? rule = null) : IDisp
     /// <inheritdoc/>
     public void Dispose() => node.Dispose();
 
-    // .NET applies http_proxy to loopback too.
-    private static WholeAnswerHandler CreateHandler(string address) =>
-        new(MostBytes) { InnerHandler = new HttpClientHandler { UseProxy = !new Uri(address).IsLoopback } };
+    private static WholeAnswerHandler CreateHandler(string address)
+    {
+        // .NET applies http_proxy to loopback too.
+        HttpClientHandler handler = new() { UseProxy = !new Uri(address).IsLoopback };
+        return new(MostBytes) { InnerHandler = new RedirectGuard { InnerHandler = handler } };
+    }
 
     private static bool IsFailedRequest(Exception fault) =>
         fault is ApiException or ApiRequestException or HttpRequestException;

@@ -57,11 +57,12 @@ public sealed class WriteOutcomeTests
         (await OutcomeAsync("t bob 1", 0)).Should().BeNull();
         (await OutcomeAsync("t bob 1; balance nobody", 1)).Should().BeNull();
         (await OutcomeAsync("t bob 1; t nobody 1", 1)).Should().Be("not-applied");
+        (await OutcomeAsync("t bob 1 pizza; beer", 2)).Should().BeNull();
         (await OutcomeAsync("t bob 99", 1)).Should().Be("not-applied");
         (await OutcomeAsync("t bob", 2)).Should().Be("not-applied");
         (await OutcomeAsync(collect, 1)).Should().Be("applied");
         (await OutcomeAsync(collect, 1)).Should().Be("not-applied");
-        (await club.Site.BalancesAsync()).Should().Be("ann 9.00, bob 11.00");
+        (await club.Site.BalancesAsync()).Should().Be("ann 8.00, bob 12.00");
 
         async Task<string?> OutcomeAsync(string commands, int exit)
         {
@@ -146,6 +147,38 @@ public sealed class WriteOutcomeTests
         // A second request would find nobody listening, and so seem never to have been sent.
         WriteAttempt.OutcomeOf(await Assert.ThrowsAsync<HttpRequestException>(() => sending))
             .Should().Be(WriteOutcome.Unknown);
+    }
+
+    [Fact]
+    public async Task A_dropped_write_is_unknown_even_if_the_port_also_speaks_TLS()
+    {
+        await using Site site = await Site.StartAsync();
+        IBankCommands bank =
+            Rest.Connect<IBankCommands>(new($"http://{site.Invitation!.Authority}"), AdminJson.Default);
+
+        Exception error = await Assert.ThrowsAsync<HttpRequestException>(() => bank.EvictAsync("ann", default));
+
+        error.Message.Should().Contain("requires https");
+        WriteAttempt.OutcomeOf(error).Should().Be(WriteOutcome.Unknown);
+    }
+
+    [Fact]
+    public async Task A_payment_is_unknown_if_a_redirect_after_it_leads_to_an_error()
+    {
+        await using Site site = await Site.StartAsync(options => options.Tls = false);
+        ClientHost ann = await site.MemberAsync("ann");
+        await using CutProxy proxy = new(ann.Address.Port);
+        using Payments.IAccountApi api =
+            Payments.PaymentApi.ConnectAccount($"http://{proxy.EndPoint}", site.PathOf("clients/ann"));
+
+        foreach (string target in new[] { "/missing", $"http://127.0.0.1:{Ports.Free()}/" })
+        {
+            proxy.Edit = text => text.Replace("200 OK\r\n", $"303 See Other\r\nLocation: {target}\r\n");
+            Exception error = await Assert.ThrowsAnyAsync<Exception>(() => api.WithdrawAsync(new("1"), null));
+            Payments.PaymentApi.OutcomeOf(error).Should().Be(Payments.WriteOutcome.Unknown);
+        }
+
+        (await site.BalancesAsync()).Should().Be("ann 8.00");
     }
 
     [Theory]

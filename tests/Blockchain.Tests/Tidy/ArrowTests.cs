@@ -141,7 +141,7 @@ public sealed partial class ArrowTests
     }
 
     // A folder sees what the folder above declares without saying so.
-    private static string Parent(string folder) => folder[..folder.LastIndexOf('.')];
+    private static string Parent(string folder) => folder[..Math.Max(0, folder.LastIndexOf('.'))];
 
     private static bool Reaches(
         Dictionary<string, HashSet<string>> uses, string from, string goal, HashSet<string> seen) =>

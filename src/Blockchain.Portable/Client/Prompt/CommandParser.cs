@@ -22,8 +22,9 @@ public static class CommandParser
             string source = string.Join(' ', words.Raw);
             ReadResult read = words.Fault is { } fault ? fault : Read(words, cutOff);
             ParseFault? shown = read.Fault is null ? null : new(Secrets.Hide(read.Fault.Message, words.Words));
-            results[i] = read with { Source = source, Fault = shown };
-            if (read.Command is null && CommandTable.Find(words.Raw[0])?.ReadWritten is null)
+            bool isStray = read.Command is null && CommandTable.Find(words.Raw[0])?.ReadWritten is null;
+            results[i] = read with { Source = source, Fault = shown, IsStrayText = isStray };
+            if (isStray)
             {
                 cutOff.Add($"; {source} {words.Comment}");
             }

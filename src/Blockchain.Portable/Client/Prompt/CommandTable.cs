@@ -49,6 +49,9 @@ public readonly record struct ReadResult(Command? Command, ParseFault? Fault)
     /// <summary>What the user must be told about the line before this command runs.</summary>
     internal string? Warning { get; init; }
 
+    /// <summary>Whether it may be the rest of a memo that a semicolon has cut off.</summary>
+    internal bool IsStrayText { get; init; }
+
     /// <summary>Whether it is an order or its dry run. A malformed command may have been meant as one.</summary>
     internal bool MayBeOrder =>
         Command is null or Command.Transfer or Command.Place or Command.Pay or Command.CollectOwed;
