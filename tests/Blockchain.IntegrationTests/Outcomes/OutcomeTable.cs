@@ -16,6 +16,8 @@ internal static class OutcomeTable
 
     private const string Resend = "wallet resend $txid --node $url";
 
+    private static readonly (string, string) InStatement = (Prompt + "statement", "\"memo\":\"$id\"");
+
     public static readonly string[] WriteToNoLedger =
     [
         "admin status", "client recover", "client rejoin", "closing-list", "completion", "diff", "export", "invite",
@@ -40,8 +42,18 @@ internal static class OutcomeTable
     private static Row[] ClientRows =>
     [
         new(Target.BankLink, "client --name bob --bank $url -c withdraw 1 --key $id") { Prepare = OpenAccountAsync },
+        new(Target.BankLink, "client --name bob --bank $url -c pay \"~/list.csv\" --atomic")
+        {
+            Prepare = async cell =>
+            {
+                await OpenAccountAsync(cell);
+                await cell.Server.RunAsync($"client --name alice --bank {cell.Server.Url} -c balance");
+                await WriteListAsync(cell, "to");
+            },
+            Entries = 2,
+        },
         Client("transfer $id 1 --key $id"),
-        Client("transfer $id 1 --memo $id") with { AfterUnknown = null },
+        Client("transfer $id 1 --memo $id") with { Check = InStatement },
         Client("withdraw 1 --key $id"),
         Client("refund $value 0.10 --key $id", Prompt + "collect $id 1"),
         Client("pay \"~/list.csv\"") with { Prepare = cell => WriteListAsync(cell, "to"), Entries = 2 },
@@ -61,7 +73,7 @@ internal static class OutcomeTable
     private static Row[] AdminRows =>
     [
         Admin("deposit $id 1 --key $id"),
-        Admin("deposit $id 1 --memo $id") with { AfterUnknown = null },
+        Admin("deposit $id 1 --memo $id") with { Check = ("admin deposit $id 1 --dry-run", "last received") },
         Admin("deposit ~/list.csv") with { Prepare = cell => WriteListAsync(cell, "to"), Entries = 2 },
         Admin("import ~/list.csv --yes") with
         {
@@ -121,7 +133,7 @@ internal static class OutcomeTable
     [
         Payment("PaymentApi.Connect, with a key", isRegistered: false, isKeyed: true),
         Payment("IPaymentApi, registered, with a key", isRegistered: true, isKeyed: true),
-        Payment("IPaymentApi, registered", isRegistered: true, isKeyed: false) with { AfterUnknown = null },
+        Payment("IPaymentApi, registered", isRegistered: true, isKeyed: false) with { Check = InStatement },
         Record("RecordBook.Open", isRegistered: false),
         Record("RecordBook, registered", isRegistered: true),
     ];

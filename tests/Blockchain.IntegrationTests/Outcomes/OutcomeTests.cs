@@ -90,6 +90,14 @@ public sealed class OutcomeTests(ITestOutputHelper output) : IDisposable
             "unknown" => row.AfterUnknown?.Replace("$txid", failed.Txid),
             _ => row.Entries > 1 ? row.Command : null,
         };
+        if (outcome == "unknown" && row.Check is var (check, sign))
+        {
+            string shown = (await cell.Server.RunAsync(check.Replace("$id", cell.Id))).ToJsonString();
+            bool isFound = shown.Contains(sign.Replace("$id", cell.Id));
+            isFound.Should().Be(entries > 0, "'{0}' must agree with the ledger", check);
+            retry = isFound ? null : retry;
+        }
+
         if (retry is not null)
         {
             Attempt again = await cell.AttemptAsync(retry, Fault.None);

@@ -34,6 +34,10 @@ internal sealed record Row(Target Target, string Command)
     /// </summary>
     public string? AfterUnknown { get; init; } = Command;
 
+    /// <summary>For an order without a key: the manual's check, and what it prints if the order needs no repeat.
+    /// </summary>
+    public (string Command, string Sign)? Check { get; init; }
+
     /// <summary>Whether repeating it fails once it has been applied.</summary>
     public bool RefusesRepeat { get; init; }
 
