@@ -40,7 +40,7 @@ internal sealed class ResultWriter(TextWriter output, TextWriter errors) : TextW
         if (_failure is not null)
         {
             throw new IOException(
-                $"standard output cannot be written ({_failure.GetBaseException().Message}), so the result is above. "
+                $"standard output cannot be written ({_failure.GetBaseException().Message}), so its text is above. "
                     + "Nothing after it was run.",
                 _failure);
         }

@@ -27,13 +27,18 @@ internal static class BookingCall
         }
         catch (Exception error) when (error is ApiException { Status: >= 500 } || IsInDoubt(error))
         {
+            if (cancellationToken.IsCancellationRequested)
+            {
+                throw attempt.Fail(ExitCode.Interrupted, WriteAttempt.Interrupted, error);
+            }
+
             int exit = error is ApiException { Status: < 500 } || (error is ApiException && advice is null)
                 ? ExitCode.Failed
                 : ExitCode.Unreachable;
 
             // An older bank's own message says "try again", which is not safe.
             string cause = advice is not null && IsInDoubt(error) ? "the bank did not confirm it" : error.Message;
-            throw attempt.Fail(cancellationToken.IsCancellationRequested ? ExitCode.Interrupted : exit, cause, error);
+            throw attempt.Fail(exit, cause, error);
         }
     }
 

@@ -33,6 +33,11 @@ internal sealed class DepositSender(IBankControl bank, WriteAttempt attempt, boo
             }
         }
 
+        if (rows is [_, ..] && Array.TrueForAll(rows, row => row.Status == RowStates.DepositedBefore))
+        {
+            attempt.Add(WriteOutcome.Applied);
+        }
+
         attempt.Advice = BookingCall.RepeatKeyed;
         return plan with
         {

@@ -116,8 +116,8 @@ internal sealed class WriteAttempt
     public (int ExitCode, string Line) Explain(Exception error)
     {
         (int exitCode, string line) = Failures.Explain(error);
-        bool isRefusal =
-            Outcome == WriteOutcome.NotApplied && exitCode is not (ExitCode.Unreachable or ExitCode.Interrupted);
+        bool isRefusal = Outcome == WriteOutcome.NotApplied && error is not IOException
+            && exitCode is not (ExitCode.Unreachable or ExitCode.Interrupted);
         return (exitCode, isRefusal || error is CliException { StatesOutcome: true } ? line : Describe(line));
     }
 }

@@ -103,6 +103,32 @@ public sealed class WriteOutcomeTests
     }
 
     [Fact]
+    public async Task A_list_that_was_booked_before_is_applied_like_a_single_order()
+    {
+        await using Club club = await Club.StartAsync("ann", "bob");
+        string list = club.Site.PathOf("list.csv");
+        File.WriteAllText(list, "to,amount,key\nbob,2,may\n");
+        for (int run = 0; run < 2; run++)
+        {
+            AdminConsole console = AdminConsole.None;
+            CommandRunner runner = new(club["ann"].Running.Application, null) { Attempt = new() };
+            await runner.RunAsync(new Command.Pay(list, DryRun: false), default);
+            await club.Site.AdminAsync(console, "deposit", list);
+            (runner.Attempt.Outcome, console.Attempt.Outcome).Should().Be((WriteOutcome.Applied, WriteOutcome.Applied));
+        }
+
+        (await club.Site.BalancesAsync()).Should().Be("ann 8.00, bob 14.00");
+    }
+
+    [Theory]
+    [InlineData("--urgent")]
+    [InlineData("--dry-run")]
+    [InlineData("rent --key k")]
+    public void The_advised_form_of_a_memo_is_only_text(string memo) =>
+        CommandParser.Parse($"t bob 1 --memo=\"{memo}\"").Single().Command.Should()
+            .BeEquivalentTo(new { Memo = memo, DryRun = false, PaymentKey = "" });
+
+    [Fact]
     public async Task An_import_whose_invitations_cannot_be_written_is_applied()
     {
         await using Site site = await Site.StartAsync();

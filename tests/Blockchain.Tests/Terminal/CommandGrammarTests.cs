@@ -162,7 +162,7 @@ public sealed class CommandGrammarTests
     [InlineData("t 2 --wait", "transfer: a payee and an amount are needed. " + Usage)]
     [InlineData("t 2 1 --now",
         "transfer has no option --now; it has --key, --memo, --wait, --dry-run, --strict. "
-        + "If it is text, put the whole text in quotes.")]
+        + "If it is text, write --memo=\"TEXT\".")]
     [InlineData("pay --dry-run",
         "pay: name one file, in quotes if it has spaces. Usage: pay FILE.csv [--atomic] "
             + "[--dry-run] [--strict] [--yes] [--allow-similar], "

@@ -99,7 +99,8 @@ internal sealed class BatchOperations(
 
     private static WriteOutcome OutcomeOf(BatchPlan finished)
     {
-        if (finished.Items.Any(item => item.Status == BatchStatus.Success))
+        bool isReplay = finished.Items is [_, ..] && finished.Items.All(item => item.Status == BatchStatus.PaidBefore);
+        if (isReplay || finished.Items.Any(item => item.Status == BatchStatus.Success))
         {
             return WriteOutcome.Applied;
         }

@@ -53,9 +53,9 @@ public sealed partial class Arguments
         if (unknown is not null)
         {
             string known = string.Join(", ", valued.Union(flags));
+            string remedy = valued.Contains(Memo) ? $"write {Memo}=\"TEXT\"" : "put the whole text in quotes";
             Fault ??= new ParseFault(
-                $"{command} has no option {FieldText.Excerpt(unknown)}; it has {known}. "
-                    + "If it is text, put the whole text in quotes.");
+                $"{command} has no option {FieldText.Excerpt(unknown)}; it has {known}. If it is text, {remedy}.");
         }
 
         if (FindOption(words.Comment) is { } hidden)
