@@ -105,7 +105,7 @@ internal sealed class LocalTarget(IClientSession session, Script script, TimePro
             await script.PrintAsync(
                 Reply.Error(ExitCode.Interrupted, "failed", attempt.Describe(WriteAttempt.Interrupted)));
         }
-        else
+        else if (attempt.Outcome != WriteOutcome.NotApplied)
         {
             script.Notice(attempt.Sentence);
         }
