@@ -144,7 +144,7 @@ function dropGlance() {
     endGlance();
     if (!isHalted && document.body !== startScreen) {
         document.body = startScreen;
-        document.title = "My account";
+        document.title = host.title ?? "My account";
     }
 }
 
@@ -174,6 +174,7 @@ async function identifyBank(tellLoading) {
         "/client.json", { cache: "no-cache", onRetry: cause => tellLoading(`${cause} Trying again…`) });
     const config = JSON.parse(new TextDecoder().decode(file));
     Object.assign(host, { pin: config.pin, api: config.api, isClass: Boolean(config.isClass) });
+    host.title = config.title ?? null;
     return config;
 }
 

@@ -1,6 +1,4 @@
-using System.Text.Json.Serialization;
 using Blockchain.Client.Application;
-using Blockchain.Client.Lectures;
 using Blockchain.Client.Service;
 using Blockchain.Host.Http;
 
@@ -147,21 +145,3 @@ internal sealed record ListAnswerRow(
 
 /// <param name="Claims">The latest of the <paramref name="ClaimCount"/> claims against the account.</param>
 internal sealed record OwedNotices(int OwedCount, int ClaimCount, OwedRow[] Claims, LowAllowance[] LowAllowances);
-
-[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
-[JsonSerializable(typeof(PageState))]
-[JsonSerializable(typeof(ClassState))]
-[JsonSerializable(typeof(Tap))]
-[JsonSerializable(typeof(ClassAnswer))]
-[JsonSerializable(typeof(SetupRequest))]
-[JsonSerializable(typeof(TextRequest))]
-[JsonSerializable(typeof(RepairRequest))]
-[JsonSerializable(typeof(RepairAnswer))]
-[JsonSerializable(typeof(InvitationAnswer))]
-[JsonSerializable(typeof(RejoinRequest))]
-[JsonSerializable(typeof(RejoinAnswer))]
-[JsonSerializable(typeof(ListAnswer))]
-[JsonSerializable(typeof(EntryPage))]
-[JsonSerializable(typeof(Party[]))]
-[JsonSerializable(typeof(EarlierLedger[]))]
-internal sealed partial class MemberJson : JsonSerializerContext;

@@ -1,5 +1,6 @@
 // The account page: follows the client's state, and chooses the screen.
 import { $, h, show } from "../dom.js";
+import { accountsScreen } from "./accounts.js";
 import { algorithmScreen } from "./algorithm.js";
 import { allowancesScreen } from "./allowances.js";
 import { bind, get, isBound, signIn } from "./api.js";
@@ -28,6 +29,7 @@ import { statementScreen } from "./statement.js";
 import { tellLost, tellState } from "./status.js";
 import { recoveryScreen, stoppedScreen } from "./stopped.js";
 import { isStorageBlocked } from "./storage.js";
+import { withdrawScreen } from "./withdraw.js";
 
 /**
  * @typedef {import("./types.js").State} State
@@ -44,6 +46,7 @@ const SCREENS = new Map(Object.entries({
     pay: payScreen, review: reviewScreen, entry: entryScreen, statement: statementScreen, allowances: allowancesScreen,
     guardians: guardiansScreen, ward: wardScreen, correct: correctScreen, lists: listsScreen, settings: settingsScreen,
     start: startScreen, "new-key": newKeyScreen, owed: owedScreen, algorithm: algorithmScreen, more: moreScreen,
+    accounts: accountsScreen, withdraw: withdrawScreen,
 }));
 
 /** @type {State | null} */

@@ -7,7 +7,7 @@ import { store, storeIfRoom } from "./storage.js";
 /**
  * @typedef {object} Order
  * @property {string} route Where it is posted.
- * @property {Record<string, unknown>} body
+ * @property {Record<string, unknown>} body With a `key` if the order brings its own idempotency key, as a request does.
  * @property {string} title What it is, as a noun.
  * @property {[string, string | import("./types.js").Party[]][]} facts What the member reviews.
  * @property {string} [caution]
@@ -30,6 +30,9 @@ const sending = new Set();
 /** An idempotency key. Plain HTTP has no `crypto.randomUUID`. */
 export const newKey = () => "web-"
     + Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, "0")).join("");
+
+/** @param {Draft} draft */
+export const idempotencyKey = draft => String(draft.body.key ?? draft.key);
 
 /** @param {Draft} draft */
 const isFinal = draft => draft.status !== undefined && draft.status !== "PENDING";
@@ -74,7 +77,7 @@ export const unanswered = account => all(account).filter(isUnanswered);
  * @param {Draft} draft @returns {Promise<import("./types.js").Payment>} */
 export async function submit(draft) {
     const { route, body, key } = draft;
-    const send = () => keepSent(draft).then(() => post(route, { ...body, key }));
+    const send = () => keepSent(draft).then(() => post(route, { ...body, key: idempotencyKey(draft) }));
     sending.add(key);
     try {
         return await (navigator.locks?.request(key, { mode: "shared" }, send) ?? send());
@@ -89,12 +92,15 @@ export const isSending = async ({ key }) =>
 
 /** The client's record of a draft; null if it has none. @param {Draft} draft
  * @returns {Promise<import("./types.js").Payment | null>} */
-export const lookUp = ({ id, key }) => get(id ? `/transfers/${id}` : address("/transfers", { key })).catch(error => {
-    if (error instanceof Failure && error.status === 404) {
-        return null;
-    }
-    throw error;
-});
+export function lookUp(draft) {
+    const path = draft.id ? `/transfers/${draft.id}` : address("/transfers", { key: idempotencyKey(draft) });
+    return get(path).catch(error => {
+        if (error instanceof Failure && error.status === 404) {
+            return null;
+        }
+        throw error;
+    });
+}
 
 /**
  * The draft for an order. If the same order has no result yet, this is that draft: a member who goes back and enters it

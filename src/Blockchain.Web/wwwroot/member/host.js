@@ -10,6 +10,9 @@ export const host = {
     /** In a tab of an exported site, the URL at which it reaches the bank. @type {string | null} */
     api: null,
 
+    /** The group's name; null if its bank has none. @type {string | null} */
+    title: null,
+
     /** Whether the tab's bank was running a lecture when the page loaded. */
     isClass: false,
 

@@ -1,6 +1,6 @@
 // Carries out the tasks of an order's states. Nothing else sends a reviewed order.
 import { address, cancel, get, post } from "./api.js";
-import { find, isSending, lookUp, record, save, submit } from "./drafts.js";
+import { find, idempotencyKey, isSending, lookUp, record, save, submit } from "./drafts.js";
 import { initialState, transition } from "./order-state.js";
 
 /**
@@ -35,7 +35,7 @@ const TASKS = {
     submit: ({ draft }) => submit(draft),
     cancel: ({ view }) => cancel("payment" in view ? view.payment.id : ""),
     async preview({ draft }, open) {
-        const payment = await preview(draft.route, { ...draft.body, key: draft.key });
+        const payment = await preview(draft.route, { ...draft.body, key: idempotencyKey(draft) });
         return { payment, twin: payment.replayed ? undefined : await findTwin(open, draft) };
     },
     checkUnsent: async ({ draft }) =>

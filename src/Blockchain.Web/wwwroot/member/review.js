@@ -29,7 +29,13 @@ export async function review(open, order, back) {
 }
 
 /** @param {Draft} draft */
-const isPayment = draft => draft.route === "/transfers" || draft.route === "/refunds";
+const isPayment = draft => ["/transfers", "/refunds", "/withdrawals"].includes(draft.route);
+
+/** The forms that can change an order, by its route. @type {Record<string, string>} */
+const FORMS = { "/transfers": "#/pay", "/withdrawals": "#/withdraw" };
+
+/** @param {Draft} draft */
+const isRequest = draft => draft.body.key !== undefined;
 
 /** @param {Draft} draft */
 const summary = draft => h("div", { class: "card" }, facts(draft.facts.map(([label, value]) =>
@@ -53,8 +59,9 @@ function finished(draft, payment, isEarlier) {
             notice("plain", [unconfirmed]), summary(draft), actions(home()));
     }
     const verb = isPayment(draft) ? "paid" : "done";
-    const earlier = `This was already ${verb}. It has not been ${verb} again. You confirmed it on `
-        + `${when(draft.sentMs ?? draft.createdMs)}. For a new ${draft.title}, enter it once more.`;
+    const earlier = isRequest(draft) ? "This request was already paid from your account. It has not been paid again."
+        : `This was already ${verb}. It has not been ${verb} again. You confirmed it on `
+            + `${when(draft.sentMs ?? draft.createdMs)}. For a new ${draft.title}, enter it once more.`;
     const now = payment.kind === "CORRECTION" ? `${amount(payment.amount)} has been taken back from the account.`
         : "It is recorded in the ledger.";
     return page(isPayment(draft) ? "Paid" : "Done",
@@ -89,7 +96,8 @@ function reviewNotice(draft, { payment, twin, cause, isUnsure }) {
 /** @param {Draft} draft @param {View & { name: "review" }} view @param {Controls} order @returns {OrderScreen} */
 function ask(draft, view, order) {
     const discard = h("button", { type: "button", onclick: order.discard }, "Cancel");
-    const edit = draft.route === "/transfers" && draft.sentMs === undefined && link(`#/pay/${draft.key}`, "Change");
+    const edit = FORMS[draft.route] && !isRequest(draft) && draft.sentMs === undefined
+        && link(`${FORMS[draft.route]}/${draft.key}`, "Change");
     const notes = h("div", { role: "status" }, reviewNotice(draft, view));
     return {
         element: page(`Review this ${draft.title}`, summary(draft), notes, view.payment.status === "READY"

@@ -1,0 +1,24 @@
+using System.Text.Json.Serialization;
+using Blockchain.Client.Application;
+using Blockchain.Client.Lectures;
+
+namespace Blockchain.Client.AccountPage;
+
+/// <summary>The bodies of the account page's own routes.</summary>
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
+[JsonSerializable(typeof(PageState))]
+[JsonSerializable(typeof(ClassState))]
+[JsonSerializable(typeof(Tap))]
+[JsonSerializable(typeof(ClassAnswer))]
+[JsonSerializable(typeof(SetupRequest))]
+[JsonSerializable(typeof(TextRequest))]
+[JsonSerializable(typeof(RepairRequest))]
+[JsonSerializable(typeof(RepairAnswer))]
+[JsonSerializable(typeof(InvitationAnswer))]
+[JsonSerializable(typeof(RejoinRequest))]
+[JsonSerializable(typeof(RejoinAnswer))]
+[JsonSerializable(typeof(ListAnswer))]
+[JsonSerializable(typeof(EntryPage))]
+[JsonSerializable(typeof(Party[]))]
+[JsonSerializable(typeof(EarlierLedger[]))]
+internal sealed partial class MemberJson : JsonSerializerContext;
