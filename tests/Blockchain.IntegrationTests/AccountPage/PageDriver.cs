@@ -8,6 +8,10 @@ namespace Blockchain.IntegrationTests.AccountPage;
 /// <summary>Uses the account page by keyboard.</summary>
 internal abstract class PageDriver
 {
+    public const int PhoneWidth = 390;
+    public const int PhoneHeight = 844;
+    public const int DefaultFontSize = 16;
+
     /// <summary>A folder for a screenshot of every checked screen; null for none.</summary>
     private static readonly string? Screenshots = Environment.GetEnvironmentVariable("BLOCKCHAIN_SCREENSHOTS");
 
@@ -46,9 +50,18 @@ internal abstract class PageDriver
         await Page.Keyboard.PressAsync("Space");
     }
 
+    /// <summary>Follows an entry of the menu, through More if the menu has no room for it.</summary>
     public async Task GoAsync(string link, string heading)
     {
-        await TabToAsync(Page.Locator("nav").GetByText(link));
+        await WaitForAsync(Page.Locator("nav"));
+        ILocator entry = Page.Locator("nav").GetByText(link, new() { Exact = true });
+        if (link != "More" && !await entry.IsVisibleAsync())
+        {
+            await GoAsync("More", "More");
+            entry = Page.Locator("main").GetByRole(AriaRole.Link, new() { Name = link, Exact = true });
+        }
+
+        await TabToAsync(entry);
         await Page.Keyboard.PressAsync("Enter");
         await OnAsync(heading);
     }
@@ -94,24 +107,57 @@ internal abstract class PageDriver
     /// <summary>Checks the screen with axe and for overflow: narrow and dark, then wide and light.</summary>
     public async Task CheckAsync(string screen)
     {
-        foreach (int width in (int[])[390, 1280])
-        {
-            await Page.SetViewportSizeAsync(width, 800);
-            await Page.EmulateMediaAsync(new() { ColorScheme = width == 390 ? ColorScheme.Dark : ColorScheme.Light });
-            if (Screenshots is not null)
-            {
-                string path = Path.Combine(Screenshots, $"{screen}-{width}.png");
-                await Page.ScreenshotAsync(new() { Path = path, FullPage = true });
-            }
+        await CheckLayoutAsync($"{screen}-390", 390, 800, ColorScheme.Dark);
+        await CheckLayoutAsync($"{screen}-1280", 1280, 800, ColorScheme.Light);
+    }
 
-            (await FindViolationsAsync()).Should().BeEmpty($"{screen}, {width}");
-            (await Page.EvaluateAsync<int>("document.documentElement.scrollWidth")).Should().Be(width, screen);
-        }
+    /// <summary>Checks the screen with axe and for overflow at 390 by 844: light, dark, zoomed to 200%, and with the
+    /// browser's font size at 200%. Then it restores the window's size.</summary>
+    public async Task CheckOnPhoneAsync(string screen)
+    {
+        PageViewportSizeResult before = Page.ViewportSize!;
+        await CheckLayoutAsync($"{screen}-light", PhoneWidth, PhoneHeight, ColorScheme.Light);
+        await CheckLayoutAsync($"{screen}-dark", PhoneWidth, PhoneHeight, ColorScheme.Dark);
+        await CheckLayoutAsync($"{screen}-zoom", PhoneWidth / 2, PhoneHeight / 2, ColorScheme.Dark);
+        await SetFontSizeAsync(2 * DefaultFontSize);
+        await CheckLayoutAsync($"{screen}-font", PhoneWidth, PhoneHeight, ColorScheme.Light);
+        await SetFontSizeAsync(DefaultFontSize);
+        await Page.SetViewportSizeAsync(before.Width, before.Height);
+    }
+
+    /// <summary>Changes the font size in the browser's settings.</summary>
+    public async Task SetFontSizeAsync(int pixels)
+    {
+        ICDPSession session = await Page.Context.NewCDPSessionAsync(Page);
+        await session.SendAsync("Page.setFontSizes", new() { ["fontSizes"] = new { standard = pixels } });
+        await Assertions.Expect(Page.Locator("html")).ToHaveCSSAsync("font-size", $"{pixels}px");
     }
 
     /// <summary>Asserts that no script failed and the content security policy blocked nothing.</summary>
     public void ExpectNoErrors() =>
         Tab.Complaints.Where(each => !each.Contains("Failed to load resource")).Should().BeEmpty();
+
+    private async Task CheckLayoutAsync(string name, int width, int height, ColorScheme scheme)
+    {
+        await Page.SetViewportSizeAsync(width, height);
+        await Page.EmulateMediaAsync(new() { ColorScheme = scheme });
+        if (Screenshots is not null)
+        {
+            await Page.ScreenshotAsync(new() { Path = Path.Combine(Screenshots, $"{name}.png"), FullPage = true });
+        }
+
+        (await FindViolationsAsync()).Should().BeEmpty(name);
+        (await Page.EvaluateAsync<int>("document.documentElement.scrollWidth")).Should().Be(width, name);
+
+        // A fixed menu that is cut off does not widen the page.
+        string[] cutOff = await Page.Locator("nav a:visible").EvaluateAllAsync<string[]>("""
+            links => links.filter(link => {
+                const { left, right } = link.getBoundingClientRect();
+                return left < 0 || Math.floor(right) > innerWidth || link.scrollWidth > link.clientWidth;
+            }).map(link => link.textContent)
+            """);
+        cutOff.Should().BeEmpty(name);
+    }
 
     // The package's RunAxe opens a second page and loads axe into both, on every call. Only frames need that.
     private async Task<string[]> FindViolationsAsync()

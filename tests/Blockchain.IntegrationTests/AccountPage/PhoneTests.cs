@@ -30,12 +30,34 @@ public sealed class PhoneTests(Chromium browser)
             .ToHaveTextAsync(["Balance 45.50", "Balance 43.50", "Balance 42.50"]);
         (await maria.Page.Locator("header").BoundingBoxAsync())!.Height.Should().BeLessThan(70);
         (await maria.Page.Locator("nav").BoundingBoxAsync())!.Height.Should().BeLessThan(70);
-        await maria.GoAsync("More", "More");
-        await maria.PressAsync("Settings");
-        await maria.OnAsync("Settings");
-        await maria.GoAsync("More", "More");
-        await maria.CheckAsync("more");
         maria.ExpectNoErrors();
+    }
+
+    [BrowserFact]
+    public async Task The_menu_has_four_entries_and_the_page_fits_at_200_percent()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        await maria.CheckOnPhoneAsync("overview");
+        await maria.Page.SetViewportSizeAsync(PageDriver.PhoneWidth, PageDriver.PhoneHeight);
+
+        await Expect(maria.Page.Locator("nav a:visible")).ToHaveTextAsync(["Overview", "Pay", "Accounts", "More"]);
+        await maria.GoAsync("Algorithm", "Algorithm");
+        await maria.GoAsync("More", "More");
+        await Expect(maria.Page.Locator("main a")).ToContainTextAsync(
+            ["Withdraw", "Request money", "Allowances", "Guardians", "Lists", "Algorithm", "Settings"]);
+        await maria.CheckOnPhoneAsync("more");
+
+        await maria.SetFontSizeAsync(2 * PageDriver.DefaultFontSize);
+        await Expect(maria.Page.Locator("main a").First).ToHaveCSSAsync("font-size", "32px");
+        await ExpectRoomAsync();
+        await maria.SetFontSizeAsync(PageDriver.DefaultFontSize);
+        await maria.Page.SetViewportSizeAsync(PageDriver.PhoneWidth / 2, PageDriver.PhoneHeight / 2);
+        await ExpectRoomAsync();
+        maria.ExpectNoErrors();
+
+        async Task ExpectRoomAsync() => (await maria.Page.Locator("header").BoundingBoxAsync())!.Height
+            .Should().BeLessThan(maria.Page.ViewportSize!.Height / 4f);
     }
 
     [BrowserFact]

@@ -12,8 +12,12 @@ export const moreScreen = () => ({
 /** In a class, the home screen is the class screen, which has the only Pay button that a student needs. */
 export function useClassMenu() {
     document.body.classList.add("in-class");
-    $(".brand").lastChild.textContent = $("nav a[href='#/']").textContent = "Class";
+    $(".brand bdi").textContent = $("nav a[href='#/']").textContent = "Class";
+    for (const each of document.querySelectorAll("nav .group-only")) {
+        each.remove();
+    }
     $("nav a[href='#/pay']").classList.add("extra");
+    $("nav a[href='#/algorithm']").classList.remove("extra");
     $("nav a[href='#/algorithm']").after(h("a", { href: "#/account" }, "Account"));
 }
 
