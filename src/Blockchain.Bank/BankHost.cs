@@ -72,7 +72,7 @@ public sealed class BankHost : LoopHost
         try
         {
             app.ListenAt(options.Listen, options.Tls);
-            app.MapBank([options.Advertise, .. options.AllowedHosts]);
+            app.MapBank([options.Advertise, .. options.AllowedHosts], options.WebTitle);
             return new BankHost(app);
         }
         catch

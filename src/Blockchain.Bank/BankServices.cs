@@ -72,6 +72,7 @@ public static class BankServices
             json.SerializerOptions.TypeInfoResolverChain.Insert(1, AdminJson.Default);
             json.SerializerOptions.TypeInfoResolverChain.Insert(2, ForkJson.Default);
             json.SerializerOptions.TypeInfoResolverChain.Insert(3, ClassJson.Default);
+            json.SerializerOptions.TypeInfoResolverChain.Insert(4, WebJson.Default);
         });
         services.Configure<OpenApiOptions>("v1", BankOpenApi.Describe);
         services.AddLazyMetrics(BankMetrics.Meter);
@@ -83,7 +84,8 @@ public static class BankServices
     /// starts if the address is taken.</summary>
     internal static IServiceCollection AddWebListener(this IServiceCollection services, BankOptions options) =>
         options.Web is { } web
-            ? services.AddSingleton(bank => new WebListener(bank, web, [options.Advertise, .. options.AllowedHosts]))
+            ? services.AddSingleton(
+                    bank => new WebListener(bank, web, [options.Advertise, .. options.AllowedHosts], options.WebTitle))
                 .AddHostedService(static provider => provider.GetRequiredService<WebListener>())
             : services;
 

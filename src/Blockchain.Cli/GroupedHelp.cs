@@ -18,7 +18,7 @@ internal static class GroupedHelp
         [
             ("Everyday options", "--listen --data --deposit"),
             ("Network", "--allow-remote --advertise --allow-host --tls --lease"),
-            ("Browser clients", "--web --web-url --web-proxy --web-origin --web-class"),
+            ("Browser clients", "--web --web-title --web-url --web-proxy --web-origin --web-class"),
             ("Storage and recovery", "--store --restored --new-ledger"),
         ],
         ["client"] =

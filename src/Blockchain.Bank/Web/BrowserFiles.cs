@@ -17,14 +17,16 @@ internal sealed partial class BrowserFiles
 {
     private const string Variable = "BLOCKCHAIN_BROWSER_FILES";
     private const string Index = "index.html";
+    private const string Manifest = $"/{WebTitle.Manifest}";
     private static readonly (string Name, string Suffix)[] Encodings = [("br", ".br"), ("gzip", ".gz")];
 
     private readonly FileExtensionContentTypeProvider _types = new();
     private readonly Dictionary<string, Content> _files = [];
     private readonly PathString _versioned;
 
+    /// <param name="title">The group's name; null for none.</param>
     /// <exception cref="StoreFaultException">A file cannot be read.</exception>
-    public BrowserFiles(string folder)
+    public BrowserFiles(string folder, string? title)
     {
         try
         {
@@ -48,6 +50,12 @@ internal sealed partial class BrowserFiles
         {
             string linked = LinkedFile().Replace(Encoding.UTF8.GetString(page.Bytes), $"{_versioned}$&");
             _files["/"] = new Content(Encoding.UTF8.GetBytes(linked));
+        }
+
+        if (title is not null && _files.TryGetValue(Manifest, out Content? manifest))
+        {
+            _files[Manifest] = new Content(Encoding.UTF8.GetBytes(WebTitle.NameManifest(manifest.Bytes, title)));
+            Array.ForEach(Encodings, each => _files.Remove(Manifest + each.Suffix));
         }
     }
 

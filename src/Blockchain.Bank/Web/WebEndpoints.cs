@@ -34,9 +34,10 @@ internal static class WebEndpoints
     ];
 
     /// <param name="hosts">Host names that it answers to, besides those of the machine.</param>
+    /// <param name="title">The group's name; null for none.</param>
     /// <param name="config">Completes when the bank has started. Requests wait for that.</param>
     public static void MapWeb(
-        this WebApplication app, WebListenerOptions options, string?[] hosts, Task<ClientConfig> config)
+        this WebApplication app, WebListenerOptions options, string?[] hosts, string? title, Task<ClientConfig> config)
     {
         CancellationToken stopping = app.Lifetime.ApplicationStopping;
         BankService service = app.Services.GetRequiredService<BankService>();
@@ -53,7 +54,7 @@ internal static class WebEndpoints
         });
         app.UseProxies(options.Proxies);
         app.UseOrigins(options, hosts);
-        app.Use(new BrowserFiles(options.Files).ServeAsync);
+        app.Use(new BrowserFiles(options.Files, title).ServeAsync);
         app.Use(async (context, next) => await (Screen(context, await config) is { } refusal
             ? PartyGuard.Limit(context, refusal).ExecuteAsync(context)
             : next(context)));
@@ -64,6 +65,7 @@ internal static class WebEndpoints
 
         app.MapGet(WebRoutes.Config, async () => await config with
         {
+            Title = title,
             IsClass = options.IsLecture || room.IsInUse,
             IsLocked = room.IsInUse && !service.Policy.IsAdmissionOpen,
         });

@@ -25,7 +25,8 @@ internal sealed class WebListener : IHostedService, IAsyncDisposable
 
     /// <param name="bank">The bank's services, which it keeps owning.</param>
     /// <param name="hosts">Host names to answer to, besides those of the machine.</param>
-    public WebListener(IServiceProvider bank, WebListenerOptions options, string?[] hosts)
+    /// <param name="title">The group's name; null for none.</param>
+    public WebListener(IServiceProvider bank, WebListenerOptions options, string?[] hosts, string? title)
     {
         WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(WireJson.Default, StopTimeout, options.ClassSize);
         builder.Services.AddWriteOutcomes();
@@ -57,7 +58,7 @@ internal sealed class WebListener : IHostedService, IAsyncDisposable
         (_options, _app) = (options, builder.Build());
         _app.Urls.Add($"http://{WebListening.Parse(options.Listen)}");
         _app.Use(ConnectionRoom.TrackRequestAsync);
-        _app.MapWeb(options, hosts, _config.Task);
+        _app.MapWeb(options, hosts, title, _config.Task);
 
         void Share<T>()
             where T : class => builder.Services.AddSingleton(bank.GetRequiredService<T>());

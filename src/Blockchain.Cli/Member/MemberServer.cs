@@ -50,6 +50,10 @@ internal sealed class MemberServer(WebApplication app, Uri address) : IAsyncDisp
         });
         app.MapGet("/", () => WebFiles.Document("member/index.html"));
         app.MapPost("/page/quit", () => quit());
+        RequestAccount.MapGroup(app).MapGet(
+            "/page/title",
+            static (RequestAccount account, CancellationToken cancellationToken) =>
+                PageTitle.FetchAsync(account.Host, cancellationToken));
 
         // The rest of the client API, which the page does not use.
         RequestAccount.MapGroup(app).MapOwnerApi();

@@ -10,7 +10,7 @@ using Blockchain.Host.Keys;
 namespace Blockchain.Cli.Verbs;
 
 /// <summary><c>ui --export-client</c>: the browser client as a static site for one bank. The code is this program's own
-/// copy. Only the address and pin come from the bank, which the group may not trust.</summary>
+/// copy. Only the address, pin and title come from the bank, which the group may not trust.</summary>
 internal static class ClientExport
 {
     private const int MaxConfigBytes = 16 << 10;
@@ -36,9 +36,14 @@ internal static class ClientExport
                 ExitCode.Failed, $"the invitation is for another bank than the one at {origin}. Ask for a new link.");
         }
 
+        if (config.Title is { } title && WebTitle.FaultOf(title) is { } wrong)
+        {
+            throw new CliException(ExitCode.Failed, $"the bank at {origin} has an invalid --web-title: {wrong}");
+        }
+
         // A site that was exported earlier already names the listener.
         config = config with { Api = config.Api ?? origin, IsClass = false };
-        VersionedSite.Copy(source, folder);
+        VersionedSite.Copy(source, folder, config.Title);
         FolderOwner.WriteText(
             Path.Join(folder, WebRoutes.Config), JsonSerializer.Serialize(config, WebJson.Default.ClientConfig));
         Console.Out.WriteLine($"Exported the browser client to {folder}");

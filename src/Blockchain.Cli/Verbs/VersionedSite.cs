@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Blockchain.Bank.Web;
 using Blockchain.Core.Bytes;
 using Blockchain.Host.Files;
 
@@ -8,7 +9,8 @@ namespace Blockchain.Cli.Verbs;
 /// lets browsers reuse files without asking, so they would otherwise run old code after an upgrade.</summary>
 internal static partial class VersionedSite
 {
-    public static void Copy(string source, string target)
+    /// <param name="title">The group's name; null for none.</param>
+    public static void Copy(string source, string target, string? title)
     {
         string[] names =
         [
@@ -18,9 +20,9 @@ internal static partial class VersionedSite
         Hash version = names.Aggregate(
             Hash.Empty, (hash, name) => Hash.Link(hash, File.ReadAllBytes(Path.Combine(source, name))));
 
-        // The compressed copies of a rewritten file would still have the old URLs.
+        // The compressed copies of a rewritten file would still have the old text.
         foreach (string name in names.Where(
-            each => Path.GetExtension(each) is not (".br" or ".gz") || !HasUrls(each[..^3])))
+            each => Path.GetExtension(each) is not (".br" or ".gz") || !(HasUrls(each[..^3]) || HasTitle(each[..^3]))))
         {
             (string original, string copy) = (Path.Combine(source, name), Path.Combine(target, name));
             FolderOwner.CreateFolder(Path.GetDirectoryName(copy)!);
@@ -29,12 +31,18 @@ internal static partial class VersionedSite
                 string text = QuotedUrl().Replace(File.ReadAllText(original), $"$&?v={$"{version}"[..16]}");
                 FolderOwner.WriteText(copy, text);
             }
+            else if (HasTitle(name))
+            {
+                FolderOwner.WriteText(copy, WebTitle.NameManifest(File.ReadAllBytes(original), title!));
+            }
             else
             {
                 using FileStream file = FolderOwner.Create(copy);
                 file.Write(File.ReadAllBytes(original));
             }
         }
+
+        bool HasTitle(string name) => title is not null && name == WebTitle.Manifest;
     }
 
     // The runtime's loader refers to its other files by names that contain their hashes.

@@ -12,6 +12,10 @@ internal sealed class WebListenerSettings
         "--web", "Also serve the browser client here, over plain HTTP. Beyond loopback, it needs --allow-remote.",
         "ADDRESS", null, Texts.Endpoint);
 
+    private readonly Setting<string> _title = new(
+        "--web-title", "The group's name on the account page, in its window and on its home-screen icon.", "TEXT", null,
+        ParseTitle);
+
     private readonly Setting<Uri> _url = new(
         "--web-url", "Public URL of --web behind a proxy or tunnel, such as https://bank.example.org.", "URL", null,
         ParseOrigin);
@@ -33,7 +37,7 @@ internal sealed class WebListenerSettings
     };
 
     public IReadOnlyList<Symbol> Symbols =>
-        [_listen.Option, _url.Option, _proxies.Option, _origin.Option, _class.Option, _lecture];
+        [_listen.Option, _title.Option, _url.Option, _proxies.Option, _origin.Option, _class.Option, _lecture];
 
     public static Setting<IPAddress[]> Proxies() => new(
         "--web-proxy", "IP addresses of proxies whose X-Forwarded-For header is believed, separated by commas.", "IPS",
@@ -44,6 +48,9 @@ internal sealed class WebListenerSettings
         && url is { Scheme: "http" or "https", UserInfo: "", PathAndQuery: "/", Fragment: "" }
         ? new UriBuilder(url) { Host = url.IdnHost }.Uri
         : throw new FormatException("expected an http or https URL without a path, such as https://bank.example.org");
+
+    /// <summary>It does not need <c>--web</c>, because <c>client --web</c> shows the title too.</summary>
+    public string? ReadTitle(SettingsReader reader) => reader.Read(_title);
 
     /// <returns>Null without <c>--web</c>.</returns>
     public WebListenerOptions? Read(SettingsReader reader)
@@ -66,6 +73,16 @@ internal sealed class WebListenerSettings
             ClassSize = reader.Read(_class),
             IsLecture = reader.Read(_lecture),
         };
+    }
+
+    private static string ParseTitle(string text)
+    {
+        if (WebTitle.FaultOf(text) is { } fault)
+        {
+            throw new FormatException(fault);
+        }
+
+        return text;
     }
 
     // IPAddress alone would read "8080" and "10.1" as IPv4 addresses, and drop the port of "[::1]:80".

@@ -13,6 +13,9 @@ public static class OriginGuard
 {
     private const string LocalName = "localhost";
 
+    private const string AliasAdvice =
+        "the IP address, or start the process with --allow-host or --advertise and this name.";
+
     /// <summary>Checks every request before an endpoint sees it.</summary>
     /// <param name="advertised">The host that others are told; null when that is the address.</param>
     public static void UseOriginGuard(this WebApplication app, string? advertised) => app.UseOriginGuard([advertised]);
@@ -25,11 +28,20 @@ public static class OriginGuard
     /// <param name="proxyAdvice">A sentence for both refusals, on how to run behind a proxy.</param>
     internal static void UseOriginGuard(
         this WebApplication app, string?[] hosts, string[] origins, string? proxyAdvice) =>
-        app.Use((context, next) => FaultOf(context, hosts, origins, proxyAdvice) is { } fault
+        Use(app, hosts, origins, proxyAdvice, AliasAdvice);
+
+    /// <summary>For a server that has no option to accept other host names.</summary>
+    internal static void UseOriginGuardWithoutAliases(this WebApplication app) =>
+        Use(app, [], [], proxyAdvice: null, "the address that the program prints.");
+
+    private static void Use(
+        WebApplication app, string?[] hosts, string[] origins, string? proxyAdvice, string hostAdvice) =>
+        app.Use((context, next) => FaultOf(context, hosts, origins, proxyAdvice, hostAdvice) is { } fault
             ? PartyGuard.Limit(context, fault).ExecuteAsync(context)
             : next(context));
 
-    private static IResult? FaultOf(HttpContext context, string?[] hosts, string[] origins, string? proxyAdvice)
+    private static IResult? FaultOf(
+        HttpContext context, string?[] hosts, string[] origins, string? proxyAdvice, string hostAdvice)
     {
         HttpRequest request = context.Request;
         if (request.Host.HasValue && !IsOwn(request.Host.Host, context.Connection.LocalIpAddress, hosts)
@@ -39,7 +51,7 @@ public static class OriginGuard
                 StatusCodes.Status421MisdirectedRequest, ProblemTypes.Prefix + "wrong-host", "Unknown host",
                 $"nothing is served here as '{request.Host.Host}'. "
                     + (proxyAdvice is null ? "Use" : $"{proxyAdvice} Otherwise, use")
-                    + " the IP address, or start the process with --allow-host or --advertise and this name.");
+                    + $" {hostAdvice}");
         }
 
         string? origin = request.Headers.Origin;

@@ -32,7 +32,7 @@ internal sealed class RequestGuard
             context.Response.Headers["Referrer-Policy"] = "no-referrer";
             return next(context);
         });
-        app.UseOriginGuard(advertised: null);
+        app.UseOriginGuardWithoutAliases();
     }
 
     /// <summary>For endpoints that act: refuses whoever does not have the key. How long the answer takes tells nothing

@@ -5,7 +5,13 @@ const COIN_DECIMALS = 8;
 const DECIMAL = /^(-?)(\d+)(?:\.(\d+))?$/;
 
 /** Includes the Arabic thousands separator, and the Arabic and full-width decimal separators. */
-const TYPED = /^(\d*|[1-9]\d{0,2}(?:[\s\u066c]\d{3})+)(?:[.,\u066b\uff0e\uff0c](\d{0,2}))?$/;
+const TYPED = /^(?<whole>\d*|[1-9]\d{0,2}(?:[\s\u066c]\d{3})+)(?:[.,\u066b\uff0e\uff0c](?<fraction>\d{0,2}))?$/;
+
+/** A point or comma separates thousands only if the other one follows, with decimals. */
+const GROUPED = /^(?<whole>[1-9]\d{0,2}([.,])\d{3}(?:\2\d{3})*)(?!\2)[.,](?<fraction>\d{1,2})$/;
+
+/** One of the signs that the client accepts, before or after the number. The ledger has no currency. */
+const CURRENCY_SIGN = /^[$€£¥₹]\s*|\s*[$€£¥₹]$/;
 
 /** The JSON fields that hold an amount. The bank ledger sends them as strings, and the open network as numbers. */
 const AMOUNT_FIELDS = new Set([
@@ -47,14 +53,15 @@ function digitValue(digit) {
 }
 
 /**
- * Rewrites a typed or pasted amount for the API: ",50" is "0.50", and "1 200.00" is "1200.00". Text that could mean two
- * amounts, such as "1,200" or "1 20", is left for the client to refuse.
+ * Rewrites a typed or pasted amount for the API: ",50" is "0.50", and "1.200,50 €" is "1200.50". Text that could mean
+ * two amounts, such as "1,200" or "1 20", is left for the client to refuse.
  * @param {string} typed
  */
 export function normalizeAmount(typed) {
     const text = typed.replace(/\p{Bidi_Control}/gu, "").trim().replace(/\p{Nd}/gu, digitValue);
-    const [match, whole, fraction] = TYPED.exec(text) ?? [];
-    if (!match || !(whole || fraction)) {
+    const number = text.replace(CURRENCY_SIGN, "");
+    const { whole = "", fraction = "" } = (TYPED.exec(number) ?? GROUPED.exec(number))?.groups ?? {};
+    if (!whole && !fraction) {
         return typed.trim();
     }
     return (whole.replace(/\D/g, "") || "0") + (fraction ? `.${fraction}` : "");

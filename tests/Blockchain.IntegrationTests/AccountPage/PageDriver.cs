@@ -143,7 +143,11 @@ internal abstract class PageDriver
         await Page.EmulateMediaAsync(new() { ColorScheme = scheme });
         if (Screenshots is not null)
         {
-            await Page.ScreenshotAsync(new() { Path = Path.Combine(Screenshots, $"{name}.png"), FullPage = true });
+            // The FullPage option would reset the browser's font size.
+            await Page.SetViewportSizeAsync(
+                width, await Page.EvaluateAsync<int>("document.documentElement.scrollHeight"));
+            await Page.ScreenshotAsync(new() { Path = Path.Combine(Screenshots, $"{name}.png") });
+            await Page.SetViewportSizeAsync(width, height);
         }
 
         (await FindViolationsAsync()).Should().BeEmpty(name);

@@ -89,7 +89,7 @@ public sealed class PhoneTests(Chromium browser)
             delete Navigator.prototype.locks;
             delete Crypto.prototype.randomUUID;
             export const host = {
-                isTab: true, isInsecure: true, warnings: ["Whoever serves this page could take your key."],
+                isTab: true, isInsecure: true,
                 invitation: `{{club.InvitationOf("cy")}}`,
                 fetch: (path, options) => fetch(path, {
                     ...options,
@@ -99,6 +99,7 @@ public sealed class PhoneTests(Chromium browser)
             """;
         await club.ActAsAsync("bob", "t cy 5");
         await cy.OnAsync("Welcome");
+        await cy.SeeAsync("If your account has guardians");
         await cy.Page.EvaluateAsync("localStorage.clear()");
         await cy.Page.RouteAsync(
             "**/host.js", route => route.FulfillAsync(new() { Body = host, ContentType = "text/javascript" }));
@@ -108,7 +109,10 @@ public sealed class PhoneTests(Chromium browser)
         await cy.Page.EvaluateAsync("import('/member/app.js').then(app => app.start())");
 
         await cy.OnAsync("Is this your account?");
-        await CheckAsync("tab-claim", "could take your key");
+        await CheckAsync("tab-claim", "take your key");
+        await Expect(cy.Page.Locator(".note p:visible, .note li:visible")).ToHaveCountAsync(2);
+        await cy.PressAsync("More about these risks");
+        await cy.SeeAsync("A personal link works only once.");
         await cy.PressAsync("Accept and claim it");
         await CheckAsync("tab-ready", "A browser can clear its storage");
         await cy.ReviewPaymentAsync("bob", "1", "plain");
@@ -116,7 +120,7 @@ public sealed class PhoneTests(Chromium browser)
         await cy.GoAsync("Overview", "Cy Young");
         await CheckAsync("tab-overview", "Your key is only in this browser");
         await cy.GoAsync("Settings", "Settings");
-        await CheckAsync("tab-settings", "could take your key");
+        await CheckAsync("tab-settings", "take your key");
         cy.ExpectNoErrors();
 
         async Task CheckAsync(string screen, string text)

@@ -88,6 +88,9 @@ public sealed class WebListenerTests
 
     [Theory]
     [InlineData("--web-class 100", "need --web.")]
+    [InlineData("--web-title \u00a0", "the title is empty")]
+    [InlineData("--web-title Garden\u202eClub", "the title has the invisible directional mark U+202E at position 7")]
+    [InlineData("--web-title 0123456789012345678901234567890123456789012345678901234567890", "the limit is 60")]
     [InlineData("--web 127.0.0.1:0 --web-proxy 8080", "expected IP addresses")]
     [InlineData("--web 127.0.0.1:0 --web-url https://bank.test/path", "without a path")]
     public async Task A_wrong_option_is_refused(string options, string error)

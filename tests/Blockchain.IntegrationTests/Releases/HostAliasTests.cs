@@ -33,4 +33,21 @@ public sealed class HostAliasTests
         Task<HttpResponseMessage> GetAsync(string address, string host) => http.SendAsync(
             new HttpRequestMessage(HttpMethod.Get, $"http://{address}/metrics") { Headers = { Host = host } });
     }
+
+    [Fact]
+    public async Task The_account_page_has_no_aliases_and_advises_no_option()
+    {
+        using TempFolder data = new();
+        using HttpClient http = new() { DefaultRequestHeaders = { Host = "books.example" } };
+        int port = Ports.Free();
+        await using ProcessRunner page =
+            ProcessRunner.Start(data, "client", "--web", "--web-port", $"{port}", "--no-browser");
+        await page.WaitForOutputAsync("Your account page: ");
+
+        using HttpResponseMessage refused = await http.GetAsync($"http://127.0.0.1:{port}/");
+
+        refused.StatusCode.Should().Be(HttpStatusCode.MisdirectedRequest);
+        (await refused.Content.ReadAsStringAsync()).Should().Contain("Use the address that the program prints.")
+            .And.NotContain("--");
+    }
 }

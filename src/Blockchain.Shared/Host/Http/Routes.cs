@@ -40,6 +40,9 @@ public static class BankRoutes
     /// <summary>POST: show where a chain diverges from the ledger.</summary>
     internal const string ForkReport = "/fork-report";
 
+    /// <summary>GET: the group's name for the account page.</summary>
+    internal const string Title = "/title";
+
     /// <summary>WebSocket: the link of a member.</summary>
     public const string Link = SharedRoutes.Link;
 

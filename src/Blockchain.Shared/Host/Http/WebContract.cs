@@ -21,6 +21,10 @@ internal static class WebRoutes
 /// <param name="Api">The origin of the web listener; null for the site's own.</param>
 internal sealed record ClientConfig(string Bank, string Pin, string? Api)
 {
+    /// <summary>The group's name; null if it has none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? Title { get; init; }
+
     /// <summary>Whether the bank is running a lecture, so that a tab opens on the class screen.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsClass { get; init; }
@@ -39,4 +43,5 @@ internal sealed record ChallengeDto(string Pin, string Challenge);
     RespectRequiredConstructorParameters = true)]
 [JsonSerializable(typeof(ClientConfig))]
 [JsonSerializable(typeof(ChallengeDto))]
+[JsonSerializable(typeof(TitleDto))]
 internal sealed partial class WebJson : JsonSerializerContext;

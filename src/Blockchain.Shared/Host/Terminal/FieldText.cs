@@ -68,7 +68,7 @@ public static partial class FieldText
             : Wording.Plain(string.Concat(shortened.Select(c => IsDirectional(c) ? $"<U+{(int)c:X4}>" : $"{c}")));
     }
 
-    private static string? CheckText(string field, string text, int limit) =>
+    internal static string? CheckText(string field, string text, int limit) =>
         PlainText.IsDamaged(text) ? $"the {field} is not valid UTF-8. Convert the input."
         : !Characters.ArePlain(text) ? $"the {field} has {DescribeUnwanted(text)}"
         : Characters.Count(text) is var count && count > limit

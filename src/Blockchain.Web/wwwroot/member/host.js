@@ -25,9 +25,6 @@ export const host = {
     /** The invitation in the link that opened the page. @type {string | null} */
     invitation: null,
 
-    /** Sentences to show at setup and in Settings. @type {string[]} */
-    warnings: [],
-
     /** Whether the browser has granted persistent storage. Safari does so only where its seven-day limit is off. */
     isPersistent: false,
 

@@ -1,6 +1,6 @@
 // Forms and other parts that the screens share.
 import { normalizeAmount } from "../amounts.js";
-import { h, show } from "../dom.js";
+import { $, h, show } from "../dom.js";
 import { Failure } from "./api.js";
 import { host } from "./host.js";
 import { fold, named, sentence, verbatim } from "./words.js";
@@ -8,6 +8,7 @@ import { fold, named, sentence, verbatim } from "./words.js";
 /** @typedef {import("./types.js").Party} Party */
 /** @typedef {"good" | "warn" | "bad" | "plain"} Tone */
 
+const ICON_NAME = "apple-mobile-web-app-title";
 const MAX_CHOICES = 200;
 let lastId = 0;
 
@@ -19,9 +20,6 @@ export const section = (title, ...children) => h("section", {}, h("h2", {}, titl
 
 /** @param {Tone} tone @param {...unknown} children */
 export const note = (tone, ...children) => h("div", { class: `note note-${tone}` }, children);
-
-export const hostWarnings = () => host.warnings.length > 0
-    && note("plain", h("ul", { class: "stack" }, host.warnings.map(warning => h("li", {}, warning))));
 
 /** @param {string} text */
 export const hint = text => h("p", { class: "soft" }, text);
@@ -174,7 +172,23 @@ export function picker(legend, type, parties, initial = []) {
 /** Replaces the screen's content, and moves the focus to its heading. @param {HTMLElement} screen @param {Node} next */
 export function replace(screen, next) {
     screen.replaceChildren(next);
-    const heading = screen.querySelector("h1");
-    heading?.focus();
-    document.title = `${heading?.textContent} · My account`;
+    screen.querySelector("h1")?.focus();
+    showTitle();
+}
+
+/** Names the window, the header and an iPhone's home-screen icon after the group. */
+export function showTitle() {
+    const title = host.title ?? "My account";
+    const heading = $("main h1")?.textContent;
+    document.title = heading ? `${heading} · ${title}` : title;
+    const iconName = $(`meta[name=${ICON_NAME}]`) ?? document.head.appendChild(h("meta", { name: ICON_NAME }));
+    iconName.content = title;
+
+    // A tab's start screen has no header.
+    if ($("header")) {
+        show($(".brand bdi"), host.isClass ? "Class" : title);
+
+        // Any site can take any title, and a page on a home screen has no address bar.
+        $("#group").dataset.site = host.isTab ? location.host : "";
+    }
 }

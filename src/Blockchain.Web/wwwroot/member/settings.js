@@ -4,8 +4,9 @@ import { closeAccount } from "./api.js";
 import { backup, evidenceButton } from "./backup.js";
 import { replaceKeyButton } from "./newkey.js";
 import { preview } from "./order.js";
-import { action, actions, facts, field, form, hint, hostWarnings, input, note, page, section } from "./parts.js";
+import { action, actions, facts, field, form, hint, input, note, page, section } from "./parts.js";
 import { review } from "./review.js";
+import { browserRisks } from "./risks.js";
 import { quitButton } from "./stopped.js";
 import { bankOf, runner } from "./words.js";
 
@@ -21,7 +22,7 @@ export function settingsScreen(open) {
     }
 
     return {
-        element: page("Settings", hostWarnings(),
+        element: page("Settings", browserRisks(),
             section("Key backup", backup(open)),
             section("A new key", hint("Replace your key if someone else may have it: for example, if you lost a backup "
                 + "or an old device, or someone set up this account for you."), replaceKeyButton(open)),

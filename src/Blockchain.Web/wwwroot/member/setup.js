@@ -6,10 +6,9 @@ import { backup } from "./backup.js";
 import { beginClaim, endClaim } from "./claims.js";
 import { host } from "./host.js";
 import { withProgress } from "./opening.js";
-import {
-    action, actions, facts, failure, field, form, hint, hostWarnings, input, link, note, page, replace, section,
-} from "./parts.js";
+import { action, actions, facts, failure, field, form, hint, input, link, note, page, replace, section } from "./parts.js";
 import { restoreForms } from "./restore.js";
+import { browserRisks } from "./risks.js";
 import { amount, here, named, namedList, onHere } from "./words.js";
 
 /** @typedef {import("./types.js").Terms} Terms */
@@ -54,10 +53,7 @@ const openOn = hash => history.replaceState(null, "", hash);
 const claim = (invitation, terms, back) => page("Is this your account?", describe(terms),
     terms.warnings.map(warning => note("plain", `Warning: ${warning} You can choose other guardians afterward.`)),
     terms.succession && compare(terms.succession),
-    hostWarnings(),
-    host.isTab && note("warn", "The link works once, and your key stays in the browser that accepts it. If this page "
-        + "has opened inside a mail or chat app, go back, copy the link, and open it in your usual browser. An icon on "
-        + "an iPhone's Home Screen has its own storage too. A recovery text moves the key later."),
+    browserRisks(),
     form([
         terms.succession && confirmMove(terms.succession.movesTo),
         hint(`Accepting makes a new key that only ${here()} has.`),
@@ -91,9 +87,10 @@ function choose(invitation, bank, accounts, back) {
             })))),
         section("I am new", nameForm("Choose an account name",
             "Up to 32 letters and digits, without spaces or accents, such as dana. It cannot be changed.",
-            "Open my account", "/page/join"), hostWarnings()),
+            "Open my account", "/page/join"), browserRisks()),
         section("I have an account, but lost my key", nameForm("Your account name",
-            "You get a new key, and your guardians approve it.", "Recover my account", "/page/recover")),
+            "This works only if your account has guardians, who must approve your new key.",
+            "Recover my account", "/page/recover")),
         section("I have a backup", restoreForms(invitation)),
         actions(back));
 }
@@ -129,9 +126,10 @@ export function welcome(state, isFirstScreen) {
                 `Paste the whole ${host.isTab ? "link" : "line"} that your treasurer sent you.`),
         ], "Continue", submit)),
         section(`Lost your key, or changed ${host.isTab ? "devices" : "computers"}?`, restoreForms(),
-            hint("No backup? Ask your treasurer for the group's general invitation and paste it above. Your guardians "
-                + "can then give you a new key.")),
-        hostWarnings());
+            hint("No backup? If your account has guardians, they can give you a new key: ask your treasurer for the "
+                + "group's general invitation and paste it above. With neither a backup nor guardians, a lost key "
+                + "cannot be replaced.")),
+        browserRisks());
     const followsLink = isFirstScreen && host.invitation !== null;
     element.append(followsLink ? page("Checking your invitation…") : first);
     if (followsLink) {

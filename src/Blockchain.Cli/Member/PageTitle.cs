@@ -1,0 +1,27 @@
+using Blockchain.Bank.Web;
+using Blockchain.Client;
+using Blockchain.Client.Links;
+using Blockchain.Host.Http;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Blockchain.Cli.Member;
+
+/// <summary>Asks the open account's bank for the group's name, which a tab reads from client.json.</summary>
+internal static class PageTitle
+{
+    /// <returns>Empty if the bank has no title, or an invalid one.</returns>
+    public static async Task<string> FetchAsync(RunningClient client, CancellationToken cancellationToken)
+    {
+        using ITitleApi bank = client.Services.GetRequiredService<BankCalls>().Connect<ITitleApi>(WebJson.Default);
+        try
+        {
+            TitleDto answer = await bank.GetAsync(cancellationToken);
+            return answer.Title is { } title && WebTitle.FaultOf(title) is null ? title : string.Empty;
+        }
+        catch (ApiException older) when (older.Status == StatusCodes.Status404NotFound)
+        {
+            return string.Empty;
+        }
+    }
+}

@@ -1,0 +1,14 @@
+using Refit;
+
+namespace Blockchain.Host.Http;
+
+/// <summary>The route by which <c>client --web</c> learns the group's name. An older bank answers 404.</summary>
+internal interface ITitleApi : IDisposable
+{
+    [Get(BankRoutes.Title)]
+    Task<TitleDto> GetAsync(CancellationToken cancellationToken);
+}
+
+/// <summary>What the account page calls the group.</summary>
+/// <param name="Title">The value of <c>bank --web-title</c>; null without that option.</param>
+internal sealed record TitleDto(string? Title);
