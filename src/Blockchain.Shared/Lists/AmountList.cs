@@ -59,7 +59,9 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
                 new ListRow(title.Line, null, "this looks like a transfer, but it is above the headings.")),
             .. FindMissedHeadings(header, transfers),
             .. columns.Conflicts.Select(conflict => new ListRow(header.Line, null, conflict.ToString())),
-            .. header.Key < 0 ? DerivedKeys.Check(rows, reader.AmountsByKey(), ledger, allowSimilar) : rows,
+            .. header.Key < 0
+                ? DerivedKeys.Check(rows, reader.AmountsByKey(), ledger, allowSimilar, header.Terms)
+                : rows,
             .. wrongTotals,
         ];
         string?[] notes =

@@ -14,9 +14,9 @@ internal static class DerivedKeys
     private const int MaxDays = 1_000_000;
 
     /// <summary>Returns an error message, or null.</summary>
-    public static string? CheckPrefix(string prefix) => FieldText.CheckKey(prefix)
+    public static string? CheckPrefix(string prefix, ListTerms terms) => FieldText.CheckKey(prefix)
         ?? (Characters.Count(prefix) > MaxPrefixLength
-            ? $"a key prefix has at most {MaxPrefixLength} characters."
+            ? $"a {terms.KeyPrefix} has at most {MaxPrefixLength} characters."
             : null);
 
     /// <summary>The key of each line that has an account and an amount. An account's rows are numbered by their
@@ -50,7 +50,7 @@ internal static class DerivedKeys
     /// </summary>
     /// <param name="amounts">The amount of each key in the file, including the rows that a filter leaves out.</param>
     public static List<ListRow> Check(
-        List<ListRow> rows, Dictionary<string, decimal?> amounts, ListLedger ledger, bool allowSimilar)
+        List<ListRow> rows, Dictionary<string, decimal?> amounts, ListLedger ledger, bool allowSimilar, ListTerms terms)
     {
         HashSet<string?> listed = [.. rows.Select(row => row.Entry?.Key)];
         Transfer[] unlisted = Array.FindAll(ledger.Keyed, each => !allowSimilar && !listed.Contains(each.PaymentKey));
@@ -74,8 +74,8 @@ internal static class DerivedKeys
                 return (first.Amount, first.Memo) == (entry.Amount, entry.Memo)
                     ? null
                     : $"{entry.Key} was used for {first.Amount} with the memo \"{first.Memo}\", so this account's rows "
-                        + "have changed. Keep that row in the file, even if it failed or was forgiven. A new prefix "
-                        + "books every row again: use it only for a list of new rows.";
+                        + "have changed. Keep that row in the file, even if it failed or was forgiven. A new "
+                        + $"{terms.Prefix} books every row again: use it only for a list of new rows.";
             }
 
             string stem = StemOf(entry.Key);
@@ -83,8 +83,8 @@ internal static class DerivedKeys
             IEnumerable<Transfer> twins = alike[(stem, entry.Amount, entry.Memo)].Concat(vanished[stem])
                 .Concat(mayHaveMoved ? moved[(PrefixOf(entry.Key), entry.Amount, entry.Memo)] : []);
             return twins.FirstOrDefault() is { } twin
-                ? $"this row seems to be booked already as '{twin.PaymentKey}'. Use the original file and prefix, or "
-                    + "allow similar keys (--allow-similar) to pay again."
+                ? $"this row seems to be booked already as '{twin.PaymentKey}'. Use the original file and "
+                    + $"{terms.Prefix}, or {terms.AllowSimilar} to pay again."
                 : null;
         }
     }

@@ -8,10 +8,12 @@ internal sealed class EqualRows
 {
     private readonly SortedDictionary<int, (int Other, Transfer Booked)> _uncertain = [];
     private readonly SortedSet<int> _interchangeable = [];
+    private readonly ListTerms _terms;
 
     /// <param name="kept">Those of <paramref name="all"/> that the filter keeps.</param>
     public EqualRows(ListHeader header, RowReader reader, List<CsvRecord> all, List<CsvRecord> kept, ListLedger ledger)
     {
+        _terms = header.Terms;
         Dictionary<int, string> keys = reader.Keys;
         if (keys.Count == 0 || ledger.Keyed.Length == 0)
         {
@@ -56,7 +58,7 @@ internal sealed class EqualRows
         first.Key,
         $"the booking of {DerivedKeys.DayOf(first.Value.Booked)} ({first.Value.Booked.PaymentKey}) may be this row or "
             + $"line {first.Value.Other}, which is left out and has the same account, amount and memo. If this row is "
-            + "new, book it from a file of its own, with another prefix."
+            + $"new, book it from a file of its own, with another {_terms.Prefix}."
             + RowFilter.Note(" The same applies to lines", _uncertain.Keys.Skip(1))));
 
     public ListRow Mark(ListRow row) => _uncertain.ContainsKey(row.Line) ? row with { IsUncertain = true } : row;

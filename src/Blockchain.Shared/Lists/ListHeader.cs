@@ -35,6 +35,8 @@ internal sealed class ListHeader
 
     public ListOptions Options { get; }
 
+    public ListTerms Terms => ListTerms.Of(Options);
+
     /// <summary>For a file without a heading row, one of positions that precedes its first record.</summary>
     public CsvRecord Record { get; }
 
@@ -123,7 +125,7 @@ internal sealed class ListHeader
             {
                 return $"the row has more cells than headings: '{FieldText.Excerpt(record[column])}' in column "
                     + $"{column + 1} has no heading. Quote cells that contain the delimiter. If it is a column of its "
-                    + $"own, give it a heading, or add {ListSyntax.Ignore} '{PositionOf(column)}'.";
+                    + $"own, give it a heading, or {Terms.Ignore(PositionOf(column))}.";
             }
         }
 
@@ -271,7 +273,7 @@ internal sealed class ListHeader
             ? $"line {Record.Line} names no column '{FieldText.Excerpt(name)}'. Its headings are "
                 + $"{string.Join(", ", Named.Take(MaxListed).Select(Quoted))}."
             : $"it has no heading row, and no column '{FieldText.Excerpt(name)}'.";
-        if (_unknown.Count > 0)
+        if (_unknown.Count > 0 || Options.IsFromPage)
         {
             return fact;
         }
@@ -308,7 +310,7 @@ internal sealed class ListHeader
         }
 
         return Key >= 0 && Options.KeyPrefix is not null
-            ? $"it has keys in the column {Quoted(Key)}. A key prefix is only for a list without keys."
+            ? $"it has keys in the column {Quoted(Key)}. A {Terms.KeyPrefix} is only for a list without keys."
             : null;
     }
 }

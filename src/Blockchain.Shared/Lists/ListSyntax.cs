@@ -126,6 +126,8 @@ internal static class ListSyntax
             return null;
         }
 
-        return layout.Known.Contains("key") ? DerivedKeys.CheckPrefix(prefix) : "this kind of list has no keys.";
+        return layout.Known.Contains("key")
+            ? DerivedKeys.CheckPrefix(prefix, ListTerms.Of(options))
+            : "this kind of list has no keys.";
     }
 }

@@ -227,8 +227,8 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
         if (amount.Value is null && MemberCells.ValueOf(record[header.Amount]) < 0)
         {
             return $"{FieldText.Excerpt(record[header.Amount])} is refused: the amount is negative. Remove the row, "
-                + "subtract it from another row of that account, or use only the positive amounts (--sign positive) "
-                + "or only the negative ones, without their sign (--sign negative).";
+                + "subtract it from another row of that account, or use only the positive amounts "
+                + $"({header.Terms.Positive}) or only the negative ones, without their sign ({header.Terms.Negative}).";
         }
 
         if (amount.Value == 0 && CheckSplitAmount(record) is var (likely, maybe) && (likely ?? maybe) is { } split)

@@ -66,8 +66,8 @@ internal sealed class UnusedColumns
         select new ListDoubt(
             header.Line,
             $"'{role}' is read from {ListHeader.PositionOf(holder)}, which is {header.Quoted(holder)}, and not from "
-                + $"{header.Quoted(displaced)}. If the columns have moved, choose them by their headings. If not, add "
-                + $"{new ListOption(ListSyntax.Ignore, header.ReferenceTo(displaced))}.");
+                + $"{header.Quoted(displaced)}. If the columns have moved, choose them by their headings. If not, "
+                + $"{header.Terms.Ignore(header.ReferenceTo(displaced))}.");
 
     // Even "owed" does not say who owes whom.
     private static ColumnChoice[] UsesOf(string role, string column) => role == "balance"

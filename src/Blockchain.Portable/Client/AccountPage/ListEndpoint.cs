@@ -65,7 +65,7 @@ internal static class ListEndpoint
             IsCollection = collect,
             IsStrict = true,
             DryRun = dryRun,
-            Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: allowSimilar),
+            Lookalikes = new KeyLookalikes(FromCsv: true, Confirmed: allowSimilar) { Terms = ListTerms.Page },
             Warnings = list.Warnings,
             Paying = plan =>
             {
@@ -83,12 +83,37 @@ internal static class ListEndpoint
             return rejection.ToProblem();
         }
 
-        return ApiResponse.Ok(Describe(result, list, collect, parties, op.Copy.State) with
+        ListAnswer answer = Describe(result, list, collect, parties, op.Copy.State) with
         {
             Columns = unread.Columns,
             Remarks = list.Columns.Remarks.ConvertAll(remark => remark.Text),
             Doubts = result.Plan.Warnings.Lines,
-        });
+        };
+        return ApiResponse.Ok(dryRun ? await MarkTwinsAsync(answer, result.Plan, collect, op) : answer);
+    }
+
+    private static async Task<ListAnswer> MarkTwinsAsync(ListAnswer answer, BatchPlan plan, bool collect, Operation op)
+    {
+        long nowMs = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
+        HashSet<int> lines = await op.Session.ReadAsync(process => RecentTwins.Find(plan, process, nowMs));
+        if (lines.Count == 0 || answer.Errors.Count > 0)
+        {
+            return answer;
+        }
+
+        (string verb, string past) = collect ? ("collect", "collected") : ("pay", "paid");
+        string doubt = $"You just {past} {lines.Count} of these rows: the same amounts for the same accounts are "
+            + $"pending, or were {past} in the last 24 hours. Confirm only if you want to {verb} them again.";
+        return answer with
+        {
+            Doubts = [doubt, .. answer.Doubts],
+            Rows =
+            [
+                .. answer.Rows.Select(row => lines.Contains(row.Line)
+                    ? row with { Note = $"you just {past} the same{row.Note?.Insert(0, "; ")}" }
+                    : row),
+            ],
+        };
     }
 
     private static ListOptions OptionsOf(ApiRequest request)
@@ -96,6 +121,7 @@ internal static class ListEndpoint
         return new(Chosen("column"), Chosen("where"), Chosen("ignore"), request.Parameter("key"))
         {
             Sign = request.Parameter("sign"),
+            IsFromPage = true,
         };
 
         string[] Chosen(string option) => [.. request.Parameter(option).OfType<string>()];

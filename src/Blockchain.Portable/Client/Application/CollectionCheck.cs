@@ -139,7 +139,9 @@ internal sealed class CollectionCheck(ClientProcess process, OwedFile? decisions
 
         if (FindLookalike(item.Transfer, order.Lookalikes) is { } key)
         {
-            string advice = FailureOf(item.Transfer) is null ? "; if it does not, add --allow-similar" : "";
+            string advice = FailureOf(item.Transfer) is null
+                ? $"; if it does not, {order.Lookalikes.Terms.AddAllowSimilar}"
+                : "";
             return item with { Status = BatchStatus.Held, Refusal = $"it seems to repeat the row '{key}'{advice}" };
         }
 

@@ -1,5 +1,6 @@
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.Application;
@@ -12,6 +13,8 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
 {
     /// <summary>For keys that were typed or sent by a program.</summary>
     public static readonly KeyLookalikes Typed = new();
+
+    public ListTerms Terms { get; init; } = ListTerms.Command;
 
     /// <summary>Equal for keys that deserve a warning.</summary>
     public string FormOf(string key) => FromCsv ? KeyForms.Similar(key) : KeyForms.Retyped(key);
@@ -38,8 +41,7 @@ internal sealed record KeyLookalikes(bool FromCsv = false, bool Confirmed = fals
         {
             return Refuse(
                 resaved,
-                "A spreadsheet may have reformatted the key. Use the original, or allow similar keys "
-                    + "(--allow-similar) to pay again.");
+                $"A spreadsheet may have reformatted the key. Use the original, or {Terms.AllowSimilar} to pay again.");
         }
 
         return (null, !Confirmed && matches is [var similar, ..]

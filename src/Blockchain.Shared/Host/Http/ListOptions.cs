@@ -25,5 +25,8 @@ public sealed record ListOptions(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DateOrder { get; init; }
 
+    /// <summary>Whether messages name the account page's controls, and not a command's options.</summary>
+    internal bool IsFromPage { get; init; }
+
     internal static ListOptions None { get; } = new();
 }
