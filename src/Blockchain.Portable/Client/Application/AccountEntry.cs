@@ -21,6 +21,9 @@ internal sealed record AccountEntry(string? Id, long UnixMs, string Kind, Party?
     /// <summary>How much of it the account can still refund; null if it is not refundable.</summary>
     public string? Refundable { get; init; }
 
+    /// <summary>The day on which a deposit's money arrived; null if none was given.</summary>
+    public DateOnly? ValueDate { get; init; }
+
     public bool CanCancel { get; init; }
 
     public static AccountEntry Of(Transfer transfer, int account, Func<int, Party?> party) => new(

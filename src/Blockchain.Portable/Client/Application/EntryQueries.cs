@@ -1,4 +1,5 @@
 using System.Globalization;
+using Blockchain.Client.Links;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Terminal;
@@ -24,6 +25,7 @@ internal sealed class EntryQueries(IClientSession session, AccountQueries accoun
 {
     private const int PageEntries = 50;
     private const int BlocksPerRead = 256;
+    private const int BlocksPerYield = 4 * BlocksPerRead;
 
     /// <summary>Bounds the time of one call. Its page may then be short or empty, and still have a next one.</summary>
     private const int BlocksPerPage = 32_768;
@@ -65,9 +67,14 @@ internal sealed class EntryQueries(IClientSession session, AccountQueries accoun
 
                 balance -= ChangeOf(account, block);
             }
+
+            if ((end - next) % BlocksPerYield == 0)
+            {
+                await TabSteps.YieldAsync();
+            }
         }
 
-        return new EntryPage(await AddRefundableAsync(found, account), next > filter.From ? next : null, end);
+        return new EntryPage(await CompleteAsync(found, account), next > filter.From ? next : null, end);
     }
 
     private static long ChangeOf(int account, Block block) =>
@@ -88,6 +95,22 @@ internal sealed class EntryQueries(IClientSession session, AccountQueries accoun
         return block.Postings is [var opening] && opening.Account == account && opening.Amount != Money.Zero
             ? new AccountEntry(null, block.UnixMs, block.Operation, null, $"{opening.Amount}", block.Memo)
             : null;
+    }
+
+    private static AccountEntry Complete(AccountEntry entry, int account, LedgerState ledger)
+    {
+        if (!TransferId.TryParse(entry.Id, out TransferId id))
+        {
+            return entry;
+        }
+
+        return entry with
+        {
+            Refundable = ledger.FindReversible(id) is { } original && original.Payee == account
+                ? $"{original.Remaining}"
+                : null,
+            ValueDate = ledger.FindValueDate(id),
+        };
     }
 
     private static bool Matches(AccountEntry entry, string[] words) => words.Length == 0
@@ -115,10 +138,6 @@ internal sealed class EntryQueries(IClientSession session, AccountQueries accoun
         return balance;
     }
 
-    private Task<List<AccountEntry>> AddRefundableAsync(List<AccountEntry> entries, int account) =>
-        session.ReadAsync(process => entries.ConvertAll(entry =>
-            TransferId.TryParse(entry.Id, out TransferId id) && process.Ledger.FindReversible(id) is { } original
-                && original.Payee == account
-                ? entry with { Refundable = $"{original.Remaining}" }
-                : entry));
+    private Task<List<AccountEntry>> CompleteAsync(List<AccountEntry> entries, int account) =>
+        session.ReadAsync(process => entries.ConvertAll(entry => Complete(entry, account, process.Ledger)));
 }

@@ -2,11 +2,11 @@
 import { cents } from "../amounts.js";
 import { download } from "../export.js";
 import { send } from "./api.js";
-import { entryAt } from "./history.js";
+import { day, entryAt } from "./history.js";
 import { preview } from "./order.js";
 import { action, amountIn, amountInput, facts, field, form, hint, input, link, note, page, section } from "./parts.js";
 import { review } from "./review.js";
-import { amount, effect, kind, quoted, reason, subject, when } from "./words.js";
+import { amount, effect, kind, quoted, reason, subject, verbatim, when } from "./words.js";
 
 /** @param {import("./types.js").Open} open @param {import("./types.js").Entry} entry @param {string} refundable */
 function refund(open, entry, refundable) {
@@ -30,25 +30,31 @@ function refund(open, entry, refundable) {
         : form([field("Amount", sum, `Up to ${amount(refundable)}`), field("Memo (optional)", memo)], "Review", submit));
 }
 
-/** @param {import("./types.js").Open} open @param {string} block @returns {Promise<import("./types.js").Screen>} */
-export async function entryScreen(open, block) {
-    const entry = await entryAt(Number(block));
+/** @param {import("./types.js").Open} open @param {string} block
+ * @param {string} [reference] The account whose history has led here, as it is in the URL.
+ * @returns {Promise<import("./types.js").Screen>} */
+export async function entryScreen(open, block, reference) {
+    const account = reference && decodeURIComponent(reference);
+    const isOwn = !account || account === open.account.owner.reference;
+    const entry = await entryAt(Number(block), account);
     if (!entry) {
-        throw new Error("your account has no such entry.");
+        throw new Error(`${isOwn ? "your" : "this"} account has no such entry.`);
     }
     const receipt = async () => download(`receipt-${block}.json`, await send(`/page/receipts/${entry.id}`));
     return {
         element: page(subject(entry),
             entry.reason && note("bad", `Not paid: ${reason(entry.reason)}. No money has moved.`),
             facts([
+                ["Account", !isOwn && verbatim(account)],
                 ["Amount", effect(entry)], ["Balance after", entry.balance && amount(entry.balance)],
-                ["Date", when(entry.unixMs)],
+                ["Date", when(entry.unixMs)], ["Value date", entry.valueDate && day(entry.valueDate)],
                 ["Memo", entry.memo && quoted(entry.memo)], ["Ledger record", block],
             ]),
-            entry.refundable !== null && refund(open, entry, entry.refundable),
+            isOwn && entry.refundable !== null && refund(open, entry, entry.refundable),
             entry.id && !entry.reason && section("Receipt",
                 hint("A signed file that proves this entry. Your treasurer or an auditor can verify it."),
                 action("Download receipt", receipt)),
-            link("#/", "Back to overview")),
+            reference ? link(`#/accounts/history/${reference}`, "Back to the history")
+                : link("#/", "Back to overview")),
     };
 }
