@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Blockchain.Client.Backup;
+using Blockchain.Host.Statements;
 
 namespace Blockchain.Cli.Operations;
 

@@ -94,7 +94,11 @@ internal sealed class ReconcileVerb
         VerifiedLedger ledger = await VerifiedLedger.AuditAsync(found, key, context.Stopping);
         ledger.EnsureComplete();
         Recency recency = ledger.Recency with { Zone = zone };
-        Reconciliation result = Reconciliation.Of(ledger, amount, recency);
+        Reconciliation result = Reconciliation.Of(ledger.Source.Title, ledger.State, amount, zone) with
+        {
+            LastBlockTime = recency.LastBlock?.UtcDateTime,
+            Notes = [.. ledger.Notes],
+        };
         if (isRestoring)
         {
             result = result with { Notes = [.. result.Notes, "the bank is being restored, and may still lack blocks"] };

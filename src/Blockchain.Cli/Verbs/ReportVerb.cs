@@ -2,7 +2,6 @@ using System.CommandLine;
 using Blockchain.Cli.Ledgers;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
-using Blockchain.Core.Ledger;
 using Blockchain.Host;
 using Blockchain.Host.Statements;
 
@@ -36,27 +35,6 @@ internal sealed class ReportVerb
             $"wrote {VerificationText.Plural(statements.Accounts.Count, "statement")} to {folder}");
     }
 
-    // Not part of the document, because a final report never changes.
-    private static string? DescribeLateDeposits(LedgerState ledger, Period period)
-    {
-        long end = period.UntilMs;
-        Transfer[] late =
-        [
-            .. ledger.KeyedDeposits.Concat(ledger.UnkeyedDeposits)
-                .Where(each => each.UnixMs >= end && ledger.FindValueDate(each.Id) <= period.To),
-        ];
-        if (late is [])
-        {
-            return null;
-        }
-
-        decimal total = late.Sum(each => each.Amount.Minor / 100m);
-        decimal reversed = total - late.Sum(each => ledger.FindReversible(each.Id)!.Value.Remaining.Minor / 100m);
-        return FormattableString.Invariant($"note: the report leaves out {total:0.00} in ")
-            + $"{VerificationText.Plural(late.Length, "deposit")} dated by {period.To:O} but booked later."
-            + (reversed == 0 ? null : FormattableString.Invariant($" Of that, {reversed:0.00} was reversed."));
-    }
-
     private Command Build() => Verb.Create(
         "report", "Verifies a ledger and prints every account's balances, money in and money out.", Examples,
         [_folder.Option, .. _settings.Symbols], RunAsync);
@@ -78,9 +56,9 @@ internal sealed class ReportVerb
             SourceCaveat = ledger.Caveat,
         };
         await job.ReadAsync(ledger, [report, statements], context.Stopping);
-        if (DescribeLateDeposits(ledger.State, job.Period) is { } note)
+        if (LateDeposits.Describe(ledger.State, job.Period) is { } note)
         {
-            await Console.Error.WriteLineAsync(note);
+            await Console.Error.WriteLineAsync($"note: {note}");
         }
 
         if (folder is not null)

@@ -27,10 +27,14 @@ internal sealed class Finality
             : isAhead ? $"{Latest}, which is in the future"
             : $"{Latest}, before the end of {period.To:O}";
         string finalize = $"admin finalize {period.To:O}{zone.Id?.Insert(0, " --tz ")}";
-        string? advice = ClockWarning is not null ? $" Warning: {ClockWarning}"
-            : hasEnded ? $" If the copy is current, ask the operator to run '{finalize}'."
-            : null;
-        Caveat = period.To is null ? ClockWarning : $"not final: {reason}.{advice}";
+        Caveat = Explain($"If the copy is current, ask the operator to run '{finalize}'.");
+        PageCaveat = Explain($"Ask your treasurer to finalize the books up to {period.To:O}.");
+
+        string? Explain(string remedy)
+        {
+            string? advice = ClockWarning is not null ? $" Warning: {ClockWarning}" : hasEnded ? $" {remedy}" : null;
+            return period.To is null ? ClockWarning : $"not final: {reason}.{advice}";
+        }
     }
 
     /// <summary>How far the copy reaches.</summary>
@@ -44,4 +48,7 @@ internal sealed class Finality
 
     /// <summary>What to tell the user beside the statement; null for nothing.</summary>
     public string? Caveat { get; }
+
+    /// <summary>The same for the account page, which names no command.</summary>
+    public string? PageCaveat { get; }
 }

@@ -27,7 +27,7 @@ public abstract class PeriodReader
         Accounts = [.. _openings.Keys.Order()];
         Finality finality = new(ledger.Bookings, period, TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds());
         Extent = $"up to block {count - 1}: {finality.Latest}.{finality.ClockWarning?.Insert(0, " Warning: ")}";
-        (Caveat, _notFinal) = (finality.Caveat, finality.Note);
+        (Caveat, PageCaveat, _notFinal) = (finality.Caveat, finality.PageCaveat, finality.Note);
     }
 
     /// <summary>The blocks to add, in ascending order.</summary>
@@ -41,6 +41,9 @@ public abstract class PeriodReader
 
     /// <summary>What to tell the user if a period with an end is not final, or if a clock is wrong.</summary>
     public string? Caveat { get; }
+
+    /// <inheritdoc cref="Finality.PageCaveat"/>
+    internal string? PageCaveat { get; }
 
     /// <summary>What the bank has not signed of the source, for the document's note; null for nothing.</summary>
     internal string? SourceCaveat { get; init; }

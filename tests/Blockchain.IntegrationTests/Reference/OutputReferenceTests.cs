@@ -85,6 +85,7 @@ public sealed class OutputReferenceTests
                 .Except([typeof(SnapshotDto), typeof(DepositBatchDto)]),
             typeof(ClearedLossesDto),
             .. typeof(CommandLine).Assembly.GetTypes().Concat(typeof(Command).Assembly.GetTypes())
+                .Concat(typeof(Report).Assembly.GetTypes())
                 .Where(type => type.Name is "BackupResult" or "LedgerDifference" or "Reconciliation"),
         ];
 

@@ -12,6 +12,8 @@ namespace Blockchain.Client.AccountPage;
 /// <summary>The page's routes that read or act as the open account.</summary>
 internal sealed class AccountRoutes(MemberClient client)
 {
+    private readonly BooksEndpoints _books = new();
+
     public delegate Task<ApiResponse> Handler(ApiRequest request, RunningClient host);
 
     /// <returns>Null if there is no such route.</returns>
@@ -19,6 +21,12 @@ internal sealed class AccountRoutes(MemberClient client)
     {
         ("GET", ["page", "parties"]) => (_, host) => PartiesAsync(host.Application),
         ("GET", ["page", "entries"]) => EntriesAsync,
+        ("GET", ["page", "balances"]) => (request, host) => BooksEndpoints.BalancesAsync(request, host.Application),
+        ("GET", ["page", "reconcile"]) => (request, host) => BooksEndpoints.ReconcileAsync(request, host.Application),
+        ("GET", ["page", "report"]) => (request, host) => _books.ReportAsync(request, host.Application),
+        ("GET", ["page", "report", "progress"]) => (request, _) => Task.FromResult(_books.Progress(request)),
+        ("GET", ["page", "low-payers"]) => async (_, host) =>
+            ApiResponse.Ok(await new OwedOperations(host.Application.Session).FindLowPayersAsync()),
         ("GET", ["page", "receipts", var id]) => (request, host) => ReceiptAsync(id, host, request.Aborted),
         ("GET", ["page", "earlier"]) => (_, host) => Task.FromResult(ApiResponse.Ok(EarlierOf(host).List())),
         ("GET", ["page", "earlier", var id]) => (request, host) => EarlierOf(host).AnswerAsync(id, request),

@@ -19,6 +19,10 @@ namespace Blockchain.Client.AccountPage;
 [JsonSerializable(typeof(RejoinAnswer))]
 [JsonSerializable(typeof(ListAnswer))]
 [JsonSerializable(typeof(EntryPage))]
+[JsonSerializable(typeof(BalanceList))]
+[JsonSerializable(typeof(ReconcileAnswer))]
+[JsonSerializable(typeof(ReportAnswer))]
+[JsonSerializable(typeof(ReadProgress))]
 [JsonSerializable(typeof(Party[]))]
 [JsonSerializable(typeof(EarlierLedger[]))]
 internal sealed partial class MemberJson : JsonSerializerContext;

@@ -25,6 +25,14 @@ internal sealed class OwedOperations(IClientSession session)
         return seen < _seen ? Notices(process, seen + 1) : null;
     });
 
+    /// <summary>The open accounts whose allowances would not cover this account's last collection again.</summary>
+    public Task<Party[]> FindLowPayersAsync() => session.ReadAsync(process =>
+        FindLowPayers(process, 0).Select(Party.Of).ToArray());
+
+    /// <summary>How many of those the collector has not dismissed.</summary>
+    public Task<int> CountLowPayerNoticesAsync() => session.ReadAsync(process =>
+        FindLowPayers(process, session.Internals.Owed?.DismissedBefore ?? 0).Count());
+
     public async Task DismissAsync() => Decisions.Dismiss(await session.ReadAsync(process => process.Ledger.Count));
 
     /// <returns>Null once the decision is on disk.</returns>
@@ -83,6 +91,12 @@ internal sealed class OwedOperations(IClientSession session)
             ? new LowAllowance(ledger.Find(history.Collector)!.Name, $"{allowance.Remaining}", $"{last}", block)
             : null;
     }
+
+    private static IEnumerable<Account> FindLowPayers(ClientProcess process, long firstBlock) =>
+        process.Ledger.Collections.Histories
+            .Where(each => each.Collector == process.LastKnownId)
+            .Where(each => FindLowAllowance(each, process.Ledger)?.Block >= firstBlock)
+            .Select(each => process.Ledger.Find(each.Payer)!).Where(payer => !payer.IsClosed);
 
     private Transfer[] FindRows(ClientProcess process, string? key)
     {

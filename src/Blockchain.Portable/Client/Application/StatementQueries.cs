@@ -1,3 +1,4 @@
+using Blockchain.Client.Links;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
@@ -5,7 +6,10 @@ using Blockchain.Host.Statements;
 
 namespace Blockchain.Client.Application;
 
-/// <summary>Statements from the client's own chain, which it verified as the blocks settled.</summary>
+/// <summary>How many of a period's blocks have been read.</summary>
+internal readonly record struct ReadProgress(long Done, long Total);
+
+/// <summary>Statements and reports from the client's own chain, which it verified as the blocks settled.</summary>
 internal sealed class StatementQueries(IClientSession session)
 {
     /// <param name="account">A name or number; null for the client's own account.</param>
@@ -20,7 +24,7 @@ internal sealed class StatementQueries(IClientSession session)
                 ? null
                 : new StatementBuilder(ledger, ledger.Count, id, period) { SourceCaveat = CaveatOf(process) };
         });
-        return statement is null ? null : await FillAsync(statement, cancellation);
+        return statement is null ? null : await FillAsync(statement, null, cancellation);
     }
 
     /// <summary>The statements of all accounts.</summary>
@@ -30,26 +34,40 @@ internal sealed class StatementQueries(IClientSession session)
         {
             SourceCaveat = CaveatOf(process),
         }),
-        cancellation);
+        null, cancellation);
+
+    public async Task<ReportBuilder> ReadReportAsync(
+        Period period, Action<ReadProgress> progress, CancellationToken cancellationToken)
+    {
+        ReportBuilder report = await session.ReadAsync(process =>
+            new ReportBuilder(process.Ledger, process.Ledger.Count, period) { SourceCaveat = CaveatOf(process) });
+        return await FillAsync(report, progress, cancellationToken);
+    }
 
     private string? CaveatOf(ClientProcess process) =>
         CopyState.FindDownload(session, process)?.Describe(process.Ledger.Count);
 
-    private async Task<StatementBuilder> FillAsync(StatementBuilder statement, CancellationToken cancellation)
+    private async Task<T> FillAsync<T>(T reader, Action<ReadProgress>? progress, CancellationToken cancellationToken)
+        where T : PeriodReader
     {
-        foreach ((long from, int count) in statement.Ranges)
+        (long done, long total) = (0, reader.Ranges.Sum(range => (long)range.Count));
+        foreach ((long from, int count) in reader.Ranges)
         {
-            cancellation.ThrowIfCancellationRequested();
+            cancellationToken.ThrowIfCancellationRequested();
             foreach (StoredBlock stored in await session.ReadBlocksAsync(from, count))
             {
-                statement.Add(stored.Block, stored.Index);
+                reader.Add(stored.Block, stored.Index);
             }
+
+            done += count;
+            progress?.Invoke(new ReadProgress(done, total));
+            await TabSteps.YieldAsync();
         }
 
         return await session.ReadAsync(process =>
         {
-            statement.Complete(process.Ledger);
-            return statement;
+            reader.Complete(process.Ledger);
+            return reader;
         });
     }
 }

@@ -1,14 +1,18 @@
 // Who may collect from the account, and from whom it may collect.
-import { cents } from "../amounts.js";
+import { cents, money } from "../amounts.js";
 import { h } from "../dom.js";
 import { get } from "./api.js";
 import { preview } from "./order.js";
-import { action, amountIn, amountInput, field, form, hint, page, picker, section } from "./parts.js";
+import { renewLink } from "./owed.js";
+import { action, actions, amountIn, amountInput, field, form, hint, link, page, picker, section } from "./parts.js";
 import { others } from "./pay.js";
 import { review } from "./review.js";
 import { amount, named, typedAmount } from "./words.js";
 
-/** @typedef {import("./types.js").Party} Party */
+/**
+ * @typedef {import("./types.js").Party} Party
+ * @typedef {import("./types.js").Mandate["allowances"][number]} Allowance
+ */
 
 /** @param {import("./types.js").Open} open @param {Party} collector @param {string} limit */
 async function allow(open, collector, limit) {
@@ -27,21 +31,51 @@ async function allow(open, collector, limit) {
     });
 }
 
-/** @param {import("./types.js").Open} open @returns {Promise<import("./types.js").Screen>} */
-export async function allowancesScreen(open) {
+/** @param {Allowance} allowance */
+const usage = ({ remaining, collected }) => `${amount(remaining)} left, ${amount(collected)} collected`;
+
+/** Offers the amount that was last granted.
+ * @param {import("./types.js").Open} open @param {Party} [collector] @param {Allowance} [allowance] */
+function renewal(open, collector, allowance) {
+    if (!collector || !allowance) {
+        throw new Error("there is no such allowance.");
+    }
+    const limit = amountInput(money(cents(allowance.remaining) + cents(allowance.collected)));
+    return page("Renew an allowance", h("p", {}, named(collector), `: ${usage(allowance)}.`),
+        form([field("Up to, in total", limit, "This replaces what is left.")], "Review",
+            async () => allow(open, collector, amountIn(limit)), link("#/allowances", "All allowances")));
+}
+
+/** @param {import("./types.js").Open} open @param {string} [renewed] A collector's name, as it is in the URL.
+ * @returns {Promise<import("./types.js").Screen>} */
+export async function allowancesScreen(open, renewed) {
     /** @type {[import("./types.js").Mandate, Party[]]} */
     const [{ allowances }, parties] = await Promise.all([get("/mandate"), others(open)]);
     const byName = new Map(parties.map(party => [party.name, party]));
+    if (renewed) {
+        const name = decodeURIComponent(renewed);
+        return { element: renewal(open, byName.get(name), allowances.find(each => each.collector === name)) };
+    }
 
-    /** @param {"collector" | "payer"} side The other account's side. */
-    const rows = side => allowances.flatMap(each => {
-        const party = byName.get(each[side]);
-        return !party ? [] : h("li", {}, h("div", {}, h("span", { class: "what" }, h("b", {}, named(party)),
-            h("span", { class: "soft" }, `${amount(each.remaining)} left, ${amount(each.collected)} collected`)),
-        side === "collector" && cents(each.remaining) > 0n && action("Stop", () => allow(open, party, "0"))));
-    });
+    /** @type {Party[]} */
+    const lowPayers = await get("/page/low-payers");
+    const low = new Set(lowPayers.map(party => party.name));
 
-    const [given, received] = [rows("collector"), rows("payer")];
+    /** @param {"collector" | "payer"} side The other account's side.
+     * @param {(party: Party, allowance: Allowance) => unknown} more */
+    const rows = (side, more) => allowances
+        .toSorted((a, b) => Number(low.has(b.payer)) - Number(low.has(a.payer)))
+        .flatMap(each => {
+            const party = byName.get(each[side]);
+            return !party ? [] : h("li", {}, h("div", {}, h("div", { class: "what" }, h("b", {}, named(party)),
+                h("span", { class: "soft" }, usage(each)), more(party, each))));
+        });
+
+    const given = rows("collector", (party, { remaining, collected }) => actions(
+        cents(collected) > 0n && renewLink(party.name),
+        cents(remaining) > 0n && action("Stop", () => allow(open, party, "0"))));
+    const received = rows("payer", party =>
+        low.has(party.name) && h("span", { class: "bad" }, "Too little for the last collection again"));
     const [collector, limit] = [picker("Who may collect?", "radio", parties), amountInput()];
     return {
         element: page("Allowances",

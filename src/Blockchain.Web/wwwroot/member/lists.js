@@ -1,8 +1,9 @@
 // Paying or collecting a CSV list. Each row has its own idempotency key, so repeating a list is always safe.
 import { cents, money, sum } from "../amounts.js";
 import { count, h, show } from "../dom.js";
-import { Failure, OTHER_ACCOUNT, address, upload } from "./api.js";
+import { Failure, OTHER_ACCOUNT, address, get, upload } from "./api.js";
 import { columnMenus, questionsOf } from "./columns.js";
+import { lowPayersNote } from "./owed.js";
 import { field, form, hint, input, note, page, section } from "./parts.js";
 import { amount, named, quoted, reason, sentence } from "./words.js";
 
@@ -68,7 +69,7 @@ export function listsScreen() {
     function present(title, list, next) {
         const heading = h("h2", { tabindex: -1 }, list.errors.length > 0 ? "This list cannot be used" : title);
         result.replaceChildren(h("div", { class: "stack" }, heading,
-            findings("bad", "Nothing new was paid. Fix the file, and choose it again.", list.errors),
+            findings("bad", "Nothing new was paid. Correct this, and check the list again.", list.errors),
             findings("bad", "Answer under Columns above, and check the list again.", questionsOf(list)),
             findings("warn", "Is this what you meant?", list.doubts),
             findings("plain", "Check these",
@@ -100,7 +101,13 @@ export function listsScreen() {
                 const isLost = error instanceof Failure && error.isUncertain && error.status !== OTHER_ACCOUNT;
                 throw isLost ? new Error(`there was no answer. ${REPEAT}`) : error;
             });
-            present("Result", done, done.rows.some(row => row.status === "Pending") && note("plain", REPEAT));
+            const allowances = h("div", { role: "status" });
+            present("Result", done,
+                [done.rows.some(row => row.status === "Pending") && note("plain", REPEAT), allowances]);
+
+            // Allowances says the same, so a failure here must not look like one of the list.
+            const low = collect ? await get("/page/low-payers").catch(() => []) : [];
+            show(allowances, low.length > 0 && lowPayersNote(low.length));
         }
 
         if (own === version) {

@@ -14,10 +14,24 @@ const CLAIM = "That is the collector's claim, not a debt in the ledger. It may b
 /** @param {{ amount: string }[]} rows */
 const total = rows => amount(money(sum(rows.map(row => cents(row.amount)))));
 
-/** @param {import("./types.js").OwedNotices | null} owed */
+const dismiss = () => action("Dismiss", () => send("/owed/notices", { method: "DELETE" }));
+
+/** For the collector. @param {number} payers @param {...unknown} controls */
+export const lowPayersNote = (payers, ...controls) => note("warn", h("div", { class: "stack" },
+    h("p", {}, `${count(payers, "allowance")} would not cover your last collection again. Ask for a renewal before `
+        + "you next collect."),
+    actions(link("#/allowances", "See whose"), controls)));
+
+/** @param {string} collector An account name. */
+export const renewLink = collector => h("a", {
+    class: "button", href: `#/allowances/${encodeURIComponent(collector)}`, "aria-label": `Renew for ${collector}`,
+}, "Renew");
+
+/** @param {import("./types.js").OwedNotices & { lowPayerCount?: number } | null} owed */
 export const owedNotices = owed => owed && [
     owed.owedCount > 0 && note("plain", `You have ${count(owed.owedCount, "unpaid collection")}. `,
         h("a", { href: "#/owed" }, "See who owes")),
+    owed.lowPayerCount ? lowPayersNote(owed.lowPayerCount, dismiss()) : null,
     owed.claimCount + owed.lowAllowances.length > 0 && note("plain", h("div", { class: "stack" },
         owed.claims.map(claim => h("p", {}, `${claim.collector} could not collect ${amount(claim.amount)}`,
             claim.memo && [" (", quoted(claim.memo), ")"], `: ${reason(claim.reason)}.`,
@@ -25,10 +39,12 @@ export const owedNotices = owed => owed && [
             claim.sentIn !== null && ` It is held for ${claim.collector} to decide.`)),
         owed.claimCount > owed.claims.length && h("a", { href: "#/owed" }, `See all ${owed.claimCount}`),
         owed.claimCount > 0 && hint(CLAIM),
-        owed.lowAllowances.map(low => h("p", {}, `Your allowance for ${low.collector} is running low: `
-            + `${amount(low.remaining)} is left, and the last collection was ${amount(low.last)}.`)),
-        actions(link("#/allowances", "Change an allowance"),
-            action("Dismiss", () => send("/owed/notices", { method: "DELETE" }))))),
+        owed.lowAllowances.map(low => [
+            h("p", {}, `Your allowance for ${low.collector} is running low: ${amount(low.remaining)} is left, and the `
+                + `last collection was ${amount(low.last)}.`),
+            renewLink(low.collector),
+        ]),
+        actions(link("#/allowances", "Change an allowance"), dismiss()))),
 ];
 
 /** @param {OwedRow[]} rows @param {"payer" | "collector"} side @param {(row: OwedRow) => unknown} [controls] */

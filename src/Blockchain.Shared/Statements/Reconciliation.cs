@@ -1,8 +1,6 @@
-using Blockchain.Cli.Ledgers;
 using Blockchain.Core.Ledger;
-using Blockchain.Host.Statements;
 
-namespace Blockchain.Cli.Operations;
+namespace Blockchain.Host.Statements;
 
 /// <summary>How the sum of a ledger's balances compares with the money that the group really has.</summary>
 /// <param name="Difference">The total less the amount.</param>
@@ -15,19 +13,19 @@ internal sealed record Reconciliation(
 {
     private const int LatestEntries = 15;
 
-    public static Reconciliation Of(VerifiedLedger verified, Money amount, Recency recency)
+    /// <summary>Leaves the last block's time and the notes to the caller, which knows the source.</summary>
+    public static Reconciliation Of(string source, LedgerState ledger, Money amount, Zone zone)
     {
-        LedgerState ledger = verified.State;
         Money difference = new(ledger.Total.Minor - amount.Minor);
         Transfer[] all = [.. ledger.KeyedDeposits, .. ledger.UnkeyedDeposits, .. ledger.Outflows];
         Money opening = new(ledger.Total.Minor - all.Sum(each => CashEntry.ChangeOf(each).Minor));
         IEnumerable<CashEntry> entries = all
-            .Select(each => CashEntry.Of(each, ledger, recency.Zone, difference)).OrderBy(entry => entry.Block)
-            .Where((entry, at) => entry.Matches || at >= all.Length - LatestEntries);
+            .OrderBy(each => CashEntry.BlockOf(each, ledger))
+            .Where((each, at) => CashEntry.HasSizeOf(each, difference) || at >= all.Length - LatestEntries)
+            .Select(each => CashEntry.Of(each, ledger, zone, difference));
         return new Reconciliation(
-            "reconcile", verified.Source.Title, difference == Money.Zero, $"{ledger.Total}", $"{amount}",
-            $"{difference}", $"{opening}", verified.Count - 1, recency.LastBlock?.UtcDateTime,
-            difference == Money.Zero ? [] : [.. entries], [.. verified.Notes]);
+            "reconcile", source, difference == Money.Zero, $"{ledger.Total}", $"{amount}", $"{difference}",
+            $"{opening}", ledger.Count - 1, null, difference == Money.Zero ? [] : [.. entries], []);
     }
 }
 
@@ -41,15 +39,23 @@ internal sealed record CashEntry(
     public static Money ChangeOf(Transfer transfer) =>
         IsDeposit(transfer) ? transfer.Amount : new Money(-transfer.Amount.Minor);
 
-    public static CashEntry Of(Transfer transfer, LedgerState ledger, Zone zone, Money difference)
+    public static long BlockOf(Transfer transfer, LedgerState ledger)
     {
         ledger.TryFind(transfer.Id, out long block, out _);
+        return block;
+    }
+
+    public static bool HasSizeOf(Transfer transfer, Money difference) =>
+        transfer.Amount.Minor == Math.Abs(difference.Minor);
+
+    public static CashEntry Of(Transfer transfer, LedgerState ledger, Zone zone, Money difference)
+    {
         (string operation, int account) =
             IsDeposit(transfer) ? ("DEPOSIT", transfer.To) : (transfer.Operation, transfer.From);
         return new CashEntry(
-            block, ledger.FindValueDate(transfer.Id) ?? zone.DayOf(transfer.UnixMs), operation,
+            BlockOf(transfer, ledger), ledger.FindValueDate(transfer.Id) ?? zone.DayOf(transfer.UnixMs), operation,
             ledger.Find(account)!.Name, $"{ChangeOf(transfer)}", transfer.PaymentKey, transfer.Memo,
-            transfer.Amount.Minor == Math.Abs(difference.Minor));
+            HasSizeOf(transfer, difference));
     }
 
     private static bool IsDeposit(Transfer transfer) => transfer.From == Core.Limits.Bank;
