@@ -218,7 +218,9 @@ public sealed class WriteOutcomeTests
         string said = await club["ann"].ScriptAsync("cancel");
 
         said.Should().Contain("CANCELLED");
-        said.Contains("local copy").Should().Be(warns);
+
+        // The copy is stale, or partial if the bank stopped before ann had the view without bob.
+        said.Contains("warning:").Should().Be(warns, said);
     }
 
     [Fact]
