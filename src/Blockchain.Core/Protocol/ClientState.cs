@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Messages;
@@ -54,6 +55,12 @@ public sealed record ClientState
     /// <summary>The <see cref="ClientOutput.PersistIntent.Anchor"/> of each stored transfer. One without an anchor is
     /// taken to belong to the bank's history.</summary>
     internal IReadOnlyDictionary<TransferId, BlockRef>? IntentAnchors { get; init; }
+
+    /// <summary>The stored <see cref="ClientProcess.Doubtful"/>.</summary>
+    internal ImmutableHashSet<TransferId> DoubtfulIntents { get; init; } = [];
+
+    /// <summary>Whether a payment from another device makes the stored transfers doubtful.</summary>
+    internal bool DoubtsAfterPaymentsElsewhere { get; init; }
 
     /// <summary>The key changes that led to its key, oldest first.</summary>
     internal IReadOnlyList<KeyHandover> KeyHandovers { get; init; } = [];

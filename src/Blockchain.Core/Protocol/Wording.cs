@@ -10,14 +10,17 @@ namespace Blockchain.Core.Protocol;
 /// <param name="nameOf">The name of a client's number; null where it is not known.</param>
 public sealed partial class Wording(Func<int, string?> nameOf)
 {
-    internal const string HeldAdvice = "is held and will not be sent: it was entered on an earlier history. Cancel it, "
-        + "and enter it again if it is still due.";
-
     /// <summary>Calls every client by its number.</summary>
     public static readonly Wording Numbers = new(static _ => null);
 
     /// <summary>Calls every client by the name that it has in a ledger.</summary>
     public static Wording With(LedgerState ledger) => new(id => ledger.Find(id)?.Name);
+
+    internal static string HeldAdvice(bool canSend) => canSend
+        ? "is held for review, because it may have been paid from another device. Send or cancel it on the account "
+            + "page, or cancel it here."
+        : "is held and will not be sent: it was entered on an earlier history. Cancel it, and enter it again if it is "
+            + "still due.";
 
     /// <summary>A client: its name, or "client 3".</summary>
     public string Client(int id) => nameOf(id) is { } name ? Plain(name) : $"client {id}";
@@ -76,7 +79,7 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     {
         ClientEvent.Accepted { Transfer: var transfer } => $"{Of(transfer)}: accepted as {transfer.Id}",
         ClientEvent.Rejected rejected => $"transfer {rejected.Id} is refused: {Of(rejected.Reason)}",
-        ClientEvent.Held { Transfer: var transfer } => $"transfer {transfer.Id} {HeldAdvice}",
+        ClientEvent.Held held => $"transfer {held.Transfer.Id} {HeldAdvice(held.CanSend)}",
         ClientEvent.Requested requested => $"request {requested.Token}: {Of(requested.Transfers)}",
         ClientEvent.ReplyHeard heard => $"{Heard(heard)}   {heard.Heard}/{heard.Needed}",
         ClientEvent.Entered entered => $"request {entered.Token} enters the critical section",

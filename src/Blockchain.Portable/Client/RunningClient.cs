@@ -60,6 +60,9 @@ internal sealed class RunningClient : IAsyncDisposable
     /// folder.</summary>
     public string FolderName => Path.GetFileName(_folder.Path);
 
+    /// <summary>Only the event loop may read its chain and intent log, until the client is disposed of.</summary>
+    public ClientFolder Folder => _folder;
+
     public PublicKey PublicKey => _folder.Keys.PublicKey;
 
     /// <summary>Whether this run has made its key.</summary>

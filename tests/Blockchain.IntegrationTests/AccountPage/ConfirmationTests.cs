@@ -11,14 +11,15 @@ public sealed class ConfirmationTests(Chromium browser)
     {
         await using Club club = await Club.StartAsync();
         await using Visit maria = await Visit.AsAsync(browser, club, "maria");
-        await maria.SeeAsync("Not yet confirmed by another member");
-        (await maria.Page.InnerTextAsync(".confirmation")).Trim().Should().Be("Not yet confirmed by another member");
+        await maria.SeeAsync("Records not yet compared with another member");
+        (await maria.Page.InnerTextAsync(".confirmation")).Trim()
+            .Should().Be("Records not yet compared with another member");
         await maria.Page.ClickAsync(".confirmation summary");
 
         await using Visit bob = await Visit.AsAsync(browser, club, "bob");
 
-        await bob.SeeAsync("Last confirmed by maria");
-        await maria.SeeAsync("Last confirmed by bob");
+        await bob.SeeAsync("Records last compared with maria");
+        await maria.SeeAsync("Records last compared with bob");
         string code = $"{(await bob.RunningAsync())["copy"]!["code"]}";
         code.Should().MatchRegex(@"^\d+:( [0-9a-f]{4}){6}$");
         await maria.SeeAsync($"Ledger code {code}.");

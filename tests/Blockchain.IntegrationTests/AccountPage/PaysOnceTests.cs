@@ -160,7 +160,7 @@ public sealed class PaysOnceTests(Chromium browser)
 
         await maria.ReviewPaymentAsync("garden", "1", "first");
         await maria.ConfirmAsync("Waiting");
-        await maria.SeeAsync("Waiting for club.");
+        await maria.SeeAsync("Waiting for club's device.");
         await maria.ReviewPaymentAsync("garden", "2", "second");
         await maria.ConfirmAsync("Waiting");
         await maria.CheckAsync("waiting");

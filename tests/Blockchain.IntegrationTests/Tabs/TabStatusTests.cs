@@ -100,7 +100,7 @@ public sealed class TabStatusTests(Chromium browser) : IAsyncLifetime
         await _bob.ReviewPaymentAsync("alice", "1", "once");
         await _bob.ConfirmAsync("Waiting");
 
-        await Status.GetByText("Waiting for alice.").WaitForAsync();
+        await Status.GetByText("Waiting for alice's device.").WaitForAsync();
 
         await alice.SendLineAsync("delay off");
         await _bob.SeeAsync("Up to date.");

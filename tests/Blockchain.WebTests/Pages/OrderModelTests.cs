@@ -26,7 +26,7 @@ public sealed class OrderModelTests(Chromium browser)
 
         seen.Should().Contain([
             "review READY", "review READY unsure", "sending", "unknown", "pending PENDING", "finished SUCCESS",
-            "finished CANCELLED", "discarded", "current", "catching-up",
+            "finished CANCELLED", "finished LOST", "discarded", "current", "catching-up",
         ]);
         tab.Complaints.Should().BeEmpty();
     }

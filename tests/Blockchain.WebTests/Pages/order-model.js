@@ -41,11 +41,16 @@ class Run {
     nowMs = 0;
     purpose = 0;
     faults = [];
+    canceled = new Set();
 
     constructor(seed, seen) {
         Object.assign(this, { seed, seen, state: seed * 2654435761 % 2 ** 32 || 1 });
-        host.fetch = (path, options) => new Promise((resolve, reject) =>
-            this.requests.push({ url: new URL(path, location.href), options, resolve, reject }));
+        host.fetch = (path, options) => new Promise((resolve, reject) => {
+            if (options.method === "DELETE") {
+                this.canceled.add(path.split("/")[2]);
+            }
+            this.requests.push({ url: new URL(path, location.href), options, resolve, reject });
+        });
     }
 
     random(below) {
@@ -95,7 +100,7 @@ class Run {
         if (url.pathname === "/page/entries") {
             const entries = this.blocks.slice(0, this.client.synced)
                 .map(({ amount }) => ({ other: { name: "bob" }, amount: `-${amount}`, unixMs: Date.now() }));
-            return [200, { entries }];
+            return [200, { entries, next: null }];
         }
         const order = JSON.parse(body ?? "{}");
         const key = order.key ?? url.searchParams.get("key") ?? url.pathname.split("/")[2];
@@ -157,7 +162,7 @@ class Run {
         const pending = this.client.intents.map(({ key }) => ({ id: key }));
         const { synced } = this.client;
         this.open = {
-            account: { ledger: `${this.seed}`, owner: { name: "ann" }, pending },
+            account: { ledger: `${this.seed}`, owner: { name: "ann" }, pending, held: [] },
             verified: synced, isCurrent: synced === this.blocks.length, isBankReachable: true,
         };
         this.evidence = addEvidence(this.evidence, { running: this.open }, this.nowMs);
@@ -168,7 +173,7 @@ class Run {
     async enter() {
         this.leave();
         const order = { route: "/transfers", payee: "bob", body: { amount: `${this.purpose}` } };
-        const entered = draftFor(this.open.account, order);
+        const entered = draftFor(this.open, order);
         await nextTask();
         while (this.requests.length > 0) {
             await this.answer(false);
@@ -193,7 +198,8 @@ class Run {
         const willBePaid = this.isPaid(key) || this.client.intents.some(intent => intent.key === key);
         const isFalse = {
             "finished SUCCESS": !this.isPaid(key),
-            "finished CANCELLED": willBePaid,
+            "finished CANCELLED": willBePaid || !this.canceled.has(key),
+            "finished LOST": willBePaid,
             "review READY": sentMs !== undefined && willBePaid,
             "refused": willBePaid,
         }[name];

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
 
@@ -14,14 +15,19 @@ internal sealed class TransferIntake
     // Why each transfer is given up, until its removal is on disk.
     private readonly Dictionary<TransferId, SubmitFault> _erasing = [];
     private readonly OrderedDictionary<TransferId, Transfer> _held = [];
+
+    // The signers of the pending transfers that may not be doubtful yet.
+    private readonly HashSet<int> _watched = [];
     private bool _hasCheckedAnchors;
 
     public TransferIntake(ClientContext context)
     {
         _context = context;
+        Doubtful = context.State.DoubtfulIntents;
         foreach (Transfer transfer in AtomicBatch.WithoutFragments(context.State.Intents))
         {
             Intents.Restore(transfer);
+            _watched.Add(transfer.Signer);
         }
     }
 
@@ -31,12 +37,14 @@ internal sealed class TransferIntake
     /// <summary>The accounts that the bank last reported as suspended.</summary>
     public IReadOnlyList<int> Suspended { get; set; } = [];
 
-    /// <summary>The stored transfers that belong to another history.</summary>
+    /// <inheritdoc cref="ClientProcess.Doubtful"/>
+    public ImmutableHashSet<TransferId> Doubtful { get; private set; }
+
+    /// <summary>The stored transfers that belong to another history, or are doubtful.</summary>
     public IReadOnlyCollection<Transfer> Held => [.. _held.Values];
 
-    /// <summary>Whether it is known which of the stored transfers are held. The chain only grows, so a transfer whose
-    /// anchor it has will never be.</summary>
-    public bool KnowsHeld => _hasCheckedAnchors || !Intents.Transfers.Any(LacksAnchor);
+    /// <summary>Whether no pending transfer is about to be held, as far as the chain shows.</summary>
+    public bool KnowsHeld => !FindToHold().Any();
 
     private LedgerState Ledger => _context.Ledger;
 
@@ -55,21 +63,33 @@ internal sealed class TransferIntake
         }
     }
 
-    /// <summary>Holds the stored transfers whose anchor the chain lacks. Call it when a view is installed:
-    /// only then does the chain have every block from before this start, and every earlier request is void.</summary>
-    public void CheckAnchors()
+    /// <summary>Holds the stored transfers that are doubtful, or whose anchor the chain lacks. Call it when a view is
+    /// installed: only then does the chain have every earlier block, and every earlier request is void.</summary>
+    public void Hold()
     {
-        if (_hasCheckedAnchors || _context.State.IntentAnchors is null)
-        {
-            return;
-        }
-
-        _hasCheckedAnchors = true;
-        foreach (Transfer transfer in Intents.Transfers.Where(LacksAnchor))
+        foreach (Transfer transfer in FindToHold())
         {
             Intents.Settle(transfer.Id, out _);
             _held.Add(transfer.Id, transfer);
-            _context.Tell(new ClientEvent.Held(transfer));
+            _context.Tell(new ClientEvent.Held(transfer) { CanSend = CanSend(transfer.Id) });
+        }
+
+        _hasCheckedAnchors = true;
+    }
+
+    /// <inheritdoc cref="ClientProcess.CanSend"/>
+    public bool CanSend(TransferId id) =>
+        _held.TryGetValue(id, out Transfer? held) && held.Signer == _context.Id && !LacksAnchor(held);
+
+    /// <summary>Makes a held transfer pending again, with the rest of its atomic batch.</summary>
+    public void Send(TransferId id)
+    {
+        foreach (TransferId each in CanSend(id) ? BatchOf(_held[id], _held.Values) : [])
+        {
+            _held.Remove(each, out Transfer? transfer);
+            Intents.Resume(transfer!);
+            _watched.Add(transfer!.Signer);
+            Doubtful = Doubtful.Remove(each);
         }
     }
 
@@ -103,6 +123,7 @@ internal sealed class TransferIntake
     {
         foreach (Transfer transfer in Intents.Persisted(upTo))
         {
+            _watched.Add(transfer.Signer);
             _context.Tell(new ClientEvent.Accepted(transfer));
         }
     }
@@ -166,6 +187,7 @@ internal sealed class TransferIntake
     {
         if (Find(payment.Transfer.Id) is not { } own)
         {
+            DoubtIfPaidElsewhere(payment);
             return;
         }
 
@@ -189,6 +211,20 @@ internal sealed class TransferIntake
     private static TransferId[] BatchOf(Transfer row, IEnumerable<Transfer> all) => row.Terms is TransferTerms.Atomic
         ? [.. all.Where(each => each.Terms == row.Terms).Select(each => each.Id)]
         : [row.Id];
+
+    // This client keeps each of its own transfers until it has settled, so one that it lacks was entered elsewhere.
+    private void DoubtIfPaidElsewhere(Block.Payment unknown)
+    {
+        bool hasPaid = unknown is { Outcome: Outcome.Success, Transfer.Terms: not Setting };
+        if (_context.State.DoubtsAfterPaymentsElsewhere && hasPaid && _watched.Remove(unknown.Transfer.Signer))
+        {
+            Doubtful = Doubtful.Union(Intents.Stored);
+        }
+    }
+
+    private IEnumerable<Transfer> FindToHold() => _hasCheckedAnchors && Doubtful.IsEmpty
+        ? []
+        : Intents.Transfers.Where(each => LacksAnchor(each) || Doubtful.Contains(each.Id));
 
     private bool IsRecorded(Transfer transfer) => Ledger.TryFind(transfer.Id, out _, out _);
 

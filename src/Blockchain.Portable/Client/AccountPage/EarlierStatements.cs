@@ -15,20 +15,21 @@ internal sealed class EarlierStatements(string data, string name)
            select new EarlierLedger(Path.GetFileName(directory), ledger?.Short),
     ];
 
-    public Task<ApiResponse> AnswerAsync(string id, ApiRequest request)
+    public Task<ApiResponse> AnswerAsync(string id, ApiRequest request) =>
+        AnswerAsync(EarlierLedgers.Of(data, name).FirstOrDefault(each => Path.GetFileName(each) == id), name, request);
+
+    /// <summary>The statement of any account whose client is not running.</summary>
+    /// <param name="directory">Its data folder; null if there is none.</param>
+    public static Task<ApiResponse> AnswerAsync(string? directory, string name, ApiRequest request)
     {
         StatementQuery query = new(
             request.Parameter("from"), request.Parameter("to"), request.Parameter("format"), request.Parameter("tz"));
-        return query.AnswerAsync(request, period => Task.Run(() => Read(id, period)));
+        return query.AnswerAsync(
+            request, period => Task.Run(() => directory is null ? null : Read(directory, name, period)));
     }
 
-    private StatementBuilder? Read(string id, Period period)
+    private static StatementBuilder? Read(string directory, string name, Period period)
     {
-        if (EarlierLedgers.Of(data, name).FirstOrDefault(each => Path.GetFileName(each) == id) is not { } directory)
-        {
-            return null;
-        }
-
         using ClientFolder folder = ClientFolder.Open(directory, name, bank: null);
         if (folder.Ledger.Find(folder.Identity.Id) is not { } account)
         {

@@ -68,7 +68,8 @@ internal static class LocalAccounts
             $"this device already has an account named {known.Name}, at another bank. If your group has moved to a "
                 + "new ledger, use your personal invitation."));
 
-    /// <summary>Moves a client's folder to DATA/replaced. Only its snapshot, a cache, is deleted.</summary>
+    /// <summary>Moves a client's folder to DATA/replaced. Only its snapshot, a cache, is deleted. Its pending transfers
+    /// are also left for the folder that takes its place, where they are held for review.</summary>
     public static void SetAside(string data, string name)
     {
         string folder = ClientFolder.PathOf(data, name);
@@ -76,7 +77,16 @@ internal static class LocalAccounts
         FolderOwner.Delete(SnapshotFile.PathIn(folder));
         string replaced = FolderOwner.CreateFolder(Path.Combine(data, "replaced")).FullName;
         string target = Path.Combine(replaced, $"{name}-{TimeProvider.System.GetUtcNow():yyyyMMdd-HHmmss}");
+        target = Enumerable.InfiniteSequence(2, 1).Select(number => $"{target}-{number}").Prepend(target)
+            .First(path => !Path.Exists(path));
         SharingRetry.Default.Run(() => FolderOwner.MoveFolder(folder, target));
+        if (StoredPayments.Read(target) is [_, ..] pending)
+        {
+            FolderOwner.CreateFolder(folder);
+            DoubtFile.Write(folder, pending.Select(each => each.Transfer.Id));
+            byte[] log = FolderOwner.ReadToCopy(ClientFolder.IntentsPath(target));
+            DurableFile.Replace(ClientFolder.IntentsPath(folder), log);
+        }
     }
 
     // With TLS, the key identifies the bank even after its address has changed.

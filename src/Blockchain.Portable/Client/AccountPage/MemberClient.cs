@@ -2,6 +2,7 @@ using Blockchain.Client.Files;
 using Blockchain.Client.Prompt;
 using Blockchain.Client.Service;
 using Blockchain.Commands;
+using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 using Blockchain.Host;
 using Blockchain.Host.Files;
@@ -93,6 +94,19 @@ internal sealed class MemberClient(ClientOptions options, IPagePlatform platform
             _changing.Release();
         }
     }
+
+    /// <summary>Cancels a payment of the stopped account. Repeating it is harmless.</summary>
+    public Task CancelStoredAsync(string name, TransferId id) => RepairAsync(name, null, () =>
+    {
+        if (_stage is not { State.Stopped: { CanCancel: true } stopped, Stored: { } stored } stage)
+        {
+            throw new CliException(ExitCode.Failed, "this payment cannot be canceled until the account is open.");
+        }
+
+        stored.Remove(id);
+        _stage = stage with { State = new(Stopped: stopped with { Payments = stored.List() }) };
+        return Task.FromResult(false);
+    });
 
     /// <summary>Stops a client, replaces its key as <c>client new-key</c> does, and starts it again whatever the
     /// outcome. If the bank's answer is lost, the folder keeps both keys, and the start finishes the job.</summary>
@@ -221,8 +235,8 @@ internal sealed class MemberClient(ClientOptions options, IPagePlatform platform
                 return new Stage(new(Recovery: recovery), name);
             }
 
-            RunningClient host = await platform.StartAsync(
-                options with { Name = name, Bank = bank, Follow = true, LingerMs = LingerMs }, stopping);
+            ClientOptions own = options with { Name = name, Bank = bank, Follow = true, LingerMs = LingerMs };
+            RunningClient host = await platform.StartAsync(own with { DoubtsAfterPaymentsElsewhere = true }, stopping);
             return new Stage(new(Running: new RunningState(name)), name, host);
         }
         catch (Exception fault) when (!stopping.IsCancellationRequested)
@@ -262,8 +276,8 @@ internal sealed class MemberClient(ClientOptions options, IPagePlatform platform
                 await platform.CloseAsync(host);
                 string name = host.FolderName;
                 _stage = end is not null && StopReason.Of(end) is { } reason
-                    ? Stopped(name, CauseOf(end), reason.Lines[0], reason.Exit)
-                    : Failed(name, host.Completion.Exception?.InnerException ?? new IOException("it stopped."));
+                    ? Stopped(name, CauseOf(end), reason.Lines[0], reason.Exit, host)
+                    : Failed(name, host.Completion.Exception?.InnerException ?? new IOException("it stopped."), host);
             }
         }
         finally
@@ -276,24 +290,27 @@ internal sealed class MemberClient(ClientOptions options, IPagePlatform platform
             : "alarm";
     }
 
-    private Stage Failed(string name, Exception fault)
+    private Stage Failed(string name, Exception fault, RunningClient? closed = null)
     {
         (int exit, string line) = Failures.Explain(fault);
         string cause = fault switch
         {
             IntegrityException => "damaged",
+            StoreFaultException { IsOtherLedger: true } => "other-ledger",
             CliException { ExitCode: ExitCode.Integrity } => "alarm",
             HttpRequestException and not WrongKeyException => "unreachable",
             _ => "failed",
         };
-        return Stopped(name, cause, line, exit);
+        return Stopped(name, cause, line, exit, closed);
     }
 
-    private Stage Stopped(string name, string cause, string detail, int exit)
+    private Stage Stopped(string name, string cause, string detail, int exit, RunningClient? closed)
     {
         Console.Error.WriteLine($"{CliException.Prefix}{detail}");
-        StoppedState stopped = new(name, cause, detail, ClientFolder.PathOf(options.DataDirectory, name));
-        return new Stage(new PageState(Stopped: stopped), name, Exit: exit);
+        string folder = ClientFolder.PathOf(options.DataDirectory, name);
+        StoredPayments stored = new(folder, closed?.Folder.Ledger, closed?.Folder.Intents.Unsettled ?? []);
+        StoppedState stopped = new(name, cause, detail, folder) { Payments = stored.List() };
+        return new Stage(new PageState(Stopped: stopped), name, Exit: exit, Stored: stored);
     }
 
     private async Task StopAsync(Stage? next = null)
@@ -305,11 +322,13 @@ internal sealed class MemberClient(ClientOptions options, IPagePlatform platform
             if (host.Completion.Exception?.InnerException is StoreFaultException fault)
             {
                 // Pending transfers may be lost. This also prints the error, in case another stage follows.
-                Stage failed = Failed(host.FolderName, fault);
+                Stage failed = Failed(host.FolderName, fault, host);
                 _stage = next ?? failed;
             }
         }
     }
 
-    private sealed record Stage(PageState State, string? Name = null, RunningClient? Host = null, int? Exit = null);
+    private sealed record Stage(
+        PageState State, string? Name = null, RunningClient? Host = null, int? Exit = null,
+        StoredPayments? Stored = null);
 }

@@ -67,10 +67,22 @@ internal sealed record RunningState(
 }
 
 /// <summary>A client that has stopped, or could not start.</summary>
-/// <param name="Cause">alarm, damaged, unreachable, failed, elsewhere, key-unconfirmed, or the problem type of a
-/// refused join.</param>
+/// <param name="Cause">alarm, damaged, unreachable, failed, elsewhere, key-unconfirmed, other-ledger, or the problem
+/// type of a refused join.</param>
 /// <param name="Page">For "elsewhere", the URL of the page that has the account open.</param>
-internal sealed record StoppedState(string Name, string Cause, string Detail, string Folder, string? Page = null);
+internal sealed record StoppedState(string Name, string Cause, string Detail, string Folder, string? Page = null)
+{
+    public IReadOnlyList<StoredPayment> Payments { get; init; } = [];
+
+    /// <summary>Whether the bank has excluded the client, which therefore has no request that can still be applied.
+    /// </summary>
+    public bool CanCancel => Cause is "suspended" or "superseded";
+}
+
+/// <summary>A transfer of a stopped client that is not in its chain. The bank may have it all the same.</summary>
+/// <param name="IsHeld">Whether the next start will hold it, and not send it.</param>
+/// <param name="IsLost">Whether the client had accepted it, and its folder no longer has it.</param>
+internal sealed record StoredPayment(AccountEntry Entry, bool IsHeld, bool IsLost);
 
 internal sealed record SetupRequest(string? Invitation = null, string? Name = null, bool IsSuccessor = false);
 

@@ -19,6 +19,7 @@ internal sealed class PageApi(MemberClient client)
 
     private readonly AccountSetup _setup = new(client);
     private readonly AccountRoutes _account = new(client);
+    private readonly StoppedRoutes _stopped = new(client);
 
     private string Data => client.Options.DataDirectory;
 
@@ -94,7 +95,7 @@ internal sealed class PageApi(MemberClient client)
         ("POST", "/page/rejoin") =>
             ApiResponse.Ok(await _setup.RejoinAsync(await request.ReadAsync(MemberJson.Default.RejoinRequest))),
         ("POST", "/page/close") => await DoneAsync(client.SwitchAsync(() => Task.FromResult<(string, Uri?)?>(null))),
-        _ => await HandleAsAccountAsync(method, path, request),
+        _ => await _stopped.HandleAsync(method, path, request) ?? await HandleAsAccountAsync(method, path, request),
     };
 
     private static Task<SetupRequest> ReadSetupAsync(ApiRequest request) =>
@@ -111,7 +112,7 @@ internal sealed class PageApi(MemberClient client)
 
     private async Task<ApiResponse?> HandleAsAccountAsync(string method, string path, ApiRequest request)
     {
-        if (_account.Find(method, path) is not { } handle)
+        if ((HeldRoutes.Find(method, path) ?? _account.Find(method, path)) is not { } handle)
         {
             return null;
         }

@@ -32,7 +32,7 @@ internal static class RunningStates
         // Until a download has stored a page, the balance is that of the last visit, which has its own banner.
         bool isIncomplete = wasIncomplete || session.Internals.UnfinishedDownload is not null;
         OwedAnswer owed = await new OwedOperations(session).ReadNoticesAsync();
-        bool isWaiting = account is { PendingCount: > 0 };
+        bool isWaiting = account is { PendingCount: > 0 } || account?.Held.Any(each => !each.Entry.CanCancel) == true;
         string? reason = isWaiting || !status.IsReady ? refusal?.Reason : null;
 
         // A restored bank gives a link at once, but answers no join until it has all its blocks.

@@ -72,7 +72,7 @@ internal static class OwnerRoutes
             Tags = [TransferTag], Query = ["key"], Response = typeof(Payment), Problems = [400, 404],
         },
         new("GET", $"{ClientRoutes.Transfers}/held", "getHeldTransfers",
-            "The transfers that were entered on an earlier history and will not be sent.",
+            "The stored transfers that are held for review, and are not sent by themselves.",
             static (request, app, _) => TransferHandlers.HeldAsync(app, request.Aborted))
         {
             Tags = [TransferTag], Response = typeof(PaymentPage), Problems = [400, 503],

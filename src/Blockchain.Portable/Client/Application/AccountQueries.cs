@@ -24,7 +24,12 @@ internal sealed record Party(string Name, string Reference, string DisplayName, 
 internal sealed record AccountOverview(
     string Ledger, Party Owner, string Balance, string CreditLimit, string Available,
     IReadOnlyList<AccountEntry> Pending, int PendingCount, bool IsRecoverable, bool HasApprovals, int ApprovalsDue,
-    string PublicKey, IReadOnlyList<AccountEntry> Held, int HeldCount, string Bank);
+    string PublicKey, IReadOnlyList<HeldEntry> Held, int HeldCount, string Bank);
+
+/// <summary>A stored transfer that waits for its owner. Until the client has joined, it cannot be canceled or sent.
+/// </summary>
+/// <param name="CanSend">False for one from another history.</param>
+internal sealed record HeldEntry(AccountEntry Entry, bool CanSend);
 
 /// <summary>Snapshots of the accounts, for people.</summary>
 internal sealed class AccountQueries(IClientSession session)
@@ -64,17 +69,25 @@ internal sealed class AccountQueries(IClientSession session)
             return null;
         }
 
-        IEnumerable<AccountEntry> pending = process.Pending.Select(transfer =>
-            ForeignTransfer.OfPending(transfer, process, session)?.ToEntry() ?? Describe(transfer, process));
-        IEnumerable<AccountEntry> held =
-            ForeignTransfer.All(process, session).Where(each => each.IsHeld).Select(each => each.ToEntry());
+        Transfer[] pending = [.. process.Pending.Where(each => !process.Doubtful.Contains(each.Id))];
+        ForeignTransfer[] held = FindHeld(process);
         return new AccountOverview(
             $"{ledger.LedgerId}", Party.Of(own), $"{own.Balance}", $"{own.CreditLimit}", $"{own.Available}",
-            [.. pending.Take(MaxPendingShown)], process.Pending.Count, ledger.IsRecoverable(own),
+            [.. pending.Take(MaxPendingShown).Select(DescribePending)], pending.Length, ledger.IsRecoverable(own),
             HasApprovals: !own.Mandate.Approvals.IsEmpty,
             ApprovalsDue: ledger.Accounts.Sum(ward => CountDue(ward.Mandate, own.Id)), $"{own.PublicKey}",
-            [.. held.Take(MaxPendingShown)], process.Held.Count, session.BankAddress);
+            [.. held.Take(MaxPendingShown).Select(each => Describe(each, process))], held.Length, session.BankAddress);
+
+        AccountEntry DescribePending(Transfer transfer) =>
+            ForeignTransfer.OfPending(transfer, process, session)?.ToEntry() ?? Describe(transfer, process);
     });
+
+    /// <returns>Null unless the transfer is held, or about to be.</returns>
+    public Task<HeldEntry?> FindHeldAsync(TransferId id) => session.ReadAsync(process =>
+        Array.Find(FindHeld(process), each => each.Transfer.Id == id) is { } held ? Describe(held, process) : null);
+
+    private static HeldEntry Describe(ForeignTransfer held, ClientProcess process) =>
+        new(held.CanSend ? Describe(held.Transfer, process) : held.ToEntry(), held.CanSend);
 
     private static AccountEntry Describe(Transfer pending, ClientProcess process) =>
         AccountEntry.Of(pending, process.Id, id => process.Ledger.Find(id) is { } other ? Party.Of(other) : null) with
@@ -87,4 +100,7 @@ internal sealed class AccountQueries(IClientSession session)
             !ward.Approvers(approval).Contains(guardian)
                 || (approval is Setting.ApproveCorrection && ward.IsApproved(approval)))
         : 0;
+
+    private ForeignTransfer[] FindHeld(ClientProcess process) => Array.FindAll(
+        ForeignTransfer.All(process, session), each => each.IsHeld || process.Doubtful.Contains(each.Transfer.Id));
 }

@@ -178,7 +178,8 @@ public sealed class ClientFolder : IDisposable
     internal static StoreFaultException OtherLedger(string folder, string bank) => new(
         $"the data folder {folder} belongs to another ledger, not to the bank at {bank}. Use the address of its own "
             + "bank, or another --name. To move to a successor ledger, use --claim with your personal invitation. "
-            + $"{StorageAdvice.StartOver}.");
+            + $"{StorageAdvice.StartOver}.")
+    { IsOtherLedger = true };
 
     internal static ClientFolder OpenNew(
         string dataDirectory, string? bank, Func<int, string> nameOf, int above, out int number, TimeProvider? time)

@@ -54,6 +54,9 @@ public sealed class IntentLog : IDisposable
     /// <summary>The origin of each open transfer that has one.</summary>
     internal IReadOnlyDictionary<TransferId, IntentOrigin> Origins => _origins;
 
+    /// <summary>The transfers that are not settled, whether or not the file at its path still has them.</summary>
+    internal IReadOnlyCollection<Transfer> Unsettled => _open.Values;
+
     /// <summary>Opens the log, cuts a torn tail and forgets what is settled.</summary>
     /// <param name="open">The transfers accepted and not noted as settled, in the order of acceptance.</param>
     /// <exception cref="IntegrityException">A record before the last one is damaged.</exception>
@@ -64,16 +67,7 @@ public sealed class IntentLog : IDisposable
     internal static IntentLog Open(string path, LedgerState? ledger, out IReadOnlyList<Transfer> open)
     {
         Contents contents = new();
-        try
-        {
-            byte[] bytes = File.Exists(path) ? File.ReadAllBytes(path) : [];
-            open = AtomicBatch.WithoutFragments(Read(bytes, contents, path, ledger));
-        }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
-        {
-            throw StoreFaults.From(fault, path);
-        }
-
+        open = ReadFile(path, contents, ledger);
         if (ledger is not null)
         {
             // An atomic batch is held as a whole or not at all.
@@ -86,6 +80,13 @@ public sealed class IntentLog : IDisposable
         }
 
         return new IntentLog(path, open, transfer => contents.Origins[transfer.Id]);
+    }
+
+    /// <summary>Reads the open transfers without changing the file. It fails as <c>Open</c> does.</summary>
+    internal static (Transfer Transfer, IntentOrigin? Origin)[] Peek(string path)
+    {
+        Contents contents = new();
+        return [.. ReadFile(path, contents, ledger: null).Select(each => (each, contents.Origins[each.Id]))];
     }
 
     /// <summary>Notes an accepted transfer; it is safe after <see cref="Flush"/>.</summary>
@@ -173,6 +174,19 @@ public sealed class IntentLog : IDisposable
         }
 
         _file.Dispose();
+    }
+
+    private static IReadOnlyList<Transfer> ReadFile(string path, Contents contents, LedgerState? ledger)
+    {
+        try
+        {
+            byte[] bytes = File.Exists(path) ? File.ReadAllBytes(path) : [];
+            return AtomicBatch.WithoutFragments(Read(bytes, contents, path, ledger));
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            throw StoreFaults.From(fault, path);
+        }
     }
 
     private static IReadOnlyList<Transfer> Read(

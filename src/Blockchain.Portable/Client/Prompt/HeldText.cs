@@ -3,7 +3,7 @@ using Blockchain.Core.Protocol;
 
 namespace Blockchain.Client.Prompt;
 
-/// <summary>Lists the stored transfers that belong to another history.</summary>
+/// <summary>Lists the stored transfers that are held, or may be.</summary>
 internal static class HeldText
 {
     private const int MaxListed = 20;
@@ -21,9 +21,9 @@ internal static class HeldText
             yield return $"and {transfers.Count - MaxListed} more";
         }
 
-        if (transfers.Any(each => each.IsHeld))
+        foreach (bool canSend in transfers.Where(each => each.IsHeld).Select(each => each.CanSend).Distinct())
         {
-            yield return $"A transfer marked HELD {Wording.HeldAdvice} The command is 'cancel TXID'.";
+            yield return $"A transfer marked HELD {Wording.HeldAdvice(canSend)} The command is 'cancel TXID'.";
         }
     }
 }

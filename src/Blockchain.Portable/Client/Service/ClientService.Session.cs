@@ -238,6 +238,10 @@ internal sealed partial class ClientService
             && (await end.Reader.WaitToReadAsync() ? true : throw new OperationCanceledException("the client stopped"));
     }
 
+    /// <inheritdoc cref="ClientInput.SendHeld"/>
+    public ValueTask SendHeldAsync(TransferId id) =>
+        inbox.PostAsync(new ClientInput.SendHeld(id), CancellationToken.None);
+
     /// <summary>Asks for the same payment several times, all to be carried together. What becomes of each is told as an
     /// event.</summary>
     public async Task SubmitAsync(int to, Money amount, string memo, int count) => await inbox.PostAsync(

@@ -5,7 +5,11 @@ namespace Blockchain.Host.Files;
 /// not flushed may or may not be on disk, and a second flush would hide that (it reports success for pages already
 /// dropped).
 /// </summary>
-public sealed class StoreFaultException(string message, Exception? inner = null) : Exception(message, inner);
+public sealed class StoreFaultException(string message, Exception? inner = null) : Exception(message, inner)
+{
+    /// <summary>Whether the cause is that the bank keeps another ledger than the data folder.</summary>
+    internal bool IsOtherLedger { get; init; }
+}
 
 /// <summary>Stored data contradicts itself: it was changed by something other than this program.</summary>
 /// <param name="index">Index of the first block that is wrong; -1 where it is no block.</param>

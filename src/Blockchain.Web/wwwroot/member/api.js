@@ -122,5 +122,5 @@ export async function closeAccount() {
     await post("/page/close");
 }
 
-/** @param {string} id */
-export const cancel = id => send(`/transfers/${id}`, { method: "DELETE" }).then(parse);
+/** @param {string} path */
+export const remove = path => send(path, { method: "DELETE" }).then(parse);

@@ -1,6 +1,7 @@
 // Every order that the member reviews is a draft with one idempotency key. Drafts are in local storage, so that the key
 // survives a reload, another tab and a restart of the client.
 import { Failure, address, get, ownerOf, post } from "./api.js";
+import { wasCanceled } from "./cancellations.js";
 import { keepSent, visitSent } from "./sent-drafts.js";
 import { store, storeIfRoom } from "./storage.js";
 
@@ -14,10 +15,11 @@ import { store, storeIfRoom } from "./storage.js";
  * @property {string} [payee] The name of the account that it pays.
  *
  * @typedef {Order & { key: string, owner: string, createdMs: number, sentMs?: number, status?: string, id?: string,
- *     shortfall?: string, revision?: number }} Draft
- * `sentMs` is set before the order is sent. `status` is set once the member has seen it, and so is the `id`
- * of the correction that an approval has set off. `shortfall` says why that correction was refused. `revision` counts
- * the confirmations.
+ *     transferId?: string, shortfall?: string, revision?: number, verified?: number, isDismissed?: boolean }} Draft
+ * `sentMs` is set before the order is sent. `status` and `transferId` are set once the client has reported them. `id`
+ * is for a transfer that the idempotency key does not find, such as the correction that an approval has set off.
+ * `shortfall` says why that correction was refused. `revision` counts the confirmations. `verified` is how many blocks
+ * the client had at the start. `isDismissed` ends the notice of a loss.
  */
 
 const PREFIX = "draft:";
@@ -34,8 +36,11 @@ export const newKey = () => "web-"
 /** @param {Draft} draft */
 export const idempotencyKey = draft => String(draft.body.key ?? draft.key);
 
+/** Whether the client has accepted it, and it is neither settled nor canceled. @param {Draft} draft */
+const isOpen = draft => ["PENDING", "HELD", "LOST"].includes(draft.status ?? "");
+
 /** @param {Draft} draft */
-const isFinal = draft => draft.status !== undefined && draft.status !== "PENDING";
+const isFinal = draft => draft.status !== undefined && !isOpen(draft);
 
 /** @param {Draft} draft */
 const isUnanswered = draft => draft.sentMs !== undefined && draft.status === undefined;
@@ -52,6 +57,9 @@ const isSame = (a, b) => a.route === b.route && JSON.stringify(a.body) === JSON.
 
 /** @param {import("./types.js").Account} account @param {string} key */
 export const find = (account, key) => all(account).find(draft => draft.key === key);
+
+/** @param {import("./types.js").Account} account @param {string} id */
+export const findByTransfer = (account, id) => all(account).find(draft => draft.transferId === id);
 
 /** @param {Draft} draft */
 export const save = draft => store(PREFIX + draft.key, JSON.stringify(draft));
@@ -90,37 +98,59 @@ export async function submit(draft) {
 export const isSending = async ({ key }) =>
     sending.has(key) || (await navigator.locks?.query())?.held?.some(lock => lock.name === key);
 
-/** The client's record of a draft; null if it has none. @param {Draft} draft
- * @returns {Promise<import("./types.js").Payment | null>} */
-export function lookUp(draft) {
-    const path = draft.id ? `/transfers/${draft.id}` : address("/transfers", { key: idempotencyKey(draft) });
-    return get(path).catch(error => {
-        if (error instanceof Failure && error.status === 404) {
-            return null;
+/** The client's record of a draft. If an accepted one has none, its status is CANCELLED or LOST; but a missing record
+ * proves nothing while blocks are missing too.
+ * @param {Draft} draft @param {boolean} [isCurrent] Whether the client was up to date before this call.
+ * @returns {Promise<import("./types.js").Payment | null>} Null if there is nothing to tell. */
+export async function lookUp(draft, isCurrent = false) {
+    try {
+        return await get(draft.id ? `/transfers/${draft.id}` : address("/transfers", { key: idempotencyKey(draft) }));
+    } catch (error) {
+        if (!(error instanceof Failure && error.status === 404)) {
+            throw error;
         }
-        throw error;
-    });
+    }
+    const isGone = draft.status === "CANCELLED" || (isCurrent && isOpen(draft));
+    const status = draft.status === "CANCELLED" || wasCanceled(draft.transferId) ? "CANCELLED" : "LOST";
+    return isGone ? { id: draft.transferId ?? "", status, reason: null, amount: "", block: null } : null;
 }
+
+/** Finds out what has become of the accepted drafts. The client must be up to date.
+ * @param {import("./types.js").Account} account */
+export async function refreshOpen(account) {
+    for (const draft of all(account).filter(isOpen)) {
+        const found = await lookUp(draft, true);
+
+        // Another tab may know more by now.
+        if (found && JSON.stringify(find(account, draft.key)) === JSON.stringify(draft)) {
+            record({ ...draft, status: found.status, transferId: found.id });
+        }
+    }
+}
+
+/** Accepted, and then gone without a cancellation. @param {import("./types.js").Account} account */
+export const lost = account => all(account).filter(draft => draft.status === "LOST" && !draft.isDismissed);
 
 /**
  * The draft for an order. If the same order has no result yet, this is that draft: a member who goes back and enters it
  * again is retrying.
- * @param {import("./types.js").Account} account @param {Order} order
+ * @param {import("./types.js").Open} open @param {Order} order @returns {Promise<Draft>}
  */
-export async function draftFor(account, order) {
-    all(account).filter(draft => isExpired(draft) && !isUnanswered(draft))
+export async function draftFor({ account, verified }, order) {
+    all(account).filter(draft => isExpired(draft) && !isUnanswered(draft) && (!isOpen(draft) || draft.isDismissed))
         .forEach(draft => localStorage.removeItem(PREFIX + draft.key));
-    const open = all(account).find(draft => !isFinal(draft) && isSame(draft, order));
-    if (open?.status === "PENDING") {
-        // Without a record it was canceled, or is among blocks that the client still lacks.
+    const earlier = all(account).find(draft => !isFinal(draft) && isSame(draft, order));
+    if (earlier && isOpen(earlier)) {
         const { running } = await get("/page/state");
-        const status = (await lookUp(open))?.status ?? (running?.isCurrent ? "CANCELLED" : undefined);
-        save(Object.assign(open, { status }));
+        const status = (await lookUp(earlier, running?.isCurrent))?.status;
+
+        // A lost one is reviewed again under the same key, in case it comes back.
+        save(Object.assign(earlier, { status: status === "LOST" ? undefined : status, isDismissed: undefined }));
     }
-    if (open && !isFinal(open)) {
-        return open;
+    if (earlier && !isFinal(earlier)) {
+        return earlier;
     }
-    const draft = { ...order, key: newKey(), owner: ownerOf(account), createdMs: Date.now() };
+    const draft = { ...order, key: newKey(), owner: ownerOf(account), createdMs: Date.now(), verified };
     save(draft);
     return draft;
 }

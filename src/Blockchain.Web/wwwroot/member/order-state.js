@@ -4,35 +4,40 @@
  * @typedef {import("./drafts.js").Draft} Draft
  * @typedef {import("./types.js").Payment} Payment
  * @typedef {import("./types.js").Entry} Entry
+ * @typedef {import("./types.js").HeldEntry & { twin?: Entry }} HeldCheck
  * @typedef {Error & { status?: number, isUncertain?: boolean }} Fault
  *
  * @typedef {{ name: "loading" | "sending" | "unknown" | "discarded" }
  *     | { name: "failed" | "refused", error: Fault }
  *     | { name: "review", payment: Payment, twin?: Entry, cause?: Fault, isUnsure: boolean }
- *     | { name: "pending" | "held" | "finished", payment: Payment, isEarlier: boolean, error?: Fault }} View
+ *     | { name: "pending" | "held" | "finished", payment: Payment, isEarlier: boolean, error?: Fault,
+ *         check?: HeldCheck }} View
  * What the member sees. It is the same object for as long as that does not change. A review `isUnsure` if an earlier
- * confirmation, or a twin, may be among the blocks that the client lacks.
+ * confirmation, or a twin, may be among the blocks that the client lacks. A held order can be sent only after its
+ * `check`.
  *
- * @typedef {"inspect" | "lookUp" | "complete" | "preview" | "submit" | "cancel" | "checkUnsent"} Task
+ * @typedef {"inspect" | "lookUp" | "complete" | "preview" | "submit" | "cancel" | "checkUnsent" | "checkHeld"
+ *     | "sendHeld"} Task
  * @typedef {{ draft: Draft, view: View, task: Task | null, isCurrent: boolean, isFirstAttempt?: boolean,
  *     cause?: Fault, approval?: Payment }} OrderState
  * `isCurrent` says whether the client was up to date when the task began. `cause` is why it did not accept the last
  * confirmation.
  *
- * @typedef {{ type: "tick", isCurrent: boolean, pending: (string | null)[] } | { type: "cancel" }
+ * @typedef {{ type: "tick", isCurrent: boolean, pending: (string | null)[], held: (string | null)[] }
+ *     | { type: "cancel" } | { type: "send" }
  *     | { type: "confirm", draft: Draft, nowMs: number } | { type: "discard", draft: Draft }
  *     | { type: "done", value: any } | { type: "failed", error: Fault }} OrderEvent
  * The member's choices carry the draft as it is stored then, because another tab may have sent or canceled it.
  */
-
-/** Only cancellation makes an accepted transfer disappear. @type {Payment} */
-const CANCELED = { id: "", status: "CANCELLED", reason: null, amount: "", block: null };
 
 /** @param {Fault} error */
 const isRefusal = error => error.isUncertain === false;
 
 /** @param {Draft} draft */
 const isSent = draft => draft.sentMs !== undefined || draft.status !== undefined;
+
+/** @param {View} view @returns {view is View & { name: "pending" | "held" | "finished" }} */
+const isUnsettled = view => view.name === "pending" || view.name === "held";
 
 /** @param {OrderState} state @param {Task | null} task @returns {OrderState} */
 const run = (state, task) => ({ ...state, task });
@@ -55,25 +60,20 @@ function showResult(state, payment, isEarlier) {
 
     // A guardian's correction is a transfer of its own, without the draft's key.
     const isOwnTransfer = state.draft.route === "/approvals/correction" && payment.kind === "CORRECTION";
-    return enter(state, { name, payment, isEarlier }, { status, id: isOwnTransfer ? payment.id : state.draft.id });
+    const changes = { status, transferId: payment.id, id: isOwnTransfer ? payment.id : state.draft.id };
+    return run(enter(state, { name, payment, isEarlier }, changes), name === "held" ? "checkHeld" : null);
 }
 
 /** @param {OrderState} state @param {Payment | null} found The client's record of the order. */
 function onFound(state, found) {
     const { draft: { status }, view } = state;
-    if (view.name === "pending" && found?.status === "PENDING" && found.id === view.payment.id) {
-        return run(state, null);
+    if (isUnsettled(view) && found?.status === view.payment.status && found.id === view.payment.id) {
+        return run(state, view.name === "held" && !view.check ? "checkHeld" : null);
     }
     if (found) {
-        return showResult(state, found, view.name !== "pending");
+        return showResult(state, found, !isUnsettled(view));
     }
-    if (status === undefined) {
-        return run(state, "preview");
-    }
-
-    // A missing record proves nothing while blocks are missing too.
-    const isCanceled = status === "CANCELLED" || (state.isCurrent && (status === "PENDING" || status === "HELD"));
-    return isCanceled ? showResult(state, CANCELED, true) : waitIn(state, "unknown");
+    return status === undefined ? run(state, "preview") : waitIn(state, "unknown");
 }
 
 /** @type {Record<Task, (state: OrderState, value: any) => OrderState>} */
@@ -91,6 +91,8 @@ const ON_DONE = {
         { name: "review", payment, twin, cause: state.cause, isUnsure: !state.isCurrent }),
     submit: (state, payment) => showResult(state, payment, payment.replayed ?? false),
     cancel: (state, payment) => showResult(state, payment, false),
+    checkHeld: (state, check) => enter(state, isUnsettled(state.view) ? { ...state.view, check } : state.view),
+    sendHeld: onFound,
 
     // The draft keeps its key, so entering the same order again cannot pay twice either.
     checkUnsent: (state, isUnsent) => isUnsent
@@ -112,20 +114,23 @@ function onFailed(state, error) {
     if (task === "preview" && isRefusal(error) && (state.isCurrent || !isSent(draft))) {
         return refuse(state, error);
     }
-    if (view.name === "pending" || view.name === "held") {
-        return enter(state, task === "cancel" ? { ...view, error } : view);
+    if (isUnsettled(view)) {
+        return enter(state, task === "cancel" || task === "sendHeld" ? { ...view, error } : view);
     }
     return view.name === "loading" && !isSent(draft) ? enter(state, { name: "failed", error })
         : waitIn(state, "unknown");
 }
 
 /** A failed task is repeated here. @param {OrderState} state @param {OrderEvent & { type: "tick" }} tick */
-function onTick(state, { isCurrent, pending }) {
+function onTick(state, { isCurrent, pending, held }) {
     const { view } = state;
     const isBack = isCurrent && !state.isCurrent;
     const next = { ...state, isCurrent, cause: isBack ? undefined : state.cause };
     if (view.name === "pending") {
         return run(next, pending.includes(view.payment.id) ? null : "lookUp");
+    }
+    if (view.name === "held") {
+        return run(next, view.check && held.includes(view.payment.id) ? null : "lookUp");
     }
     const isOutdated = view.name === "review" && isBack && (view.isUnsure || isSent(state.draft));
     return run(next, isOutdated || view.name === "sending" || view.name === "unknown" ? "inspect" : null);
@@ -149,7 +154,8 @@ export const initialState = (draft, isCurrent) => ({ draft, isCurrent, view: { n
  */
 export function transition(state, event) {
     const isReviewing = state.view.name === "review";
-    const isCancelable = ["pending", "held"].includes(state.view.name) && state.task !== "cancel";
+    const { view, task } = state;
+    const isUndecided = isUnsettled(view) && task !== "cancel" && task !== "sendHeld";
     switch (event.type) {
         case "tick":
             return state.task ? state : onTick(state, event);
@@ -158,7 +164,9 @@ export function transition(state, event) {
         case "discard":
             return isReviewing ? run({ ...state, draft: event.draft }, "checkUnsent") : state;
         case "cancel":
-            return isCancelable ? run(state, "cancel") : state;
+            return isUndecided ? run(state, "cancel") : state;
+        case "send":
+            return isUndecided && view.check?.canSend ? run(state, "sendHeld") : state;
         case "done":
             return state.task ? ON_DONE[state.task](state, event.value) : state;
         default:

@@ -1,7 +1,9 @@
 // Carries out the tasks of an order's states. Nothing else sends a reviewed order.
-import { address, cancel, get, post } from "./api.js";
+import { get, post } from "./api.js";
+import { cancel } from "./cancellations.js";
 import { find, idempotencyKey, isSending, lookUp, record, save, submit } from "./drafts.js";
 import { initialState, transition } from "./order-state.js";
+import { twinOfDraft, twinOfHeld } from "./twins.js";
 
 /**
  * @typedef {import("./types.js").Open} Open
@@ -9,34 +11,28 @@ import { initialState, transition } from "./order-state.js";
  * @typedef {import("./order-state.js").OrderState} OrderState
  */
 
-const DAY_MS = 86_400_000;
-const RECENT_BLOCKS = 4096;
-
 /** The client's own reading of an order. It throws if the order is invalid.
  * @param {string} route @param {Record<string, unknown>} body @returns {Promise<import("./types.js").Payment>} */
 export const preview = (route, body) => post(route, { ...body, dryRun: true });
 
-/** A pending or recent payment of the same amount to the same account, wherever it was made.
- * @param {Open} open @param {Draft} draft */
-async function findTwin(open, { payee, body }) {
-    const debit = `-${body.amount}`;
-    const query = { search: `${payee} ${debit}`, from: Math.max(0, open.verified - RECENT_BLOCKS) };
-    /** @type {import("./types.js").Entry[]} */
-    const found = payee ? (await get(address("/page/entries", query))).entries : [];
-    return [...open.account.pending, ...found.filter(entry => Date.now() - entry.unixMs < DAY_MS)]
-        .find(entry => payee && entry.other?.name === payee && entry.amount === debit && !entry.reason);
-}
+/** @param {OrderState} state */
+const transferOf = ({ view }) => "payment" in view ? view.payment.id : "";
 
 /** @type {Record<import("./order-state.js").Task, (state: OrderState, open: Open) => Promise<unknown>>} */
 const TASKS = {
     inspect: ({ draft }) => isSending(draft),
-    lookUp: ({ draft }) => lookUp(draft),
+    lookUp: ({ draft, isCurrent }) => lookUp(draft, isCurrent),
     complete: ({ draft }) => submit(draft),
     submit: ({ draft }) => submit(draft),
-    cancel: ({ view }) => cancel("payment" in view ? view.payment.id : ""),
+    cancel: state => cancel(transferOf(state)),
+    sendHeld: state => post(`/page/held/${transferOf(state)}`),
+    async checkHeld(state, open) {
+        const held = await get(`/page/held/${transferOf(state)}`);
+        return { ...held, twin: held.canSend ? await twinOfHeld(open, held.entry, state.draft) : undefined };
+    },
     async preview({ draft }, open) {
         const payment = await preview(draft.route, { ...draft.body, key: idempotencyKey(draft) });
-        return { payment, twin: payment.replayed ? undefined : await findTwin(open, draft) };
+        return { payment, twin: payment.replayed ? undefined : await twinOfDraft(open, draft) };
     },
     checkUnsent: async ({ draft }) =>
         !(draft.status || await isSending(draft) || (draft.sentMs !== undefined && await lookUp(draft))),
@@ -82,11 +78,14 @@ export function followOrder(open, draft, onView, isShown) {
         confirm: async () => dispatch({ type: "confirm", draft: reread(), nowMs: Date.now() }),
         discard: () => dispatch({ type: "discard", draft: reread() }),
         cancel: async () => dispatch({ type: "cancel" }),
+        send: async () => dispatch({ type: "send" }),
 
         /** @param {Open} now */
         update(now) {
             open = now;
-            dispatch({ type: "tick", isCurrent: now.isCurrent, pending: now.account.pending.map(entry => entry.id) });
+            const pending = now.account.pending.map(entry => entry.id);
+            const held = now.account.held.map(each => each.entry.id);
+            dispatch({ type: "tick", isCurrent: now.isCurrent, pending, held });
         },
     };
 }

@@ -1,14 +1,15 @@
 // The first screen of an account: balance, what needs attention, pending transfers and history.
 import { cents } from "../amounts.js";
 import { count, h, show } from "../dom.js";
-import { cancel } from "./api.js";
+import { cancel } from "./cancellations.js";
 import { claimNotice } from "./claims.js";
-import { unanswered } from "./drafts.js";
+import { lost, record, refreshOpen, unanswered } from "./drafts.js";
 import { entryParts, historyList } from "./history.js";
 import { host } from "./host.js";
+import { LOST, heldOutlook, outlook } from "./outlook.js";
 import { owedNotices } from "./owed.js";
 import { action, actions, hint, link, note, page, section } from "./parts.js";
-import { HELD, amount, named, onHere, waiting, when } from "./words.js";
+import { amount, named, onHere, quoted, when } from "./words.js";
 
 /** @typedef {import("./types.js").Open} Open */
 
@@ -22,7 +23,16 @@ const figures = ({ balance, creditLimit, available, pendingCount }) => [
 ];
 
 /** @param {import("./drafts.js").Draft} draft */
-const describe = ({ title, payee, body }) => payee ? `${title} of ${amount(String(body.amount))} to ${payee}` : title;
+function describe({ route, title, payee, body }) {
+    const sum = payee || route === "/withdrawals" ? ` of ${amount(String(body.amount))}` : "";
+    return `${title}${sum}${payee ? ` to ${payee}` : ""}`;
+}
+
+/** @param {import("./drafts.js").Draft} draft */
+const lossNotice = draft => note("bad", h("p", { "data-key": draft.key },
+    `Your ${describe(draft)} of ${when(draft.sentMs ?? draft.createdMs)}`,
+    draft.body.memo && [" (", quoted(String(draft.body.memo)), ")"], ` is missing. ${LOST}`),
+action("Dismiss", async () => record({ ...draft, isDismissed: true })));
 
 /** @param {import("./types.js").Account} account */
 function keyRisk({ isRecoverable }) {
@@ -45,6 +55,7 @@ function notices({ account, lacksBackup, hasPageMoved, copy, owed }) {
             + "result of your last one, look for it below. Entering it again would pay it twice."),
         unanswered(account).map(draft => notice("bad", `Check whether your ${describe(draft)} went through.`,
             `#/review/${draft.key}`, "See what happened")),
+        lost(account).map(lossNotice),
         account.hasApprovals && notice("bad", "A guardian has approved a change to your account.", "#/guardians",
             "Check it"),
         account.approvalsDue > 0 && notice("plain",
@@ -58,43 +69,60 @@ function notices({ account, lacksBackup, hasPageMoved, copy, owed }) {
 
 /** @param {Open} open */
 const confirmation = ({ copy }) => copy?.confirmed
-    ? `Last confirmed by ${copy.confirmed.by} on ${when(Date.parse(copy.confirmed.at))}`
-    : "Not yet confirmed by another member";
+    ? `Records last compared with ${copy.confirmed.by} on ${when(Date.parse(copy.confirmed.at))}`
+    : "Records not yet compared with another member";
 
 /** @param {Open} open */
 const confirmationDetails = ({ copy, verified }) => copy && [
     hint(copy.confirmed
         ? "You both had the same records."
-            + (verified > copy.confirmed.block + 1 ? " Newer ones are not confirmed yet." : "")
+            + (verified > copy.confirmed.block + 1 ? " Newer ones are not compared yet." : "")
         : "Your records are compared with another member's when you are both online. You both and the bank need "
             + "version 0.6.0 or later."),
     h("p", { class: "soft" }, "Ledger code ", h("code", {}, copy.code),
         ". If another member sees the same number before the colon but another code, tell your treasurer."),
 ];
 
-/** @param {import("./types.js").Entry[]} entries The first of `total`. @param {number} total
+/** @param {import("./types.js").Entry} entry
  * @param {HTMLElement} outcome Outlives the row of a payment, and says how its cancellation went. */
-function unsettled(entries, total, outcome) {
-    /** @param {string} id */
-    const withdraw = id => cancel(id).then(
-        () => show(outcome, note("good", "It was canceled. No money has moved.")),
-        () => show(outcome, note("bad", "It could not be canceled. If it is no longer pending, see the history.")));
-    return [
-        h("ol", { class: "items" }, entries.map(entry => h("li", { "data-id": entry.id }, h("div", {},
-            entryParts(entry, entry.canCancel
-                ? action("Cancel", () => withdraw(entry.id ?? ""))
-                : h("span", { class: "soft" }, "It is too late to cancel this.")))))),
-        total > entries.length && hint(`And ${total - entries.length} more.`),
-    ];
-}
+const cancelButton = ({ id }, outcome) => action("Cancel", () => cancel(id ?? "").then(
+    () => show(outcome, note("good", "It was canceled. No money has moved.")),
+    () => show(outcome, note("bad",
+        "The cancellation was not confirmed. If it is no longer listed, see the history."))));
+
+/** @param {[import("./types.js").Entry, unknown][]} rows The first of `total`, each with its controls.
+ * @param {number} total */
+const unsettled = (rows, total) => [
+    h("ol", { class: "items" }, rows.map(([entry, controls]) =>
+        h("li", { "data-id": entry.id }, h("div", {}, entryParts(entry, controls))))),
+    total > rows.length && hint(`And ${total - rows.length} more.`),
+];
 
 /** @param {Open} open @param {HTMLElement} outcome */
 function pending(open, outcome) {
     const { pending: entries, pendingCount, held, heldCount } = open.account;
+    const tooLate = () => h("span", { class: "soft" }, "It is too late to cancel this.");
     return [
-        heldCount > 0 && section("Held for review", note("bad", HELD), unsettled(held, heldCount, outcome)),
-        pendingCount > 0 && section("Pending", hint(waiting(open)), unsettled(entries, pendingCount, outcome)),
+        heldCount > 0 && section("Held for review", unsettled(held.map(each => [each.entry, [
+            h("span", { class: "bad" }, heldOutlook(each)),
+            each.entry.canCancel && actions(
+                each.canSend && link(`#/review/${each.entry.id}`, "Send"), cancelButton(each.entry, outcome)),
+        ]]), heldCount)),
+        pendingCount > 0 && section("Pending", hint(outlook(open)), unsettled(
+            entries.map(entry => [entry, entry.canCancel ? cancelButton(entry, outcome) : tooLate()]), pendingCount)),
     ];
+}
+
+/** Looks for lost payments when the client is first up to date, and whenever its stored payments change. */
+function lossWatch() {
+    let checked = "";
+    return (/** @type {Open} */ { isCurrent, account }) => {
+        const stored = isCurrent ? `${account.pendingCount} ${account.heldCount}` : "";
+        if (stored && stored !== checked) {
+            refreshOpen(account).catch(() => checked = "");
+        }
+        checked = stored;
+    };
 }
 
 /** @returns {import("./types.js").Screen} */
@@ -105,12 +133,14 @@ export function overviewScreen(/** @type {Open} */ open) {
     const [summary, details] = [h("summary", { class: "soft" }), h("div")];
     const confirmed = h("details", { class: "confirmation" }, summary, details);
     const history = historyList(entry => `#/entry/${entry.block}`);
+    const watchForLosses = lossWatch();
     return {
         element: page(named(open.account.owner), attention, balance,
             actions(!open.account.owner.isClosed && link("#/pay", "Pay someone", true),
                 link("#/statement", "Download a statement")),
             confirmed, outcome, waits, section("History", history.element)),
         update(now) {
+            watchForLosses(now);
             show(balance, figures(now.account));
             show(attention, notices(now));
             show(summary, confirmation(now));

@@ -1,9 +1,11 @@
 // The screens of an order: its review, confirmation and result.
 import { h, show } from "../dom.js";
-import { draftFor, find } from "./drafts.js";
+import { draftFor, find, findByTransfer } from "./drafts.js";
+import { draftOfHeld } from "./held.js";
 import { followOrder } from "./order.js";
+import { LOST, heldOutlook, outlook } from "./outlook.js";
 import { action, actions, facts, failure, form, hint, link, note, page, replace } from "./parts.js";
-import { HELD, amount, caveat, namedList, quoted, reason, sentence, waiting, when } from "./words.js";
+import { amount, caveat, namedList, quoted, reason, sentence, when } from "./words.js";
 
 /**
  * @typedef {import("./types.js").Open} Open
@@ -21,7 +23,7 @@ import { HELD, amount, caveat, namedList, quoted, reason, sentence, waiting, whe
  * @param {Open} open @param {import("./drafts.js").Order} order
  * @param {string} [back] The form that Back is to fill in from the draft. */
 export async function review(open, order, back) {
-    const { key } = await draftFor(open.account, order);
+    const { key } = await draftFor(open, order);
     if (back) {
         history.replaceState(null, "", `${back}/${key}`);
     }
@@ -53,18 +55,18 @@ const home = () => link("#/", "Back to overview");
 /** @param {Draft} draft @param {Payment} payment @param {boolean} isEarlier */
 function finished(draft, payment, isEarlier) {
     const unconfirmed = caveat(payment);
+    const verb = draft.route === "/withdrawals" ? "withdrawn" : isPayment(draft) ? "paid" : "done";
     if (payment.status !== "SUCCESS") {
-        const cause = payment.status === "CANCELLED" ? "It was canceled." : sentence(reason(payment.reason));
-        return page(isPayment(draft) ? "Not paid" : "Not done", note("bad", cause, " No money has moved."),
+        const cause = { CANCELLED: "It was canceled.", LOST }[payment.status] ?? sentence(reason(payment.reason));
+        return page(`Not ${verb}`, note("bad", cause, " No money has moved."),
             notice("plain", [unconfirmed]), summary(draft), actions(home()));
     }
-    const verb = isPayment(draft) ? "paid" : "done";
     const earlier = isRequest(draft) ? "This request was already paid from your account. It has not been paid again."
         : `This was already ${verb}. It has not been ${verb} again. You confirmed it on `
             + `${when(draft.sentMs ?? draft.createdMs)}. For a new ${draft.title}, enter it once more.`;
     const now = payment.kind === "CORRECTION" ? `${amount(payment.amount)} has been taken back from the account.`
         : "It is recorded in the ledger.";
-    return page(isPayment(draft) ? "Paid" : "Done",
+    return page(verb[0].toUpperCase() + verb.slice(1),
         draft.shortfall && payment.kind !== "CORRECTION" ? note("bad", draft.shortfall)
         : note("good", isEarlier ? earlier : now),
         notice("plain", [...remarks(payment), unconfirmed]), summary(draft),
@@ -74,11 +76,18 @@ function finished(draft, payment, isEarlier) {
 /** @param {Draft} draft @param {boolean} isUnsure @param {boolean} hasTwin */
 function doubt(draft, isUnsure, hasTwin) {
     if (draft.sentMs === undefined) {
-        return isUnsure && !hasTwin && draft.payee && "Your records may be out of date, so this page cannot tell "
-            + "whether you have already paid this.";
+        return isUnsure && !hasTwin && (draft.payee || draft.route === "/withdrawals")
+            && "Your records may be out of date, so this page cannot tell whether you have already paid this.";
     }
     return isUnsure ? "Your earlier confirmation is not in your records, which may be out of date. Confirming again "
         + "cannot carry it out twice." : "Your earlier confirmation did not go through.";
+}
+
+/** @param {import("./types.js").Entry} twin */
+function describeTwin({ other, amount: sum, block, unixMs }) {
+    const debit = other ? "sent this amount to this account" : "withdrew this amount";
+    const done = sum.startsWith("-") ? debit : "received this amount from this account";
+    return `You already ${done} on ${when(unixMs)}.${block === null ? " That one is still pending or held." : ""}`;
 }
 
 /** @param {Draft} draft @param {View & { name: "review" }} view */
@@ -87,8 +96,8 @@ function reviewNotice(draft, { payment, twin, cause, isUnsure }) {
     const problems = [
         doubt(draft, isUnsure, Boolean(twin)),
         isReady ? cause && sentence(cause.message) : sentence(reason(payment.reason)),
-        twin && `You already sent this amount to this account on ${when(twin.unixMs)}.`,
-        twin && isReady && "Confirm only if you want to pay again.",
+        twin && describeTwin(twin),
+        twin && isReady && `Confirm only if you want to ${twin.other ? "pay" : "withdraw"} again.`,
     ].filter(Boolean).join(" ");
     return notice(problems ? "bad" : "plain", [problems, ...remarks(payment), draft.caution]);
 }
@@ -124,10 +133,23 @@ function pending(draft, payment, error, order) {
         element: page("Waiting", state, summary(draft), stop, error && failure(error), home()),
         update(now) {
             const own = now.account.pending.find(entry => entry.id === payment.id);
+            const doubtful = now.account.held.find(each => each.entry.id === payment.id);
             stop.hidden = !own?.canCancel;
-            show(state, note("plain", waiting(now), own?.canCancel === false && " It is too late to cancel it."));
+            show(state, note("plain", doubtful ? heldOutlook(doubtful) : outlook(now),
+                own?.canCancel === false && " It is too late to cancel it."));
         },
     };
+}
+
+/** @param {Draft} draft @param {View & { name: "pending" | "held" | "finished" }} view @param {Controls} order */
+function held(draft, { payment, check, error }, order) {
+    return page("Held for review", summary(draft), !check ? hint("Checking your history…") : [
+        notice(check.twin || !check.canSend ? "bad" : "warn", [
+            heldOutlook(check), check.twin && `${describeTwin(check.twin)} Send it only if it is due again.`,
+            payment.batch && "It is part of a list, which is sent or canceled as a whole.",
+        ]),
+        actions(check.canSend && action("Send it", order.send), action("Cancel it", order.cancel)),
+    ], error && failure(error), home());
 }
 
 /** @param {Draft} draft */
@@ -150,10 +172,7 @@ function screenOf({ draft, view }, order) {
         case "pending":
             return pending(draft, view.payment, view.error, order);
         case "held":
-            return {
-                element: page("Held for review", note("bad", HELD), summary(draft), action("Cancel it", order.cancel),
-                    view.error && failure(view.error), home()),
-            };
+            return { element: held(draft, view, order) };
         case "finished":
             return { element: finished(draft, view.payment, view.isEarlier) };
         case "refused":
@@ -163,9 +182,9 @@ function screenOf({ draft, view }, order) {
     }
 }
 
-/** @param {Open} open @param {string} key @returns {Promise<Screen>} */
+/** @param {Open} open @param {string} key That of a draft, or the ID of a held transfer. @returns {Promise<Screen>} */
 export async function reviewScreen(open, key) {
-    const draft = find(open.account, key);
+    const draft = find(open.account, key) ?? findByTransfer(open.account, key) ?? await draftOfHeld(open, key);
     if (!draft) {
         const gone = page("This review is no longer available", hint("Your history shows what was paid."), home());
         return { element: gone };

@@ -1,8 +1,9 @@
 // The header and the banner: whose bank this is, and the page's status.
-import { $, h, list, show, tellStatus } from "../dom.js";
+import { $, h, show, tellStatus } from "../dom.js";
 import { Failure, explainOutage } from "./api.js";
-import { addEvidence, awaitedMembers, healthOf } from "./health.js";
+import { addEvidence, healthOf } from "./health.js";
 import { host } from "./host.js";
+import { awaited, offlineOutlook } from "./outlook.js";
 import { storeIfRoom } from "./storage.js";
 import { bankOf, onHere, runner, sentence, when } from "./words.js";
 
@@ -46,11 +47,8 @@ function offlineBanner(running) {
     }
     const contactMs = Number(localStorage.getItem(contactSlot(running)));
     const last = contactMs ? ` It last reached the bank on ${when(contactMs)}.` : "";
-    const pending = running.account?.pendingCount
-        ? " Your pending payments are saved, so do not pay them another way." : "";
-    const moved = host.isTab ? " If the bank has moved, take your recovery text from Settings to its new link." : "";
     return ["The bank cannot be reached.", `This page may be out of date.${last} Wait until the bank is back to make `
-        + `payments.${pending} Check your internet connection, then tell your treasurer.${moved}`
+        + `payments. Check your internet connection, then tell your treasurer. ${offlineOutlook(running)}`.trimEnd()
         + details(running.trouble)];
 }
 
@@ -113,7 +111,7 @@ function describe(health, running) {
             return host.isClass ? ["No answer from the bank. Reconnecting…", "warn"]
                 : [`Offline. ${verified}`, "warn", offlineBanner(running)];
         case "waiting":
-            return [`Waiting for ${list(awaitedMembers(running))}. All ${verified}`, "", onlineBanner(running)];
+            return [`Waiting for ${awaited(running)}. All ${verified}`, "", onlineBanner(running)];
         case "current":
             return [`Up to date. All ${verified}`, "good", onlineBanner(running)];
         default:

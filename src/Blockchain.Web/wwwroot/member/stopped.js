@@ -6,6 +6,7 @@ import { host } from "./host.js";
 import { action, actions, copyButton, facts, field, failure, hint, link, note, page, section } from "./parts.js";
 import { rejoinSection } from "./rejoin.js";
 import { repairSection } from "./repair.js";
+import { storedHistory, storedPayments } from "./stored.js";
 import { checkCode, here, onHere, runner } from "./words.js";
 
 const CHECK_MS = 3000;
@@ -13,8 +14,11 @@ const RETRY_MS = 10_000;
 const KEY_GONE = "If it is your account, choose \"Start over\". Then paste your invitation again, restore a backup, or "
     + "recover the account with your guardians.";
 
-/** The causes that usually pass. */
-const RESUMING = ["suspended", "damaged", "unreachable", "upgrade-required", "failed"];
+/** The causes that can last, and that leave the records intact. */
+const READABLE = ["suspended", "revoked", "invalid-key", "other-ledger"];
+
+/** A backup of such a key might be saved over the one that works. */
+const DEAD_KEY = ["name-taken", "invalid-key"];
 
 /** A title and what to do, by cause. @type {Record<string, [string, string]>} */
 const CAUSES = {
@@ -34,9 +38,10 @@ const CAUSES = {
         + "treasurer at once. To restore a newer backup or to recover the account, choose \"Start over\"."],
     "name-taken": [`The key of this account is not ${onHere()}`, KEY_GONE],
     "superseded": ["Your account was opened somewhere else",
-        "It works in one place at a time. Any payments that were waiting here continue when you open it here again, so "
-        + "do not enter them elsewhere. If you did not open it, choose \"Try again\", replace your key under "
+        "It works in one place at a time. If you did not open it, choose \"Try again\", replace your key under "
         + "Settings, and tell your treasurer at once."],
+    "other-ledger": ["Your bank is no longer here", "Its address now serves another ledger. Ask your treasurer what "
+        + "has happened. If your group has moved to a new ledger, you need a new personal invitation."],
     "key-unconfirmed": ["The bank has not confirmed your new key yet", `For now, ${here()} keeps the old key and the `
         + "new one, so do not delete anything. Your account opens by itself when the bank answers, even if you reopen "
         + `${runner()}. Then save a new backup.`],
@@ -54,7 +59,8 @@ export const quitButton = () => !host.isTab && action("Quit the program", () => 
 const startOver = (label = "Start over") => action(label, closeAccount);
 
 /** @param {import("./types.js").Stopped} stopped @returns {HTMLElement} */
-export function stoppedScreen({ name, cause, detail, folder, page: other }) {
+export function stoppedScreen(stopped) {
+    const { name, cause, detail, folder, page: other } = stopped;
     const [title, advice] = CAUSES[cause]
         ?? ["Your account could not be opened", "Try again, or show this page to your treasurer. If your key is lost, "
             + "choose \"Start over\" to restore or recover it."];
@@ -68,16 +74,15 @@ export function stoppedScreen({ name, cause, detail, folder, page: other }) {
     const evidence = host.isTab ? "The records in this browser. Do not clear its site data."
         : `The files chain.log and checkpoint in ${folder}. The other files there are secret.`;
     const element = page(title, h("div", { role: "alert" }, note(cause === "unreachable" ? "warn" : "bad", advice)),
-        RESUMING.includes(cause) && hint("If you had pending payments, they continue when the account opens again, so "
-            + "do not pay them another way."),
         actions(other ? link(other, "Go to it", true) : action("Try again", reopen),
             startOver(isAlarm ? "Use another account" : undefined), quitButton()),
-        isAlarm && rejoinSection(name), isDamaged && repairSection(name),
+        storedPayments(stopped), isAlarm && rejoinSection(name), isDamaged && repairSection(name),
+        READABLE.includes(cause) && storedHistory(name),
         !other && section("For your treasurer", facts([
             ["Account", name], ["Message", message],
             isAlarm ? ["Evidence", evidence] : ["Folder", !host.isTab && folder],
         ]), evidenceButton({ name })),
-        !other && cause !== "name-taken" && backupSection(name));
+        !other && !DEAD_KEY.includes(cause) && backupSection(name));
     if (cause === "unreachable") {
         // An attempt redraws the screen, so none is made while the member copies a recovery text.
         const timer = setInterval(() => element.isConnected

@@ -6,10 +6,11 @@
  * @typedef {{ id: string | null, unixMs: number, kind: string, other: Party | null, amount: string, memo: string,
  *     block: number | null, reason: string | null, refundable: string | null, canCancel: boolean,
  *     balance: string | null }} Entry
+ * @typedef {{ entry: Entry, canSend: boolean }} HeldEntry
  * @typedef {{ entries: Entry[], next: number | null, end: number }} EntryPage
  * @typedef {{ ledger: string, owner: Party, balance: string, creditLimit: string, available: string, pending: Entry[],
  *     pendingCount: number, isRecoverable: boolean, hasApprovals: boolean, approvalsDue: number,
- *     publicKey: string, held: Entry[], heldCount: number, bank: string }} Account
+ *     publicKey: string, held: HeldEntry[], heldCount: number, bank: string }} Account
  * @typedef {{ name: string, account: Account | null, verified: number, isCurrent: boolean, isBankReachable: boolean,
  *     trouble: string | null, waitingFor: string[] | null, lacksBackup: boolean, hasPageMoved: boolean,
  *     copy: Copy | null, publicKey: string | null, isReplacingKey: boolean, isBankRestoring: boolean,
@@ -26,7 +27,9 @@
  * @typedef {{ code: string, confirmed: Witnessed | null, disputed: Witnessed | null }} Copy
  * @typedef {Running & { account: Account, publicKey: string }} Open
  * @typedef {{ name: string, publicKey: string, threshold: number, guardians: string[], approvers: string[] }} Recovery
- * @typedef {{ name: string, cause: string, detail: string, folder: string, page: string | null }} Stopped
+ * @typedef {{ entry: Entry, isHeld: boolean, isLost: boolean }} StoredPayment
+ * @typedef {{ name: string, cause: string, detail: string, folder: string, page: string | null,
+ *     payments: StoredPayment[], canCancel: boolean }} Stopped
  * @typedef {{ accounts: string[] | null, invitation: string | null, recovery: Recovery | null, running: Running | null,
  *     stopped: Stopped | null }} State
  * @typedef {{ owner: Party, balance: string, creditLimit: string, threshold: number, guardians: Party[],
@@ -35,7 +38,8 @@
  * @typedef {{ closingBalance: string | null, openingBalance: string, agrees: boolean, remarks: string[], lost: string[],
  *     movesTo: string | null }} Succession
  * @typedef {{ id: string, status: string, reason: string | null, amount: string, block: number | null, kind?: string,
- *     replayed?: boolean, localCopy?: boolean, incomplete?: boolean, warnings?: string[], note?: string }} Payment
+ *     replayed?: boolean, localCopy?: boolean, incomplete?: boolean, warnings?: string[], note?: string,
+ *     batch?: string }} Payment
  * @typedef {{ account: string, approvers: string[], threshold: number, publicKey: string | null,
  *     deposit: number | null, remaining: string | null }} Approval
  * @typedef {{ threshold: number, guardians: string[], guardianOf: string[], approvals: Approval[],

@@ -1,6 +1,6 @@
 // Everyday words for what the ledger records.
 import { cents, money, signed } from "../amounts.js";
-import { h, list } from "../dom.js";
+import { h } from "../dom.js";
 import { host } from "./host.js";
 
 /** Where the key and the records are. */
@@ -41,9 +41,6 @@ const KINDS = {
     APPROVE_KEY: "Approval of a recovery",
     APPROVE_CORRECTION: "Approval of a correction",
 };
-
-export const HELD = "Entered before the bank's records changed, so this will not be sent. Cancel it, and enter it again "
-    + "if it is still due.";
 
 const DATE = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
 const MONTH = new Intl.DateTimeFormat(undefined, { year: "numeric", month: "long" });
@@ -127,12 +124,6 @@ export function subject(entry) {
         : isDebit ? "To" : "From";
     return [`${words} `, named(entry.other)];
 }
-
-/** @param {import("./types.js").Running} running */
-export const waiting = running => running.hasBankOtherLedger
-    ? "The new ledger will not take it. Ask your treasurer whether it was paid before you pay again."
-    : `Waiting for ${list(running.waitingFor ?? ["the bank"])}. It goes through by itself, `
-        + `as long as ${runner()} is open.`;
 
 /** The end of a public key, to compare by phone. @param {string} key */
 export const checkCode = key => `${key.slice(-16).replace(/(.{4})(?!$)/g, "$1 ").toUpperCase()}`;

@@ -1,0 +1,66 @@
+// What the folder of a stopped account holds: its unpaid payments and its history.
+import { h, show } from "../dom.js";
+import { download } from "../export.js";
+import { address, get, send } from "./api.js";
+import { cancel } from "./cancellations.js";
+import { entryParts } from "./history.js";
+import { stoppedOutlook } from "./outlook.js";
+import { action, actions, hint, section } from "./parts.js";
+
+/** @typedef {import("./types.js").Stopped} Stopped */
+
+const MAX_ENTRIES = 200;
+
+/** @param {string} name */
+const routeOf = name => `/page/stopped/${encodeURIComponent(name)}`;
+
+/** @param {Stopped} stopped @param {import("./types.js").StoredPayment} payment */
+function controls({ name, canCancel }, { entry, isHeld, isLost }) {
+    if (isLost) {
+        return h("span", { class: "bad" }, "This is no longer stored, so it will not be sent. When the account is open "
+            + "again, enter it again if your history lacks it.");
+    }
+    return [
+        isHeld && h("span", { class: "soft" }, "Held for review, so it is not sent by itself."),
+        canCancel && action("Cancel", () => cancel(entry.id ?? "", routeOf(name))),
+    ];
+}
+
+/** @param {Stopped} stopped */
+export function storedPayments(stopped) {
+    const { payments, canCancel } = stopped;
+    const shown = payments.slice(0, MAX_ENTRIES);
+    return payments.length > 0 && section("Pending",
+        payments.some(each => !each.isHeld && !each.isLost) && hint(stoppedOutlook(stopped)),
+        canCancel && hint("Canceling keeps a payment from being sent from here. The bank may have received it just "
+            + "before your account stopped, so check your history or ask your treasurer before you pay it "
+            + "another way."),
+        h("ol", { class: "items" }, shown.map(payment => h("li", { "data-id": payment.entry.id },
+            h("div", {}, entryParts(payment.entry, controls(stopped, payment)))))),
+        payments.length > shown.length && hint(`And ${payments.length - shown.length} more.`));
+}
+
+/** @param {any} line An entry of a statement in JSON. @returns {any} What `entryParts` shows of an entry. */
+const entryOf = ({ time, operation, counterparty, counterpartyDisplayName, memo, amount, balance }) => ({
+    unixMs: Date.parse(time), kind: operation, memo, amount, balance,
+    other: counterparty && { name: counterparty, displayName: counterpartyDisplayName ?? "" },
+});
+
+/** @param {string} name */
+export function storedHistory(name) {
+    const [route, result] = [`${routeOf(name)}/statement`, h("div", { class: "stack" })];
+
+    async function showHistory() {
+        /** @type {{ entries: unknown[] }} */
+        const { entries } = await get(route);
+        show(result, entries.length === 0 && hint("Nothing yet."), h("ol", { class: "items" },
+            entries.slice(-MAX_ENTRIES).reverse().map(line => h("li", {}, h("div", {}, entryParts(entryOf(line)))))),
+        entries.length > MAX_ENTRIES && hint("The statement also has the older entries."));
+    }
+
+    // Excel needs a byte order mark to recognize UTF-8.
+    const save = async () =>
+        download(`statement_${name}.csv`, new Blob(["\ufeff", await send(address(route, { format: "csv" }))]));
+    return section("History", hint("Your records end where your account stopped, so later entries are missing."),
+        actions(action("Show my history", showHistory), action("Download a statement", save)), result);
+}

@@ -1,0 +1,161 @@
+using Blockchain.IntegrationTests.Support;
+using Blockchain.WebTests.Support;
+using Microsoft.Playwright;
+
+namespace Blockchain.IntegrationTests.AccountPage;
+
+/// <summary>A pending payment is paid once, canceled by its owner, or shown to them.</summary>
+[Collection(BrowserTests.Name)]
+public sealed class PendingPageTests(Chromium browser)
+{
+    [BrowserFact]
+    public async Task A_payment_is_held_with_its_twin_after_another_device_has_paid()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        using TempFolder other = new();
+        await RunAsync(maria.Home, "backup", "--name", "maria", other.Sub("key"));
+        await using (ProcessRunner blocker = await BlockAsync(club))
+        {
+            await PayBlockedAsync(maria, "25", "dues");
+            await maria.SeeAsync("is sent the next time you open this account here");
+            await PayBlockedAsync(maria, "2", "seeds");
+            await PayBlockedAsync(maria, "3", "soil");
+            await maria.Page.EvaluateAsync("localStorage.removeItem(`draft:${location.hash.split('/')[2]}`)");
+            await maria.SendAsync("POST /page/close");
+        }
+
+        await RunAsync(other, "restore", "--name", "maria", other.Sub("key"));
+        await RunAsync(other, "client", "--name", "maria", "-c", "t club 25 elsewhere");
+        await maria.SendAsync("POST /page/open", """{"name":"maria"}""");
+
+        await ReviewHeldAsync(maria, "dues");
+        await maria.SeeAsync("You already sent this amount to this account on");
+        await maria.CheckOnPhoneAsync("held-twin");
+        await maria.PressAsync("Cancel it");
+        await maria.SeeAsync("It was canceled.");
+        await maria.GoAsync("Overview", "María García");
+        await maria.SeeAsync("may have paid this from another device");
+        await maria.CheckOnPhoneAsync("held");
+
+        await ReviewHeldAsync(maria, "seeds");
+        await LoseNextReplyAsync(maria, "**/page/held/*", () => maria.PressAsync("Send it"));
+        await maria.OnAsync("Paid");
+        await ReviewHeldAsync(maria, "soil");
+        await maria.PressAsync("Send it");
+        await maria.OnAsync("Paid");
+
+        (await club.MemosOfAsync("maria")).Should().Equal("elsewhere", "seeds", "soil");
+        maria.ExpectNoErrors();
+    }
+
+    [BrowserFact]
+    public async Task A_stopped_account_shows_its_payments_and_only_a_cancellation_is_called_one()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        await using (ProcessRunner blocker = await BlockAsync(club))
+        {
+            await PayBlockedAsync(maria, "25", "dues");
+            await PayBlockedAsync(maria, "2", "seeds");
+            await club.RunAsync("admin", "suspend", "maria");
+            await maria.OnAsync("Your account is suspended");
+        }
+
+        await maria.PressAsync("Show my history");
+        await maria.SeeAsync("Opening balance");
+        await maria.CheckOnPhoneAsync("suspended");
+        string statement = await maria.DownloadAsync("Download a statement", maria.Home);
+        (await File.ReadAllTextAsync(statement)).Should().Contain("42.50");
+        ILocator dues = maria.Page.Locator("li", new() { HasText = "dues" });
+        await dues.GetByText("Cancel").ClickAsync();
+        await dues.WaitForAsync(new() { State = WaitForSelectorState.Detached });
+
+        File.Delete(maria.Home.Sub("clients", "maria", "intents.log"));
+        await club.RunAsync("admin", "resume", "maria");
+        await maria.PressAsync("Try again");
+        await maria.SeeAsync("it will not be paid");
+        await maria.GoAsync("Overview", "María García");
+        await maria.SeeAsync("Your payment of 2.00 to club");
+        (await maria.Page.InnerTextAsync("main")).Should().Contain("seeds").And.NotContain("25.00");
+        await maria.CheckOnPhoneAsync("lost");
+
+        await maria.ReviewPaymentAsync("garden", "2", "seeds");
+        await maria.ConfirmAsync("Paid");
+        await maria.GoAsync("Overview", "María García");
+        await maria.SeeAsync("40.50");
+        (await maria.Page.InnerTextAsync("main")).Should().NotContain("is missing");
+        (await club.MemosOfAsync("maria")).Should().Equal("seeds");
+        maria.ExpectNoErrors();
+    }
+
+    [BrowserFact]
+    public async Task A_withdrawal_is_made_once_after_a_lost_reply_and_a_reload()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+
+        await ReviewWithdrawalAsync();
+        await maria.SeeAsync("cannot be refunded");
+        await maria.CheckOnPhoneAsync("withdraw-review");
+        await LoseNextReplyAsync(maria, "**/withdrawals", () => maria.PressAsync("Confirm"));
+        await maria.SeeAsync("This was already withdrawn.");
+
+        await ReviewWithdrawalAsync();
+        await maria.SeeAsync("You already withdrew this amount on");
+        await maria.PressAsync("Change");
+        await maria.OnAsync("Withdraw");
+        await Assertions.Expect(maria.Page.GetByLabel("Amount")).ToHaveValueAsync("7.50");
+        await maria.CheckOnPhoneAsync("withdraw");
+        (await club.MemosOfAsync("maria")).Should().Equal("rent");
+        maria.ExpectNoErrors();
+
+        async Task ReviewWithdrawalAsync()
+        {
+            await maria.GoAsync("Withdraw", "Withdraw");
+            await maria.TypeAsync("Amount", "7,5");
+            await maria.TypeAsync("Memo", "rent");
+            await maria.PressAsync("Review");
+            await maria.OnAsync("Review this withdrawal");
+        }
+    }
+
+    private static async Task RunAsync(TempFolder home, params string[] arguments)
+    {
+        RunResult result = await ProcessRunner.RunAsync(home, arguments);
+        result.ExitCode.Should().Be(0, result.ToString());
+    }
+
+    private static async Task<ProcessRunner> BlockAsync(Club club)
+    {
+        ProcessRunner slow = ProcessRunner.Start(
+            club.Office, "client", "--manage", club.InvitationOf("club"), "--delay", "60s", "--stay", "--json");
+        await slow.WaitForOutputAsync("\"members\":[1]");
+        return slow;
+    }
+
+    private static async Task PayBlockedAsync(Visit visit, string amount, string memo)
+    {
+        await visit.ReviewPaymentAsync("garden", amount, memo);
+        await visit.ConfirmAsync("Waiting");
+    }
+
+    private static async Task ReviewHeldAsync(Visit visit, string memo)
+    {
+        await visit.Page.EvaluateAsync("location.hash = '#/'");
+        await visit.Page.Locator("li", new() { HasText = memo }).GetByText("Send", new() { Exact = true }).ClickAsync();
+        await visit.SeeAsync("Send it");
+    }
+
+    /// <summary>The request arrives, its reply does not, and the member reloads.</summary>
+    private static async Task LoseNextReplyAsync(Visit visit, string url, Func<Task> press)
+    {
+        TaskCompletionSource<IRoute> sent = new();
+        await visit.Page.RouteAsync(url, sent.SetResult, new() { Times = 1 });
+        await press();
+        IRoute route = await sent.Task;
+        await route.FetchAsync(new() { Headers = route.Request.Headers.Where(each => each.Key != "prefer") });
+        await route.AbortAsync();
+        await visit.Page.ReloadAsync();
+    }
+}
