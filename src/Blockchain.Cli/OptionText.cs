@@ -7,8 +7,9 @@ namespace Blockchain.Cli;
 /// splits <c>-h:x</c> even where a value is due, and does not know the options of admin commands.</summary>
 internal static class OptionText
 {
+    /// <param name="warn">Told of an option that is followed by another, and so takes a later word.</param>
     /// <returns>The words to parse, with such values attached to their options; or a usage error.</returns>
-    public static (string[] Words, string? Fault) Protect(Command root, string[] arguments)
+    public static (string[] Words, string? Fault) Protect(Command root, string[] arguments, Action<string>? warn = null)
     {
         Command command = root;
         List<string> words = [];
@@ -22,19 +23,22 @@ internal static class OptionText
                 : TakesValue(option);
             if (takesValue && rest.TryPeek(out string? value) && value != "--")
             {
-                rest.Dequeue();
                 if (!IsMisread(command, value, isValueExpected: option is not null))
                 {
-                    words.Add(value);
+                    words.Add(rest.Dequeue());
                 }
-                else if (value is ['-', '-', ..])
+                else if (value is not ['-', '-', ..])
                 {
-                    // An unset shell variable makes the next option the value.
-                    return (arguments, $"{word} needs a value.");
+                    words[^1] = $"{word}={rest.Dequeue()}";
+                }
+                else if (option is null && FindAtStart(command, value)?.Action is null)
+                {
+                    // Scripts may rely on this, but an unset shell variable looks the same.
+                    warn?.Invoke($"{word} is followed by another option, so it takes the next word that is not one.");
                 }
                 else
                 {
-                    words[^1] = $"{word}={value}";
+                    return (arguments, $"{word} needs a value.");
                 }
             }
             else if (option is null && IsFlagWithText(command, word))

@@ -57,9 +57,14 @@ public static class ClientVerb
         context.Settings.ThrowIfFaulty();
         if (request is not null)
         {
-            // A script that also pays must not take the claim's outcome for that of its payment.
-            WriteAttempt attempt = ClientScript.HasOrder(manner.Commands) ? new() : context.Attempt;
-            (options, manner) = await ClaimOptions.RunAsync(request, options, manner, attempt, context.Stopping);
+            (options, manner) =
+                await ClaimOptions.RunAsync(request, options, manner, context.Attempt, context.Stopping);
+            if (ClientScript.HasOrder(manner.Commands))
+            {
+                // A script that also pays must not take the claim's outcome for that of its payment.
+                WriteAttempt payment = new();
+                context.Command.CurrentAttempt = () => payment;
+            }
         }
         else if (options.Name is not null && !manner.WithParent)
         {

@@ -116,7 +116,9 @@ internal sealed class WriteAttempt
     public (int ExitCode, string Line) Explain(Exception error)
     {
         (int exitCode, string line) = Failures.Explain(error);
-        bool isRefusal = Outcome == WriteOutcome.NotApplied && error is not IOException
+        bool mayPass = error is IOException or ApiException { Status: 429 or >= 500 }
+            or ApiException { Outcome: WriteOutcome.Unknown };
+        bool isRefusal = Outcome == WriteOutcome.NotApplied && !mayPass
             && exitCode is not (ExitCode.Unreachable or ExitCode.Interrupted);
         return (exitCode, isRefusal || error is CliException { StatesOutcome: true } ? line : Describe(line));
     }

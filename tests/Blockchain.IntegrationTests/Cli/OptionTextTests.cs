@@ -89,11 +89,13 @@ public sealed class OptionTextTests
 
         (await DepositAsync("--MEMO", "-half of it", "--key", "-hQ3x")).Should()
             .Match("exit 0*memo \"-half of it\"   key -hQ3x*balance 5.00*");
-        (await DepositAsync("--key", "--json", "dues")).Should().Match("exit 2*--key needs a value*");
+        (await DepositAsync("--key", "--json")).Should().Match("exit 2*");
         (await DepositAsync("--memo", "--version")).Should().Match("exit 2*--memo needs a value*");
         (await DepositAsync("-half again")).Should().Match("exit 2*after '--'*");
         (await DepositAsync("--key", "/?", "--", "-half again")).Should()
             .Match("exit 0*memo \"-half again\"   key /?*balance 10.00*");
+        (await DepositAsync("--key", "--json", "dues")).Should()
+            .Match("exit 0*\"key\":\"dues\"*").And.Contain("warning: --key is followed by another option");
 
         async Task<string> DepositAsync(params string[] words) =>
             $"{await ProcessRunner.RunAsync(data, ["admin", "deposit", "ann", "5", .. words])}";
@@ -110,8 +112,10 @@ public sealed class OptionTextTests
 
     private bool LosesLastWord(string[] line)
     {
-        (string[] words, string? fault) = OptionText.Protect(_root, line);
-        if (fault is not null)
+        // An admin option that is followed by another and by no value is refused by the command itself.
+        bool lacksValue = false;
+        (string[] words, string? fault) = OptionText.Protect(_root, line, _ => lacksValue = true);
+        if (fault is not null || lacksValue)
         {
             return false;
         }

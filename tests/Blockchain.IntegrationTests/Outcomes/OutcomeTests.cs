@@ -59,6 +59,21 @@ public sealed class OutcomeTests(ITestOutputHelper output) : IDisposable
         Assert.True(_failures.IsEmpty, string.Join("\n\n", _failures.Order()));
     }
 
+    [UnixFact]
+    public async Task A_claim_states_its_own_outcome_even_if_an_order_is_to_follow()
+    {
+        await using Ledgers ledgers = new();
+        await ledgers.StartAsync();
+        Row claim = OutcomeTable.Rows.Single(row => row.Command.StartsWith("client --claim", StringComparison.Ordinal));
+        await using Cell cell = new(ledgers, claim);
+        await cell.PrepareAsync();
+
+        Attempt failed = await cell.AttemptAsync(claim.Command.Replace("help", "withdraw 1"), Fault.LostReply);
+
+        (failed.Outcome, await cell.CountAsync()).Should().Be(("unknown", 1));
+        failed.Run!.Errors.Should().Contain("may hold the only key");
+    }
+
     private static async Task CheckAsync(Cell cell, Row row, Fault fault, Attempt failed)
     {
         (string outcome, int entries) = fault switch

@@ -45,6 +45,14 @@ public sealed class WriteOutcomeTests
     }
 
     [Theory]
+    [InlineData(502, "about:blank", true)]
+    [InlineData(429, ProblemTypes.Prefix + "too-many-requests", true)]
+    [InlineData(422, ProblemTypes.Prefix + "refused", false)]
+    public void A_failure_that_may_pass_recalls_earlier_attempts(int status, string type, bool recalls) =>
+        new WriteAttempt().Explain(new ApiException(status, type, "Failed", "no")).Line
+            .Contains("an earlier one may have").Should().Be(recalls);
+
+    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Each_failed_order_of_a_script_has_its_own_outcome(bool isRemote)
@@ -58,11 +66,12 @@ public sealed class WriteOutcomeTests
         (await OutcomeAsync("t bob 1; balance nobody", 1)).Should().BeNull();
         (await OutcomeAsync("t bob 1; t nobody 1", 1)).Should().Be("not-applied");
         (await OutcomeAsync("t bob 1 pizza; beer", 2)).Should().BeNull();
+        (await OutcomeAsync("t bob 1 pizza; t for two", 2)).Should().BeNull();
         (await OutcomeAsync("t bob 99", 1)).Should().Be("not-applied");
         (await OutcomeAsync("t bob", 2)).Should().Be("not-applied");
         (await OutcomeAsync(collect, 1)).Should().Be("applied");
         (await OutcomeAsync(collect, 1)).Should().Be("not-applied");
-        (await club.Site.BalancesAsync()).Should().Be("ann 8.00, bob 12.00");
+        (await club.Site.BalancesAsync()).Should().Be("ann 7.00, bob 13.00");
 
         async Task<string?> OutcomeAsync(string commands, int exit)
         {

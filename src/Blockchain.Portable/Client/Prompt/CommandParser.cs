@@ -23,7 +23,8 @@ public static class CommandParser
             ReadResult read = words.Fault is { } fault ? fault : Read(words, cutOff);
             ParseFault? shown = read.Fault is null ? null : new(Secrets.Hide(read.Fault.Message, words.Words));
             bool isStray = read.Command is null && CommandTable.Find(words.Raw[0])?.ReadWritten is null;
-            results[i] = read with { Source = source, Fault = shown, IsStrayText = isStray };
+            bool mayBeCutOff = isStray || (read.Command is null && i > 0);
+            results[i] = read with { Source = source, Fault = shown, IsStrayText = mayBeCutOff };
             if (isStray)
             {
                 cutOff.Add($"; {source} {words.Comment}");

@@ -206,8 +206,7 @@ public sealed class CommandRunner
         _ => new Reply(ExitCode.Done, [], new LinesAnswer(command.GetType().Name.ToLowerInvariant(), [])),
     };
 
-    /// <summary>A client without an account has no entries or debts to report, and no ledger once it is refused.
-    /// </summary>
+    /// <summary>A client without an account has no history, and no ledger once it is refused.</summary>
     private async Task<Rejection?> CheckAccountAsync(Command read)
     {
         if (await _app.Queries.OwnAccountAsync() != 0)
@@ -220,7 +219,7 @@ public sealed class CommandRunner
             return Rejection.Refused(string.Join(' ', stop.Lines));
         }
 
-        return read is Command.Owed or Command.History { Account: null }
+        return read is Command.History { Account: null }
             ? Rejection.NoSuchAccount(string.Empty, hasJoined: false)
             : null;
     }
