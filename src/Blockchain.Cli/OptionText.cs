@@ -43,7 +43,11 @@ internal static class OptionText
             }
             else if (option is null && IsFlagWithText(command, word))
             {
-                return (arguments, $"no such option: {word}. If it is text, put it last, after '--'.");
+                // An admin command reads its own options even after "--".
+                string remedy = AdminVerb.TakesValue(command, "--memo")
+                    ? "write --memo=\"TEXT\""
+                    : "put it last, after '--'";
+                return (arguments, $"no such option: {word}. If it is text, {remedy}.");
             }
             else
             {

@@ -91,9 +91,10 @@ public sealed class OptionTextTests
             .Match("exit 0*memo \"-half of it\"   key -hQ3x*balance 5.00*");
         (await DepositAsync("--key", "--json")).Should().Match("exit 2*");
         (await DepositAsync("--memo", "--version")).Should().Match("exit 2*--memo needs a value*");
-        (await DepositAsync("-half again")).Should().Match("exit 2*after '--'*");
+        (await DepositAsync("-half again")).Should().Match("exit 2*--memo=\"TEXT\"*");
         (await DepositAsync("--key", "/?", "--", "-half again")).Should()
             .Match("exit 0*memo \"-half again\"   key /?*balance 10.00*");
+        (await DepositAsync("--memo=--dry-run")).Should().Match("exit 0*memo \"--dry-run\"*balance 15.00*");
         (await DepositAsync("--key", "--json", "dues")).Should()
             .Match("exit 0*\"key\":\"dues\"*").And.Contain("warning: --key is followed by another option");
 
