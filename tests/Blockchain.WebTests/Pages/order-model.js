@@ -246,7 +246,7 @@ class Run {
         [2, () => connection.close()],
 
         // The account is restored from its recovery text, which has no chain and no pending payments.
-        [2, () => this.store.write(new Map([["client", null]])).then(() => this.reload())],
+        [2, () => this.store.write(new Map([["0:client", null]])).then(() => this.reload())],
     ].flatMap(([weight, step]) => Array(weight).fill(step));
 
     check() {

@@ -5,7 +5,7 @@ import { address, get } from "./api.js";
  * @typedef {import("./types.js").Open} Open
  * @typedef {import("./types.js").Entry} Entry
  * @typedef {import("./drafts.js").Draft} Draft
- * @typedef {{ id?: string | null, name: string | undefined, amount: string }} Original
+ * @typedef {{ id: string | null, name: string | undefined, amount: string }} Original
  * `name` is that of the other account. A withdrawal has none.
  */
 
@@ -36,7 +36,7 @@ async function findTwin({ account }, { id, name, amount }, enteredMs, verified) 
 
 /** @param {Open} open @param {Draft} draft */
 export const twinOfDraft = async (open, { route, payee, body }) => payee || route === "/withdrawals"
-    ? findTwin(open, { name: payee, amount: `-${body.amount}` }, Date.now(), open.verified) : undefined;
+    ? findTwin(open, { id: null, name: payee, amount: `-${body.amount}` }, Date.now(), open.verified) : undefined;
 
 /** @param {Open} open @param {Entry} entry @param {Draft} draft */
 export const twinOfHeld = (open, { id, other, amount, unixMs }, { verified = 0 }) =>
