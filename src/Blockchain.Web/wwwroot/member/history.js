@@ -42,7 +42,7 @@ export function historyList(target, filter = {}) {
     /** `block` is the entry that was opened, and `top` where it was in the window. */
     const { saved, save } = screenState("history", { text: "", block: /** @type {number | null} */ (null), top: 0 });
     const search = input({
-        type: "search", "aria-label": "Search", placeholder: "Search by name, memo, month or amount", value: saved.text,
+        type: "search", "aria-label": "Search", placeholder: "Name, memo, month or amount", value: saved.text,
     });
     const progress = h("progress", { "aria-label": "Records searched", hidden: true });
     const list = h("ol", { class: "items" });

@@ -18,8 +18,8 @@ import { amount, kind, quoted, verbatim } from "./words.js";
  */
 
 const MAX_ROWS_SHOWN = 500;
-const IN_TRANSIT = "Allow for money in transit. Subtract withdrawals that have not been paid out yet, and money that "
-    + "has arrived but is not booked. Add deposits that are booked but have not arrived.";
+const IN_TRANSIT = "Allow for money in transit. From the real money, subtract withdrawals that are not paid out yet, "
+    + "and money that has arrived but is not booked. Add deposits that are booked but have not arrived.";
 
 /** @param {CashEntry} entry */
 const row = entry => h("li", {}, h("div", {},
@@ -42,7 +42,7 @@ const suspects = (entries, size) => entries.length === 0
 /** @param {Reconciliation} result */
 function verdict({ equal, total, amount: real, difference, opening, lastBlock, entries }) {
     const size = amount(difference.replace("-", ""));
-    const extent = hint(`Checked up to ledger record ${lastBlock}.`);
+    const extent = hint(`This covers ${(lastBlock + 1).toLocaleString()} records of the ledger.`);
     if (equal) {
         return [note("good", `Equal: the balances add up to ${amount(total)}.`), extent,
             hint("A total cannot reveal a deposit to the wrong member, or two errors that cancel.")];
