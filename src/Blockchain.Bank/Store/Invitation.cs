@@ -40,7 +40,11 @@ public sealed class Invitation(LedgerFolder folder)
     /// <summary>The invitation as a link for a browser; null if the bank last ran without a web listener.</summary>
     /// <exception cref="StoreFaultException">A file cannot be read.</exception>
     internal Uri? FindWebLink() =>
-        Read(folder.WebSite) is { } site && Find() is { } line ? new Uri(site, line.Fragment) : null;
+        FindWebSite() is { } site && Find() is { } line ? new Uri(site, line.Fragment) : null;
+
+    /// <summary>Where links lead; null if the bank last ran without a web listener.</summary>
+    /// <exception cref="StoreFaultException">The file cannot be read.</exception>
+    internal Uri? FindWebSite() => Read(folder.WebSite);
 
     /// <param name="site">Where links lead; null if there is no web listener.</param>
     /// <exception cref="StoreFaultException">The file cannot be changed.</exception>

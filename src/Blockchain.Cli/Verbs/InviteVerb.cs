@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Blockchain.Bank.Prompt;
 using Blockchain.Bank.Store;
+using Blockchain.Client.AccountPage;
 using Blockchain.Commands;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;

@@ -1,5 +1,5 @@
-using Blockchain.Bank.Prompt;
 using Blockchain.Bank.Store;
+using Blockchain.Client.AccountPage;
 using Blockchain.Commands.Settings;
 using Blockchain.Host;
 using Blockchain.Host.Http;

@@ -1,4 +1,5 @@
 using System.Runtime.ExceptionServices;
+using System.Text.Json.Serialization;
 using Blockchain.Client.Application;
 using Blockchain.Client.Files;
 using Blockchain.Client.Lectures;
@@ -79,6 +80,10 @@ internal sealed class RunningClient : IAsyncDisposable
 
     /// <summary>The bank, called with this account's key.</summary>
     public Host.Http.IBankApi Bank => Services.GetRequiredService<BankCalls>().Bank;
+
+    /// <inheritdoc cref="BankCalls.Connect"/>
+    internal T ConnectBank<T>(JsonSerializerContext types) =>
+        Services.GetRequiredService<BankCalls>().Connect<T>(types);
 
     /// <summary>Takes ownership of the folder, even if the start fails.</summary>
     /// <param name="start">Starts the host, and returns its endpoint for peers; empty for none.</param>

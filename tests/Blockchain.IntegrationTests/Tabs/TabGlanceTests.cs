@@ -58,7 +58,7 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
 
     [TabFact]
     [Trait("Stage", "tabs")]
-    public async Task The_balance_stays_marked_while_the_running_client_catches_up()
+    public async Task The_balance_stays_marked_and_Review_waits_while_the_running_client_catches_up()
     {
         string site = await LeaveAsync();
         await _bank.AsAliceAsync(string.Join("; ", Enumerable.Repeat("t bob 0.01", 300)));
@@ -75,7 +75,12 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
         await _bob.SeeAsync("Records downloaded: ");
         (await _bob.Page.InnerTextAsync("body")).Should().ContainAll("Your balance is not checked yet.", "9.00");
         await _bob.CheckAsync("tab-catching-up");
+        await FillAsync("11", "needs the new records");
+        await _bob.PressAsync("Review");
+        await _bob.SeeAsync("The review opens when your account is up to date.");
         download.SetResult();
+        await _bob.SeeAsync("Nothing happens until you confirm.");
+        await _bob.GoAsync("Overview", "bob");
         await _bob.SeeAsync("Up to date");
         (await _bob.Page.InnerTextAsync("body")).Should().Contain("12.00").And.NotContain("not checked");
     }
@@ -119,6 +124,28 @@ public sealed class TabGlanceTests(Chromium browser) : IAsyncLifetime
         await _bob.ConfirmAsync("Paid");
         (await _bank.MemosAsync()).Should().Equal(Memo, "early");
         _bob.ExpectNoErrors();
+    }
+
+    [TabFact]
+    [Trait("Stage", "tabs")]
+    public async Task A_request_shows_without_the_client_and_then_gives_way_to_its_review()
+    {
+        string site = await LeaveAsync();
+        string request = await _bob.Page.EvaluateAsync<string>($$"""
+            async () => (await import("/member/request-link.js"))
+                .newRequest({ ledger: JSON.parse({{Stored}}).owner, owner: { name: "alice" } }, "2.00", "seeds")
+            """);
+
+        await VisitWithoutClientAsync($"{site}/{request}");
+
+        await _bob.OnAsync("Request for a payment");
+        (await _bob.Page.InnerTextAsync("main")).Should().ContainAll("alice", "2.00", "seeds");
+        await _bob.CheckAsync("tab-early-request");
+        _start.SetResult();
+        await _bob.OnAsync("Review this");
+        (await _bank.MemosAsync()).Should().Equal(Memo);
+        await _bob.Page.GoBackAsync();
+        await _bob.OnAsync("bob");
     }
 
     [TabFact]

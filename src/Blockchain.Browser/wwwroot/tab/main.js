@@ -1,5 +1,5 @@
 // Starts the client in a worker, and then the account page on top of it.
-import { h } from "../dom.js";
+import { h, tellStatus } from "../dom.js";
 import { endGlance, showGlance } from "../member/glance.js";
 import { host } from "../member/host.js";
 import { forget, recall } from "../member/last-known.js";
@@ -159,6 +159,7 @@ function glance(body) {
     }
     try {
         document.body = body;
+        tellStatus("Not checked yet.");
         showGlance(known, h("div", { id: "loading" }, h("progress", { "aria-label": "Starting" }),
             h("p", { class: "soft" })));
     } catch (error) {

@@ -10,18 +10,23 @@ import { classScreen } from "./class-screen.js";
 import { checkForEnd, followClass, lecture } from "./class.js";
 import { recoverDrafts } from "./drafts.js";
 import { entryScreen } from "./entry.js";
-import { endGlance, isGlanceShown } from "./glance.js";
+import { endGlance, isGlanceShown, showGlance } from "./glance.js";
 import { guardiansScreen } from "./guardians.js";
 import { host } from "./host.js";
-import { remember } from "./last-known.js";
+import { forget, recall, remember } from "./last-known.js";
 import { listsScreen } from "./lists.js";
 import { moreScreen, updateMenu, useClassMenu } from "./menu.js";
 import { newKeyScreen, replacingScreen } from "./newkey.js";
-import { openingScreen, tellProgress } from "./opening.js";
+import { openingScreen, progress, tellProgress } from "./opening.js";
 import { overviewScreen } from "./overview.js";
 import { owedScreen } from "./owed.js";
 import { action, actions, failure, link, note, page, replace } from "./parts.js";
 import { payScreen, resumePayScreen } from "./pay.js";
+import { tellReadiness } from "./readiness.js";
+import { isRequest } from "./request-link.js";
+import { pasteRequestScreen } from "./request-pay.js";
+import { keepRequest, keptRequest, mentionRequest, resumeRequest } from "./request-waiting.js";
+import { requestScreen } from "./request.js";
 import { reviewScreen } from "./review.js";
 import { settingsScreen } from "./settings.js";
 import { startScreen, welcome } from "./setup.js";
@@ -46,7 +51,7 @@ const SCREENS = new Map(Object.entries({
     pay: payScreen, review: reviewScreen, entry: entryScreen, statement: statementScreen, allowances: allowancesScreen,
     guardians: guardiansScreen, ward: wardScreen, correct: correctScreen, lists: listsScreen, settings: settingsScreen,
     start: startScreen, "new-key": newKeyScreen, owed: owedScreen, algorithm: algorithmScreen, more: moreScreen,
-    accounts: accountsScreen, withdraw: withdrawScreen,
+    accounts: accountsScreen, withdraw: withdrawScreen, request: requestScreen, "paste-request": pasteRequestScreen,
 }));
 
 /** @type {State | null} */
@@ -102,7 +107,11 @@ function closed(now) {
 async function choose(now) {
     const open = openAccount();
     if (!open) {
-        return { element: closed(now) };
+        const element = closed(now);
+        if (now.accounts) {
+            mentionRequest(element);
+        }
+        return { element };
     }
     if (host.isClass) {
         await followClass(() => drawn = "");
@@ -126,18 +135,37 @@ function resumePayment() {
         return false;
     }
     updateMenu(true);
-    screen = resumePayScreen(open, payment);
+    screen = resumePayScreen(payment);
     screen.update?.(open);
     return true;
+}
+
+/** Offers Pay while the client opens an account that was open here before.
+ * @param {State} now @returns {boolean} Whether it does. */
+function glanceWhileOpening({ running }) {
+    const known = recall();
+    if (!running || running.account || running.isReplacingKey || isBound() || known?.name !== running.name) {
+        return false;
+    }
+    try {
+        $("main").inert = false;
+        showGlance(known, progress, () => openingScreen(running.name, true));
+        return true;
+    } catch (error) {
+        // Another release may have stored it.
+        console.warn(error);
+        forget();
+        return false;
+    }
 }
 
 /** @param {State} now */
 async function draw(now) {
     const own = ++drawings;
-    if (resumePayment()) {
+    screen = null;
+    if (glanceWhileOpening(now) || resumePayment()) {
         return;
     }
-    screen = null;
     $("main").inert = true;
     const next = await choose(now);
     if (own === drawings) {
@@ -184,11 +212,10 @@ async function refresh() {
         if (!state && !isGlanceShown()) {
             show($("main"), page("My account"));
         }
+        tellReadiness(null, openAccount(), askedMs);
         return tellLost(answer);
     }
-    if (host.isTab) {
-        remember(answer);
-    }
+    remember(answer);
     if (answer.accounts && isBound()) {
         return leaveAccount();
     }
@@ -201,13 +228,24 @@ async function refresh() {
     if (state.running) {
         tellProgress(state.running);
     }
+    tellReadiness(state, openAccount(), askedMs);
+    await present(state);
+}
+
+/** Draws the screen for a state and the address, or updates the one that shows. @param {State} now */
+async function present(now) {
     const open = openAccount();
+    if (open) {
+        resumeRequest();
+    } else if (!now.running) {
+        keepRequest();
+    }
     const subject = JSON.stringify(open ? [open.publicKey, open.account.publicKey, location.hash]
-        : [state.running?.name, !state.running?.account, state.running?.isReplacingKey, state.recovery, state.stopped,
-            lecture.isOver, state.stopped && lecture.isLocked]);
+        : [now.running?.name, !now.running?.account, now.running?.isReplacingKey, now.recovery, now.stopped,
+            lecture.isOver, now.stopped && lecture.isLocked, keptRequest()]);
     if (subject !== drawn) {
         drawn = subject;
-        await draw(state);
+        await draw(now);
     } else if (open) {
         screen?.update?.(open);
     }
@@ -220,7 +258,13 @@ function onCurrent() {
     }
 }
 
-const navigate = () => signIn().then(refresh);
+function navigate() {
+    // A client that is catching up can be slow to answer, and these screens do not need it yet.
+    if (state && openAccount() && (location.hash === "#/pay" || isRequest(location.hash))) {
+        present(state);
+    }
+    signIn().then(refresh);
+}
 
 /** A tab imports this module while its client starts, and calls this afterward. */
 export function start() {

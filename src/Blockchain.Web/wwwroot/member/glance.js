@@ -1,16 +1,21 @@
-// What a tab shows until its client has opened the account: the last known balance, and the form for a payment.
-import { $, count, h, show, tellStatus } from "../dom.js";
+// What the page shows until its client has opened the account: the last known balance, the form for a payment, or a
+// request.
+import { $, count, h, show } from "../dom.js";
 import { ownerOf } from "./api.js";
 import { entryParts } from "./history.js";
+import { payeesOf } from "./last-known.js";
 import { actions, link, note, page, replace, section } from "./parts.js";
 import { payForm } from "./pay-form.js";
+import { readRequest } from "./request-link.js";
+import { requestPreview } from "./request-parts.js";
 import { amount, named, when } from "./words.js";
 
 /**
  * @typedef {import("./last-known.js").LastKnown} LastKnown
+ * @typedef {(open: import("./types.js").Open) => Promise<unknown>} Submit
  * @typedef {object} EarlyPayment
  * @property {import("./pay-form.js").PayForm} form
- * @property {(submit: () => Promise<unknown>) => void} connect Gives Review its action. Until then, it waits.
+ * @property {(submit: Submit) => void} connect Gives Review its action. Until then, it waits.
  */
 
 /** @type {{ owner: string, payment: EarlyPayment | null, draw: () => void } | null} */
@@ -28,29 +33,38 @@ const overview = ({ party, balance, pendingCount, checkedMs, entries }, progress
         h("ol", { class: "items" }, entries.map(entry => h("li", {}, h("div", {}, entryParts(entry)))))));
 
 /** @param {LastKnown} known @returns {EarlyPayment} */
-function earlyPayment({ party, parties }) {
+function earlyPayment(known) {
     /** @type {EarlyPayment["connect"]} */
     let connect = () => {};
-    /** @type {Promise<() => Promise<unknown>>} */
+    /** @type {Promise<Submit>} */
     const connected = new Promise(resolve => connect = resolve);
-    const form = payForm(parties.filter(each => each.name !== party.name), async () => (await connected)());
-    show(form.available, "Review waits until your account is open.");
+    const form = payForm(payeesOf(known), async open => (await connected)(open));
+    show(form.available, "Review waits until your account is up to date.");
     return { form, connect };
 }
 
-/** @param {LastKnown} known @param {Element} progress Shows how far the client's start has come. */
-export function showGlance(known, progress) {
+/** A second call for the same account keeps the form.
+ * @param {LastKnown} known @param {Element} progress Shows how far the client's start has come.
+ * @param {() => HTMLElement} [home] The screen for every other address. */
+export function showGlance(known, progress, home = () => overview(known, progress)) {
     const draw = () => {
+        const request = readRequest(location.hash);
         if (shown && location.hash === "#/pay") {
             const { form } = shown.payment ??= earlyPayment(known);
             form.status.replaceChildren(progress);
-            replace($("main"), form.element);
+            if (!form.element.isConnected) {
+                replace($("main"), form.element);
+            }
+        } else if (request && known.owner.startsWith(request.ledger) && request.payee !== known.party.name) {
+            replace($("main"), requestPreview(request, known.parties, progress));
         } else {
-            replace($("main"), overview(known, progress));
+            replace($("main"), home());
         }
     };
-    shown = { owner: known.owner, payment: null, draw };
-    tellStatus("Not checked yet.");
+    if (shown) {
+        removeEventListener("hashchange", shown.draw);
+    }
+    shown = { owner: known.owner, payment: shown?.owner === known.owner ? shown.payment : null, draw };
     draw();
     addEventListener("hashchange", draw);
 }

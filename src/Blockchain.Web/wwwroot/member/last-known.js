@@ -1,4 +1,4 @@
-// The last state of the open account that a tab's client verified. It is in local storage, so that the next visit can
+// The last state of the open account that the client verified. It is in local storage, so that the next visit can
 // show it before the client runs. It is only for display: nothing is decided by it.
 import { address, get, ownerOf } from "./api.js";
 import { host } from "./host.js";
@@ -6,7 +6,7 @@ import { storeIfRoom } from "./storage.js";
 
 /**
  * @typedef {object} LastKnown
- * @property {string} pin Of the bank's key.
+ * @property {string} pin Of the bank's key; empty under `client --web`.
  * @property {string} name The account's folder.
  * @property {string} owner As `ownerOf` gives it.
  * @property {import("./types.js").Party} party
@@ -34,6 +34,16 @@ export function recall() {
     } catch {
         return null;
     }
+}
+
+/** @param {LastKnown} known */
+export const payeesOf = ({ party, parties }) => parties.filter(each => each.name !== party.name);
+
+/** The other accounts, as this account last knew them; null if it has no record.
+ * @param {import("./types.js").Account} account */
+export function knownParties(account) {
+    const known = recall();
+    return known?.owner === ownerOf(account) && known.party && Array.isArray(known.parties) ? payeesOf(known) : null;
 }
 
 export function forget() {

@@ -3,14 +3,15 @@ import { h, show } from "../dom.js";
 import { post } from "./api.js";
 import { backupIfStuck } from "./backup.js";
 import { host } from "./host.js";
-import { action, hint, page } from "./parts.js";
+import { action, actions, hint, link, page } from "./parts.js";
 import { here } from "./words.js";
 
-const progress = h("div", { class: "stack" });
+export const progress = h("div", { class: "stack" });
 
-/** @param {string} name */
-export const openingScreen = name => page("Opening your account…",
-    hint(`The first time, ${here()} downloads and checks the whole ledger.`), progress,
+/** @param {string} name @param {boolean} [canPay] Whether Pay has names to offer meanwhile. */
+export const openingScreen = (name, canPay) => page("Opening your account…",
+    canPay ? actions(link("#/pay", "Pay someone", true))
+    : hint(`The first time, ${here()} downloads and checks the whole ledger.`), progress,
     action("Start over", () => post("/page/close")), !host.isClass && backupIfStuck(name));
 
 /** @typedef {{ verified: number, total?: number | null, downloaded?: number }} Progress */

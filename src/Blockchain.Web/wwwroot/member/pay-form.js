@@ -1,6 +1,7 @@
-// The fields of a payment. They need no client, so a tab shows them while its client starts.
+// The fields of a payment. They need no client, so they also show while the client starts.
 import { h, show } from "../dom.js";
-import { amountIn, amountInput, field, form, hint, input, page, picker } from "./parts.js";
+import { actions, amountIn, amountInput, field, form, hint, input, link, note, page, picker } from "./parts.js";
+import { isReady, untilReady } from "./readiness.js";
 import { amount } from "./words.js";
 
 /**
@@ -9,7 +10,7 @@ import { amount } from "./words.js";
  * @typedef {ReturnType<typeof payForm>} PayForm
  */
 
-/** @param {Party[]} parties @param {() => Promise<unknown>} submit
+/** @param {Party[]} parties @param {(open: import("./types.js").Open) => Promise<unknown>} submit
  * @param {{ payee?: string, amount?: string, memo?: string }} [start] */
 export function payForm(parties, submit, start = {}) {
     /** @param {string[]} chosen */
@@ -18,21 +19,37 @@ export function payForm(parties, submit, start = {}) {
     const [sum, memo] = [amountInput(start.amount), input({ value: start.memo })];
     const available = hint("");
     const status = h("div", {});
+    const waiting = h("div", { role: "status" });
+
+    /** @returns {Entered} */
+    const read = () => ({ party: payee.one(), parties, amount: amountIn(sum), memo: memo.value.trim() });
+
+    async function submitWhenReady() {
+        // What is missing is reported before the wait.
+        read();
+        show(waiting, !isReady() && note("plain", "The review opens when your account is up to date."));
+        const open = await untilReady();
+        show(waiting);
+        if (element.isConnected) {
+            await submit(open);
+        }
+    }
+
+    const element = page("Pay", available, form([
+        payee.element,
+        field("Amount", sum, "For example, 7.50"),
+        field("Memo (optional)", memo, "Every member can read it. Up to 70 characters."),
+        waiting,
+    ], "Review", submitWhenReady), status, actions(link("#/paste-request", "Paste a request link")));
     return {
-        element: page("Pay", available, form([
-            payee.element,
-            field("Amount", sum, "For example, 7.50"),
-            field("Memo (optional)", memo, "Every member can read it. Up to 70 characters."),
-        ], "Review", submit), status),
+        element,
+        read,
         available,
         status,
 
         /** @param {import("./types.js").Open} open */
         update: ({ account }) => show(available, `You can spend ${amount(account.available)}`
             + `${account.pendingCount > 0 ? ", less your pending payments" : ""}.`),
-
-        /** @returns {Entered} */
-        read: () => ({ party: payee.one(), parties, amount: amountIn(sum), memo: memo.value.trim() }),
 
         /** Replaces the accounts to choose from, and keeps the choice and the search. @param {Party[]} next */
         offer(next) {

@@ -1,7 +1,7 @@
 using System.Collections;
 using QRCoder;
 
-namespace Blockchain.Bank.Prompt;
+namespace Blockchain.Client.AccountPage;
 
 /// <summary>Draws a link as a QR code, with its quiet zone.</summary>
 internal static class QrCode

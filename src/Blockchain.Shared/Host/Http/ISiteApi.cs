@@ -1,0 +1,22 @@
+using System.Text.Json.Serialization;
+using Refit;
+
+namespace Blockchain.Host.Http;
+
+/// <summary>Tells an installed program where its bank's browser client is. This route is private to the program.
+/// </summary>
+internal interface ISiteApi : IDisposable
+{
+    const string Route = "/page/site";
+
+    /// <summary>Banks of earlier releases answer with 404.</summary>
+    [Get(Route)]
+    Task<SiteDto> GetSiteAsync(CancellationToken cancellationToken);
+}
+
+/// <param name="Url">Where the bank's links lead; null if it has no web listener.</param>
+internal sealed record SiteDto(Uri? Url);
+
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
+[JsonSerializable(typeof(SiteDto))]
+internal sealed partial class SiteJson : JsonSerializerContext;
