@@ -24,6 +24,9 @@ internal static class JoinTargets
                 2, "return_balance", blocks, $"return until a balance shows, over the last release's at {Young}",
                 figures.Find(Tab, TabVisits.ReturnBalance, blocks)
                     / figures.Find(ReleaseTab, TabVisits.ReturnBalance, Young));
+            AtMost(
+                0.25, "return_form", blocks, "return until the form is usable, over until it can pay",
+                figures.Find(Tab, TabVisits.ReturnForm, blocks) / figures.Find(Tab, TabVisits.ReturnReady, blocks));
         }
 
         // In a shorter ledger, the fixed traffic weighs too much, and there is only one page to show progress for.

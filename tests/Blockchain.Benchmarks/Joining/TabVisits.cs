@@ -12,22 +12,29 @@ internal sealed class TabVisits(IPlaywright playwright, JoinBank bank, Uri link,
     public const string FirstMemory = "first visit, peak MB";
     public const string FirstSteps = "first visit, steps of progress";
     public const string ReturnBalance = "return until a balance shows, s";
+    public const string ReturnForm = "return until the form is usable, s";
     public const string ReturnReady = "return until it can pay, s";
 
     private const double IdleCores = 0.1;
     private const int MaxSettlingSeconds = 30;
 
-    // The form says what the member can spend once the client has opened the account. Only then does Review work.
+    // The form is usable once it offers a payee. Review works once the client has taken the form over, which then says
+    // what the member can spend, and is up to date.
     private const string WatchReturn = """
         globalThis.returned = new Promise(resolve => {
-            let balanceMs;
+            let balanceMs, formMs;
+            const has = (selector, text) => document.querySelector(selector)?.textContent.includes(text);
             new MutationObserver((_, observer) => {
                 if (!balanceMs && document.querySelector(".figure")) {
                     balanceMs = performance.now();
                     location.hash = "#/pay";
-                } else if (balanceMs && document.querySelector("main")?.textContent.includes("You can spend")) {
+                }
+                if (balanceMs && document.querySelector("main:not([inert]) form input[type=radio]")) {
+                    formMs ??= performance.now();
+                }
+                if (formMs && has("main", "You can spend") && has("#status", "Up to date")) {
                     observer.disconnect();
-                    resolve([balanceMs, performance.now()]);
+                    resolve([balanceMs, formMs, performance.now()]);
                 }
             }).observe(document, { childList: true, subtree: true, characterData: true });
         });
@@ -71,7 +78,8 @@ internal sealed class TabVisits(IPlaywright playwright, JoinBank bank, Uri link,
             visits.Add([.. times, await tab.Page.EvaluateAsync<double>("performance.now()")]);
         }
 
-        foreach ((int i, string name) in new[] { ReturnBalance, ReturnReady, "return until it has paid, s" }.Index())
+        string[] names = [ReturnBalance, ReturnForm, ReturnReady, "return until it has paid, s"];
+        foreach ((int i, string name) in names.Index())
         {
             record(name, Stats.Median(visits.Select(times => times[i])) / 1000);
         }
