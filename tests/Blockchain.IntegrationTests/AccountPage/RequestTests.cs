@@ -21,14 +21,14 @@ public sealed class RequestTests(Chromium browser)
         await using Visit bob = await Visit.AsAsync(browser, club, "bob");
         string link = await MakeAsync(bob, "7,5");
         await bob.SeeAsync("Your bank has no public page");
-        await bob.CheckAsync("request-link");
+        await bob.CheckOnPhoneAsync("request-link");
         await bob.Page.ReloadAsync();
         await Assertions.Expect(bob.Page.GetByLabel("Link", new() { Exact = true })).ToHaveValueAsync(link);
 
         await using Visit maria = await Visit.AsAsync(browser, club, "maria");
         await PasteAsync(maria, link[..^1]);
         await maria.SeeAsync("This link is damaged or incomplete.");
-        await maria.CheckAsync("request-paste");
+        await maria.CheckOnPhoneAsync("request-paste");
         await PasteAsync(maria, $" {link[..70]}\n{link[70..]}\n");
         await maria.OnAsync("Review this");
         (await maria.Page.InnerTextAsync("main")).Should().ContainAll("Bob Stone", "7.50", Memo, "Anyone can make");
@@ -61,7 +61,7 @@ public sealed class RequestTests(Chromium browser)
 
         await EnterAsync(maria, "0");
         await maria.SeeAsync("The amount must be positive");
-        await maria.CheckAsync("request-form");
+        await maria.CheckOnPhoneAsync("request-form");
         (string Ledger, string Payee, string Amount, string Memo, string Error)[] links =
         [
             (new string('0', 64), "bob", "1.00", "", "This request is for another ledger"),
@@ -123,7 +123,7 @@ public sealed class RequestTests(Chromium browser)
         running = behind.ToJsonString();
         await maria.SeeAsync("You can spend");
         await maria.TypeAsync("Memo", "typed meanwhile");
-        await maria.CheckAsync("pay-waiting");
+        await maria.CheckOnPhoneAsync("pay-waiting");
         await maria.OnAsync("Pay");
         await maria.Page.UnrouteAllAsync();
 
