@@ -19,9 +19,10 @@ internal sealed class BooksEndpoints
         app.AnswerAsync(Requirement.Read, request, static async op =>
         {
             string? gap = GapOf(op);
-            return ApiResponse.Ok(await op.Session.ReadAsync(process => new BalanceList(
-                gap, [.. process.Ledger.Accounts.Select(each => new PartyAmount(Party.Of(each), $"{each.Balance}"))],
-                gap is null ? $"{process.Ledger.Total}" : null)));
+            (Party Party, Money Balance)[] balances = await new BookQueries(op.Session).BalancesAsync();
+            return ApiResponse.Ok(new BalanceList(
+                gap, [.. balances.Select(each => new PartyAmount(each.Party, $"{each.Balance}"))],
+                gap is null ? $"{new Money(balances.Sum(each => each.Balance.Minor))}" : null));
         });
 
     public static async Task<ApiResponse> ReconcileAsync(ApiRequest request, ClientApplication app)
@@ -34,8 +35,7 @@ internal sealed class BooksEndpoints
         Zone zone = Zone.Parse(request.Parameter("tz"));
         return await app.AnswerAsync(Requirement.Read, request, async op => ApiResponse.Ok(GapOf(op) is { } gap
             ? new ReconcileAnswer(gap, null)
-            : new ReconcileAnswer(null, await op.Session.ReadAsync(
-                process => Reconciliation.Of(op.Session.Name, process.Ledger, amount, zone)))));
+            : new ReconcileAnswer(null, await new BookQueries(op.Session).ReconcileAsync(amount, zone))));
     }
 
     public Task<ApiResponse> ReportAsync(ApiRequest request, ClientApplication app)
@@ -66,7 +66,7 @@ internal sealed class BooksEndpoints
         {
             ReportBuilder builder =
                 await op.Statements.ReadReportAsync(period, progress => _reports[id] = progress, request.Aborted);
-            string? late = await op.Session.ReadAsync(process => LateDeposits.Describe(process.Ledger, period));
+            string? late = await new BookQueries(op.Session).DescribeLateDepositsAsync(period);
             Report report = builder.Build();
             return new ReportFile(
                 format.Render(report), report.OpeningBalance, report.ClosingBalance,

@@ -95,7 +95,7 @@ internal static class ListEndpoint
     private static async Task<ListAnswer> MarkTwinsAsync(ListAnswer answer, BatchPlan plan, bool collect, Operation op)
     {
         long nowMs = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
-        HashSet<int> lines = await op.Session.ReadAsync(process => RecentTwins.Find(plan, process, nowMs));
+        HashSet<int> lines = await RecentTwins.FindAsync(plan, op.Session, nowMs);
         if (lines.Count == 0 || answer.Errors.Count > 0)
         {
             return answer;

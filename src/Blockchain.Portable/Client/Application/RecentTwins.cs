@@ -1,8 +1,8 @@
-using Blockchain.Client.Application;
+using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
 
-namespace Blockchain.Client.AccountPage;
+namespace Blockchain.Client.Application;
 
 /// <summary>Finds the rows of a list that were just paid under other keys, as when the list has a new name.</summary>
 internal static class RecentTwins
@@ -11,7 +11,10 @@ internal static class RecentTwins
 
     /// <summary>The lines of the unpaid rows that have the accounts and amount of a keyed transfer that is pending,
     /// or was paid in the last day. Each transfer accounts for one row, and the list's own rows for none.</summary>
-    public static HashSet<int> Find(BatchPlan plan, ClientProcess process, long nowMs)
+    public static Task<HashSet<int>> FindAsync(BatchPlan plan, IClientSession session, long nowMs) =>
+        session.ReadAsync(process => Find(plan, process, nowMs));
+
+    private static HashSet<int> Find(BatchPlan plan, ClientProcess process, long nowMs)
     {
         LedgerState ledger = process.Ledger;
         HashSet<string> listed = [.. plan.Items.Select(item => item.Order.Key)];
