@@ -75,6 +75,31 @@ public sealed class TabReleaseTests(Chromium browser)
     }
 
     [TabFact]
+    public async Task The_storage_of_0_10_0_pays_its_pending_payment_once_without_asking()
+    {
+        Release release = new("0.10.0");
+        await using WebBank bank = new([]);
+        release.Unpack("tab.tar.gz", bank.Office.Path);
+        await bank.StartAsync();
+        string site = (await bank.RunAsync("invite", "--web")).Split('#')[0];
+        await using Phone tara = new(browser);
+        await tara.OpenAsync($"{site}client.json");
+        await tara.Page.EvaluateAsync(Load, await File.ReadAllTextAsync(release.PathOf("tab-indexeddb.json")));
+        (await bank.MemosAsync()).Should().Equal("Grüße");
+
+        await tara.Page.GotoAsync(site);
+
+        await tara.SeeAsync($"{release.Expected("tab-indexeddb.json")["balance"]}");
+        await tara.Page.ReloadAsync();
+        await tara.SeeAsync("Up to date");
+        await tara.PayAliceAsync("afterward");
+        await tara.GoAsync("Overview", "tara");
+        (await tara.Page.InnerTextAsync("main")).Should().NotContainAny("Held for review", "is missing");
+        (await bank.MemosAsync()).Should().Equal("Grüße", "pending-tara", "afterward");
+        tara.ExpectNoErrors();
+    }
+
+    [TabFact]
     public async Task The_storage_of_0_7_0_asks_about_its_unanswered_payment_even_without_local_storage()
     {
         Release release = new("0.7.0");
