@@ -3,6 +3,7 @@ import { h, tellStatus } from "../dom.js";
 import { endGlance, showGlance } from "../member/glance.js";
 import { host } from "../member/host.js";
 import { forget, recall } from "../member/last-known.js";
+import { showTitle } from "../member/parts.js";
 import { isStorageBlocked, storeIfRoom } from "../member/storage.js";
 import { fetchFile } from "./download.js";
 import { haltedScreen } from "./halted.js";
@@ -144,7 +145,7 @@ function dropGlance() {
     endGlance();
     if (!isHalted && document.body !== startScreen) {
         document.body = startScreen;
-        document.title = host.title ?? "My account";
+        showTitle();
     }
 }
 
@@ -176,6 +177,7 @@ async function identifyBank(tellLoading) {
     const config = JSON.parse(new TextDecoder().decode(file));
     Object.assign(host, { pin: config.pin, api: config.api, isClass: Boolean(config.isClass) });
     host.title = config.title ?? null;
+    showTitle();
     return config;
 }
 
@@ -221,10 +223,6 @@ async function start(loader) {
     worker.onmessage = ({ data }) => receive(data, tellLoading);
     Object.assign(host, {
         isTab: true, fetch: request, invitation: sessionStorage.getItem(INVITATION), isInsecure: !isSecureContext,
-        warnings: [
-            `Whoever runs ${location.host} can change this page and take your key.`,
-            "A private window forgets your key when you close it.",
-        ],
     });
     const markup = fetchFile(new URL("../member/index.html", import.meta.url).href)
         .then(file => new DOMParser().parseFromString(new TextDecoder().decode(file), "text/html").body);

@@ -156,4 +156,6 @@ internal sealed record ListAnswerRow(
     int Line, Party Party, string Amount, string Memo, string Status, string? Reason, string? Note, bool IsSubmitted);
 
 /// <param name="Claims">The latest of the <paramref name="ClaimCount"/> claims against the account.</param>
-internal sealed record OwedNotices(int OwedCount, int ClaimCount, OwedRow[] Claims, LowAllowance[] LowAllowances);
+/// <param name="LowPayerCount">How many allowances for this account would not cover its last collection again.</param>
+internal sealed record OwedNotices(
+    int OwedCount, int ClaimCount, OwedRow[] Claims, LowAllowance[] LowAllowances, int LowPayerCount);

@@ -112,7 +112,7 @@ internal sealed class PageApi(MemberClient client)
 
     private async Task<ApiResponse?> HandleAsAccountAsync(string method, string path, ApiRequest request)
     {
-        if ((HeldRoutes.Find(method, path) ?? _account.Find(method, path)) is not { } handle)
+        if (_account.Find(method, path) is not { } handle)
         {
             return null;
         }

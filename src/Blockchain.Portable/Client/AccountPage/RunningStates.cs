@@ -31,7 +31,8 @@ internal static class RunningStates
 
         // Until a download has stored a page, the balance is that of the last visit, which has its own banner.
         bool isIncomplete = wasIncomplete || session.Internals.UnfinishedDownload is not null;
-        OwedAnswer owed = await new OwedOperations(session).ReadNoticesAsync();
+        OwedOperations debts = new(session);
+        OwedAnswer owed = await debts.ReadNoticesAsync();
         bool isWaiting = account is { PendingCount: > 0 } || account?.Held.Any(each => !each.Entry.CanCancel) == true;
         string? reason = isWaiting || !status.IsReady ? refusal?.Reason : null;
 
@@ -49,7 +50,9 @@ internal static class RunningStates
             DownloadFault = freshness.DownloadFault,
             HasInvalidBlocks = freshness.HasInvalidBlocks,
             Copy = await CopyStatus.ReadAsync(session),
-            Owed = new(owed.Owed.Length, owed.Claims.Length, [.. owed.Claims.TakeLast(MaxClaims)], owed.LowAllowances),
+            Owed = new(
+                owed.Owed.Length, owed.Claims.Length, [.. owed.Claims.TakeLast(MaxClaims)], owed.LowAllowances,
+                await debts.CountLowPayerNoticesAsync()),
             IsBankRestoring = refusal is { IsRestoring: true },
             IsBankAlarmed = refusal is { IsAlarm: true },
             HasBankOtherLedger = session.Internals.HasBankOtherLedger,

@@ -7,7 +7,7 @@ import { screenState } from "./screen-state.js";
 import { splitSearch } from "./search.js";
 import { amount, effect, month, quoted, reason, subject, when } from "./words.js";
 
-/** @typedef {import("./types.js").Entry & { valueDate?: string | null }} Entry */
+/** @typedef {import("./types.js").Entry} Entry */
 
 const PAGE_ENTRIES = 50;
 const TYPING_MS = 200;

@@ -27,11 +27,11 @@ export const renewLink = collector => h("a", {
     class: "button", href: `#/allowances/${encodeURIComponent(collector)}`, "aria-label": `Renew for ${collector}`,
 }, "Renew");
 
-/** @param {import("./types.js").OwedNotices & { lowPayerCount?: number } | null} owed */
+/** @param {import("./types.js").OwedNotices | null} owed */
 export const owedNotices = owed => owed && [
     owed.owedCount > 0 && note("plain", `You have ${count(owed.owedCount, "unpaid collection")}. `,
         h("a", { href: "#/owed" }, "See who owes")),
-    owed.lowPayerCount ? lowPayersNote(owed.lowPayerCount, dismiss()) : null,
+    owed.lowPayerCount > 0 && lowPayersNote(owed.lowPayerCount, dismiss()),
     owed.claimCount + owed.lowAllowances.length > 0 && note("plain", h("div", { class: "stack" },
         owed.claims.map(claim => h("p", {}, `${claim.collector} could not collect ${amount(claim.amount)}`,
             claim.memo && [" (", quoted(claim.memo), ")"], `: ${reason(claim.reason)}.`,

@@ -4,6 +4,7 @@ import { closeAccount } from "./api.js";
 import { backup, evidenceButton } from "./backup.js";
 import { replaceKeyButton } from "./newkey.js";
 import { preview } from "./order.js";
+import { nextVisit } from "./outlook.js";
 import { action, actions, facts, field, form, hint, input, note, page, section } from "./parts.js";
 import { review } from "./review.js";
 import { browserRisks } from "./risks.js";
@@ -35,6 +36,6 @@ export function settingsScreen(open) {
             section("Leave", hint(`You receive money even while ${runner()} is closed.`), waits,
                 actions(quitButton(), action("Use another account", closeAccount)))),
         update: now => show(waits, now.account.pendingCount > 0
-            && note("plain", "You have pending payments. If you leave, they continue when you open this account again.")),
+            && note("plain", `You have pending payments. ${nextVisit()}`)),
     };
 }

@@ -5,7 +5,7 @@
  * @typedef {{ party: Party, amount: string, reasons: string[] | null }} PartyAmount
  * @typedef {{ id: string | null, unixMs: number, kind: string, other: Party | null, amount: string, memo: string,
  *     block: number | null, reason: string | null, refundable: string | null, canCancel: boolean,
- *     balance: string | null }} Entry
+ *     balance: string | null, valueDate: string | null }} Entry
  * @typedef {{ entry: Entry, canSend: boolean }} HeldEntry
  * @typedef {{ entries: Entry[], next: number | null, end: number }} EntryPage
  * @typedef {{ ledger: string, owner: Party, balance: string, creditLimit: string, available: string, pending: Entry[],
@@ -18,7 +18,7 @@
  *     downloaded?: number, downloadFault: string | null, hasInvalidBlocks: boolean, isIncomplete: boolean }} Running
  * @typedef {{ payer: string, collector: string, amount: string, key: string, memo: string, reason: string,
  *     sentIn: number | null, sent: string | null }} OwedRow
- * @typedef {{ owedCount: number, claimCount: number, claims: OwedRow[],
+ * @typedef {{ owedCount: number, claimCount: number, claims: OwedRow[], lowPayerCount: number,
  *     lowAllowances: { collector: string, remaining: string, last: string }[] }} OwedNotices
  * @typedef {{ unixMs: number, text: string, memo: string }} RejoinEntry
  * @typedef {{ name: string, balanceBefore: string, balanceAfter: string | null, lost: RejoinEntry[],
