@@ -17,8 +17,8 @@ public sealed partial class Wording(Func<int, string?> nameOf)
     public static Wording With(LedgerState ledger) => new(id => ledger.Find(id)?.Name);
 
     internal static string HeldAdvice(bool canSend) => canSend
-        ? "is held for review, because it may have been paid from another device. Send or cancel it on the account "
-            + "page, or cancel it here."
+        ? "is held for review, because it may have been paid from another device. Send it from the account page's "
+            + "Overview, or cancel it."
         : "is held and will not be sent: it was entered on an earlier history. Cancel it, and enter it again if it is "
             + "still due.";
 

@@ -109,7 +109,7 @@ public sealed class TabAccountTests(Chromium browser)
         await maria.ConfirmAsync("Waiting");
 
         await maria.SeeAsync("serves another ledger");
-        await maria.SeeAsync("The new ledger will not take it");
+        await maria.SeeAsync("The new ledger will not take a pending payment");
         (await maria.Page.InnerTextAsync("body")).Should()
             .NotContainAny("until the bank is back", "do not pay them another way", "goes through by itself");
 

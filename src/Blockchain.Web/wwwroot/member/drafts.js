@@ -121,8 +121,9 @@ export async function refreshOpen(account) {
     for (const draft of all(account).filter(isOpen)) {
         const found = await lookUp(draft, true);
 
-        // Another tab may know more by now.
-        if (found && JSON.stringify(find(account, draft.key)) === JSON.stringify(draft)) {
+        // The review of a recorded approval must still make its correction. Another tab may know more by now.
+        const isApproved = found?.kind === "APPROVE_CORRECTION" && found.status === "SUCCESS";
+        if (found && !isApproved && JSON.stringify(find(account, draft.key)) === JSON.stringify(draft)) {
             record({ ...draft, status: found.status, transferId: found.id });
         }
     }

@@ -15,11 +15,15 @@ const FORK = "No pending payment is sent now. It may be once the records agree a
 /** For the causes of a stop after which the account does not simply resume. @type {Record<string, string>} */
 const STOPS = {
     "alarm": FORK,
+    "damaged": "Once the records are repaired, a pending payment is sent or held for your review, so do not pay it "
+        + "another way.",
     "forked": FORK,
     "invalid-key": NEW_KEY,
     "name-taken": NEW_KEY,
     "other-ledger": OTHER_LEDGER,
     "revoked": "A pending payment will never be sent. Ask your treasurer whether it was paid before your access ended.",
+    "suspended": "A pending payment is sent when your account has been resumed and you open it here, so do not pay it "
+        + "another way.",
 };
 
 /** What happens if the account is closed now. */
@@ -69,5 +73,5 @@ export function heldOutlook({ entry, canSend }) {
         : "It is not sent by itself. You can decide once it has been checked with the bank.";
 }
 
-export const LOST = "It is not in the ledger and no longer pending here, so it will not be paid. Unless you canceled "
-    + "it outside this page, it was lost. Enter it again if it is still due.";
+export const LOST = "It is not in the ledger and no longer pending here, so it will not be paid. If you did not cancel "
+    + "it, it was lost: enter it again if it is still due.";

@@ -146,7 +146,8 @@ function held(draft, { payment, check, error }, order) {
     return page("Held for review", summary(draft), !check ? hint("Checking your history…") : [
         notice(check.twin || !check.canSend ? "bad" : "warn", [
             heldOutlook(check), check.twin && `${describeTwin(check.twin)} Send it only if it is due again.`,
-            payment.batch && "It is part of a list, which is sent or canceled as a whole.",
+            payment.batch && "It is part of a list, which is sent or canceled as a whole. Only this row was compared "
+                + "with your history, so first check the other held rows on Overview.",
         ]),
         actions(check.canSend && action("Send it", order.send), action("Cancel it", order.cancel)),
     ], error && failure(error), home());
