@@ -47,6 +47,31 @@ public static class ClientVerb
         return client.Writes(parsed => settings.MayOrder(parsed) || claim.IsClaim(parsed));
     }
 
+    /// <summary>If the script also pays, the claim's outcome must not pass for that of its payment.</summary>
+    private static async Task<(ClientOptions, ClientManner)> ClaimAsync(
+        ClaimOptions.Request request, ClientOptions options, ClientManner manner, VerbContext context)
+    {
+        WriteAttempt claim = context.Attempt;
+        if (!ClientScript.HasOrder(manner.Commands))
+        {
+            return await ClaimOptions.RunAsync(request, options, manner, claim, context.Stopping);
+        }
+
+        // "applied" would skip the payment, and after "not-applied" a script might discard the only key.
+        context.Command.CurrentAttempt = () => claim.Outcome == WriteOutcome.Applied ? Unfinished() : claim;
+        (options, manner) = await ClaimOptions.RunAsync(request, options, manner, claim, context.Stopping);
+        WriteAttempt payment = new();
+        context.Command.CurrentAttempt = () => payment;
+        return (options, manner);
+
+        WriteAttempt Unfinished()
+        {
+            WriteAttempt whole = new() { Advice = claim.Advice };
+            whole.Begin();
+            return whole;
+        }
+    }
+
     private static async Task<int> RunAsync(
         VerbContext context, ClientSettings settings, ClaimOptions claim, WebOptions web)
     {
@@ -57,14 +82,7 @@ public static class ClientVerb
         context.Settings.ThrowIfFaulty();
         if (request is not null)
         {
-            (options, manner) =
-                await ClaimOptions.RunAsync(request, options, manner, context.Attempt, context.Stopping);
-            if (ClientScript.HasOrder(manner.Commands))
-            {
-                // A script that also pays must not take the claim's outcome for that of its payment.
-                WriteAttempt payment = new();
-                context.Command.CurrentAttempt = () => payment;
-            }
+            (options, manner) = await ClaimAsync(request, options, manner, context);
         }
         else if (options.Name is not null && !manner.WithParent)
         {
