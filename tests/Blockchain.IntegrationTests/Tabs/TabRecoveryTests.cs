@@ -131,7 +131,8 @@ public sealed class TabRecoveryTests(Chromium browser) : IAsyncLifetime
         await _bob.AwaitCheckpointAsync(_bank);
         await _bank.RunAsync("admin", "suspend", "bob");
         await _bob.OnAsync("Your account is suspended");
-        await _bob.SeeAsync("If you had pending payments");
+        await _bob.PressAsync("Show my history");
+        await _bob.SeeAsync("Opening balance");
 
         (await _bob.ReadRecoveryTextAsync()).Should().Be(text);
         await _bob.CheckAsync("tab-suspended");
