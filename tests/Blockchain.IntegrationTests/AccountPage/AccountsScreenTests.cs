@@ -124,6 +124,8 @@ public sealed class AccountsScreenTests(Chromium browser)
         await page.SeeAsync("1 allowance would not cover your last collection again.");
         await page.PressAsync("See whose");
         await Assertions.Expect(page.Page.Locator("li", new() { HasText = "Too little" })).ToContainTextAsync("maria");
+        await page.GoAsync("Overview", "Riverside Community Garden");
+        await page.SeeAsync("1 allowance would not cover your last collection again.");
 
         await using Visit maria = await Visit.AsAsync(browser, club, "maria");
         await maria.SeeAsync("is running low");

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Blockchain.IntegrationTests.AccountPage;
-using Blockchain.IntegrationTests.Support;
 using Blockchain.WebTests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
