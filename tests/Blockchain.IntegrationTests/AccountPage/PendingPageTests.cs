@@ -35,7 +35,7 @@ public sealed class PendingPageTests(Chromium browser)
         await maria.PressAsync("Cancel it");
         await maria.SeeAsync("It was canceled.");
         await maria.GoAsync("Overview", "María García");
-        await maria.SeeAsync("may have paid this from another device");
+        await maria.SeeAsync("It is sent only if you send it.");
         await maria.CheckOnPhoneAsync("held");
 
         await ReviewHeldAsync(maria, "seeds");
@@ -67,9 +67,8 @@ public sealed class PendingPageTests(Chromium browser)
         await maria.CheckOnPhoneAsync("suspended");
         string statement = await maria.DownloadAsync("Download a statement", maria.Home);
         (await File.ReadAllTextAsync(statement)).Should().Contain("42.50");
-        ILocator dues = maria.Page.Locator("li", new() { HasText = "dues" });
-        await dues.GetByText("Cancel").ClickAsync();
-        await dues.WaitForAsync(new() { State = WaitForSelectorState.Detached });
+        await maria.Page.Locator("li", new() { HasText = "dues" }).GetByText("Cancel").ClickAsync();
+        await maria.SeeAsync("Canceled. It will not be sent from here.");
 
         File.Delete(maria.Home.Sub("clients", "maria", "intents.log"));
         await club.RunAsync("admin", "resume", "maria");

@@ -30,6 +30,18 @@ public sealed class HeldPaymentTests
     }
 
     [Slow]
+    [Fact]
+    public async Task A_request_that_another_device_has_paid_is_not_offered_for_sending()
+    {
+        await using Household home = await Household.StartAsync();
+        await home.StrandAsync(home.Phone, "elsewhere");
+        await PayOnTabletAsync(home);
+
+        HeldIn(await home.VisitAsync(home.Phone)).Should()
+            .Match<HeldEntry>(each => each.IsPaid && !each.CanSend && each.Entry.CanCancel);
+    }
+
+    [Slow]
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

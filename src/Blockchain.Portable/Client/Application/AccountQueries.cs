@@ -28,8 +28,9 @@ internal sealed record AccountOverview(
 
 /// <summary>A stored transfer that waits for its owner. Until the client has joined, it cannot be canceled or sent.
 /// </summary>
-/// <param name="CanSend">False for one from another history.</param>
-internal sealed record HeldEntry(AccountEntry Entry, bool CanSend);
+/// <param name="CanSend">False for one from another history, and for one that is paid.</param>
+/// <param name="IsPaid">Whether another transfer has paid its idempotency key, as for the same request link.</param>
+internal sealed record HeldEntry(AccountEntry Entry, bool CanSend, bool IsPaid);
 
 /// <summary>Snapshots of the accounts, for people.</summary>
 internal sealed class AccountQueries(IClientSession session)
@@ -86,8 +87,17 @@ internal sealed class AccountQueries(IClientSession session)
     public Task<HeldEntry?> FindHeldAsync(TransferId id) => session.ReadAsync(process =>
         Array.Find(FindHeld(process), each => each.Transfer.Id == id) is { } held ? Describe(held, process) : null);
 
-    private static HeldEntry Describe(ForeignTransfer held, ClientProcess process) =>
-        new(held.CanSend ? Describe(held.Transfer, process) : held.ToEntry(), held.CanSend);
+    private static HeldEntry Describe(ForeignTransfer held, ClientProcess process)
+    {
+        if (!held.CanSend)
+        {
+            return new HeldEntry(held.ToEntry(), CanSend: false, IsPaid: false);
+        }
+
+        bool isPaid = process.Ledger.FindPaid(process.Id, held.Transfer.PaymentKey) is { } paid
+            && LedgerState.DecideRetry(held.Transfer, paid) == Outcome.AlreadyPaid;
+        return new HeldEntry(Describe(held.Transfer, process), !isPaid, isPaid);
+    }
 
     private static AccountEntry Describe(Transfer pending, ClientProcess process) =>
         AccountEntry.Of(pending, process.Id, id => process.Ledger.Find(id) is { } other ? Party.Of(other) : null) with

@@ -24,7 +24,7 @@
  * confirmation.
  *
  * @typedef {{ type: "tick", isCurrent: boolean, pending: (string | null)[], held: (string | null)[] }
- *     | { type: "cancel" } | { type: "send" }
+ *     | { type: "cancel" } | { type: "send", nowMs: number }
  *     | { type: "confirm", draft: Draft, nowMs: number } | { type: "discard", draft: Draft }
  *     | { type: "done", value: any } | { type: "failed", error: Fault }} OrderEvent
  * The member's choices carry the draft as it is stored then, because another tab may have sent or canceled it.
@@ -166,7 +166,8 @@ export function transition(state, event) {
         case "cancel":
             return isUndecided ? run(state, "cancel") : state;
         case "send":
-            return isUndecided && view.check?.canSend ? run(state, "sendHeld") : state;
+            return isUndecided && view.check?.canSend
+                ? run({ ...state, draft: { ...state.draft, sentMs: event.nowMs } }, "sendHeld") : state;
         case "done":
             return state.task ? ON_DONE[state.task](state, event.value) : state;
         default:

@@ -78,7 +78,7 @@ export function followOrder(open, draft, onView, isShown) {
         confirm: async () => dispatch({ type: "confirm", draft: reread(), nowMs: Date.now() }),
         discard: () => dispatch({ type: "discard", draft: reread() }),
         cancel: async () => dispatch({ type: "cancel" }),
-        send: async () => dispatch({ type: "send" }),
+        send: async () => dispatch({ type: "send", nowMs: Date.now() }),
 
         /** @param {Open} now */
         update(now) {

@@ -62,10 +62,13 @@ export function offlineOutlook({ account }) {
 export const stoppedOutlook = ({ cause }) => STOPS[cause] ?? nextVisit();
 
 /** @param {import("./types.js").HeldEntry} held */
-export function heldOutlook({ entry, canSend }) {
+export function heldOutlook({ entry, canSend, isPaid }) {
+    if (isPaid) {
+        return "You have already paid this from another device. Cancel this copy; that payment stays.";
+    }
     if (canSend) {
-        return "Your account may have paid this from another device since you entered it. It is not sent unless you "
-            + "send it.";
+        return "Since you entered this, your account has paid from another device or was restored here, so it may not "
+            + "be due anymore. It is sent only if you send it.";
     }
     return entry.canCancel
         ? "Entered before the bank's records changed, so this will not be sent. Cancel it, and enter it again if it is "

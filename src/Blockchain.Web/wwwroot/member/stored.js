@@ -11,6 +11,10 @@ import { action, actions, hint, section } from "./parts.js";
 
 const MAX_ENTRIES = 200;
 
+/** What the member has asked to cancel, by ID. The screen is drawn again when a payment goes.
+ * @type {Map<string | null, { name: string, entry: import("./types.js").Entry }>} */
+const canceling = new Map();
+
 /** @param {string} name */
 const routeOf = name => `/page/stopped/${encodeURIComponent(name)}`;
 
@@ -22,21 +26,28 @@ function controls({ name, canCancel }, { entry, isHeld, isLost }) {
     }
     return [
         isHeld && h("span", { class: "soft" }, "Held for review, so it is not sent by itself."),
-        canCancel && action("Cancel", () => cancel(entry.id ?? "", routeOf(name))),
+        canCancel && action("Cancel", () => {
+            canceling.set(entry.id, { name, entry });
+            return cancel(entry.id ?? "", routeOf(name));
+        }),
     ];
 }
 
 /** @param {Stopped} stopped */
 export function storedPayments(stopped) {
-    const { payments, canCancel } = stopped;
+    const { name, payments, canCancel } = stopped;
     const shown = payments.slice(0, MAX_ENTRIES);
-    return payments.length > 0 && section("Pending",
+    const canceled = [...canceling.values()]
+        .filter(each => canCancel && each.name === name && !payments.some(({ entry }) => entry.id === each.entry.id));
+    /** @param {import("./types.js").Entry} entry @param {unknown} state */
+    const row = (entry, state) => h("li", { "data-id": entry.id }, h("div", {}, entryParts(entry, state)));
+    return payments.length + canceled.length > 0 && section("Pending",
         payments.some(each => !each.isHeld && !each.isLost) && hint(stoppedOutlook(stopped)),
         canCancel && hint("Canceling keeps a payment from being sent from here. The bank may have received it just "
-            + "before your account stopped, so check your history or ask your treasurer before you pay it "
-            + "another way."),
-        h("ol", { class: "items" }, shown.map(payment => h("li", { "data-id": payment.entry.id },
-            h("div", {}, entryParts(payment.entry, controls(stopped, payment)))))),
+            + "before your account stopped. Before you pay it another way, ask your treasurer, or check your history "
+            + "once your account is open."),
+        h("ol", { class: "items" }, shown.map(payment => row(payment.entry, controls(stopped, payment))),
+            canceled.map(({ entry }) => row(entry, h("b", {}, "Canceled. It will not be sent from here.")))),
         payments.length > shown.length && hint(`And ${payments.length - shown.length} more.`));
 }
 
