@@ -143,7 +143,7 @@ public sealed class PendingPageTests(Chromium browser)
     {
         await visit.Page.EvaluateAsync("location.hash = '#/'");
         await visit.Page.Locator("li", new() { HasText = memo }).GetByText("Send", new() { Exact = true }).ClickAsync();
-        await visit.SeeAsync("Send it");
+        await visit.Page.GetByRole(AriaRole.Button, new() { Name = "Send it" }).WaitForAsync();
     }
 
     /// <summary>The request arrives, its reply does not, and the member reloads.</summary>
