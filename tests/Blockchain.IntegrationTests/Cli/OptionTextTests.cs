@@ -96,7 +96,8 @@ public sealed class OptionTextTests
             .Match("exit 0*memo \"-half again\"   key /?*balance 10.00*");
         (await DepositAsync("--memo=--dry-run")).Should().Match("exit 0*memo \"--dry-run\"*balance 15.00*");
         (await DepositAsync("--key", "--json", "dues")).Should()
-            .Match("exit 0*\"key\":\"dues\"*").And.Contain("warning: --key is followed by another option");
+            .Match("exit 0*\"balance\":\"20.00\"*warning: --key is followed by another option*");
+        (await DepositAsync("--key", "dues", "--json")).Should().Match("exit 0*\"changed\":false*");
 
         async Task<string> DepositAsync(params string[] words) =>
             $"{await ProcessRunner.RunAsync(data, ["admin", "deposit", "ann", "5", .. words])}";
