@@ -1,9 +1,7 @@
 using Blockchain.Bank.Web;
 using Blockchain.Client;
-using Blockchain.Client.Links;
 using Blockchain.Host.Http;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Blockchain.Cli.Member;
 
@@ -13,7 +11,7 @@ internal static class PageTitle
     /// <returns>Empty if the bank has no title, or an invalid one.</returns>
     public static async Task<string> FetchAsync(RunningClient client, CancellationToken cancellationToken)
     {
-        using ITitleApi bank = client.Services.GetRequiredService<BankCalls>().Connect<ITitleApi>(WebJson.Default);
+        using ITitleApi bank = client.ConnectBank<ITitleApi>(WebJson.Default);
         try
         {
             TitleDto answer = await bank.GetAsync(cancellationToken);

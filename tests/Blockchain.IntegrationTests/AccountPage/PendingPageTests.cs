@@ -89,6 +89,51 @@ public sealed class PendingPageTests(Chromium browser)
     }
 
     [BrowserFact]
+    public async Task A_held_list_is_canceled_at_once_and_is_named_until_it_has_run_again()
+    {
+        await using Club club = await Club.StartAsync();
+        await using Visit maria = await Visit.AsAsync(browser, club, "maria");
+        using TempFolder other = new();
+        await RunAsync(maria.Home, "backup", "--name", "maria", other.Sub("key"));
+        await File.WriteAllLinesAsync(other.Sub("may.csv"), ["to,amount,key,memo", "bob,1,a,first", "cy,2,b,second"]);
+        await using (ProcessRunner blocker = await BlockAsync(club))
+        {
+            await CheckListAsync();
+            await maria.PressAsync("Pay 3.00");
+            await maria.GoAsync("Overview", "María García");
+            await maria.SeeAsync("second");
+            await maria.SendAsync("POST /page/close");
+        }
+
+        await RunAsync(other, "restore", "--name", "maria", other.Sub("key"));
+        await RunAsync(other, "client", "--name", "maria", "-c", "t club 5 elsewhere");
+        await maria.SendAsync("POST /page/open", """{"name":"maria"}""");
+        await maria.SeeAsync("It is sent only if you send it.");
+        await CheckListAsync();
+        await maria.SeeAsync("Overview holds 2 rows of this list");
+        await maria.GoAsync("Overview", "María García");
+        await maria.PressAsync("Cancel all");
+        await maria.SeeAsync("are neither paid nor pending here");
+        await maria.CheckOnPhoneAsync("lost-list");
+        await CheckListAsync();
+        await maria.PressAsync("Pay 3.00");
+        await maria.SeeAsync("2 rows: 2 paid.");
+        await maria.GoAsync("Overview", "María García");
+
+        (await maria.Page.InnerTextAsync("main")).Should().NotContain("may.csv");
+        (await club.MemosOfAsync("maria")).Should().Equal("elsewhere", "first", "second");
+        maria.ExpectNoErrors();
+
+        async Task CheckListAsync()
+        {
+            await maria.GoAsync("Lists", "Lists");
+            await maria.Page.GetByLabel("What do you want to do?").SelectOptionAsync("pay");
+            await maria.Page.GetByLabel("CSV file").SetInputFilesAsync(other.Sub("may.csv"));
+            await maria.PressAsync("Check the list");
+        }
+    }
+
+    [BrowserFact]
     public async Task A_withdrawal_is_made_once_after_a_lost_reply_and_a_reload()
     {
         await using Club club = await Club.StartAsync();

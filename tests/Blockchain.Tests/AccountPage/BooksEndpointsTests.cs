@@ -3,6 +3,7 @@ using Blockchain.Client.AccountPage;
 using Blockchain.Client.Application;
 using Blockchain.Host.Http;
 using Blockchain.Tests.Mandates;
+using Blockchain.Tests.Operations;
 
 namespace Blockchain.Tests.AccountPage;
 
@@ -27,6 +28,23 @@ public sealed class BooksEndpointsTests
             .Should().Be(new ReconcileAnswer("stale", null));
         (await BodyAsync<ReportAnswer>(new BooksEndpoints().ReportAsync(request, app)))
             .Should().Be(new ReportAnswer("stale", null));
+    }
+
+    [Fact]
+    public async Task A_bank_in_alarm_gives_no_total_although_it_confirms_the_copy()
+    {
+        await using Site site = await RestoreTests.LoseATransferAsync();
+        await AlarmTests.ContinueFromBackupAsync(site, "bob", payee: 2);
+        ClientApplication app = (await site.MemberAsync("bob")).Application;
+        TabRequest request = new(["amount", "20", "format", "csv"], [], []);
+
+        await site.ClientAsync("alice");
+        await site.StatusAsync(status => status.State == BankStates.Alarm);
+
+        (await BodyAsync<BalanceList>(BooksEndpoints.BalancesAsync(request, app)))
+            .Should().BeEquivalentTo(new { Gap = "alarm", Total = (string?)null });
+        (await BodyAsync<ReconcileAnswer>(BooksEndpoints.ReconcileAsync(request, app))).Result.Should().BeNull();
+        (await BodyAsync<ReportAnswer>(new BooksEndpoints().ReportAsync(request, app))).Result.Should().BeNull();
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Blockchain.Client.Api;
 using Blockchain.Client.Application;
+using Blockchain.Client.Links;
 using Blockchain.Client.Service;
 using Blockchain.Core.Ledger;
 using Blockchain.Host.Csv;
@@ -18,7 +19,7 @@ internal sealed class BooksEndpoints
     public static Task<ApiResponse> BalancesAsync(ApiRequest request, ClientApplication app) =>
         app.AnswerAsync(Requirement.Read, request, static async op =>
         {
-            string? gap = GapOf(op);
+            string? gap = await FindGapAsync(op);
             (Party Party, Money Balance)[] balances = await new BookQueries(op.Session).BalancesAsync();
             return ApiResponse.Ok(new BalanceList(
                 gap, [.. balances.Select(each => new PartyAmount(each.Party, $"{each.Balance}"))],
@@ -33,7 +34,7 @@ internal sealed class BooksEndpoints
         }
 
         Zone zone = Zone.Parse(request.Parameter("tz"));
-        return await app.AnswerAsync(Requirement.Read, request, async op => ApiResponse.Ok(GapOf(op) is { } gap
+        return await app.AnswerAsync(Requirement.Read, request, async op => ApiResponse.Ok(await FindGapAsync(op) is { } gap
             ? new ReconcileAnswer(gap, null)
             : new ReconcileAnswer(null, await new BookQueries(op.Session).ReconcileAsync(amount, zone))));
     }
@@ -42,7 +43,7 @@ internal sealed class BooksEndpoints
     {
         Period period = Period.Parse(request.Parameter("from"), request.Parameter("to"), request.Parameter("tz"));
         StatementFormat format = StatementFormat.Parse($"{request.Parameter("format")}");
-        return app.AnswerAsync(Requirement.Read, request, async op => ApiResponse.Ok(GapOf(op) is { } gap
+        return app.AnswerAsync(Requirement.Read, request, async op => ApiResponse.Ok(await FindGapAsync(op) is { } gap
             ? new ReportAnswer(gap, null)
             : new ReportAnswer(null, await ReadReportAsync(op, period, format, request))));
     }
@@ -50,9 +51,11 @@ internal sealed class BooksEndpoints
     public ApiResponse Progress(ApiRequest request) =>
         ApiResponse.Ok(_reports.GetValueOrDefault($"{request.Parameter("id")}"));
 
-    private static string? GapOf(Operation op) => op.Copy.State.Level switch
+    // A bank in ALARM still confirms the copies on its own side of the fork.
+    private static async Task<string?> FindGapAsync(Operation op) => op.Copy.State.Level switch
     {
-        CopyLevel.Current => null,
+        CopyLevel.Current =>
+            await op.Session.Internals.ProbeBankAsync(BankProbe.Fresh) is { IsAlarm: true } ? "alarm" : null,
         _ when op.Session.Internals.HasSeenFork => "forked",
         CopyLevel.Partial => "partial",
         _ => "stale",
@@ -79,7 +82,8 @@ internal sealed class BooksEndpoints
     }
 }
 
-/// <param name="Gap">Why there is no total: the copy is "stale", "partial" or "forked". Otherwise null.</param>
+/// <param name="Gap">Why there is no total: the copy is "stale", "partial" or "forked", or the bank is in "alarm".
+/// Otherwise null.</param>
 internal sealed record BalanceList(string? Gap, IReadOnlyList<PartyAmount> Accounts, string? Total);
 
 /// <param name="Gap">As in <see cref="BalanceList"/>.</param>

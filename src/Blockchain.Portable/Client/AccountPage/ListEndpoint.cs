@@ -60,6 +60,11 @@ internal static class ListEndpoint
             return ApiResponse.Ok(unread with { Conflicts = conflicts.ConvertAll(conflict => conflict.Text) });
         }
 
+        if (await DescribeHeldAsync(list, op) is { } held)
+        {
+            return ApiResponse.Ok(unread with { Errors = [held] });
+        }
+
         BatchOrder order = new(list.Rows)
         {
             IsCollection = collect,
@@ -90,6 +95,18 @@ internal static class ListEndpoint
             Doubts = result.Plan.Warnings.Lines,
         };
         return ApiResponse.Ok(dryRun ? await MarkTwinsAsync(answer, result.Plan, collect, op) : answer);
+    }
+
+    // The planner would refuse each of these rows in a command's words.
+    private static async Task<string?> DescribeHeldAsync(TransferList list, Operation op)
+    {
+        HashSet<string?> keys =
+            [.. (await op.Queries.UnsettledAsync()).Foreign.Select(each => each.Transfer.PaymentKey)];
+        int count = list.Rows.Count(row => keys.Contains(row.Order?.Key));
+        return count == 0
+            ? null
+            : $"Overview holds {RowFilter.Count(count)} of this list for review. Choose \"Cancel all\" there, and "
+                + "check this file again, with the same keys or name. Then only what is missing is paid.";
     }
 
     private static async Task<ListAnswer> MarkTwinsAsync(ListAnswer answer, BatchPlan plan, bool collect, Operation op)
@@ -182,7 +199,7 @@ internal static class ListEndpoint
         [
             .. plan.Items.Select(item => new ListAnswerRow(
                 item.Line, parties[(isCollection ? item.Transfer.From : item.Transfer.To) - 1], $"{item.Order.Amount}",
-                item.Order.Memo, $"{item.Status}", item.Reason, item.Note, item.IsSubmitted)),
+                item.Order.Memo, $"{item.Status}", item.Reason, item.Note, item.IsSubmitted, item.Order.Key)),
         ];
         PartyAmount[] owing =
         [

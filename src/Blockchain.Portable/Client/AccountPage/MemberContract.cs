@@ -82,7 +82,8 @@ internal sealed record StoppedState(string Name, string Cause, string Detail, st
 /// <summary>A transfer of a stopped client that is not in its chain. The bank may have it all the same.</summary>
 /// <param name="IsHeld">Whether the next start will hold it, and not send it.</param>
 /// <param name="IsLost">Whether the client had accepted it, and its folder no longer has it.</param>
-internal sealed record StoredPayment(AccountEntry Entry, bool IsHeld, bool IsLost);
+/// <param name="Batch">The ID of its atomic batch, which is canceled as a whole; null for none.</param>
+internal sealed record StoredPayment(AccountEntry Entry, bool IsHeld, bool IsLost, string? Batch);
 
 internal sealed record SetupRequest(string? Invitation = null, string? Name = null, bool IsSuccessor = false);
 
@@ -153,7 +154,8 @@ internal sealed record ListAnswerColumn(string Heading, string Label, string? Ro
 
 /// <param name="Status">The name of a <see cref="BatchStatus"/>.</param>
 internal sealed record ListAnswerRow(
-    int Line, Party Party, string Amount, string Memo, string Status, string? Reason, string? Note, bool IsSubmitted);
+    int Line, Party Party, string Amount, string Memo, string Status, string? Reason, string? Note, bool IsSubmitted,
+    string Key);
 
 /// <param name="Claims">The latest of the <paramref name="ClaimCount"/> claims against the account.</param>
 /// <param name="LowPayerCount">How many allowances for this account would not cover its last collection again.</param>

@@ -35,7 +35,9 @@ internal sealed class StoredPayments(string folder, LedgerState? ledger, IReadOn
                where ledger?.TryFind(transfer.Id, out _, out _) != true
                let origin = stored.GetValueOrDefault(transfer.Id).Origin
                let isHeld = doubtful.Contains(transfer.Id) || origin?.Anchor == default(BlockRef)
-               select new StoredPayment(Describe(transfer, origin), isHeld, IsLost: !stored.ContainsKey(transfer.Id)),
+               select new StoredPayment(
+                   Describe(transfer, origin), isHeld, IsLost: !stored.ContainsKey(transfer.Id),
+                   (transfer.Terms as TransferTerms.Atomic)?.Batch.ToString()),
         ];
     }
 

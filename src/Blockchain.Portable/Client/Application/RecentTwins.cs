@@ -9,8 +9,9 @@ internal static class RecentTwins
 {
     private const long DayMs = 86_400_000;
 
-    /// <summary>The lines of the unpaid rows that have the accounts and amount of a keyed transfer that is pending,
-    /// or was paid in the last day. Each transfer accounts for one row, and the list's own rows for none.</summary>
+    /// <summary>The lines of the unpaid rows that have the accounts and amount of a keyed transfer that is pending
+    /// or held, or was paid in the last day. Each transfer accounts for one row, and the list's own rows for none.
+    /// </summary>
     public static Task<HashSet<int>> FindAsync(BatchPlan plan, IClientSession session, long nowMs) =>
         session.ReadAsync(process => Find(plan, process, nowMs));
 
@@ -20,7 +21,7 @@ internal static class RecentTwins
         HashSet<string> listed = [.. plan.Items.Select(item => item.Order.Key)];
         Dictionary<(int, int, Money), int> recent = (ledger.Find(process.Id)?.KeyedTransfers ?? [])
             .Where(each => nowMs - each.UnixMs < DayMs && ledger.FindPaid(process.Id, each.PaymentKey)?.Id == each.Id)
-            .Concat(process.Pending)
+            .Concat(process.Pending).Concat(process.Held)
             .Where(each => !listed.Contains(each.PaymentKey))
             .CountBy(MoneyOf).ToDictionary();
         return

@@ -2,7 +2,7 @@
 import { cents } from "../amounts.js";
 import { h, show } from "../dom.js";
 import { get } from "./api.js";
-import { gapNote } from "./copy-gap.js";
+import { disputeNote, gapNote } from "./copy-gap.js";
 import { historyList } from "./history.js";
 import { actions, failure, hint, input, link, page, section } from "./parts.js";
 import { reconcileScreen } from "./reconcile.js";
@@ -59,8 +59,8 @@ function balancesScreen() {
     const filter = () => show(list, accounts && rows(accounts, search.value));
 
     /** @param {Open} open */
-    async function update({ verified, isCurrent }) {
-        const state = `${verified} ${isCurrent}`;
+    async function update({ verified, isCurrent, isBankAlarmed }) {
+        const state = `${verified} ${isCurrent} ${isBankAlarmed}`;
         if (isBusy || state === shown) {
             return;
         }
@@ -110,16 +110,29 @@ async function historyScreen(reference) {
     };
 }
 
+/** @param {Screen} screen @returns {Screen} */
+function withDispute({ element, update }) {
+    const dispute = h("div");
+    element.querySelector("h1")?.after(dispute);
+    return {
+        element,
+        update(open) {
+            show(dispute, disputeNote(open));
+            update?.(open);
+        },
+    };
+}
+
 /** @param {Open} _open @param {string} [name] @param {string} [reference] @returns {Screen | Promise<Screen>} */
 export function accountsScreen(_open, name, reference = "") {
     switch (name) {
         case "history":
             return historyScreen(reference);
         case "report":
-            return reportScreen();
+            return withDispute(reportScreen());
         case "reconcile":
-            return reconcileScreen();
+            return withDispute(reconcileScreen());
         default:
-            return balancesScreen();
+            return withDispute(balancesScreen());
     }
 }

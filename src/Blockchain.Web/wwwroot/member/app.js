@@ -34,6 +34,7 @@ import { statementScreen } from "./statement.js";
 import { tellLost, tellState } from "./status.js";
 import { recoveryScreen, stoppedScreen } from "./stopped.js";
 import { isStorageBlocked } from "./storage.js";
+import { forgetCanceling } from "./stored.js";
 import { withdrawScreen } from "./withdraw.js";
 
 /**
@@ -236,6 +237,7 @@ async function refresh() {
 async function present(now) {
     const open = openAccount();
     if (open) {
+        forgetCanceling();
         resumeRequest();
     } else if (!now.running) {
         keepRequest();

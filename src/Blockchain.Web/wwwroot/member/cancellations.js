@@ -1,6 +1,6 @@
 // The transfers that the member has canceled in this browser. The client keeps no record of them, so only this tells a
 // cancellation from a loss.
-import { Failure, remove } from "./api.js";
+import { Failure, get, remove } from "./api.js";
 import { storeIfRoom } from "./storage.js";
 
 const SLOT = "canceled-transfers";
@@ -27,5 +27,18 @@ export async function cancel(id, route = "/transfers") {
             write(read().filter(each => each !== id));
         }
         throw error;
+    }
+}
+
+/** The state lists only the first held transfers, and canceling one can take its atomic batch along. */
+export async function cancelAllHeld() {
+    for (;;) {
+        /** @type {import("./types.js").State} */
+        const { running } = await get("/page/state");
+        const id = running?.account?.held.find(each => each.entry.canCancel)?.entry.id;
+        if (!id) {
+            return;
+        }
+        await cancel(id);
     }
 }

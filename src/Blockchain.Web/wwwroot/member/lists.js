@@ -5,6 +5,7 @@ import { Failure, OTHER_ACCOUNT, address, get, upload } from "./api.js";
 import { columnMenus, questionsOf } from "./columns.js";
 import { lowPayersNote } from "./owed.js";
 import { field, form, hint, input, note, page, section } from "./parts.js";
+import { forgetList, watchList } from "./sent-lists.js";
 import { amount, named, quoted, reason, sentence } from "./words.js";
 
 /** @typedef {import("./types.js").List & import("./columns.js").Sheet} List */
@@ -19,6 +20,9 @@ const REPEAT = "Check the same file again to see where it stands. Keep the same 
 const STATUSES = {
     Ready: "Ready", Pending: "Waiting", Success: "Paid", PaidBefore: "Paid earlier", Forgiven: "Forgiven", Held: "Held",
 };
+
+/** @param {import("./types.js").Row} row */
+const isUnfinished = row => row.status === "Ready" || row.status === "Pending";
 
 /** @param {import("./types.js").Row[]} rows */
 function table(rows) {
@@ -52,8 +56,8 @@ function tally(list) {
     return `${count(states.length, "row")}: ${counts.join(", ")}.`;
 }
 
-/** @returns {import("./types.js").Screen} */
-export function listsScreen() {
+/** @param {import("./types.js").Open} open @returns {import("./types.js").Screen} */
+export function listsScreen({ account }) {
     const mode = h("select", {},
         h("option", { value: "collect" }, "Collect from members"), h("option", { value: "pay" }, "Pay members"));
     const file = input({ type: "file", required: true, accept: ".csv,.tsv,.txt" });
@@ -97,10 +101,14 @@ export function listsScreen() {
 
         async function confirm() {
             reminder.remove();
+            const sent = watchList(account, chosen.name, list.rows.filter(isUnfinished).map(row => row.key));
             const done = await run(list.unpaid).catch(error => {
                 const isLost = error instanceof Failure && error.isUncertain && error.status !== OTHER_ACCOUNT;
                 throw isLost ? new Error(`there was no answer. ${REPEAT}`) : error;
             });
+            if (done.errors.length === 0 && !done.rows.some(isUnfinished)) {
+                forgetList(account, sent);
+            }
             const allowances = h("div", { role: "status" });
             present("Result", done,
                 [done.rows.some(row => row.status === "Pending") && note("plain", REPEAT), allowances]);

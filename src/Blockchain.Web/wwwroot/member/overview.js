@@ -1,15 +1,17 @@
 // The first screen of an account: balance, what needs attention, pending transfers and history.
 import { cents } from "../amounts.js";
 import { count, h, show } from "../dom.js";
-import { cancel } from "./cancellations.js";
+import { cancel, cancelAllHeld } from "./cancellations.js";
 import { claimNotice } from "./claims.js";
+import { disputeNote } from "./copy-gap.js";
 import { lost, record, refreshOpen, unanswered } from "./drafts.js";
 import { entryParts, historyList } from "./history.js";
 import { host } from "./host.js";
 import { LOST, heldOutlook, outlook } from "./outlook.js";
 import { owedNotices } from "./owed.js";
 import { action, actions, hint, link, note, page, section } from "./parts.js";
-import { amount, named, onHere, quoted, when } from "./words.js";
+import { forgetList, missingLists, refreshLists } from "./sent-lists.js";
+import { amount, named, onHere, quoted, sentence, when } from "./words.js";
 
 /** @typedef {import("./types.js").Open} Open */
 
@@ -34,6 +36,13 @@ const lossNotice = draft => note("bad", h("p", { "data-key": draft.key },
     draft.body.memo && [" (", quoted(String(draft.body.memo)), ")"], ` is missing. ${LOST}`),
 action("Dismiss", async () => record({ ...draft, isDismissed: true })));
 
+/** @param {import("./types.js").Account} account @param {import("./sent-lists.js").SentList} list */
+const listNotice = (account, list) => note("bad",
+    h("p", {}, "Some rows of your list ", quoted(list.name), ` of ${when(list.sentMs)} are neither paid nor pending `
+        + "here. If they are still due, check the same file again under Lists, with the same keys or name. Then only "
+        + "what is missing is paid."),
+    action("Dismiss", async () => forgetList(account, list)));
+
 /** @param {import("./types.js").Account} account */
 function keyRisk({ isRecoverable }) {
     const place = `Your key is only ${onHere()}${host.isTab ? ", which can clear its storage" : ""}.`;
@@ -42,13 +51,12 @@ function keyRisk({ isRecoverable }) {
 }
 
 /** @param {Open} open */
-function notices({ account, lacksBackup, hasPageMoved, copy, owed }) {
+function notices(open) {
+    const { account, lacksBackup, hasPageMoved, owed } = open;
     /** @param {import("./parts.js").Tone} tone @param {string} text @param {string} href @param {string} label */
     const notice = (tone, text, href, label) => note(tone, text, " ", h("a", { href }, label));
     return [
-        copy?.disputed && note("bad", `The device of ${copy.disputed.by} reports other records than this one has. `
-            + "Either it or the bank is wrong. Before you rely on a payment, compare the ledger code below with "
-            + "another member, and tell your treasurer."),
+        disputeNote(open),
         account.owner.isClosed && note("bad", "This account is closed. You can still read its history."),
         claimNotice(account.owner),
         hasPageMoved && note("bad", "This page has a new address. No payment is lost, but if you did not see the "
@@ -56,6 +64,7 @@ function notices({ account, lacksBackup, hasPageMoved, copy, owed }) {
         unanswered(account).map(draft => notice("bad", `Check whether your ${describe(draft)} went through.`,
             `#/review/${draft.key}`, "See what happened")),
         lost(account).map(lossNotice),
+        missingLists(account).map(list => listNotice(account, list)),
         account.hasApprovals && notice("bad", "A guardian has approved a change to your account.", "#/guardians",
             "Check it"),
         account.approvalsDue > 0 && notice("plain",
@@ -86,7 +95,8 @@ const confirmationDetails = ({ copy, verified }) => copy && [
 /** @param {import("./types.js").Entry} entry
  * @param {HTMLElement} outcome Outlives the row of a payment, and says how its cancellation went. */
 const cancelButton = ({ id }, outcome) => action("Cancel", () => cancel(id ?? "").then(
-    () => show(outcome, note("good", "It was canceled. No money has moved.")),
+    ({ warnings = [] }) => show(outcome, note("good", "It was canceled. No money has moved."),
+        warnings.map(warning => note("warn", sentence(warning)))),
     () => show(outcome, note("bad",
         "The cancellation was not confirmed. If it is no longer listed, see the history."))));
 
@@ -107,7 +117,7 @@ function pending(open, outcome) {
             h("span", { class: "bad" }, heldOutlook(each)),
             each.entry.canCancel && actions(
                 each.canSend && link(`#/review/${each.entry.id}`, "Send"), cancelButton(each.entry, outcome)),
-        ]]), heldCount)),
+        ]]), heldCount), heldCount > 1 && action("Cancel all", cancelAllHeld)),
         pendingCount > 0 && section("Pending", hint(outlook(open)), unsettled(
             entries.map(entry => [entry, entry.canCancel ? cancelButton(entry, outcome) : tooLate()]), pendingCount)),
     ];
@@ -119,7 +129,7 @@ function lossWatch() {
     return (/** @type {Open} */ { isCurrent, account }) => {
         const stored = isCurrent ? `${account.pendingCount} ${account.heldCount}` : "";
         if (stored && stored !== checked) {
-            refreshOpen(account).catch(() => checked = "");
+            Promise.all([refreshOpen(account), refreshLists(account)]).catch(() => checked = "");
         }
         checked = stored;
     };

@@ -6,7 +6,7 @@ import { host } from "./host.js";
 import { action, actions, copyButton, facts, field, failure, hint, link, note, page, section } from "./parts.js";
 import { rejoinSection } from "./rejoin.js";
 import { repairSection } from "./repair.js";
-import { storedHistory, storedPayments } from "./stored.js";
+import { forgetCanceling, storedHistory, storedPayments } from "./stored.js";
 import { checkCode, here, onHere, runner } from "./words.js";
 
 const CHECK_MS = 3000;
@@ -66,7 +66,10 @@ export function stoppedScreen(stopped) {
             + "choose \"Start over\" to restore or recover it."];
     const isAlarm = cause === "alarm" || cause === "forked";
     const isDamaged = cause === "damaged";
-    const reopen = () => post("/page/open", { name });
+    const reopen = () => {
+        forgetCanceling();
+        return post("/page/open", { name });
+    };
 
     // The client's own words may name commands and files, which a tab does not have.
     const own = isDamaged ? detail.replace(/ Move .*/, "") : detail;

@@ -1,11 +1,11 @@
 // What the folder of a stopped account holds: its unpaid payments and its history.
 import { h, show } from "../dom.js";
-import { download } from "../export.js";
 import { address, get, send } from "./api.js";
 import { cancel } from "./cancellations.js";
 import { entryParts } from "./history.js";
 import { stoppedOutlook } from "./outlook.js";
 import { action, actions, hint, section } from "./parts.js";
+import { downloadDocument } from "./period.js";
 
 /** @typedef {import("./types.js").Stopped} Stopped */
 
@@ -15,19 +15,24 @@ const MAX_ENTRIES = 200;
  * @type {Map<string | null, { name: string, entry: import("./types.js").Entry }>} */
 const canceling = new Map();
 
+/** Once the client runs, a payment can also go because it is paid. */
+export const forgetCanceling = () => canceling.clear();
+
 /** @param {string} name */
 const routeOf = name => `/page/stopped/${encodeURIComponent(name)}`;
 
 /** @param {Stopped} stopped @param {import("./types.js").StoredPayment} payment */
-function controls({ name, canCancel }, { entry, isHeld, isLost }) {
+function controls({ name, canCancel, payments }, { entry, isHeld, isLost, batch }) {
     if (isLost) {
         return h("span", { class: "bad" }, "This is no longer stored, so it will not be sent. When the account is open "
             + "again, enter it again if your history lacks it.");
     }
     return [
         isHeld && h("span", { class: "soft" }, "Held for review, so it is not sent by itself."),
-        canCancel && action("Cancel", () => {
-            canceling.set(entry.id, { name, entry });
+        canCancel && action(batch ? "Cancel its whole list" : "Cancel", () => {
+            for (const each of payments.filter(other => other.entry === entry || (batch && other.batch === batch))) {
+                canceling.set(each.entry.id, { name, entry: each.entry });
+            }
             return cancel(entry.id ?? "", routeOf(name));
         }),
     ];
@@ -69,9 +74,8 @@ export function storedHistory(name) {
         entries.length > MAX_ENTRIES && hint("The statement also has the older entries."));
     }
 
-    // Excel needs a byte order mark to recognize UTF-8.
-    const save = async () =>
-        download(`statement_${name}.csv`, new Blob(["\ufeff", await send(address(route, { format: "csv" }))]));
+    const whole = { from: "", to: "", format: "csv" };
+    const save = async () => downloadDocument(["statement", name], whole, await send(address(route, whole)));
     return section("History", hint("Your records end where your account stopped, so later entries are missing."),
         actions(action("Show my history", showHistory), action("Download a statement", save)), result);
 }

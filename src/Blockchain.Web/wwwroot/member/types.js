@@ -27,7 +27,7 @@
  * @typedef {{ code: string, confirmed: Witnessed | null, disputed: Witnessed | null }} Copy
  * @typedef {Running & { account: Account, publicKey: string }} Open
  * @typedef {{ name: string, publicKey: string, threshold: number, guardians: string[], approvers: string[] }} Recovery
- * @typedef {{ entry: Entry, isHeld: boolean, isLost: boolean }} StoredPayment
+ * @typedef {{ entry: Entry, isHeld: boolean, isLost: boolean, batch: string | null }} StoredPayment
  * @typedef {{ name: string, cause: string, detail: string, folder: string, page: string | null,
  *     payments: StoredPayment[], canCancel: boolean }} Stopped
  * @typedef {{ accounts: string[] | null, invitation: string | null, recovery: Recovery | null, running: Running | null,
@@ -46,7 +46,7 @@
  *     warnings: string[] | null,
  *     allowances: { payer: string, collector: string, remaining: string, collected: string }[] }} Mandate
  * @typedef {{ line: number, party: Party, amount: string, memo: string, status: string, reason: string | null,
- *     note: string | null, isSubmitted: boolean }} Row
+ *     note: string | null, isSubmitted: boolean, key: string }} Row
  * @typedef {{ errors: string[], warnings: string[], rows: Row[], unpaid: string, owing: PartyAmount[] }} List
  * @typedef {{ index: number, block: string, timestamp: string, entry: string, status: string, previous: string,
  *     hash: string, isSettled: boolean, isLate: boolean, formerHash: string | null }} ChainRow
