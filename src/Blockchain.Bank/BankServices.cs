@@ -60,6 +60,7 @@ public static class BankServices
         services.AddSingleton<LinkEndpoint>();
         services.AddSingleton<Importer>();
         services.AddSingleton<Revoker>();
+        services.AddSingleton<InvitationLinks>();
         services.AddSingleton<ForkReceiver>();
         services.AddSingleton<ForkResolver>();
         services.AddSingleton<BankAdmin>();
@@ -73,6 +74,7 @@ public static class BankServices
             json.SerializerOptions.TypeInfoResolverChain.Insert(2, ForkJson.Default);
             json.SerializerOptions.TypeInfoResolverChain.Insert(3, ClassJson.Default);
             json.SerializerOptions.TypeInfoResolverChain.Insert(4, WebJson.Default);
+            json.SerializerOptions.TypeInfoResolverChain.Insert(5, TreasurerJson.Default);
         });
         services.Configure<OpenApiOptions>("v1", BankOpenApi.Describe);
         services.AddLazyMetrics(BankMetrics.Meter);

@@ -20,10 +20,10 @@ internal static class HelpPages
           verify, diff, reconcile     Verify or compare ledgers; check the total
           statement, report, receipt  Show one account, all accounts or one transfer
         Operate:
-          admin, closing-list         Control a bank; list accounts for its successor
-          invite, token               Print the invitation or an HTTP bearer token
+          admin, treasurer, invite    Control a bank; its web page; its invitation
           backup, restore, copy       Back up, restore or migrate a ledger
-          export, fresh, completion   Export a ledger; start over; shell completion
+          export, closing-list        Export a ledger, or its accounts for a successor
+          fresh, token, completion    Start over; HTTP bearer token; shell completion
         Open network (proof of work):
           open-demo, node, tracker    Run a demo, a full node or peer discovery
           wallet, vote, record        Send coins, cast ballots, store records

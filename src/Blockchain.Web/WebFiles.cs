@@ -4,7 +4,8 @@ using Microsoft.Extensions.FileProviders;
 
 namespace Blockchain.Web;
 
-/// <summary>Serves the embedded wwwroot folder, which the web UI and the account page share.</summary>
+/// <summary>Serves the embedded wwwroot folder, which the web UI, the account page and the treasurer's page
+/// share.</summary>
 internal static class WebFiles
 {
     private static readonly EmbeddedFileProvider Files = new(typeof(WebFiles).Assembly, "Blockchain.Web.wwwroot");
@@ -15,7 +16,7 @@ internal static class WebFiles
     public static IResult Document(string path) =>
         TypedResults.Stream(Files.GetFileInfo(path).CreateReadStream(), "text/html; charset=utf-8");
 
-    public static void Use(WebApplication app)
+    public static void Use(IApplicationBuilder app)
     {
         app.Use(static (http, next) => MovedToLecture.Contains(http.Request.Path.Value)
             ? TypedResults.Redirect($"lecture{http.Request.Path}").ExecuteAsync(http)

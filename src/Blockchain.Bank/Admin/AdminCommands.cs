@@ -53,7 +53,7 @@ internal static class AdminCommands
             (false, true) => $"{result.Name} may join again",
             (false, false) => $"{result.Name} is not suspended",
         };
-        return new(result, [line, .. (result.Warnings ?? []).Select(warning => $"warning: {warning}")]);
+        return new(result, [line, .. (result.Warnings ?? []).Select(each => $"warning: {Invocation.Here(each)}")]);
     };
 
     private static AdminAction Revoke(string name) => async (bank, cancel) =>

@@ -3,7 +3,6 @@ using Blockchain.Bank.Service;
 using Blockchain.Bank.Store;
 using Blockchain.Core.Ledger;
 using Blockchain.Core.Protocol;
-using Blockchain.Host;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Bank.Admin;
@@ -174,10 +173,11 @@ internal sealed class BankAdmin(
     public Task<ConfirmedTimeDto> ConfirmDateAsync(string date, string? tz, CancellationToken cancellationToken) =>
         _time.ConfirmAsync(date, tz, cancellationToken);
 
-    /// <summary>The warning for a suspended name that the ledger lacks.</summary>
+    /// <summary>The warning for a suspended name that the ledger lacks. Whoever prints it adapts its command, because
+    /// the operator may start the program in another way than the bank.</summary>
     public static string DescribeUnknown(string name) =>
         $"the ledger has no account named {name}. The suspension applies if one is recovered. If the name is a typo, "
-            + $"run '{Invocation.Command()} admin resume {name}' and suspend the right one.";
+            + $"run 'blockchain admin resume {name}' and suspend the right one.";
 
     private static string[] DescribeApprovals(LedgerState ledger, Account guardian, bool isSuspended) =>
     [

@@ -68,6 +68,13 @@ internal static class BookingCommands
         .. AnyList,
     ];
 
+    private static readonly AdminParameter[] Closing =
+    [
+        AdminParameter.Account,
+        new(Strict, "Refuse if a collection is unpaid, or another account would have too few guardians."),
+        new(Yes, "Accept warnings, including locking out old clients, and ask no questions."),
+    ];
+
     public static IReadOnlyList<AdminCommand> All { get; } =
     [
         new("import", ImportList, "members.csv --dry-run",
@@ -84,11 +91,15 @@ internal static class BookingCommands
         },
         new("limit", [AdminParameter.Account, new("AMOUNT", "The credit limit; 0 for none."), LockOut], "bob 100",
             "Lets a balance fall to minus AMOUNT.", Limit),
-        new("close", [AdminParameter.Account, LockOut], "bob", "Permanently closes an account whose balance is zero.",
-            Close),
+        new("close", Closing, "bob", "Permanently closes an account whose balance is zero.", Close)
+        {
+            Effect = AdminEffect.SeveralSteps,
+        },
         new("upgrade", [new("--format 3|4", "The ledger format to move to; 3 if omitted."), LockOut], "",
             "Moves the ledger to format 3 or 4; --yes accepts locking out old clients.", Upgrade),
     ];
+
+    public static string Place(BookingDto result) => result.Block is { } index ? $"block {index}" : "unchanged";
 
     private static AdminAction? Import(AdminLine line)
     {
@@ -229,19 +240,9 @@ internal static class BookingCommands
     private static AdminAction? Close(AdminLine line)
     {
         Arguments arguments = line.Read();
-        return arguments.Values is not [var name] ? null : async (bank, cancel) =>
-        {
-            BookingDto result = await bank.CloseAsync(new(name.Text, arguments.Has(Yes)), cancel);
-            return new(
-                result,
-                [
-                    $"the account of {result.Name} is closed   {Place(result)}",
-                    .. (result.Unguarded ?? []).Select(ward => $"warning: {ward} now has too few guardians to recover"),
-                    .. (result.Unpaid ?? []).Select(row =>
-                        $"warning: {row.Collector} could not collect {row.Amount} from {row.Payer}, block {row.Block}"
-                            + (row.SentIn is null ? "" : "; it may have been paid by hand")),
-                ]);
-        };
+        return arguments.Values is [var name]
+            ? CloseCommand.Create(new(name.Text, arguments.Has(Yes)), line.Console.ActionFor(arguments), line.Console)
+            : null;
     }
 
     private static AdminAction? Upgrade(AdminLine line)
@@ -257,8 +258,6 @@ internal static class BookingCommands
                     ExitCode.Failed, $"the ledger has format {result.Format}. Upgrade the running bank first.");
         };
     }
-
-    private static string Place(BookingDto result) => result.Block is { } index ? $"block {index}" : "unchanged";
 
     private static void ThrowIfInvalid(string? error)
     {

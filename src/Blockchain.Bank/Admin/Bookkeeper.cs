@@ -75,13 +75,8 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
             cancel);
     }
 
-    public Task<BookingDto> CloseAsync(CloseBody body, CancellationToken cancel) => _orders.RunAsync(
-        bank => find(bank, body.Account) is var account && account.IsClosed
-            ? Unchanged(account)
-            : Book(bank, new OperatorOrder.Close(account.Id), body.Confirm) is { } closed
-                ? WithConsequences(closed, bank.Ledger)
-            : null,
-        cancel);
+    public Task<BookingDto> CloseAsync(CloseBody body, CancellationToken cancel) =>
+        _orders.RunAsync(bank => Close(bank, body), cancel);
 
     public Task<UpgradeDto> UpgradeAsync(int format, bool confirm, CancellationToken cancel)
     {
@@ -127,12 +122,20 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
     }
 
     private static string[]? FindUnguarded(LedgerState ledger, int closed) => ledger.Accounts
-        .Where(ward => !ward.IsClosed && ward.Mandate.Guardians.Members.Contains(closed) && !ledger.IsRecoverable(ward))
+        .Where(ward => ward is { IsClosed: false, Mandate.Guardians: var guardians }
+            && guardians.Members.Contains(closed)
+            && guardians.Members.Count(id => id != closed && !ledger.Find(id)!.IsClosed) < guardians.Threshold)
         .Select(ward => ward.Name).ToArray() is [_, ..] names ? names : null;
 
     private static BookingDto Unchanged(Account account) => new(
         account.Id, account.Name, Changed: false, Block: null, Txid: null, account.Balance.ToString(),
         account.CreditLimit.ToString(), account.IsClosed);
+
+    private static void Require(BankProcess bank, OperatorOrder order, bool isConfirmed)
+    {
+        ThrowIfRefused(DepositCheck.FindFault(bank.Ledger, order));
+        FormatGuard.RequireConfirmation(bank, order.Format, isConfirmed);
+    }
 
     private static void ThrowIfRefused((string Type, string Message)? refusal)
     {
@@ -159,6 +162,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         string? note = request.Total?.Check(bank.Ledger.Total, check.Repeats is null ? request.Amount.Minor / 100m : 0);
         if (check.Repeats is var (first, index))
         {
+            note = RowReader.Join(check.Reversal, note);
             return Unchanged(account) with { Block = index, Txid = $"{first}", DryRun = body.DryRun, Note = note };
         }
 
@@ -172,6 +176,25 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
         }
 
         return Book(bank, order, body.Confirm) is { } booked ? booked with { Note = note } : null;
+    }
+
+    private BookingDto? Close(BankProcess bank, CloseBody body)
+    {
+        Account account = find(bank, body.Account);
+        OperatorOrder.Close order = new(account.Id);
+        BookingDto current = Unchanged(account) with { DryRun = body.DryRun };
+        if (account.IsClosed)
+        {
+            return current;
+        }
+
+        if (body.DryRun)
+        {
+            Require(bank, order, body.Confirm);
+            return WithConsequences(current, bank.Ledger);
+        }
+
+        return Book(bank, order, body.Confirm) is { } closed ? WithConsequences(closed, bank.Ledger) : null;
     }
 
     private DepositBatchDto? BookTogether(BankProcess bank, List<OperatorOrder.Deposit> orders)
@@ -202,8 +225,7 @@ internal sealed class Bookkeeper(BankService service, Func<BankProcess, string, 
 
     private BookingDto? Book(BankProcess bank, OperatorOrder order, bool isConfirmed)
     {
-        ThrowIfRefused(DepositCheck.FindFault(bank.Ledger, order));
-        FormatGuard.RequireConfirmation(bank, order.Format, isConfirmed);
+        Require(bank, order, isConfirmed);
         long index = bank.Ledger.Count;
         return _orders.TryAppend(bank, new BankInput.Book(order)) ? Report(bank, order, index) : null;
     }

@@ -12,8 +12,14 @@ internal sealed record DepositCheck
     /// <summary>The operator's time zone can be a day ahead of UTC.</summary>
     public const int MaxDaysAhead = 1;
 
+    /// <summary>The type of the refusal of a key that belongs to another deposit.</summary>
+    public const string KeyUsed = "payment-key-used";
+
     /// <summary>The deposit that this one repeats, and its block; null if it is new.</summary>
     public (TransferId Id, long Block)? Repeats { get; private init; }
+
+    /// <summary>Says how much of that deposit has been reversed; null for nothing.</summary>
+    public string? Reversal { get; private init; }
 
     /// <summary>Why it must not be booked, and the problem type; null if it may be.</summary>
     public (string Type, string Message)? Refusal { get; private init; }
@@ -48,8 +54,8 @@ internal sealed record DepositCheck
                 + $"{Wording.With(ledger).Of(first)}, memo \"{first.Memo}\"). Another key would deposit "
                 + "this one as well.";
         return use.IsRetry && date == order.ValueDate
-            ? new() { Repeats = (first.Id, index) }
-            : new() { Refusal = ("payment-key-used", conflict) };
+            ? new() { Repeats = (first.Id, index), Reversal = DescribeReversal(ledger, first) }
+            : new() { Refusal = (KeyUsed, conflict) };
     }
 
     /// <summary>Why the ledger does not allow an order of any kind; null if it does.</summary>
@@ -60,6 +66,15 @@ internal sealed record DepositCheck
             (_, { IsClosed: true } account) => ("refused", $"the account of {account.Name} is closed."),
             var (fault, account) => ("refused", $"{fault.Describe()}; {account.Name} has {account.Balance}."),
         };
+
+    private static string? DescribeReversal(LedgerState ledger, Transfer deposit)
+    {
+        Money remaining = ledger.FindReversible(deposit.Id)?.Remaining ?? deposit.Amount;
+        string part = remaining == Money.Zero ? "all" : $"{new Money(deposit.Amount.Minor - remaining.Minor)}";
+        return remaining == deposit.Amount
+            ? null
+            : $"{part} of this deposit has been reversed since, and repeating it books nothing.";
+    }
 
     // A spreadsheet shows an empty date as 1899-12-30, and a short year can become 0026.
     private static (string, string)? FindAncientDate(OperatorOrder.Deposit order) =>

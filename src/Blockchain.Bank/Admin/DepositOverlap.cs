@@ -24,25 +24,30 @@ internal sealed class DepositOverlap
             .. ledger.Outflows.Select(each => each.RefundOf).OfType<TransferId>()
                 .Where(id => ledger.FindReversible(id)?.Remaining == Money.Zero),
         ];
-        _earlier =
-        [
-            .. from deposit in ledger.KeyedDeposits.Concat(ledger.UnkeyedDeposits)
-               where _prefix is null || !deposit.PaymentKey.StartsWith(_prefix, StringComparison.Ordinal)
-               where !reversed.Contains(deposit.Id)
-               select (deposit, ledger.FindValueDate(deposit.Id)),
-        ];
+        ILookup<bool, (Transfer, DateOnly?)> byIsOwn = ledger.KeyedDeposits.Concat(ledger.UnkeyedDeposits)
+            .Where(deposit => !reversed.Contains(deposit.Id))
+            .ToLookup(
+                deposit => _prefix is not null && deposit.PaymentKey.StartsWith(_prefix, StringComparison.Ordinal),
+                deposit => (deposit, ledger.FindValueDate(deposit.Id)));
+        (_earlier, Own) = ([.. byIsOwn[false]], [.. byIsOwn[true]]);
     }
 
+    /// <summary>The deposits under the list's own prefix that are not reversed.</summary>
+    public (Transfer Deposit, DateOnly? Date)[] Own { get; }
+
+    /// <summary>The same under any other key, or none.</summary>
+    public IEnumerable<(Transfer Deposit, DateOnly? Date)> Others => _earlier;
+
     /// <summary>Says what the first of some shared rows resembles, and lists the others.</summary>
-    public static string Describe(IReadOnlyList<SharedRow> shared)
+    public static string Describe(IReadOnlyList<SharedRow> shared, bool showsKey = true)
     {
         (DatedRow row, Transfer earlier, bool isDated) = shared[0];
         string when = isDated ? $"with the value date {row.Date:O}" : $"booked on {DerivedKeys.DayOf(earlier)}";
-        string key = earlier.PaymentKey.Length == 0 ? "without a key" : $"as '{earlier.PaymentKey}'";
+        string key = earlier.PaymentKey.Length == 0 ? ", without a key" : $", as '{earlier.PaymentKey}'";
         string memo = earlier.Memo.Length == 0 || shared[0].IsLikely
             ? string.Empty
             : $", with the memo \"{FieldText.Excerpt(earlier.Memo)}\"";
-        return $"{row.Name} already has a deposit of {row.Amount} {when}, {key}{memo}"
+        return $"{row.Name} already has a deposit of {row.Amount} {when}{(showsKey ? key : null)}{memo}"
             + $"{RowFilter.Note(". The same applies to lines", shared.Skip(1).Select(each => each.Row.Line))}.";
     }
 

@@ -21,17 +21,20 @@ internal sealed class DepositPlanner
     private readonly ILookup<string, Transfer> _earlier;
     private readonly DateOnly? _date;
     private readonly bool _allowSimilar;
+    private readonly bool _isStrict;
+    private readonly bool _isFromPage;
     private readonly List<DatedRow> _dated = [];
-    private readonly List<string> _remarks = [];
+    private readonly List<(int Line, string Text)> _remarks = [];
+    private readonly List<(int Line, string Text)> _reversals = [];
     private readonly Dictionary<int, string> _closed = [];
     private List<DepositRowDto> _rows = [];
-    private decimal _total;
     private byte _format;
 
-    private DepositPlanner(Transfer[] earlier, DateOnly? date, bool allowSimilar)
+    private DepositPlanner(Transfer[] earlier, DateOnly? date, DepositListBody body)
     {
-        (_date, _allowSimilar) = (date, allowSimilar);
-        _checker = new ListChecker(KeyForms.Similar, allowSimilar);
+        (_date, _allowSimilar, _isStrict) = (date, body.AllowSimilar, body.Strict);
+        _isFromPage = body.Options?.IsFromPage == true;
+        _checker = new ListChecker(KeyForms.Similar, _allowSimilar);
         _earlier = earlier
             .SelectMany(
                 deposit => new[] { deposit.PaymentKey, KeyForms.Truncated(deposit.PaymentKey) }.OfType<string>()
@@ -40,13 +43,21 @@ internal sealed class DepositPlanner
             .ToLookup(each => each.form, each => each.deposit);
     }
 
-    public static ListErrors Errors { get; } = new("nothing was deposited");
-
     public static async Task<DepositListDto> PlanAsync(
         BankService service, DepositListBody body, CancellationToken cancel)
     {
-        DateOnly? date = Bookkeeper.ReadDate(body.Date);
         ExpectedTotal? expected = Bookkeeper.ReadTotal(body.ExpectTotal);
+        return (await CheckAsync(service, body, accepted: [], family: null, cancel)).ToDto(body.Strict, expected);
+    }
+
+    /// <param name="accepted">The lines that are to be booked although a strict check would hold them.</param>
+    /// <param name="family">What the prefixes of all lists from the same source start with; null if that is unknown.
+    /// </param>
+    /// <exception cref="ApiException">The file as a whole is unusable.</exception>
+    public static async Task<DepositPlan> CheckAsync(
+        BankService service, DepositListBody body, int[] accepted, string? family, CancellationToken cancel)
+    {
+        DateOnly? date = Bookkeeper.ReadDate(body.Date);
         string? prefix = body.Options?.KeyPrefix;
         OrderRunner orders = new(service);
         (ListLedger ledger, DepositOverlap? overlap) = await orders.RunAsync(
@@ -57,115 +68,86 @@ internal sealed class DepositPlanner
                 },
                 body is { AllowSimilar: true, Strict: false } ? null : new DepositOverlap(bank.Ledger, prefix)),
             cancel);
-        AmountList list = Errors.Parse(() => AmountList.Parse(
+        AmountList list = DepositPlan.Errors.Parse(() => AmountList.Parse(
             body.File, ListLayout.Deposits, body.Options ?? ListOptions.None, ledger, body.AllowSimilar));
-        DepositPlanner planner = new(ledger.Keyed, date, body.AllowSimilar);
+        DepositPlanner planner = new(ledger.Keyed, date, body);
         foreach (ListRow[] chunk in list.Rows.Chunk(RowsPerTurn))
         {
             await orders.RunAsync(bank => planner.Add(bank, chunk), cancel);
         }
 
-        if (body.Strict && prefix is not null
-            && list.Rows.FirstOrDefault(row => row.Entry is { Date: null }) is { } undated)
+        if (body.Strict && prefix is not null)
         {
-            planner._checker.Errors.Add((
-                undated.Line,
-                "--strict compares value dates, and needs one in each row, even with --date. If the file has them, "
-                    + "add --column date=HEADING."));
+            planner.RequireDates(list);
         }
 
-        string[] notes = [.. list.Notes, .. DescribeRepeats(list), .. planner.Screen(list, overlap, body.Strict)];
-        planner.RefuseClosedAccounts(body.Strict);
-        Errors.ThrowIfAny(planner._checker.Errors);
-        if (expected is not null)
+        List<ListDoubt> repeats = overlap is null ? [] : planner.Compare(list, overlap, ledger, family);
+        List<ListDoubt> holds = planner.Hold([.. list.Doubts, .. repeats], accepted);
+        planner.RefuseClosedAccounts();
+        (Money balances, string? objection) = await service.ReadAsync(
+            bank => (bank.Ledger.Total, FormatGuard.FindObjection(bank, planner._format)), cancel);
+        return new DepositPlan(list, planner._rows, planner._checker, balances, objection)
         {
-            Money current = await service.ReadAsync(bank => bank.Ledger.Total, cancel);
-            notes = [.. notes, expected.Check(current, planner._rows, list.LeftOut, [.. notes, .. planner._remarks])];
-        }
-
-        string? objection = await service.ReadAsync(bank => FormatGuard.FindObjection(bank, planner._format), cancel);
-
-        // The caller books the rows, and every release of it stops at a warning and asks about a remark.
-        bool stops = new DoubtPolicy(body.Strict, Attendance.Unattended).Action == DoubtAction.Stop;
-        string[]? doubts = stops ? null : ListErrors.Lines(planner._checker.Doubts);
-        string[] warnings = ListErrors.Lines(planner._checker.Warnings.Concat(list.Warnings)
-            .Concat(stops ? planner._checker.Doubts.Select(doubt => doubt.Message) : []));
-        return new DepositListDto(
-            DryRun: true, [.. planner._rows], planner._total.ToString("0.00", CultureInfo.InvariantCulture),
-            notes, objection is null ? warnings : [.. warnings, objection])
-        {
-            Remarks = [.. list.Columns.RemarkLines, .. planner._remarks, .. doubts ?? []],
-            Doubts = doubts,
+            Holds = holds,
+            Remarks = planner._remarks,
+            Reversals = planner._reversals,
         };
     }
 
-    private static string[] DescribeRepeats(AmountList list) =>
-        list.Rows.Select(row => row.KeyUsedOn).OfType<string>().Distinct().Order().ToArray() is [_, ..] days
-            ? [$"the earlier deposits with these keys were booked on {string.Join(", ", days)}."]
-            : [];
+    private void RequireDates(AmountList list)
+    {
+        if (list.Rows.FirstOrDefault(row => row.Entry is { Date: null }) is { } undated)
+        {
+            _checker.Errors.Add((undated.Line, _isFromPage
+                ? "this row has no date, so it cannot be compared with earlier deposits."
+                : "--strict compares value dates, and needs one in each row, even with --date. If the file has them, "
+                    + "add --column date=HEADING."));
+        }
+    }
 
-    /// <summary>Records the doubts, and under --strict holds the rows that they are about.</summary>
-    /// <returns>The notes about those rows.</returns>
-    private List<string> Screen(AmountList list, DepositOverlap? overlap, bool isStrict)
+    /// <returns>The doubts about rows that may repeat an earlier deposit.</returns>
+    private List<ListDoubt> Compare(AmountList list, DepositOverlap overlap, ListLedger ledger, string? family)
     {
         HashSet<string> repeated = [.. _rows.Where(row => row.Status != RowStates.Ready).Select(row => row.Key)];
         HashSet<int> returned = [.. list.Doubts.SelectMany(doubt => doubt.Rows)];
-        List<DatedRow> dated =
-            _dated.ConvertAll(row => returned.Contains(row.Line) ? row with { IsReturned = true } : row);
-        if (isStrict)
+        if (_isStrict)
         {
-            _checker.Doubts.AddRange(overlap!.FindIncomparable(_rows, repeated));
+            _checker.Doubts.AddRange(overlap.FindIncomparable(_rows, repeated));
         }
 
-        List<string> notes = [];
-        foreach (ListDoubt doubt in list.Doubts.Concat(Review(overlap?.Find(dated, repeated) ?? [], isStrict)))
-        {
-            if (!isStrict || doubt.Rows is [])
-            {
-                _checker.Doubts.Add(doubt);
-                continue;
-            }
-
-            HashSet<int> held = [.. doubt.Rows];
-            _rows = _rows.ConvertAll(row =>
-                row.Status == RowStates.Ready && held.Contains(row.Line) ? row with { Status = RowStates.Held } : row);
-            bool isHeld = _rows.Exists(row => row.Line == doubt.Line && row.Status == RowStates.Held);
-            notes.Add($"line {doubt.Line} is {(isHeld ? "held" : "deposited already")}: {doubt.Text}");
-        }
-
-        return notes;
+        List<SharedRow> shared = overlap.Find(
+            _dated.ConvertAll(row => returned.Contains(row.Line) ? row with { IsReturned = true } : row), repeated);
+        HashSet<int> matched = [.. shared.Where(each => !each.IsOld).Select(each => each.Row.Line)];
+        HashSet<string> explained =
+            [.. list.Source!.Reader.Keys.Values, .. shared.Select(each => each.Earlier.PaymentKey)];
+        List<(DepositRowDto Row, Transfer Deposit)> moved = MovedDeposits.Find(
+            _rows.Where(row => row.Status == RowStates.Ready && !matched.Contains(row.Line)),
+            Array.FindAll(overlap.Own, each => !explained.Contains(each.Deposit.PaymentKey)),
+            overlap.Others.Where(each => family is not null && !explained.Contains(each.Deposit.PaymentKey)
+                && each.Deposit.PaymentKey.StartsWith(family, StringComparison.Ordinal)));
+        OverlapDoubts words = new(_isStrict, _isFromPage);
+        _remarks.AddRange(_allowSimilar ? [] : words.DescribeOld(shared.FindAll(each => each.IsOld)));
+        var byIsWarning = shared.Where(each => !each.IsOld).ToLookup(each => each.IsLikely && !_isStrict);
+        _checker.Warnings.AddRange(words.Describe(byIsWarning[true]).Select(each => each.Message));
+        return [.. words.Describe(byIsWarning[false]), .. words.DescribeMoved(moved, ledger)];
     }
 
-    /// <returns>The doubts among some shared rows. The others become a warning or a remark.</returns>
-    private IEnumerable<ListDoubt> Review(List<SharedRow> shared, bool isStrict)
+    /// <summary>Under --strict, holds the rows that doubts are about. It records the other doubts.</summary>
+    /// <returns>The doubts that are about rows.</returns>
+    private List<ListDoubt> Hold(List<ListDoubt> doubts, int[] accepted)
     {
-        string advice = isStrict
-            ? " If a held row is a further payment, deposit it singly, with the key, date and memo in its row."
-            : " If they are the same, add --strict, which holds such rows and deposits the rest. If they are further "
-                + "deposits, add --allow-similar.";
-        if (!_allowSimilar && shared.FindAll(each => each.IsOld) is [var first, ..] old)
-        {
-            _remarks.Add($"line {first.Row.Line}: {DepositOverlap.Describe(old)} That is weeks after the row's date, "
-                + "so the row counts as a further deposit.");
-        }
-
-        var byIsWarning = shared.Where(each => !each.IsOld).ToLookup(each => each.IsLikely && !isStrict);
-        _checker.Warnings.AddRange(Describe(byIsWarning[true]).Select(each => each.Message));
-        return Describe(byIsWarning[false]);
-
-        // A match by booking day is weaker than one by value date, so it gets its own message.
-        IEnumerable<ListDoubt> Describe(IEnumerable<SharedRow> rows) =>
-            from alike in rows.GroupBy(each => each.IsDated)
-            select new ListDoubt(alike.First().Row.Line, DepositOverlap.Describe([.. alike]) + advice)
-            {
-                Rows = [.. alike.Select(each => each.Row.Line)],
-            };
+        ILookup<bool, ListDoubt> byHolds = doubts.ToLookup(doubt => _isStrict && doubt.Rows is not []);
+        _checker.Doubts.AddRange(byHolds[false]);
+        HashSet<int> held = [.. byHolds[true].SelectMany(doubt => doubt.Rows).Except(accepted)];
+        _rows = _rows.ConvertAll(row =>
+            row.Status == RowStates.Ready && held.Contains(row.Line) ? row with { Status = RowStates.Held } : row);
+        return [.. byHolds[true]];
     }
 
     // A former member's row may repeat an earlier download, so it is an error only if it has not been held.
-    private void RefuseClosedAccounts(bool isStrict)
+    private void RefuseClosedAccounts()
     {
-        string advice = isStrict ? "" : " If this row is deposited already, --strict holds it.";
+        string advice = _isStrict ? "" : " If this row is deposited already, --strict holds it.";
         _checker.Errors.AddRange(_rows.Where(row => row.Status == RowStates.Ready && _closed.ContainsKey(row.Line))
             .Select(row => (row.Line, _closed[row.Line] + advice)));
     }
@@ -200,7 +182,9 @@ internal sealed class DepositPlanner
         RowResult result = _checker.Check(new RowFacts(row.Line, entry.Key)
         {
             IsRepeat = check.Repeats is not null,
-            Error = row.Error ?? (mayBeHeld ? null : check.Refusal?.Message),
+            Error = _isFromPage && check.Refusal?.Type == DepositCheck.KeyUsed
+                ? "this row was deposited with another amount, date or memo. Choose the same columns as then."
+                : row.Error ?? (mayBeHeld ? null : check.Refusal?.Message),
             Warning = row.Warning,
             Doubt = row.Doubt,
             KeyWarning = !_allowSimilar && similar.FirstOrDefault() is { } first
@@ -221,8 +205,12 @@ internal sealed class DepositPlanner
             _dated.Add(new DatedRow(row.Line, account.Id, account.Name, entry.Amount, entry.Memo, day));
         }
 
+        if (check.Reversal is { } reversal && !row.IsUncertain)
+        {
+            _reversals.Add((row.Line, reversal));
+        }
+
         string repeated = row.IsUncertain ? RowStates.Held : RowStates.DepositedBefore;
-        _total += entry.Amount.Minor / 100m;
         _rows.Add(new DepositRowDto(
             row.Line, account.Id, account.Name, entry.Amount.ToString(), entry.Key, entry.Memo,
             order.ValueDate?.ToString("O", CultureInfo.InvariantCulture),

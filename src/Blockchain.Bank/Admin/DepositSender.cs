@@ -9,6 +9,9 @@ internal sealed class DepositSender(IBankControl bank, WriteAttempt attempt, boo
 {
     private bool _takesBatches = true;
 
+    /// <summary>Called before each batch, with the number of rows that are left.</summary>
+    public Action<int>? OnProgress { get; init; }
+
     public async Task<DepositListDto> SendAsync(DepositListDto plan, CancellationToken cancel)
     {
         DepositRowDto[] rows = [.. plan.Rows];
@@ -17,13 +20,14 @@ internal sealed class DepositSender(IBankControl bank, WriteAttempt attempt, boo
         // Repeating a list is harmless, but one without any row may have been misread.
         if (ready.Count > 0 || (isStrict && rows is []))
         {
-            DepositPlanner.Errors.ThrowIfUnconfirmed(plan.Warnings, isConfirmed);
+            DepositPlan.Errors.ThrowIfUnconfirmed(plan.Warnings, isConfirmed);
         }
 
         attempt.IsList = true;
         string? clockWarning = null;
         while (ready.Count > 0)
         {
+            OnProgress?.Invoke(ready.Count);
             DepositRowDto[] batch = [.. ready.Take(DepositBatcher.Size).Select(at => rows[at])];
             foreach ((DepositRowDto row, BookingDto booked) in batch.Zip(await SendAsync(batch, cancel)))
             {

@@ -1,6 +1,5 @@
 using Blockchain.Core.Bytes;
 using Blockchain.Core.Ledger;
-using Blockchain.Host;
 using Blockchain.Host.Csv;
 
 namespace Blockchain.Bank.Admin;
@@ -23,7 +22,7 @@ internal sealed class ImportPlan
     private readonly Dictionary<string, int> _ids;
     private readonly MemberList _list;
 
-    public ImportPlan(MemberList list, IReadOnlyList<KnownAccount> accounts)
+    public ImportPlan(MemberList list, IReadOnlyList<KnownAccount> accounts, bool isFromPage = false)
     {
         _list = list;
         _existing = accounts.ToDictionary(account => account.Name, StringComparer.OrdinalIgnoreCase);
@@ -37,7 +36,7 @@ internal sealed class ImportPlan
         Errors = [.. list.Errors];
         foreach (PlannedMember member in Members)
         {
-            if ((CheckNames(member) ?? CheckExisting(member)) is { } error)
+            if ((CheckNames(member) ?? CheckExisting(member, isFromPage)) is { } error)
             {
                 Errors.Add((member.Row.Line, error));
             }
@@ -49,7 +48,7 @@ internal sealed class ImportPlan
 
     public List<(int Line, string Text)> Errors { get; }
 
-    private static string? CheckExisting(PlannedMember member)
+    private static string? CheckExisting(PlannedMember member, bool isFromPage)
     {
         if (member.Existing is not { } account)
         {
@@ -72,11 +71,19 @@ internal sealed class ImportPlan
             (before.Guardians != now.Guardians, "other guardians"),
             (before.Allowance != now.Allowance, "another allowance"),
         ];
+        long change = member.Row.Balance.Minor - opening.Minor;
         return Array.Find(terms, term => term.Differs).Term is { } difference
             ? $"{account.Name} was imported with {difference}, and an import cannot change an account. Restore or "
-                + $"remove the row.{AdviseCorrection(account, member.Row.Balance.Minor - opening.Minor)}"
+                + $"remove the row.{(isFromPage ? AdviseOnPage(change) : AdviseCorrection(account, change))}"
             : null;
     }
+
+    private static string AdviseOnPage(long change) => change switch
+    {
+        0 => " A credit limit is set under Members, and the other terms on the member's account page.",
+        > 0 => $" If the imported balance was too low, deposit {new Money(change)} under Money in.",
+        _ => $" If the imported balance was too high, the member withdraws {new Money(-change)} on their account page.",
+    };
 
     private static string AdviseCorrection(KnownAccount account, long change)
     {
@@ -85,9 +92,9 @@ internal sealed class ImportPlan
         return change switch
         {
             0 => " To change its terms, run 'admin limit', or 'allow', 'guardians' or 'display-name' as that account.",
-            > 0 => $"{Condition} run: {Invocation.Command()} admin deposit {account.Name} {rest}",
+            > 0 => $"{Condition} run: blockchain admin deposit {account.Name} {rest}",
             _ when account.IsManaged =>
-                $"{Condition} run: {Invocation.Command()} client --manage INVITATION -c \"withdraw {rest}\"",
+                $"{Condition} run: blockchain client --manage INVITATION -c \"withdraw {rest}\"",
             _ => $"{Condition} have {account.Name} run: withdraw {rest}",
         };
     }

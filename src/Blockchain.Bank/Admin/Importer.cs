@@ -17,28 +17,62 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
     private static readonly ListErrors Errors = new("nothing was imported");
     private readonly OrderRunner _orders = new(service);
 
-    public async Task<ImportDto> ImportAsync(ImportBody body, CancellationToken cancel)
+    public Task<ImportDto> ImportAsync(ImportBody body, CancellationToken cancel) =>
+        ImportAsync(body, acceptsWarnings: body.Confirm, cancel);
+
+    /// <summary>For the treasurer's page, which has shown the warnings. It locks out no client.</summary>
+    public Task<ImportDto> ImportReviewedAsync(SheetBody body, CancellationToken cancellationToken) => ImportAsync(
+        new ImportBody(body.File) { Options = body.Options with { IsFromPage = true } }, acceptsWarnings: true,
+        cancellationToken);
+
+    /// <summary>A strict dry run for the treasurer's page.</summary>
+    public async Task<MemberReview> ReviewAsync(SheetBody body, CancellationToken cancellationToken)
+    {
+        MemberList list = Errors.Parse(() => MemberList.Parse(body.File, body.Options with { IsFromPage = true }));
+        if (list.Columns.Conflicts is [_, ..])
+        {
+            return new MemberReview(PageFindings.OfConflicts(list.Columns), []);
+        }
+
+        (Snapshot before, ImportPlan plan) = await PlanAsync(list, isFromPage: true, cancellationToken);
+        bool adds = plan.Members.Any(member => member.Existing is null);
+        string[] notes = adds && LacksAllowances(list)
+            ? ["no dues can be collected without an allowance. Later, only the member can add one."]
+            : [];
+        return new MemberReview(
+            PageFindings.Of(
+                plan.Errors, adds ? list.Warnings.Concat(list.Doubts.Select(doubt => doubt.Message)) : [], [],
+                list.Notes.Concat(notes), list.Columns, locksOut: adds && before.Objections is not []),
+            [.. plan.Members.Select(member => Describe(member, isDryRun: true))]);
+    }
+
+    private async Task<(Snapshot, ImportPlan)> PlanAsync(MemberList list, bool isFromPage, CancellationToken cancel)
+    {
+        Snapshot before = await _orders.RunAsync(TakeSnapshot, cancel);
+        if (list.Closing?.BankKey == before.BankKey)
+        {
+            throw OrderRunner.Conflict(
+                "refused",
+                "this bank still has the key of the ledger that the list closes, so nothing was imported. Start "
+                    + "the successor in a new bank folder, without the old bank.key.");
+        }
+
+        return (before, new ImportPlan(list, await WithOpeningsAsync(before.Accounts, list, cancel), isFromPage));
+    }
+
+    private async Task<ImportDto> ImportAsync(ImportBody body, bool acceptsWarnings, CancellationToken cancel)
     {
         MemberList list = Errors.Parse(() => MemberList.Parse(body.File, body.Options ?? ListOptions.None));
         while (true)
         {
-            Snapshot before = await _orders.RunAsync(TakeSnapshot, cancel);
-            if (list.Closing?.BankKey == before.BankKey)
-            {
-                throw OrderRunner.Conflict(
-                    "refused",
-                    "this bank still has the key of the ledger that the list closes, so nothing was imported. Start "
-                        + "the successor in a new bank folder, without the old bank.key.");
-            }
-
-            ImportPlan plan = new(list, await WithOpeningsAsync(before.Accounts, list, cancel));
+            (Snapshot before, ImportPlan plan) = await PlanAsync(list, body.Options?.IsFromPage == true, cancel);
             Errors.ThrowIfAny(plan.Errors);
             PlannedMember[] added = [.. plan.Members.Where(member => member.Existing is null)];
             string[] warnings = added.Length == 0 ? [] : [.. ListErrors.Lines(list.Warnings), .. before.Objections];
             string? folder = null;
             if (!body.DryRun)
             {
-                Errors.ThrowIfUnconfirmed(warnings, body.Confirm);
+                Errors.ThrowIfUnconfirmed(warnings, acceptsWarnings);
                 InvitationSource invite = await invitations.ForLedgerAsync(service.LedgerId, cancel);
                 ImportedAccount[] signed = await OnOwnThreadAsync(() => Sign(added, invite, cancel));
                 if (signed.Length > 0 && !await TryAppendAsync(signed, body.Confirm, cancel))
@@ -61,8 +95,10 @@ internal sealed class Importer(BankService service, ILedgerStore store, Personal
         }
     }
 
+    private static bool LacksAllowances(MemberList list) => list.Rows.All(row => row.Allowance is null);
+
     private static string[] NoteMissingAllowances(MemberList list, PlannedMember[] added) =>
-        added.Length > 0 && list.Rows.All(row => row.Allowance is null)
+        added.Length > 0 && LacksAllowances(list)
             ? ["no row has an allowance, and collecting dues needs one. After the import, only 'allow', run as the "
                 + "member, can add it."]
             : [];

@@ -28,12 +28,13 @@ internal sealed record ListRequest(
         }
         catch (ApiException error) when (error.Status == 400 && hasOptions)
         {
-            throw new CliException(
-                ExitCode.Failed,
-                $"{error.Message.TrimEnd('.')}. The running bank may be too old for these options. Upgrade it.",
-                error);
+            throw TooOld(error);
         }
     }
+
+    public static CliException TooOld(ApiException error) => new(
+        ExitCode.Failed,
+        $"{error.Message.TrimEnd('.')}. The running bank may be too old for these options. Upgrade it.", error);
 
     /// <summary>Reads the file, and asks about its conflicts.</summary>
     /// <returns>The options are null if there are none, which a bank of any version accepts.</returns>

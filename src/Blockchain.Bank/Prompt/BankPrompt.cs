@@ -171,7 +171,7 @@ public sealed class BankPrompt(BankService service, ILedgerStore store, TextWrit
         }
         catch (Exception fault) when (fault is BankBusyException or ApiException or CliException)
         {
-            await output.WriteLineAsync(Secrets.Hide(fault.Message, words));
+            await output.WriteLineAsync(Invocation.Here(Secrets.Hide(fault.Message, words)));
         }
 
         return true;

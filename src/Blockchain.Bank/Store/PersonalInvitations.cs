@@ -52,10 +52,13 @@ internal sealed class PersonalInvitations(LedgerFolder folder, KeyPair bank)
     /// <exception cref="StoreFaultException">The file cannot be written.</exception>
     public void Write(PersonalInvitation invitation)
     {
-        string text = invitation.Reveal();
-        Store(Folder, invitation.Name, $"blockchain client --claim \"{text}\"");
-        Store(LinkFolder, invitation.Name, _site is null ? null : $"{_site}{text[text.IndexOf('#')..]}");
+        Store(Folder, invitation.Name, $"blockchain client --claim \"{invitation.Reveal()}\" --follow");
+        Store(LinkFolder, invitation.Name, LinkOf(invitation));
     }
+
+    /// <summary>The link for a browser; null without a web listener.</summary>
+    public string? LinkOf(PersonalInvitation invitation) =>
+        _site is null ? null : $"{_site}#{invitation.Reveal().Split('#')[1]}";
 
     /// <summary>Deletes the files of an account that can no longer be claimed.</summary>
     /// <exception cref="StoreFaultException">The file cannot be deleted.</exception>

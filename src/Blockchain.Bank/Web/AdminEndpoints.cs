@@ -9,6 +9,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Blockchain.Bank.Web;
 
@@ -82,6 +83,9 @@ internal static class AdminEndpoints
             .WithSummary("Confirms a clock that the bank doubts.");
         routes.MapPost(ClassRoutes.Plan, (ClassPlan plan, [FromServices] Classroom room, CancellationToken cancel) =>
             room.RenewAsync(Complete(plan), cancel)).ExcludeFromDescription();
+        MapTreasurer(
+            routes.MapGroup(string.Empty).ExcludeFromDescription().WithMetadata(ListSize), service,
+            app.ServiceProvider);
     }
 
     /// <summary>Adds the route that an account signs for, which needs no operator.</summary>
@@ -90,6 +94,17 @@ internal static class AdminEndpoints
         app.MapPost(BankRoutes.Upgrade, UpgradeForClientAsync).AddEndpointFilter(RunAsync).WithName("requestUpgrade")
             .WithSummary("Moves the ledger to format 3 or 4, unless that would lock out older clients.")
             .Produces(204).ProducesProblem(403).ProducesProblem(409).ProducesProblem(503);
+    }
+
+    private static void MapTreasurer(RouteGroupBuilder routes, BankService service, IServiceProvider services)
+    {
+        Importer importer = services.GetRequiredService<Importer>();
+        InvitationLinks links = services.GetRequiredService<InvitationLinks>();
+        routes.MapPost(ITreasurerApi.Download, (DownloadBody body, CancellationToken cancel) =>
+            DownloadReviewer.ReviewAsync(service, body, cancel));
+        routes.MapPost(ITreasurerApi.Members, importer.ReviewAsync);
+        routes.MapPost(ITreasurerApi.Import, importer.ImportReviewedAsync);
+        routes.MapGet(ITreasurerApi.Link, links.FindAsync);
     }
 
     private static ClassPlan Complete(ClassPlan plan) => plan is { Code: not null, Stage: not null }

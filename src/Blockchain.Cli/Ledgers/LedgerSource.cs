@@ -43,6 +43,9 @@ public abstract class LedgerSource(string title) : IDisposable, IBlockSource
     /// <summary>Says that a client has not finished its download, once it was read; null otherwise.</summary>
     internal string? PartialCopyNote => Kind == "client" ? Note : null;
 
+    /// <summary>Whether it comes from a ZIP file. Like an export, that may be anybody's work.</summary>
+    internal bool IsUnpacked { get; init; }
+
     /// <summary>Whether it holds the blocks of a bank's ledger.</summary>
     internal bool IsBankLedger => Kind is "bank" or "client" or "file";
 

@@ -124,11 +124,39 @@ public static partial class LedgerSources
 
     private static LedgerSource FromFile(string path)
     {
+        if (path != ExportFile.StandardInput && SavedZip.Open(path) is { } zip)
+        {
+            return FromZip(path, zip);
+        }
+
         ExportFile file = new(path);
         byte[] first = file.Peek();
+        if (file.IsOfAnotherKind)
+        {
+            file.Dispose();
+            throw new CliException(
+                ExitCode.Usage,
+                $"{path} is not an export, a receipt or a ZIP file from the account page. For {Database} or {Chain}, "
+                    + "name its folder.");
+        }
+
         return JsonValues.Has(first, "kind", Receipt.Kind) ? new ReceiptSource(path, file)
             : JsonValues.Has(first, "header") ? new NodeSource(path, ChainSource.From(file), file)
             : new ExportSource(path, file);
+    }
+
+    private static LedgerSource FromZip(string path, SavedZip zip)
+    {
+        if (zip.EarlierChains > 0)
+        {
+            Console.Error.WriteLine(
+                $"note: {path} also holds {VerificationText.Plural(zip.EarlierChains, "earlier chain")}. To read one, "
+                    + "unpack the file and name that folder.");
+        }
+
+        return zip.IsBackup
+            ? new BackupSource(path, zip.Folder)
+            : new ClientFolderSource(path, zip.Folder) { IsUnpacked = true };
     }
 
     private static UrlSource Address(string text, DataFolders folders)

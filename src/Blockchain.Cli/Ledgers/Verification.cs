@@ -194,12 +194,12 @@ public static class Verification
     /// <summary>Decides how much of an audited source counts.</summary>
     internal static Authentication Authenticate(
         LedgerSource source, LedgerAudit audit, AuditReport report, string? bankKey) => source.IsBankLedger
-        ? Authentication.Of(audit, report, isForeign: source.Kind == "file", bankKey)
+        ? Authentication.Of(audit, report, isForeign: source.Kind == "file" || source.IsUnpacked, bankKey)
         : new Authentication(Authentication.CheckBank(report, source.BankKey, bankKey));
 
     /// <summary>What the audit of a source could not prove; null for nothing.</summary>
     internal static string? NoteOf(LedgerSource source, LedgerAudit audit, string? bankKey) =>
-        bankKey is not null || source.Kind is not ("file" or "receipt")
+        bankKey is not null || (source.Kind is not ("file" or "receipt") && !source.IsUnpacked)
             ? source.Note
             : (source.Note is null ? string.Empty : $"{source.Note}; ")
                 + "the file alone cannot prove that the key in it is the bank's. The hash of this key is "

@@ -16,9 +16,11 @@ internal static class RunningBank
     {
         string message = $"no bank of version 0.4.0 or later is active in {folder.Path}. {remedy}";
         Uri address = AdminCredential.Find(folder) ?? throw new CliException(ExitCode.Unreachable, message);
+        using HttpClient http = Rest.Connect(address, self: null);
+        http.Timeout = timeout ?? http.Timeout;
         try
         {
-            return await call(Rest.ConnectWithTimeout<IBankCommands>(address, AdminJson.Default, timeout), address);
+            return await call(Rest.Over<IBankCommands>(http, AdminJson.Default), address);
         }
         catch (Exception fault) when (fault is WrongKeyException or ApiException { Status: 403 }
             or HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError })

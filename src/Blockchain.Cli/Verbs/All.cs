@@ -14,6 +14,7 @@ public static class All
         UiVerb.Create(),
         BankVerb.Create(),
         AdminVerb.Create(),
+        TreasurerVerb.Create(),
         InviteVerb.Create(),
         TokenVerb.Create(),
         ClientVerb.Create(),

@@ -33,17 +33,35 @@ internal static class BackupVerbs
     public static Command Restore() => Create(
         "restore",
         "Restores a backup of a bank or a client. It never overwrites data.",
-        new Argument<string>("SOURCE") { Description = "The folder of the backup." },
-        static (job, cancel) => job.Client is { } name
-            ? Task.FromResult(ClientBackup.Restore(job.Path, job.Data.Root, name))
-            : BankBackup.RestoreAsync(
-                job.Path, new LedgerFolder(job.Data.Bank), job.Store, cancel, job.Suspend, job.ClosesAdmission),
+        new Argument<string>("SOURCE") { Description = "The folder of the backup, or its ZIP file from the page." },
+        RestoreAsync,
         static result => $"restored {Contents(result)} to {result.Path}"
             + (result.Client is null ? NextSteps(result) : string.Empty) + Unclaimed(result.Unclaimed),
         new Setting<string[]>(
             "--suspend", "Accounts to suspend before the bank starts, separated by commas.", "NAMES", null,
             static text => [.. text.Split(',', StringSplitOptions.TrimEntries).Select(AccountName)]),
         new Option<bool>("--close-admission") { Description = "Refuse new accounts from the bank's first start on." });
+
+    private static Task<BackupResult> RestoreAsync(Job job, CancellationToken cancellationToken)
+    {
+        SavedZip? zip = SavedZip.Open(job.Path);
+        if (zip is not { IsBackup: true } && File.Exists(job.Path))
+        {
+            throw new CliException(
+                ExitCode.Failed, $"{job.Path} is not a backup. Name a backup's folder, or a key backup from the page.");
+        }
+
+        if (zip is not null)
+        {
+            BackupManifest.Read(zip.Folder).EnsureOwner(job.Client, job.Path);
+        }
+
+        return job.Client is { } name
+            ? Task.FromResult(ClientBackup.Restore(zip?.Folder ?? job.Path, job.Data.Root, name))
+            : BankBackup.RestoreAsync(
+                job.Path, new LedgerFolder(job.Data.Bank), job.Store, cancellationToken, job.Suspend,
+                job.ClosesAdmission);
+    }
 
     // A number given out after the backup may come to mean another account.
     private static string AccountName(string text) => Texts.Name(text).All(char.IsAsciiDigit)

@@ -35,7 +35,7 @@ public static class FreshVerb
     /// <returns>Where they are; null when there are none.</returns>
     /// <exception cref="StoreFaultException">One of them is open.</exception>
     internal static string? PutAside(DataFolders folders, TimeProvider time) =>
-        PutAside(folders, [folders.Bank, folders.Clients, folders.Picture], time);
+        PutAside(folders, [folders.Bank, folders.Clients, folders.Treasurer, folders.Picture], time);
 
     /// <summary>The same for only the ledger that <c>ui</c> keeps, which must exist.</summary>
     internal static string PutPictureAside(DataFolders folders) =>
@@ -71,5 +71,5 @@ public static class FreshVerb
     /// <summary>The folders that a bank or a client may have open.</summary>
     private static IEnumerable<string> Opened(DataFolders folders) =>
         (Directory.Exists(folders.Clients) ? Directory.GetDirectories(folders.Clients) : [])
-        .Concat(Directory.Exists(folders.Bank) ? [folders.Bank] : []);
+        .Concat(new[] { folders.Bank, folders.Treasurer }.Where(Directory.Exists));
 }

@@ -56,7 +56,7 @@ internal sealed class ReportVerb
             SourceCaveat = ledger.Caveat,
         };
         await job.ReadAsync(ledger, [report, statements], context.Stopping);
-        if (LateDeposits.Describe(ledger.State, job.Period) is { } note)
+        foreach (string note in LateEntries.Describe(ledger.State, job.Period))
         {
             await Console.Error.WriteLineAsync($"note: {note}");
         }

@@ -23,7 +23,8 @@ public static class VerifyVerb
         {
             Description = "A folder of a stopped bank or node, or of a client, the data folder with all of them, the "
                 + "name of a client or node in it, the address of a running bank, client or node, PostgreSQL as bank "
-                + "--store names it, a backup, or a file of 'export' or 'receipt' (- for standard input).",
+                + "--store names it, a backup, a ZIP file from the account page, or a file of 'export' or 'receipt' (- "
+                + "for standard input).",
             Arity = ArgumentArity.OneOrMore,
         };
         Setting<string> data = CommonSettings.Data();

@@ -1,3 +1,4 @@
+using System.Text;
 using Blockchain.Core.Bytes;
 using Blockchain.Host;
 using Blockchain.Host.Files;
@@ -24,15 +25,21 @@ public sealed class ExportFile(string path) : IDisposable
     /// only memory bounds it.</summary>
     public static int MaxReceiptLength => (int)Math.Min(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 16, 1 << 29);
 
+    /// <summary>Whether <see cref="Peek"/> has found something that is not even a damaged export or receipt.</summary>
+    internal bool IsOfAnotherKind { get; private set; }
+
     /// <summary>The first object; empty if it is missing or malformed, which <see cref="Read"/> then reports.</summary>
     public byte[] Peek()
     {
         try
         {
-            return (_peeked ??= new(() => ReadNext(MaxReceiptLength, ReceiptPrefix.IsPossible))).Value ?? [];
+            byte[] first = (_peeked ??= new(() => ReadNext(MaxReceiptLength, ReceiptPrefix.IsPossible))).Value ?? [];
+            IsOfAnotherKind = first is not [] && !HasOwnMember(first);
+            return first;
         }
         catch (FormatFaultException)
         {
+            IsOfAnotherKind = _reader?.ReadAroundFault() is { } text && !HasOwnMember(Encoding.UTF8.GetBytes(text));
             return [];
         }
         finally
@@ -79,6 +86,9 @@ public sealed class ExportFile(string path) : IDisposable
         _reader?.Dispose();
         (_reader, _peeked) = (null, null);
     }
+
+    private static bool HasOwnMember(ReadOnlySpan<byte> text) =>
+        text.IndexOf("\"kind\""u8) >= 0 || text.IndexOf("\"epoch\""u8) >= 0 || text.IndexOf("\"header\""u8) >= 0;
 
     private byte[]? ReadNext(int maxLength, Func<byte[], bool>? mayExceedBlock = null)
     {

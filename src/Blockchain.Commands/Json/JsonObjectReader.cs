@@ -49,6 +49,14 @@ public sealed class JsonObjectReader(TextReader text) : IDisposable
             : throw new FormatFaultException("unexpected text after the JSON object");
     }
 
+    /// <summary>After a failed read: the object so far, and some of what follows. Null if the text has just ended.
+    /// </summary>
+    internal string? ReadAroundFault()
+    {
+        char[] following = new char[4_096];
+        return _next == End ? null : $"{_object}{(char)_next}{new string(following, 0, text.ReadBlock(following))}";
+    }
+
     private static bool IsSpace(int character) => character is ' ' or '\t' or '\r' or '\n';
 
     private static FormatFaultException TooLong(int limit) => new($"the JSON object is longer than {limit} characters");

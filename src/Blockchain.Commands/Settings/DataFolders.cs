@@ -15,6 +15,9 @@ public sealed record DataFolders(string Root)
     /// <summary>Folder that holds one folder per client.</summary>
     public string Clients => Path.Combine(Root, "clients");
 
+    /// <summary>Folder of the treasurer's page. It is not part of a backup.</summary>
+    internal string Treasurer => Path.Combine(Root, "treasurer");
+
     /// <summary>Data folder of the bank and the clients that <c>ui</c> starts by itself.</summary>
     public string Picture => Path.Combine(Root, "ui");
 

@@ -31,8 +31,9 @@ public static class OriginGuard
         Use(app, hosts, origins, proxyAdvice, AliasAdvice);
 
     /// <summary>For a server that has no option to accept other host names.</summary>
-    internal static void UseOriginGuardWithoutAliases(this WebApplication app) =>
-        Use(app, [], [], proxyAdvice: null, "the address that the program prints.");
+    /// <param name="origins">Those at which a proxy offers it.</param>
+    internal static void UseOriginGuardWithoutAliases(this WebApplication app, string[] origins) =>
+        Use(app, [], origins, proxyAdvice: null, "the address that the program prints.");
 
     private static void Use(
         WebApplication app, string?[] hosts, string[] origins, string? proxyAdvice, string hostAdvice) =>

@@ -23,6 +23,9 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
     /// <inheritdoc cref="RowFilter.SumLeftOut"/>
     internal IEnumerable<string> LeftOut { get; private init; } = [];
 
+    /// <summary>Null only for a list that was not read from a file.</summary>
+    internal ListSource? Source { get; private init; }
+
     /// <summary>Reads a file.</summary>
     /// <exception cref="InvalidDataException">The file as a whole is unusable; the message says why.</exception>
     public static AmountList Parse(ReadOnlySpan<byte> content, ListLayout layout) =>
@@ -37,7 +40,7 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         (List<CsvRecord> titles, List<CsvRecord> all, List<CsvRecord> totals) = Split(text, header);
         RequireHeadings(header, titles, ledger);
         RowReader reader = new(header, isAssumed, ledger, all);
-        List<CsvRecord> kept = RowFilter.Apply(header, all, reader.IsDamaged);
+        (List<CsvRecord> kept, List<CsvRecord> declined) = ChosenPayers.Filter(header, reader, all);
         List<CsvRecord> opposite = RowFilter.Opposite(header, all);
         bool checksTotals = kept.Count + opposite.Count >= all.Count;
         ILookup<bool, CsvRecord> byIsSkipped = kept.ToLookup(reader.HasNothingToPay);
@@ -74,14 +77,13 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
             RowFilter.Describe(header, all, kept, skipsTotals: totals.Count > 0 && !checksTotals),
             RowFilter.Note("skipped lines whose amount is zero", byIsBlank[false]),
             equal.Note, returns.Note,
-            isAssumed && transfers.TrueForAll(record => Ascii.IsValid(record[header.Memo]))
-                ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
-                : null,
+            isAssumed ? NoteEncoding(header, transfers) : null,
         ];
         var unmatched = RowFilter.FindUnmatched(header, all);
         return new([.. results.OrderBy(row => row.Line)], [.. notes.OfType<string>()])
         {
             Columns = columns,
+            Source = new ListSource(header, reader, all, transfers, declined, totals),
             LeftOut = RowFilter.SumLeftOut(header, all),
             Doubts = all.Count == 0 ? CheckEmpty(header, titles, ledger) :
             [
@@ -103,6 +105,12 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         UnusedColumns.FindMoved(header, (column, chosen) => rows.Select(row => row[column].Trim())
             .Any(cell => chosen == header.Party ? ledger.NameOf(cell) is not null : cell.Length > 0));
 
+    // A memo that depends on the encoding has a warning of its own.
+    private static string? NoteEncoding(ListHeader header, List<CsvRecord> transfers) =>
+        transfers.TrueForAll(record => Ascii.IsValid(record[header.Memo]))
+            ? $"the file is not UTF-8, and was read as {ListText.Assumed}."
+            : null;
+
     // Choosing columns by the cells of the first transfer would leave that one out.
     private static void RequireHeadings(ListHeader header, List<CsvRecord> titles, ListLedger ledger)
     {
@@ -112,15 +120,16 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
                 $"line {row.Line} names an account, but '{FieldText.Excerpt(row[header.Amount])}' is not an amount.");
         }
 
-        if (MemberCells.ValueOf(header.Record[header.Amount]) is not null && NamesAccount(header.Record))
+        if (MemberCells.ValueOf(header.Record[header.Amount]) is not null
+            && (header.Options.Choices is not null || NamesAccount(header.Record)))
         {
             throw new InvalidDataException(
                 $"line {header.Line} is a transfer. Add a heading row above it, or choose the columns by position. "
                     + "On the page, check \"The file has no heading row\".");
         }
 
-        bool NamesAccount(CsvRecord record) =>
-            record.Raw.Length > 0 && ledger.NameOf(ListHeader.OneLine(record[header.Party])) is not null;
+        bool NamesAccount(CsvRecord record) => record.Raw.Length > 0
+            && ledger.NameOf(ListHeader.OneLine(ChosenPayers.Apply(header, record)[header.Party])) is not null;
     }
 
     // If the position of the amounts holds text, the last row is taken for the headings, and the others for titles.
@@ -166,9 +175,9 @@ public sealed record AmountList(IReadOnlyList<ListRow> Rows, IReadOnlyList<strin
         {
             if (record.Line > header.Record.Line)
             {
-                bool isTotal = TotalRows.IsOne(header, record)
+                bool isTotal = TotalRows.IsOne(header, record) && ChosenPayers.AdmitsTotal(header, record)
                     && RowFilter.AdmitsTotal(header, record, !TotalRows.IsUnlabeled(header, record));
-                (isTotal ? totals : transfers).Add(record);
+                (isTotal ? totals : transfers).Add(isTotal ? record : ChosenPayers.Apply(header, record));
             }
             else if (record.Line < header.Record.Line && HeaderSearch.DeclaredDelimiter(record.Raw) is null)
             {

@@ -7,6 +7,9 @@ namespace Blockchain.Host.Csv;
 /// <summary>Reads a day as a spreadsheet formats it, provided that it has only one meaning.</summary>
 public static partial class CellDate
 {
+    private const string Option = ListSyntax.DateOrder;
+    private const string OrderMenu = "choose \"Order of dates\" under Columns";
+
     private static readonly string[] Unambiguous =
     [
         "yyyy-M-d", "yyyy/M/d", "yyyy.M.d", "yyyyMMdd", "d MMM yyyy", "d MMMM yyyy", "d-MMM-yyyy",
@@ -49,12 +52,12 @@ public static partial class CellDate
         (DateOnly? dayFirst, DateOnly? monthFirst) = ReadBothWays(day);
         if (style.IsDayFirst is null && dayFirst is not null && monthFirst is not null && dayFirst != monthFirst)
         {
-            return $"the date {day} is ambiguous. Write {dayFirst:O} or {monthFirst:O}, or add "
-                + $"{ListSyntax.DateOrder} dmy or {ListSyntax.DateOrder} mdy.";
+            string remedy = style.IsFromPage ? OrderMenu : $"add {Option} dmy or {Option} mdy";
+            return $"the date {day} is ambiguous. Write {dayFirst:O} or {monthFirst:O}, or {remedy}.";
         }
 
         date = style.IsDayFirst == false ? monthFirst ?? dayFirst : dayFirst ?? monthFirst;
-        return date is null ? Explain(text, day) : null;
+        return date is null ? Explain(text, day, style) : null;
     }
 
     /// <summary>Returns an error message unless the value of <c>--date-order</c> is valid or absent.</summary>
@@ -73,11 +76,12 @@ public static partial class CellDate
         return new DateStyle(order, shown is [var only] ? only : null);
     }
 
-    private static string Explain(string text, string day)
+    private static string Explain(string text, string day, DateStyle style)
     {
         string cause = ShortYear().IsMatch(day) ? "has no four-digit year" : "is not a date";
         string[] fitting = [.. Orders.Keys.Where(order => Read(Separator().Replace(day, "-"), Orders[order]) != null)];
-        string option = fitting is [] ? "" : $", or add {ListSyntax.DateOrder} {string.Join(" or ", fitting)}";
+        string remedy = style.IsFromPage ? OrderMenu : $"add {Option} {string.Join(" or ", fitting)}";
+        string option = fitting is [] ? "" : $", or {remedy}";
         return $"{FieldText.Excerpt(text)} {cause}. Write it as YYYY-MM-DD{option}.";
     }
 
@@ -113,4 +117,5 @@ public static partial class CellDate
 /// <summary>How to read a date such as 3/4/2026.</summary>
 /// <param name="Order">The valid value of <c>--date-order</c>; null for none.</param>
 /// <param name="IsDayFirst">What the column's other dates show; null for neither order, or both.</param>
-internal readonly record struct DateStyle(string? Order, bool? IsDayFirst);
+/// <param name="IsFromPage">Whether advice names a page's control, and not an option.</param>
+internal readonly record struct DateStyle(string? Order, bool? IsDayFirst, bool IsFromPage = false);

@@ -9,6 +9,12 @@ namespace Blockchain.Host.Csv;
 /// <param name="Raw">Its text, quotes included.</param>
 internal sealed record CsvRecord(int Line, string[] Cells, string Raw, bool HasBadQuote)
 {
+    /// <summary>The cell that a chosen account has replaced; null in a list without choices.</summary>
+    public string? Payer { get; init; }
+
+    /// <summary>What was chosen for it; null for nothing. See <see cref="ChosenPayers"/>.</summary>
+    public string? Choice { get; init; }
+
     /// <summary>A cell; empty if the record has none at this position.</summary>
     public string this[int column] => column >= 0 && column < Cells.Length ? Cells[column] : string.Empty;
 }

@@ -15,7 +15,9 @@ internal sealed class EqualRows
     {
         _terms = header.Terms;
         Dictionary<int, string> keys = reader.Keys;
-        if (keys.Count == 0 || ledger.Keyed.Length == 0)
+
+        // With choices, a key has its row's line, and so cannot change places.
+        if (keys.Count == 0 || ledger.Keyed.Length == 0 || header.Options.Choices is not null)
         {
             return;
         }

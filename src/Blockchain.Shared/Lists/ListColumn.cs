@@ -32,12 +32,14 @@ internal sealed class ListColumn(ListHeader header, IReadOnlyList<CsvRecord> rec
         return string.Join(";  ", values.Take(MaxShown).Select(Describe)) + (values.Length > MaxShown ? ";  ..." : "");
     }
 
-    /// <summary>The number of some rows, and their total.</summary>
+    /// <summary>The number of some rows, and their total if it is known. A statement's row without an amount may have
+    /// it in a column for the other direction.</summary>
     public static string Sum(ListHeader header, CsvRecord[] rows)
     {
-        decimal total = rows.Sum(row => MemberCells.ValueOf(row[header.Amount]) ?? 0);
+        decimal?[] amounts = Array.ConvertAll(rows, row => MemberCells.ValueOf(row[header.Amount]));
+        bool isKnown = header.Amount >= 0 && (header.Layout == ListLayout.Members || !amounts.Contains(0));
         return RowFilter.Count(rows.Length)
-            + (header.Amount < 0 ? null : string.Create(CultureInfo.InvariantCulture, $"  {total:0.00}"));
+            + (isKnown ? string.Create(CultureInfo.InvariantCulture, $"  {amounts.Sum():0.00}") : null);
     }
 
     private string Describe(string value) => $"{(value.Length == 0 ? "(empty)" : FieldText.Excerpt(value))}  "

@@ -12,8 +12,19 @@ internal sealed partial record ListText(string Text, bool IsAssumed)
     public const string Assumed = "Windows-1252";
 
     /// <summary>Decodes UTF-8, UTF-16 or UTF-32, or else Windows-1252 if that is plausible.</summary>
-    /// <exception cref="InvalidDataException">The bytes are none of these.</exception>
+    /// <exception cref="InvalidDataException">The bytes are none of these, or are in another format.</exception>
     public static ListText Decode(ReadOnlySpan<byte> bytes)
+    {
+        ListText list = DecodeText(bytes);
+        if (BankFormats.NameOf(list.Text) is { } format)
+        {
+            throw new InvalidDataException($"it is in the {format} format. Download it from your bank as CSV.");
+        }
+
+        return list;
+    }
+
+    private static ListText DecodeText(ReadOnlySpan<byte> bytes)
     {
         Encoding encoding = bytes switch
         {

@@ -31,6 +31,11 @@ internal static class ReturnedRows
                 .OrderBy(pair => pair.Payment.Line),
         ];
         string? note = RowFilter.Note("lines read as payouts of withdrawals, and not as returns", payouts.Order());
+        if (header.Options.Choices is not null)
+        {
+            return (Array.ConvertAll(pairs, DescribeForTreasurer), note);
+        }
+
         if (pairs is not [var (payment, back), .. var more])
         {
             return ([], note);
@@ -54,6 +59,13 @@ internal static class ReturnedRows
         IEnumerable<decimal?> AmountsOf(CsvRecord row) => Magnitude(row[header.Amount]) is > 0 and var amount
             ? [amount]
             : outgoing.Value.Select(column => Magnitude(row[column])).Distinct();
+    }
+
+    private static ListDoubt DescribeForTreasurer((CsvRecord Payment, CsvRecord Return) pair)
+    {
+        string text = $"line {pair.Return.Line} may return this payment, because it pays the same amount to the same "
+            + "payer. If so, neither row is booked. If this one is deposited already, the member gives it back.";
+        return new ListDoubt(pair.Payment.Line, text) { Rows = [pair.Payment.Line] };
     }
 
     private static decimal? Magnitude(string cell) => MemberCells.ValueOf(cell) is { } value ? Math.Abs(value) : null;

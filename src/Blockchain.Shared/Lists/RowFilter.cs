@@ -15,7 +15,9 @@ internal static class RowFilter
         }
 
         List<CsvRecord> kept = records.FindAll(record => Matches(header, record) || isDamaged(record));
-        return kept.Count > 0
+
+        // The treasurer's page lists the rows that are left out, so a download with only those is no mistake.
+        return kept.Count > 0 || header.Options.Choices is not null
             ? kept
             : throw new InvalidDataException($"no row has the chosen values. {DescribeValues(header, records)}");
     }
@@ -40,7 +42,8 @@ internal static class RowFilter
                 + $"which has:  {new ListColumn(header, records, values.Key).Describe()}"
             select (IsNearMiss: Suggestion.Nearest(value, present.Except(values)) is not null, Text: text))
             .ToLookup(each => each.IsNearMiss, each => new ListDoubt(header.Line, each.Text) { AsksScripts = true });
-        return (byIsNearMiss[true].Select(each => each.Message), byIsNearMiss[false]);
+        IEnumerable<ListDoubt> doubts = byIsNearMiss[false].Concat(FindOtherCase(header, records));
+        return (byIsNearMiss[true].Select(each => each.Message), doubts);
     }
 
     /// <summary>The rows that <c>--sign</c> leaves out.</summary>
@@ -76,6 +79,28 @@ internal static class RowFilter
 
     public static string? Note(string label, IEnumerable<int> lines) =>
         lines.Any() ? $"{label}: {FieldText.Excerpt(string.Join(", ", lines))}" : null;
+
+    // Case depends on the language, which a list does not state: in Turkish, I and İ are the capitals of ı and i.
+    private static IEnumerable<ListDoubt> FindOtherCase(ListHeader header, List<CsvRecord> records)
+    {
+        List<CsvRecord> missed = header.Conditions.Count == 0 ? [] : records.FindAll(record =>
+            !Matches(header, record) && HasSign(header, record) && header.Conditions.All(
+                values => values.Select(Caseless).Contains(Caseless(ListHeader.Fold(record[values.Key])))));
+        return
+            from record in missed.Take(1)
+            let column = header.Conditions.First(values => !values.Contains(ListHeader.Fold(record[values.Key]))).Key
+            select new ListDoubt(
+                record.Line,
+                $"this row is left out, but '{FieldText.Excerpt(record[column])}' under {header.Quoted(column)} may be "
+                    + "a chosen value in other letter case. If so, write the value alike in every row."
+                    + Note(" The same applies to lines", missed.Skip(1)))
+            {
+                AsksScripts = true,
+            };
+
+        static string Caseless(string folded) =>
+            folded.Replace("i\u0307", "i").Replace('ı', 'i').Replace('ς', 'σ').Replace("ß", "ss");
+    }
 
     private static bool Matches(ListHeader header, CsvRecord record) => HasSign(header, record)
         && header.Conditions.All(values => values.Contains(ListHeader.Fold(record[values.Key])));

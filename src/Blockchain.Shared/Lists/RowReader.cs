@@ -14,7 +14,8 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
     private readonly Dictionary<int, string> _splitLines = [];
     private readonly Dictionary<int, string> _keys = DerivedKeys.Assign(header, records, ledger);
     private readonly DateStyle _dates =
-        CellDate.StyleOf(header.Options.DateOrder, records.Select(record => record[header.Date]));
+        CellDate.StyleOf(header.Options.DateOrder, records.Select(record => record[header.Date]))
+            with { IsFromPage = header.Options.IsFromPage };
 
     private readonly bool _expectsNames = ListHeader.Fold(header.Record[header.Party]) != header.Layout.Required[0];
 
@@ -171,8 +172,8 @@ internal sealed partial class RowReader(ListHeader header, bool isAssumed, ListL
         return _isNumberHeading && rival is null ? (null, text) : (text, null);
     }
 
-    private bool IsTransfer(string line) =>
-        CsvRecords.Read(line, header.Delimiter).Any(record => CheckFields(record, string.Empty, out _) is null);
+    private bool IsTransfer(string line) => CsvRecords.Read(line, header.Delimiter)
+        .Any(record => CheckFields(ChosenPayers.Apply(header, record), string.Empty, out _) is null);
 
     // A swallowed row may be invalid itself, so a delimited number is evidence enough.
     private bool HoldsPartOfRow(string memo) => memo.Contains('\n') && memo.Split('\n').Any(line =>

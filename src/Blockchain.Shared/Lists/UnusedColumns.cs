@@ -49,7 +49,9 @@ internal sealed class UnusedColumns
                 string name = header.ReferenceTo(column);
                 ColumnChoice[] choices = [.. UsesOf(role, name), ColumnChoice.Ignore("to leave it out", name)];
                 ColumnFinding finding = new($"the column {header.Quoted(column)} is ignored", choices);
-                yield return (header.Line, finding.ToString());
+                yield return (header.Line, header.Options.IsFromPage
+                    ? $"{finding.Text}, but may be the {role}. Say under Columns what it is."
+                    : finding.ToString());
             }
         }
 

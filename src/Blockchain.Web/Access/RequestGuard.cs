@@ -23,7 +23,8 @@ internal sealed class RequestGuard
     public string Key { get; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(KeyBytes));
 
     /// <summary>Checks every request before anything else sees it.</summary>
-    public static void Use(WebApplication app)
+    /// <param name="proxied">The address at which a proxy offers the server; null for none.</param>
+    public static void Use(WebApplication app, Uri? proxied = null)
     {
         app.Use((context, next) =>
         {
@@ -32,7 +33,7 @@ internal sealed class RequestGuard
             context.Response.Headers["Referrer-Policy"] = "no-referrer";
             return next(context);
         });
-        app.UseOriginGuardWithoutAliases();
+        app.UseOriginGuardWithoutAliases(proxied is null ? [] : [$"{proxied.Scheme}://{proxied.Authority}"]);
     }
 
     /// <summary>For endpoints that act: refuses whoever does not have the key. How long the answer takes tells nothing

@@ -69,11 +69,11 @@ internal sealed class BooksEndpoints
         {
             ReportBuilder builder =
                 await op.Statements.ReadReportAsync(period, progress => _reports[id] = progress, request.Aborted);
-            string? late = await new BookQueries(op.Session).DescribeLateDepositsAsync(period);
+            string[] late = await new BookQueries(op.Session).DescribeLateEntriesAsync(period);
             Report report = builder.Build();
             return new ReportFile(
                 format.Render(report), report.OpeningBalance, report.ClosingBalance,
-                [.. new[] { builder.PageCaveat, late }.OfType<string>()]);
+                [.. late.Prepend(builder.PageCaveat).OfType<string>()]);
         }
         finally
         {

@@ -1,20 +1,15 @@
 using Blockchain.Client.Api;
 using Blockchain.Client.Application;
 using Blockchain.Client.Csv;
-using Blockchain.Core;
 using Blockchain.Host;
 using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
-using Blockchain.Host.Terminal;
 
 namespace Blockchain.Client.AccountPage;
 
 /// <summary>Checks, pays or collects a CSV list for the account page.</summary>
 internal static class ListEndpoint
 {
-    private const int MaxMenus = 100;
-    private const int MaxValues = 12;
-
     public static async Task<ApiResponse> RunAsync(ApiRequest request, ClientApplication app)
     {
         if ((request.Parameter<bool>("collect"), request.Parameter<bool>("allowSimilar"))
@@ -36,22 +31,18 @@ internal static class ListEndpoint
     {
         bool dryRun = reviewed is null;
         ListOptions options = OptionsOf(request);
-        (string text, ListLayout layout) = (ListText.Decode(content).Text, TransferList.LayoutOf(collect));
-        ListHeader found = HeaderSearch.FindLikeliest(text, layout, options);
-        ListHeader header =
-            request.Parameter<bool>("byPosition") == true ? HeaderSearch.WithoutHeadings(text, layout, options) : found;
-        ListAnswer unread = new([], [], [], "0.00", []) { Columns = dryRun ? DescribeColumns(text, header) : [] };
-        string[] missing =
-            [.. header.Missing, .. header.Named.Where(header.IsAmbiguous).Select(header.RoleOf).OfType<string>()];
-        if (missing.Length > 0)
+        SheetColumns sheet = new(
+            ListText.Decode(content).Text, TransferList.LayoutOf(collect), options,
+            request.Parameter<bool>("byPosition") == true);
+        ListAnswer unread = new([], [], [], "0.00", []) { Columns = dryRun ? sheet.Describe() : [] };
+        if (sheet.Missing is [_, ..] missing)
         {
             return ApiResponse.Ok(unread with { Missing = missing });
         }
 
-        if (found.IsInFile && !header.IsInFile)
+        if (sheet.HeadingError is { } error)
         {
-            throw new InvalidDataException(
-                $"the amount on line {found.Line} is not a number. Correct it, or say that there are headings.");
+            throw new InvalidDataException(error);
         }
 
         TransferList list = await TransferList.ReadAsync(op, content, collect, options, allowSimilar);
@@ -142,41 +133,6 @@ internal static class ListEndpoint
         };
 
         string[] Chosen(string option) => [.. request.Parameter(option).OfType<string>()];
-    }
-
-    private static ListAnswerColumn[] DescribeColumns(string text, ListHeader header)
-    {
-        Lazy<CsvRecord[]> records = new(() =>
-        [
-            .. CsvRecords.Read(text, header.Delimiter).Where(record => record.Line > header.Record.Line)
-                .Take(Limits.PendingTransfers),
-        ]);
-        return
-        [
-            .. from column in Enumerable.Range(0, MaxMenus)
-               where header.IsNamed(column) || records.Value.Any(record => record[column].Trim().Length > 0)
-               let role = header.IsAmbiguous(column) ? null : header.RoleOf(column)
-               select new ListAnswerColumn(
-                   header.ReferenceTo(column), LabelOf(column), role, role is null ? ValuesOf(column) : []),
-        ];
-
-        string LabelOf(int column)
-        {
-            if (header.ReferenceTo(column) != ListHeader.PositionOf(column))
-            {
-                return header.HeadingOf(column);
-            }
-
-            string sample = records.Value.Prepend(header.Record).Skip(header.IsInFile ? 0 : 1)
-                .Select(record => record[column].Trim()).FirstOrDefault(cell => cell.Length > 0, "empty");
-            return $"Column {column + 1} ({FieldText.Excerpt(sample)})";
-        }
-
-        string[] ValuesOf(int column)
-        {
-            string[] values = [.. new ListColumn(header, records.Value, column).Values.Take(MaxValues + 1)];
-            return values.Length is > 1 and <= MaxValues ? values : [];
-        }
     }
 
     private static ListAnswer Describe(

@@ -1,5 +1,6 @@
 using Blockchain.Client.Application;
 using Blockchain.Client.Service;
+using Blockchain.Host.Csv;
 using Blockchain.Host.Http;
 
 namespace Blockchain.Client.AccountPage;
@@ -133,7 +134,7 @@ internal sealed record ListAnswer(
     IReadOnlyList<string> Errors, IReadOnlyList<string> Warnings, IReadOnlyList<ListAnswerRow> Rows, string Unpaid,
     IReadOnlyList<PartyAmount> Owing)
 {
-    public IReadOnlyList<ListAnswerColumn> Columns { get; init; } = [];
+    public IReadOnlyList<SheetColumn> Columns { get; init; } = [];
 
     /// <summary>The roles for which the member must choose a column.</summary>
     public IReadOnlyList<string> Missing { get; init; } = [];
@@ -146,11 +147,6 @@ internal sealed record ListAnswer(
     /// <summary>Those of the warnings that are more than notes.</summary>
     public IReadOnlyList<string> Doubts { get; init; } = [];
 }
-
-/// <param name="Heading">How an option names it, which may be by its position.</param>
-/// <param name="Role">What it is used for; null for nothing.</param>
-/// <param name="Values">Those by which rows can be chosen; empty if there are many.</param>
-internal sealed record ListAnswerColumn(string Heading, string Label, string? Role, IReadOnlyList<string> Values);
 
 /// <param name="Status">The name of a <see cref="BatchStatus"/>.</param>
 internal sealed record ListAnswerRow(

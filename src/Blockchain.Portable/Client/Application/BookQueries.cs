@@ -13,7 +13,7 @@ internal sealed class BookQueries(IClientSession session)
     public Task<Reconciliation> ReconcileAsync(Money amount, Zone zone) =>
         session.ReadAsync(process => Reconciliation.Of(session.Name, process.Ledger, amount, zone));
 
-    /// <inheritdoc cref="LateDeposits.Describe"/>
-    public Task<string?> DescribeLateDepositsAsync(Period period) =>
-        session.ReadAsync(process => LateDeposits.Describe(process.Ledger, period));
+    /// <inheritdoc cref="LateEntries.Describe"/>
+    public Task<string[]> DescribeLateEntriesAsync(Period period) =>
+        session.ReadAsync(process => LateEntries.Describe(process.Ledger, period));
 }

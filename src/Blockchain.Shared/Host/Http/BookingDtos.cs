@@ -35,7 +35,13 @@ public sealed record LimitBody(string Account, string Amount, bool Confirm = fal
 
 /// <summary>An account to close; the members are those of <see cref="DepositBody"/>.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record CloseBody(string Account, bool Confirm = false);
+public sealed record CloseBody(string Account, bool Confirm = false)
+{
+    /// <summary>Whether only to report what closing it would leave unpaid or unguarded. A bank before 0.11.0 refuses
+    /// it, and so closes nothing.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool DryRun { get; init; }
+}
 
 /// <summary>An account after a deposit, a change of its limit, or its closing. The result is on disk.</summary>
 /// <param name="Changed">False if the ledger already had this deposit, limit or closing.</param>
@@ -59,7 +65,8 @@ public sealed record BookingDto(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool DryRun { get; init; }
 
-    /// <summary>How the sum of all balances compares with the expected total; omitted if none was given.</summary>
+    /// <summary>How the sum of all balances compares with the expected total, and whether a repeated deposit has been
+    /// reversed; omitted for neither.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Note { get; init; }
 }

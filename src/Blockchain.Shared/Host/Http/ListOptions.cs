@@ -25,8 +25,11 @@ public sealed record ListOptions(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DateOrder { get; init; }
 
-    /// <summary>Whether messages name the account page's controls, and not a command's options.</summary>
+    /// <summary>Whether messages name a page's controls, and not a command's options.</summary>
     internal bool IsFromPage { get; init; }
+
+    /// <summary>Null unless the list comes from the treasurer's page.</summary>
+    internal RowChoices? Choices { get; init; }
 
     internal static ListOptions None { get; } = new();
 }

@@ -38,14 +38,23 @@ public sealed class TextTable(params string[] headings)
         return _rows.Select(row => Line(row, widths));
     }
 
+    // The blocks of Hebrew, Arabic and the other scripts that are written from right to left.
+    private static bool HasRightToLeft(string cell) => !Ascii.IsValid(cell) && cell.EnumerateRunes().Any(
+        rune => rune.Value is (>= 0x0590 and <= 0x08FF) or (>= 0xFB1D and <= 0xFDFF) or (>= 0xFE70 and <= 0xFEFC)
+            or (>= 0x10800 and <= 0x10FFF) or (>= 0x1E800 and <= 0x1EFFF));
+
     private string Line(string[] row, int[] widths)
     {
         StringBuilder line = new();
+        int last = Array.FindLastIndex(row, cell => cell.Length > 0);
         for (int i = 0; i < row.Length; i++)
         {
             string padding = new(' ', widths[i] - CharacterWidth.Of(row[i]));
             bool toTheRight = headings[i].StartsWith('>');
-            line.Append(i == 0 ? string.Empty : Gap).Append(toTheRight ? padding + row[i] : row[i] + padding);
+
+            // Without a bidirectional isolate, such text would reverse the numbers that follow it.
+            string cell = i < last && HasRightToLeft(row[i]) ? $"\u2068{row[i]}\u2069" : row[i];
+            line.Append(i == 0 ? string.Empty : Gap).Append(toTheRight ? padding + cell : cell + padding);
         }
 
         return line.ToString().TrimEnd();

@@ -50,6 +50,9 @@ export class Failure extends Error {
 /** @param {string} key */
 const bearer = key => ({ Authorization: `Bearer ${key}` });
 
+/** @param {string} key */
+export const keepKey = key => localStorage.setItem(KEY, key);
+
 /**
  * Takes the access key, or the ticket for it, out of the URL. The key is shared by all tabs, so one that was left open
  * works again after a restart. It is not a cookie, because cookies are also sent to the machine's other ports.
@@ -63,7 +66,7 @@ export async function signIn() {
     const response = await fetch(kind === "key" ? "/page/state" : "/page/key", { headers: bearer(secret) })
         .catch(() => null);
     if (response?.ok) {
-        localStorage.setItem(KEY, kind === "key" ? secret : await response.text());
+        keepKey(kind === "key" ? secret : await response.text());
     }
 }
 

@@ -14,9 +14,9 @@ const ROLES = { from: "Who pays", to: "Who is paid", amount: "Amount", key: "Key
 const option = (label, choice) => h("option", { value: String(new URLSearchParams(choice)) }, label);
 
 /** @param {Column} column @param {string[]} roles @returns {HTMLSelectElement} */
-const menu = ({ heading, role, values }, roles) => h("select", {},
-    h("option", { value: "" }, role ? ROLES[role] : "Not used"),
-    roles.filter(each => each !== role).map(each => option(ROLES[each], { column: `${each}=${heading}` })),
+export const menu = ({ heading, role, values }, roles, labels = ROLES) => h("select", {},
+    h("option", { value: "" }, role ? labels[role] : "Not used"),
+    roles.filter(each => each !== role).map(each => option(labels[each], { column: `${each}=${heading}` })),
     option("Does not matter", { ignore: heading }),
     values.map(value => option(value ? `Only: ${value}` : "Only if empty", { where: `${heading}=${value}` })));
 

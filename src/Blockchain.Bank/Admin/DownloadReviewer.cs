@@ -1,0 +1,114 @@
+using System.Security.Cryptography;
+using Blockchain.Bank.Service;
+using Blockchain.Core.Ledger;
+using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>Checks a download from the group's real bank for the treasurer's page, as <c>admin deposit --strict --sign
+/// positive</c> would.</summary>
+internal static class DownloadReviewer
+{
+    /// <summary>Ledgers keep these keys, so a change to their form would only hold a repeated file's rows.</summary>
+    private const string KeyFamily = "download-";
+
+    private const int DigestBytes = 7;
+    private const int MaxCellsLength = 300;
+
+    public static async Task<DownloadReview> ReviewAsync(
+        BankService service, DownloadBody body, CancellationToken cancellationToken)
+    {
+        // The same bytes get the same keys. The rows of any other download are compared by their dates.
+        ListOptions options = body.Options with
+        {
+            KeyPrefix = KeyFamily + Convert.ToHexStringLower(SHA256.HashData(body.File)[..DigestBytes]),
+            Sign = ListSyntax.Positive,
+            IsFromPage = true,
+            Choices = body.Choices,
+        };
+
+        // Keys that are numbered by line cannot be mistyped or shift. A strict check holds repeated rows all the same.
+        DepositListBody list = new(body.File, AllowSimilar: true) { Options = options, Strict = true };
+        DepositPlan plan = await DepositPlanner.CheckAsync(
+            service, list, body.Accepted, body.IsByHand ? null : KeyFamily, cancellationToken);
+        if (plan.List.Columns.Conflicts is [_, ..])
+        {
+            return new DownloadReview(PageFindings.OfConflicts(plan.List.Columns), [], [], $"{plan.Balances}");
+        }
+
+        ListSource source = plan.List.Source!;
+        DownloadRow[] rows = DescribeRows(plan, source);
+        HashSet<int> unchosen = [.. rows.Where(row => row.Status == DownloadStates.NewPayer).Select(row => row.Line)];
+        if (plan.Findings.Errors is [])
+        {
+            Bookkeeper.ReadTotal(body.ExpectTotal)?.Check(plan.Balances, plan.Rows, [], []);
+        }
+
+        ListFindings findings = PageFindings.Of(
+            plan.Findings.Errors.Where(error => !unchosen.Contains(error.Line)),
+            [.. plan.Findings.Warnings, .. plan.List.Warnings, .. plan.Findings.Doubts.Select(each => each.Message)],
+            [.. plan.Holds.Select(doubt => doubt.Message), .. plan.Reversals, .. plan.Remarks],
+            plan.List.Notes, plan.List.Columns, locksOut: plan.Objection is not null);
+        return new DownloadReview(findings, rows, DescribeLeftOut(source, body.Outgoing), $"{plan.Balances}");
+    }
+
+    private static DownloadRow[] DescribeRows(DepositPlan plan, ListSource source)
+    {
+        HashSet<int> invalid = [.. plan.Findings.Errors.Select(error => error.Line)];
+        HashSet<int> doubted = [.. plan.Holds.SelectMany(doubt => doubt.Rows)];
+        Dictionary<int, DepositRowDto> deposits = plan.Rows.ToDictionary(row => row.Line);
+        IEnumerable<DownloadRow> rows =
+        [
+            .. source.Transfers.Select(DescribeTransfer),
+            .. source.Declined.Select(record => Unbooked(record, DownloadStates.Declined)),
+            .. source.Totals.Select(record => Unbooked(record, DownloadStates.Total)),
+        ];
+        return [.. rows.OrderBy(row => row.Line)];
+
+        DownloadRow DescribeTransfer(CsvRecord record)
+        {
+            if (record.Choice is null && !source.Reader.IsDamaged(record))
+            {
+                return Unbooked(record, DownloadStates.NewPayer);
+            }
+
+            bool canAccept = doubted.Contains(record.Line);
+            return !invalid.Contains(record.Line) && deposits.TryGetValue(record.Line, out DepositRowDto? deposit)
+                ? new(
+                    record.Line, record.Payer!, deposit.Status, deposit, Cells: null,
+                    canAccept && deposit.Status != RowStates.DepositedBefore)
+                : Unbooked(record, DownloadStates.Invalid) with { CanAccept = canAccept };
+        }
+
+        DownloadRow Unbooked(CsvRecord record, string status) => new(
+            record.Line, record.Payer ?? ListHeader.OneLine(record[source.Header.Party]), status, Deposit: null,
+            CellsOf(source.Header, record), CanAccept: false);
+    }
+
+    private static LeftOutRow[] DescribeLeftOut(ListSource source, string? outgoing)
+    {
+        ListHeader header = source.Header;
+        int column = header.Named.FirstOrDefault(each => header.ReferenceTo(each) == outgoing, -1);
+        IEnumerable<int> incoming = source.Transfers.Concat(source.Declined).Select(record => record.Line);
+        return
+        [
+            .. source.All.ExceptBy(incoming, record => record.Line)
+                .Select(record => new LeftOutRow(
+                    record.Line, AmountOf(record[header.Amount]) ?? AmountOf(record[column]), CellsOf(header, record))),
+        ];
+
+        static string? AmountOf(string cell) =>
+            MemberCells.ReadBalance(cell, out Money amount) is null && amount != Money.Zero
+                ? $"{new Money(Math.Abs(amount.Minor))}"
+                : null;
+    }
+
+    private static string CellsOf(ListHeader header, CsvRecord record)
+    {
+        string text = string.Join(" · ", record.Cells
+            .Select((cell, at) => at == header.Party ? record.Payer ?? cell : cell)
+            .Select(ListHeader.OneLine).Where(cell => cell.Length > 0));
+        return text.Length <= MaxCellsLength ? text : $"{text[..MaxCellsLength]}...";
+    }
+}

@@ -1,0 +1,30 @@
+using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Bank.Admin;
+
+/// <summary>Collects what is found in a list for the treasurer's page.</summary>
+internal static class PageFindings
+{
+    /// <summary>The page cannot confirm this, because it has no such authority.</summary>
+    public const string LocksOut = "this needs a newer ledger format, which some members' programs cannot read yet. "
+        + "Ask your operator to upgrade the ledger.";
+
+    public static ListFindings OfConflicts(UnusedColumns columns) =>
+        new([.. columns.Conflicts.Select(conflict => conflict.Text)], [], [], []);
+
+    /// <param name="notes">Those about single rows.</param>
+    /// <param name="general">Those about the whole list.</param>
+    public static ListFindings Of(
+        IEnumerable<(int Line, string Text)> errors, IEnumerable<(int Line, string Text)> warnings,
+        IEnumerable<(int Line, string Text)> notes, IEnumerable<string> general, UnusedColumns columns, bool locksOut)
+    {
+        IEnumerable<(int, string)> whole =
+            general.Concat(columns.Remarks.Select(remark => remark.Text)).Select(text => (0, text));
+        return new ListFindings(
+            [], Sort(locksOut ? errors.Append((0, LocksOut)) : errors), Sort(warnings), Sort(notes.Concat(whole)));
+    }
+
+    private static LineText[] Sort(IEnumerable<(int Line, string Text)> messages) =>
+        [.. messages.OrderBy(each => each.Line).Select(each => new LineText(each.Line, each.Text))];
+}

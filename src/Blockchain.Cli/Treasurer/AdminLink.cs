@@ -1,0 +1,104 @@
+using Blockchain.Bank.Admin;
+using Blockchain.Bank.Store;
+using Blockchain.Cli.Operations;
+using Blockchain.Host;
+using Blockchain.Host.Http;
+using Microsoft.AspNetCore.Http;
+
+namespace Blockchain.Cli.Treasurer;
+
+/// <param name="Stopping">Only stopping the server cancels a call, so that a closed tab leaves no work in doubt.</param>
+internal sealed record BankCall(IBankCommands Admin, ITreasurerApi Page, CancellationToken Stopping);
+
+/// <summary>Calls the bank for the treasurer's page, with the credential that it has now, and puts its errors into
+/// words that need no terminal.</summary>
+internal sealed class AdminLink(LedgerFolder folder, TreasurerLog log, CancellationToken stopping)
+{
+    private static readonly TimeSpan ListTimeout = TimeSpan.FromMinutes(5);
+
+    private readonly SemaphoreSlim _turn = new(1);
+
+    public static ApiException Refuse(string message) => OrderRunner.Conflict("refused", message);
+
+    /// <summary>Runs one request at a time, so that what it has checked still holds when it books.</summary>
+    /// <param name="aborted">Ends the wait for its turn.</param>
+    /// <param name="refusal">Replaces the words of a plain refusal; null if those are fit for the page.</param>
+    /// <exception cref="ApiException">An error for the page.</exception>
+    public async Task<T> RunAsync<T>(Func<BankCall, Task<T>> work, CancellationToken aborted, string? refusal = null)
+    {
+        await _turn.WaitAsync(aborted);
+        try
+        {
+            return await CallAsync(work, ListTimeout);
+        }
+        catch (Exception error) when (IsExpected(error))
+        {
+            throw Translate(error, refusal);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    /// <returns>Null if the bank does not answer.</returns>
+    public async Task<T?> TryReadAsync<T>(Func<BankCall, Task<T>> read)
+        where T : class
+    {
+        try
+        {
+            return await CallAsync(read, timeout: null);
+        }
+        catch (Exception error) when (IsExpected(error))
+        {
+            return null;
+        }
+    }
+
+    private static bool IsExpected(Exception error) =>
+        error is ApiException or CliException or HttpRequestException or TimeoutException or OperationCanceledException;
+
+    /// <returns>Null if its own words are fit for the page.</returns>
+    private static string? Reword(ApiException error, string? refusal) => error.Type.Split(':')[^1] switch
+    {
+        _ when error.Outcome == WriteOutcome.Applied =>
+            "this is done, but the bank could not write an invitation's file. Tell your operator, and then repeat it.",
+        "refused" => refusal,
+        "bad-request" or "not-ended" or "not-ready" => null,
+        "confirmation-required" => PageFindings.LocksOut,
+        "clock-in-doubt" => "the bank doubts its clock, so it books nothing. Ask your operator to check it.",
+        "total-differs" => "the balances have changed since your review. Nothing was deposited. Check the file again.",
+        "not-found" => "the bank does not know this account or request. Reload the page. If that does not help, ask "
+            + "your operator to restart the bank.",
+        _ => "the bank has refused this. Its reason is in the log, which your operator can read.",
+    };
+
+    private Task<T> CallAsync<T>(Func<BankCall, Task<T>> work, TimeSpan? timeout) => RunningBank.CallAsync(
+        folder,
+        async (admin, address) =>
+        {
+            using ITreasurerApi page = Rest.ConnectWithTimeout<ITreasurerApi>(address, TreasurerJson.Default, timeout);
+            return await work(new BankCall(admin, page, stopping));
+        },
+        "It may be stopped, or be a standby.", timeout);
+
+    // A list that stops midway is a CliException, and so counts as unanswered whatever its cause.
+    private ApiException Translate(Exception error, string? refusal)
+    {
+        if (error is not ApiException { Status: >= 400 and < 500 } refused)
+        {
+            log.Failed(error.Message);
+            return new ApiException(
+                StatusCodes.Status503ServiceUnavailable, ProblemTypes.Unavailable, "No answer from the bank",
+                "the bank did not confirm this.");
+        }
+
+        if (Reword(refused, refusal) is not { } words)
+        {
+            return refused;
+        }
+
+        log.Failed(error.Message);
+        return Refuse(words);
+    }
+}

@@ -1,0 +1,122 @@
+using System.Security.Cryptography;
+using System.Text;
+using Blockchain.Bank.Admin;
+using Blockchain.Client.AccountPage;
+using Blockchain.Host.Csv;
+using Blockchain.Host.Http;
+
+namespace Blockchain.Cli.Treasurer;
+
+/// <summary>The routes of "Members".</summary>
+internal sealed class MemberRoutes(AdminLink link, TreasurerLog log)
+{
+    private const string NoLink = "this account is claimed or closed, so it has no link. A member who has lost their "
+        + "key restores a backup, or recovers the account with their guardians.";
+
+    public Task<ImportAnswer> ImportAsync(ImportRequest request, CancellationToken cancellationToken) => link.RunAsync(
+        async bank =>
+        {
+            ColumnChoices chosen = request.Columns ?? ColumnChoices.None;
+            UploadedSheet sheet = UploadedSheet.Read(request.File, text => new(text, ListLayout.Members, chosen));
+            SheetBody body = new(request.File, sheet.Options);
+            (SheetAnswer columns, MemberReview? review) =
+                await sheet.ReviewAsync(() => bank.Page.ReviewMembersAsync(body, bank.Stopping));
+            ImportRowDto[] ready = Array.FindAll(review?.Rows ?? [], row => row.Status == RowStates.Ready);
+            string? digest =
+                review is null ? null : UploadedSheet.DigestOf(review.Findings, [.. ready.Select(TermsOf)]);
+            if (digest is null || digest != request.Reviewed)
+            {
+                return new ImportAnswer(columns, review, digest, IsBooked: false);
+            }
+
+            log.Did($"is importing {string.Join(", ", ready.Select(row => row.Name))}");
+            ImportDto result = await bank.Page.ImportAsync(body, bank.Stopping);
+            return new ImportAnswer(columns, review! with { Rows = result.Rows }, Digest: null, IsBooked: true);
+        },
+        cancellationToken);
+
+    public Task<LinkAnswer> ReadLinkAsync(LinkRequest request, CancellationToken cancellationToken) =>
+        link.RunAsync(bank => ReadLinkAsync(bank, request.Account), cancellationToken);
+
+    /// <summary>Replaces only the link that the page shows, so that a repetition does not void the new one.</summary>
+    public Task<LinkAnswer> ReinviteAsync(ReinviteRequest request, CancellationToken cancellationToken) =>
+        link.RunAsync(
+            async bank =>
+            {
+                LinkAnswer current = await ReadLinkAsync(bank, request.Account);
+                if (current.Fingerprint != request.Shown)
+                {
+                    return current;
+                }
+
+                ReinvitationDto result = await bank.Admin.ReinviteAsync(request.Account, bank.Stopping);
+                log.Did($"replaced the link of {result.Name}");
+                return await ReadLinkAsync(bank, request.Account) with { WasUsed = result.Warnings is not [] };
+            },
+            cancellationToken,
+            "this account's link cannot be replaced now. It may have been claimed, or its guardians may be recovering "
+                + "it. Reload the page.");
+
+    /// <summary>Replaces only the limit that the page shows, so that a repetition does not undo a newer one.</summary>
+    public Task<BookingDto> SetLimitAsync(LimitRequest request, CancellationToken cancellationToken) => link.RunAsync(
+        async bank =>
+        {
+            AccountDto[] accounts = await bank.Page.GetAccountsAsync(bank.Stopping);
+            if (Array.Find(accounts, each => each.Name == request.Account) is not { } account)
+            {
+                throw AdminLink.Refuse("there is no such account.");
+            }
+
+            if ((account.CreditLimit ?? "0.00") is var limit && limit != request.Shown)
+            {
+                throw AdminLink.Refuse($"the limit is {limit} by now. To change it again, reload the page.");
+            }
+
+            BookingDto result = await bank.Admin.SetLimitAsync(new(account.Name, request.Amount), bank.Stopping);
+            log.Did($"set the credit limit of {result.Name} to {result.CreditLimit}");
+            return result;
+        },
+        cancellationToken);
+
+    public Task<OrderAnswer> CloseAsync(CloseRequest request, CancellationToken cancellationToken) => link.RunAsync(
+        async bank =>
+        {
+            CloseBody body = new(request.Account);
+            BookingDto plan = await bank.Admin.CloseAsync(body with { DryRun = true }, bank.Stopping);
+            string[] doubts = CloseCommand.ConsequencesOf(plan);
+            if (plan.Closed || request.Reviewed is null || doubts.Except(request.Reviewed).Any())
+            {
+                return new OrderAnswer(plan, doubts, IsDone: plan.Closed);
+            }
+
+            log.Did($"is closing the account of {plan.Name}");
+            return new OrderAnswer(await bank.Admin.CloseAsync(body, bank.Stopping), [], IsDone: true);
+        },
+        cancellationToken);
+
+    public Task<RevocationDto> RevokeAsync(RevokeRequest request, CancellationToken cancellationToken) => link.RunAsync(
+        async bank =>
+        {
+            RevocationDto result = await bank.Admin.RevokeAsync(request.Account, bank.Stopping);
+            log.Did($"revoked the access of {result.Name}");
+            return result;
+        },
+        cancellationToken, "close the account first.");
+
+    private static (int, string) TermsOf(ImportRowDto row) =>
+        (row.Line, $"{row with { Id = 0 }} {string.Join(' ', row.Guardians)}");
+
+    private async Task<LinkAnswer> ReadLinkAsync(BankCall bank, string? account)
+    {
+        InvitationDto found = await bank.Page.GetLinkAsync(account, bank.Stopping);
+        if (found.Link is not { } text)
+        {
+            throw AdminLink.Refuse(
+                account is null ? "this bank cannot be reached from other devices. Ask your operator." : NoLink);
+        }
+
+        log.Did($"read the link of {account ?? "the group"}");
+        string fingerprint = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+        return new LinkAnswer(text, found.IsForBrowser, QrCode.Svg(new Uri(text)), fingerprint, WasUsed: false);
+    }
+}

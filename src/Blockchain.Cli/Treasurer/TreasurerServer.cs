@@ -1,0 +1,153 @@
+using System.Net;
+using Blockchain.Bank.Store;
+using Blockchain.Cli.Member;
+using Blockchain.Commands;
+using Blockchain.Commands.Settings;
+using Blockchain.Host.Csv;
+using Blockchain.Host.Files;
+using Blockchain.Host.Http;
+using Blockchain.Web;
+using Blockchain.Web.Access;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Blockchain.Cli.Treasurer;
+
+/// <param name="Url">Where a proxy offers the page; null to admit only the key of this run.</param>
+internal sealed record TreasurerOptions(DataFolders Data, IPEndPoint Listen, Uri? Url);
+
+/// <summary>Serves the treasurer's page. Its routes are the whole of the treasurer's authority: none passes a command,
+/// an option or a path on to the bank.</summary>
+internal sealed class TreasurerServer(WebApplication app, Uri address) : IAsyncDisposable
+{
+    private const string SignInRoute = "/page/sign-in";
+
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(5);
+
+    // A list in base64, and room for the choices that go with it.
+    private static readonly RequestSizeLimitAttribute ListSize = new((ListFile.MaxBytes / 3 * 4) + (1 << 20));
+
+    /// <summary>The page's URL. Without a proxy, it has the key of this run.</summary>
+    public Uri Address => address;
+
+    internal WebApplication App => app;
+
+    /// <exception cref="ListenFaultException">The port is in use.</exception>
+    public static async Task<TreasurerServer> StartAsync(
+        TreasurerOptions options, Logs logs, CancellationToken cancellationToken)
+    {
+        string folder = options.Data.Treasurer;
+        TreasurerAccess access = new(folder, TimeProvider.System);
+        DownloadMemory memory = DownloadMemory.Load(folder);
+        WebApplicationBuilder builder = ServiceDefaults.CreateBuilder(options.Listen, PageJson.Default, StopTimeout);
+        logs.Configure(builder.Logging, Path.Combine(folder, "treasurer.log"));
+        builder.Services.ConfigureHttpJsonOptions(static json =>
+        {
+            json.SerializerOptions.RespectNullableAnnotations = true;
+            json.SerializerOptions.RespectRequiredConstructorParameters = true;
+        });
+        WebApplication app = builder.Build();
+        TreasurerLog log = new(app.Logger);
+        PageKey? runKey = options.Url is null ? new PageKey(TimeProvider.System) : null;
+        ErrorPages.Use(app, app.Logger, fault => Explain(fault, log), static _ => null);
+        RequestGuard.Use(app, options.Url);
+
+        // The other pages that share these scripts must not run in the origin that holds the key.
+        app.UseWhen(
+            static http => Path.GetExtension(http.Request.Path.Value) is ".js" or ".css" or ".svg", WebFiles.Use);
+        app.Use((http, next) => GuardAsync(http, next, runKey, access, log));
+        app.MapGet("/", () => WebFiles.Document("treasurer/index.html"));
+        app.MapPost(SignInRoute, (SignInRequest body, HttpContext http) => SignIn(body, http, access, log));
+        AdminLink bank = new(new LedgerFolder(options.Data.Bank), log, app.Lifetime.ApplicationStopping);
+        MapBooks(app, new MoneyRoutes(bank, memory, log), new MemberRoutes(bank, log), new StatusRoutes(bank, log));
+        try
+        {
+            Uri local = await WebListening.StartAsync(app, $"{options.Listen}", "--web", cancellationToken);
+            access.Publish(options.Url);
+            return new TreasurerServer(app, options.Url ?? runKey!.AddTo(local));
+        }
+        catch
+        {
+            await app.DisposeAsync();
+            throw;
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await app.StopAsync();
+        await app.DisposeAsync();
+    }
+
+    private static void MapBooks(WebApplication app, MoneyRoutes money, MemberRoutes members, StatusRoutes status)
+    {
+        app.MapGet("/page/state", status.ReadAsync);
+        app.MapPost("/page/finalize", status.FinalizeAsync);
+        app.MapPost("/page/deposit", money.DepositAsync);
+        app.MapPost("/page/download", money.DownloadAsync).WithMetadata(ListSize);
+        app.MapGet("/page/progress", money.ReadProgress);
+        app.MapPost("/page/import", members.ImportAsync).WithMetadata(ListSize);
+        app.MapPost("/page/link", members.ReadLinkAsync);
+        app.MapPost("/page/reinvite", members.ReinviteAsync);
+        app.MapPost("/page/limit", members.SetLimitAsync);
+        app.MapPost("/page/close", members.CloseAsync);
+        app.MapPost("/page/revoke", members.RevokeAsync);
+    }
+
+    /// <param name="runKey">Null behind a proxy.</param>
+    private static Task GuardAsync(
+        HttpContext http, RequestDelegate next, PageKey? runKey, TreasurerAccess access, TreasurerLog log)
+    {
+        http.Response.Headers.CacheControl = "no-store";
+        (string? given, string? path) = (PartyGuard.RightOf(http), http.Request.Path.Value);
+        bool isAdmitted = runKey is null
+            ? path == SignInRoute ? access.IsInvited(given) : access.Admits(given)
+            : path != SignInRoute && PartyGuard.IsSame(given, runKey.Value);
+        if (path == "/" || isAdmitted)
+        {
+            return next(http);
+        }
+
+        IResult answer =
+            path == "/page/key" && runKey?.Redeem(given) == true ? TypedResults.Text(runKey.Value) : Deny(http, log);
+        return answer.ExecuteAsync(http);
+    }
+
+    private static IResult SignIn(SignInRequest body, HttpContext http, TreasurerAccess access, TreasurerLog log)
+    {
+        if (!access.SignIn(PartyGuard.RightOf(http), body.Key))
+        {
+            return Deny(http, log);
+        }
+
+        log.Did("signed in");
+        return TypedResults.NoContent();
+    }
+
+    // Behind a proxy all callers share one address, so the limit must not apply to the right key.
+    private static IResult Deny(HttpContext http, TreasurerLog log)
+    {
+        if (!http.RequestServices.GetRequiredService<StrangerLimits>().AllowsRequest(http.Connection.RemoteIpAddress))
+        {
+            return PartyGuard.TooMany(http);
+        }
+
+        log.Denied();
+        return Problems.Of(
+            StatusCodes.Status401Unauthorized, ProblemTypes.Prefix + "no-token", "Not signed in",
+            "this browser is not signed in. Ask your operator for a new link.");
+    }
+
+    private static IResult? Explain(Exception? fault, TreasurerLog log)
+    {
+        if (fault is StoreFaultException or IntegrityException or UnauthorizedAccessException)
+        {
+            log.Failed(fault.Message);
+            fault = AdminLink.Refuse("the server cannot read or write its files. Ask your operator.");
+        }
+
+        return fault is ApiException known ? Problems.Of(known.Status, known.Type, known.Title, known.Message) : null;
+    }
+}

@@ -1,0 +1,135 @@
+using System.CommandLine;
+using System.Net;
+using Blockchain.Bank.Store;
+using Blockchain.Cli.Member;
+using Blockchain.Cli.Treasurer;
+using Blockchain.Commands;
+using Blockchain.Commands.Settings;
+using Blockchain.Host;
+using Blockchain.Host.Files;
+
+namespace Blockchain.Cli.Verbs;
+
+/// <summary><c>blockchain treasurer</c>: serves the treasurer's page, and gives and takes access to it.</summary>
+internal static class TreasurerVerb
+{
+    private const string Examples = """
+        blockchain treasurer
+        blockchain treasurer --web-url https://treasurer.example.org
+        """;
+
+    public static Command Create()
+    {
+        Setting<IPEndPoint> listen = new(
+            "--web", "Loopback address of the page.", "ADDRESS", "127.0.0.1:8090", ParseLoopback);
+        Setting<Uri> url = new(
+            "--web-url", "Public URL of --web behind a proxy. Then only 'treasurer invite' gives access.", "URL", null,
+            ParseUrl);
+        Option<bool> noBrowser = Browser.Option();
+        Setting<string> data = CommonSettings.Data();
+        Command command = Verb.Create(
+            "treasurer", "Serves a web page for deposits and members, for the bank that runs on this machine.",
+            Examples, [listen.Option, url.Option, noBrowser, data.Option],
+            context =>
+            {
+                SettingsReader settings = context.Settings;
+                TreasurerOptions options =
+                    new(DataFolders.Find(settings.Read(data)), settings.Read(listen)!, settings.Read(url));
+                bool opensBrowser = !settings.Read(noBrowser);
+                settings.ThrowIfFaulty();
+                return RunAsync(options, opensBrowser, context);
+            });
+        command.Subcommands.Add(Subcommand(
+            "invite", "Prints a link that signs one browser in, and ends any earlier access.", Invite));
+        command.Subcommands.Add(Subcommand("revoke", "Ends the access that 'treasurer invite' has given.", Revoke));
+        return command;
+    }
+
+    private static Command Subcommand(string name, string description, Action<TreasurerAccess> run)
+    {
+        Setting<string> data = CommonSettings.Data();
+        return Verb.Create(
+            $"treasurer {name}", description, $"blockchain treasurer {name}", [data.Option],
+            context =>
+            {
+                DataFolders folders = DataFolders.Find(context.Settings.Read(data));
+                context.Settings.ThrowIfFaulty();
+                if (!Directory.Exists(folders.Treasurer))
+                {
+                    throw new CliException(
+                        ExitCode.Failed,
+                        $"the treasurer's page has never run in {folders.Root}. Check --data, or start it with "
+                            + "'blockchain treasurer --web-url URL'.");
+                }
+
+                run(new TreasurerAccess(folders.Treasurer, TimeProvider.System));
+                return Task.FromResult(ExitCode.Done);
+            });
+    }
+
+    private static void Invite(TreasurerAccess access)
+    {
+        Console.Out.WriteLine(access.Invite());
+        Console.Error.WriteLine(
+            "Send this link privately: whoever opens it first can book deposits. It is valid for "
+                + $"{TreasurerAccess.InvitationDays} days. Any earlier link or sign-in no longer works.");
+    }
+
+    private static void Revoke(TreasurerAccess access) => Console.Out.WriteLine(access.Revoke()
+        ? "The treasurer's link and sign-in no longer work."
+        : "Nobody has been invited. A page that runs without --web-url is open to its printed address until it stops.");
+
+    private static async Task<int> RunAsync(TreasurerOptions options, bool opensBrowser, VerbContext context)
+    {
+        LedgerFolder bank = new(options.Data.Bank);
+        if (options.Url is not null && options.Url == new Invitation(bank).FindWebSite())
+        {
+            throw new CliException(
+                ExitCode.Usage,
+                "--web-url is the address of the members' page, whose scripts could then read the treasurer's key. "
+                    + "Give the treasurer's page a host name of its own.");
+        }
+
+        if (!File.Exists(AdminCredential.PathIn(bank)))
+        {
+            Console.Error.WriteLine($"warning: no bank has run in {bank.Path} yet. Start it, or check --data.");
+        }
+
+        using FolderLock held = FolderLock.Take(options.Data.Treasurer);
+        using Logs logs = new(context.LogLevel, interactive: false);
+        await using TreasurerServer server = await TreasurerServer.StartAsync(options, logs, context.Stopping);
+        Console.Out.WriteLine($"The treasurer's page: {server.Address}");
+        Console.Out.WriteLine(options.Url is null
+            ? "That address is a password: it can book deposits. Press Ctrl-C to stop."
+            : Invocation.Here("'blockchain treasurer invite' prints a link that signs the treasurer in."));
+        if (options.Url is null && opensBrowser && Browser.HasDesktop)
+        {
+            Browser.Open(PageKey.WithTicket(server.Address, TimeProvider.System));
+        }
+
+        await Task.Delay(Timeout.Infinite, context.Stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return context.Interruption.ExitCode;
+    }
+
+    private static IPEndPoint ParseLoopback(string text)
+    {
+        IPEndPoint endPoint = Texts.Endpoint(text);
+        if (!IPAddress.IsLoopback(endPoint.Address))
+        {
+            throw new FormatException("expected a loopback address. For other machines, use a proxy and --web-url");
+        }
+
+        return endPoint;
+    }
+
+    private static Uri ParseUrl(string text)
+    {
+        Uri url = WebListenerSettings.ParseOrigin(text);
+        if (url.Scheme != Uri.UriSchemeHttps && !url.IsLoopback)
+        {
+            throw new FormatException("expected an https URL, because every request carries the treasurer's key");
+        }
+
+        return url;
+    }
+}

@@ -1,0 +1,88 @@
+// The outgoing rows of a download, and comparing the books with the real money.
+import { cents, money, normalizeAmount, sum } from "../amounts.js";
+import { h, show } from "../dom.js";
+import { field, hint, input, note, section } from "../member/parts.js";
+import { amount, quoted } from "../member/words.js";
+import { accountPage } from "./accounts.js";
+import { paged } from "./findings.js";
+
+/** @param {bigint} value */
+const shown = value => amount(money(value));
+
+/** @param {string} typed @returns {bigint | null} Null if it is not an amount. */
+function parse(typed) {
+    const [, sign, rest] = /^\s*([-−]?)(.*)$/.exec(typed) ?? [];
+    const text = normalizeAmount(rest);
+    return /^\d+(\.\d\d?)?$/.test(text) ? cents(text) * (sign ? -1n : 1n) : null;
+}
+
+/** @param {bigint} excess */
+const verdict = excess => excess === 0n ? note("good", "The books agree with the real money.")
+    : note("bad", `The books have ${excess > 0n ? `${shown(excess)} too much` : `${shown(-excess)} too little`}. Look `
+        + "for a wrongly held or repeated row, cash that is not entered, or money out that is marked wrongly.");
+
+/**
+ * @param {import("./types.js").Books} books @param {import("./types.js").DownloadReview} review
+ * @param {bigint} balances Their sum once the download is booked. @param {import("./download.js").Decisions} decisions
+ */
+export function moneyOut({ site }, { leftOut }, balances, decisions) {
+    const real = input({ class: "short", value: decisions.realMoney });
+    const comparison = h("div", { class: "stack", role: "status" });
+    const owing = () =>
+        sum(leftOut.filter(row => !decisions.settled.has(row.line)).map(row => cents(row.amount ?? "0")));
+
+    function compare() {
+        decisions.realMoney = real.value;
+        const given = parse(real.value);
+        if (given === null) {
+            show(comparison, real.value.trim() && hint("Write an amount, such as 1250.00."));
+            return;
+        }
+        const excess = balances - given - owing();
+        const sums = [
+            ["Real money", given], ["Money out that is not withdrawn yet", owing()],
+            ["The balances should add up to", given + owing()], ["With this download, they add up to", balances],
+        ];
+        show(comparison, h("dl", { class: "sums" },
+            sums.map(([label, value]) => [h("dt", {}, label), h("dd", {}, shown(BigInt(value)))])),
+        verdict(excess));
+    }
+
+    /** @param {import("./types.js").LeftOutRow} row */
+    function render({ line, amount: size, cells }) {
+        const box = input({ type: "checkbox", checked: decisions.settled.has(line) });
+        box.addEventListener("change", () => {
+            decisions.settled[box.checked ? "add" : "delete"](line);
+            compare();
+        });
+        return [
+            h("div", { class: "line" }, h("span", { class: "what" }, quoted(cells)),
+                size && h("b", { class: "sum" }, amount(size))),
+            size ? h("label", { class: "check" }, box, `Line ${line} is withdrawn already, or needs no withdrawal`)
+                : hint(`Line ${line} has no amount. If another column has it, choose "Money out" for that column.`),
+        ];
+    }
+
+    real.addEventListener("input", compare);
+    compare();
+    return {
+        element: [
+            leftOut.length > 0 && section("Money out, and other rows that are not deposits",
+                h("p", {}, "Nothing here is booked on this page. Enter each payout with ",
+                    accountPage(site, "withdraw", "Withdraw"), " on the group's account page. A payout that a member "
+                    + "has withdrawn needs nothing, nor does a returned payment or cash taken from the bank."),
+                paged(leftOut, render)),
+            section("Compare with the real money", field("Real money (optional)", real,
+                "The bank balance at the end of this download, plus the group's cash."), comparison),
+        ],
+
+        /** For the bank to enforce; null if the treasurer gave no real money. */
+        expectedTotal() {
+            const given = parse(real.value);
+            if (real.value.trim() && (given === null || given + owing() !== balances)) {
+                throw new Error("the books would not agree with the real money. Correct that, or leave it empty.");
+            }
+            return given === null ? null : money(given + owing());
+        },
+    };
+}
