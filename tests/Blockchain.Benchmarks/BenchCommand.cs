@@ -222,6 +222,7 @@ internal static class BenchCommand
             scripts/bench --import 250
             scripts/bench --deposits 1500
             scripts/bench --list 100000
+            scripts/bench --native --preview 10000
             scripts/bench --downloads 300
             scripts/bench --page 100000
             scripts/bench --tabs 20
@@ -234,7 +235,7 @@ internal static class BenchCommand
                 Deposits.Option, List.Option, Page.Option, Class.Option, Follow, Simulate.Option, Upgraded, Logging,
                 Tabs.Option, RoundTrip.Option, Bursts.Option, Minutes.Option, Newcomer.Option, Callers.Option, Quick,
                 Program.Option, Native, Json, WalletRun.Blocks.Option, SignerRun.Count.Option, RepeatedRun.Count.Option,
-                .. JoinCommand.Options,
+                PreviewRun.Rows.Option, .. JoinCommand.Options,
             ],
             context => context.Settings.Read(RepeatedRun.Count) is > 1 and int runs
                 ? RepeatedRun.RunAsync(runs, context.Settings.Read(Json), context.Stopping)
@@ -264,7 +265,7 @@ internal static class BenchCommand
         (int behind, JoinCommand? join) = (settings.Read(Newcomer), JoinCommand.Read(settings, Rounds, Peers));
         (int[]? callers, int mined) = (ReadCallers(context), settings.Read(WalletRun.Blocks));
         (BenchOptions options, int keys) = (ReadOptions(context, callers is not null), settings.Read(SignerRun.Count));
-        (bool isGrowth, int[] blocks) = ReadGrowth(settings);
+        ((bool isGrowth, int[] blocks), int previewed) = (ReadGrowth(settings), settings.Read(PreviewRun.Rows));
         (bool asJson, bool isPow, bool isRecovery) = (settings.Read(Json), settings.Read(Pow), settings.Read(Recovery));
         (int backup, int imported, int entries) = (settings.Read(Backup), settings.Read(Import), settings.Read(Page));
         (int deposits, int rows, int tabs) = (settings.Read(Deposits), ReadList(settings), settings.Read(Tabs));
@@ -280,7 +281,7 @@ internal static class BenchCommand
             (distance is not null, "--distance"), (tabs > 0, "--tabs"), (mined > 0, "--wallet"),
             (settings.IsGiven(Callers), "--callers"), (settings.Read(Quick), "--quick"), (hall is not null, "--hall"),
             (members + rows + behind == 0 && callers is null && distance is null && settings.IsGiven(Against),
-                "--against"), (keys > 0, "--signers"),
+                "--against"), (keys > 0, "--signers"), (previewed > 0, "--preview"),
         ];
         RefuseCombination(settings, kinds);
         ChooseProgram(settings, isInProcess: isPow || isGrowth || slowdown > 0 || keys > 0);
@@ -312,6 +313,7 @@ internal static class BenchCommand
                 : imported > 0 ? await ImportRun.RunAsync(options, imported, asJson, cancel)
                 : deposits > 0 ? await DepositRun.RunAsync(options, deposits, asJson, cancel)
                 : rows > 0 ? await ListRun.RunAsync(options, rows, other, asJson, cancel)
+                : previewed > 0 ? await PreviewRun.RunAsync(options, previewed, asJson, cancel)
                 : downloads > 0 ? await DownloadRun.RunAsync(options, downloads, asJson, cancel)
                 : behind > 0 ? await NewcomerRun.RunAsync(options.Data, behind, other, asJson, cancel)
                 : entries > 0 ? await PageRun.RunAsync(options, entries, asJson, cancel)

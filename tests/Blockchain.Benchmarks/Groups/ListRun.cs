@@ -177,7 +177,7 @@ internal static class ListRun
     private static string Dated(int year, int row) => $"{new DateOnly(year, 1, 1).AddDays(row % 365):O},slip {row}";
 
     /// <returns>The timestamp at which a line contained the text.</returns>
-    private static async Task<long> ReadUntilAsync(ChildProcess process, string text, CancellationToken cancel)
+    public static async Task<long> ReadUntilAsync(ChildProcess process, string text, CancellationToken cancel)
     {
         while (!(await process.ReadAsync(Timeout, cancel)).Contains(text, StringComparison.Ordinal))
         {

@@ -206,6 +206,17 @@ public sealed class BenchTests : IDisposable
             .Should().Equal(["pay", "collect", .. Enumerable.Repeat("admin deposit", 3)], result.ToString());
     }
 
+    [LongFact]
+    [Trait("Stage", "benchmarks")]
+    public async Task The_treasurers_review_is_compared_with_the_command()
+    {
+        RunResult result = await RunAsync("--preview", "25", "--rounds", "1", "--json", "--data", _data.Path);
+
+        using JsonDocument document = JsonDocument.Parse(result.Lines.Should().ContainSingle(result.ToString()).Which);
+        Names(document.RootElement).Should().Equal("rows", "page_s", "command_s", "ratio");
+        document.RootElement.EnumerateObject().Should().OnlyContain(figure => figure.Value.GetDouble() > 0);
+    }
+
     [Theory]
     [InlineData("--clients", "1", "--clients '1': it is one or more numbers from 2 to 100, separated by commas")]
     [InlineData("--seconds", "0", "--seconds '0': the duration must be above 0")]

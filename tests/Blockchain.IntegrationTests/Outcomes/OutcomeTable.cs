@@ -22,7 +22,8 @@ internal static class OutcomeTable
     [
         "admin status", "client recover", "client rejoin", "closing-list", "completion", "diff", "export", "invite",
         "lab", "lab grade", "lab new", "receipt", "reconcile", "record list", "report", "soak", "statement", "token",
-        "verify", "vote key", "wallet address", "wallet balance", "wallet history", "wallet list", "wallet new",
+        "treasurer invite", "treasurer revoke", "verify", "vote key", "wallet address", "wallet balance",
+        "wallet history", "wallet list", "wallet new",
 
         // These copy or delete whole stores, and submit no order.
         "backup", "copy", "fresh", "restore",
@@ -35,7 +36,7 @@ internal static class OutcomeTable
 
     /// <summary>Servers, demonstrations and the load generator, which have no single order to report on.</summary>
     public static readonly string[] LongRunning =
-        ["bank", "demo", "node", "open-demo", "oracle", "tracker", "ui", "watch"];
+        ["bank", "demo", "node", "open-demo", "oracle", "tracker", "treasurer", "ui", "watch"];
 
     public static Row[] Rows => [.. ClientRows, .. OpenNetworkRows, .. AdminRows, .. PackageRows];
 

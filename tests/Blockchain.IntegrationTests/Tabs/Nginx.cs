@@ -9,17 +9,18 @@ namespace Blockchain.IntegrationTests.Tabs;
 /// <summary>Serves a web listener as https://bank.test, with the manual's configuration.</summary>
 internal static class Nginx
 {
-    public static async Task<ProcessRunner> StartAsync(TempFolder folder, int port, int webPort)
+    /// <param name="treasurerPort">That of a treasurer's page, to serve as https://treasurer.test; 0 for none.</param>
+    public static async Task<ProcessRunner> StartAsync(TempFolder folder, int port, int webPort, int treasurerPort = 0)
     {
         using ECDsa key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using X509Certificate2 certificate = new CertificateRequest("CN=bank.test", key, HashAlgorithmName.SHA256)
             .CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
         await File.WriteAllTextAsync(folder.Sub("fullchain.pem"), certificate.ExportCertificatePem());
         await File.WriteAllTextAsync(folder.Sub("privkey.pem"), key.ExportPkcs8PrivateKeyPem());
-        string server = SampleIn("operations.md")
+        string server = (SampleIn("operations.md") + (treasurerPort == 0 ? "" : SampleIn("operations.md", index: 1)))
             .Replace("listen 443", $"listen 127.0.0.1:{port}").Replace(":8080;", $":{webPort};")
-            .Replace("bank.example.org", "bank.test");
-        server = Regex.Replace(server, "/etc/ssl/bank/([^;]+)", file => $"\"{folder.Sub(file.Groups[1].Value)}\"");
+            .Replace(":8090;", $":{treasurerPort};").Replace(".example.org", ".test");
+        server = Regex.Replace(server, "/etc/ssl/[a-z]+/([^;]+)", file => $"\"{folder.Sub(file.Groups[1].Value)}\"");
         server.Should().ContainAll($"listen 127.0.0.1:{port}", $"127.0.0.1:{webPort}");
         return await RunAsync(folder, server);
     }
@@ -44,6 +45,6 @@ internal static class Nginx
         return nginx;
     }
 
-    private static string SampleIn(string page) =>
-        Regex.Match(File.ReadAllText(Repository.PathOf("docs", page)), "(?s)```nginx(.*?)```").Groups[1].Value;
+    private static string SampleIn(string page, int index = 0) => Regex
+        .Matches(File.ReadAllText(Repository.PathOf("docs", page)), "(?s)```nginx(.*?)```")[index].Groups[1].Value;
 }

@@ -54,7 +54,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await ChooseStageAsync();
         await RaceStageAsync();
         await SleepAsync();
-        await CheckDiagramAsync("the lecture so far");
+        await ClockCondition.CheckAsync(Screen, await SaveTraceAsync(), "the lecture so far");
         await AskLessonAsync();
         await RaceEveryoneAsync();
         await RemoveAndLockAsync();
@@ -188,7 +188,9 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
             .Select(token => (int.Parse(token.Groups[1].Value), int.Parse(token.Groups[2].Value)))
             .Should().HaveCount(3).And.BeInAscendingOrder();
         await ClickOnAsync("receives REQUEST");
-        (await CheckDiagramAsync("the race")).Should().Be(24, "each entry takes 3(N-1) messages and a bank call");
+        string trace = await SaveTraceAsync();
+        (await ClockCondition.CheckAsync(Screen, trace, "the race")).Should()
+            .Be(24, "each entry takes 3(N-1) messages and a bank call, in {0}", trace);
         await ExpectNoScrollingAsync(Screen, 1280, 720);
         await PressAsync("Dismiss");
         await ControlAsync("Clear delays");
@@ -261,8 +263,7 @@ public sealed class TabLectureTests(Chromium browser) : IAsyncLifetime
         await _projector.SeeAsync(expected);
     }
 
-    private async Task<int> CheckDiagramAsync(string name) => await ClockCondition.CheckAsync(
-        Screen, await SaveAsync(() => Screen.Locator(".save").SelectOptionAsync("jsonl")), name);
+    private Task<string> SaveTraceAsync() => SaveAsync(() => Screen.Locator(".save").SelectOptionAsync("jsonl"));
 
     private async Task<string> SaveAsync(Func<Task> save) =>
         await File.ReadAllTextAsync(await (await Screen.RunAndWaitForDownloadAsync(save)).PathAsync());

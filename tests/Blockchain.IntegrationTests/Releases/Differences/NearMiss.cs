@@ -54,6 +54,10 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
             "3,3")).Was("0.7.0", "1", "Numbers under a heading such as `Account number`", "refuses a correct list"),
         new NearMiss("0.6.0", "1", Deposit("--key f4 --column to=Household", "Household,amount", "3,4")).Was(
             "0.6.0", "0 ann 4.00", Stop.OwnNumbers.Kind, Stop.OwnNumbers.WrongResult),
+        new NearMiss("0.7.0", "1", Deposit("--key f6 --where x=Ödendi --strict", "to,amount,x",
+            "ann,1,Ödendi", "bo,2,ÖDENDİ")).Was(
+            "0.7.0 0.8.0 0.9.0 0.10.0", "0 ann 1.00", "A `--where` value in Turkish capitals, under `--strict`",
+            "leaves out rows that have the value"),
         new("0.6.0", "0 ann -7.00", "-c collect list.csv --key f5 --where x=a --where x=other\nfrom,amount,x\n"
             + "ann,7,a\nbo,8,b"),
     ];
@@ -64,6 +68,11 @@ internal sealed record NearMiss(string Since, string Now, params string[] Steps)
             "0.7.0", "0 1 ann 11.00", "Two lists of one day with different memos", "refuses the second list"),
         new NearMiss("0.6.0", "0 1 ann 12.00", Dated("o3", "ann,12,dues"), Dated("o4", "ann,12,")).Was(
             "0.6.0", "0 0 ann 24.00", Stop.Overlap.Kind, Stop.Overlap.WrongResult),
+        new("0.7.0", "0 0 ann 19.00 bo 19.00", Signed("m1", "ann,19,2020-03-05"), Signed("m1", "bo,19,2020-03-05")),
+        new NearMiss(
+            "0.7.0", "0 0 ann 29.00", Signed("m2", "ann,29,2020-03-05"), Signed("m2 --strict", "bo,29,2020-03-05")).Was(
+            "0.7.0 0.8.0 0.9.0 0.10.0", "0 0 ann 29.00 bo 29.00", "A row whose account was corrected, under `--strict`",
+            "credits it twice"),
         new("0.5.0", "0 0 ann 26.00", "admin deposit ann 13",
             Deposit("", "to,amount,key,date", "ann,13,T1,2020-01-05")),
         new NearMiss(

@@ -1,0 +1,171 @@
+using System.Text.Json.Nodes;
+using Blockchain.IntegrationTests.AccountPage;
+using Blockchain.IntegrationTests.Support;
+using Blockchain.IntegrationTests.Tabs;
+using Blockchain.WebTests.Support;
+using Microsoft.Playwright;
+
+namespace Blockchain.IntegrationTests.Treasurer;
+
+[Collection(BrowserTests.Name)]
+public sealed class TreasurerPageTests(Chromium browser) : IAsyncLifetime
+{
+    private const string Markup = "<img src=x onerror=alert(1)>";
+    private const string Download = $"""
+        Day;Payer;Sum;Text
+        03.05.2026;__proto__;30,00;{Markup}
+        14.05.2026;{Markup};-400,00;Rent
+        28.05.2026;{Markup} & Son;1.200,50;Dues
+
+        """;
+
+    private readonly Phone _page = new(browser);
+    private readonly int _port = Ports.Free();
+    private Club _club = null!;
+    private ProcessRunner _server = null!;
+
+    public async Task InitializeAsync() =>
+        _club = await Club.StartAsync(["name,display name", "club,Garden Club", $"ann,{Markup}", "bob,דנה"]);
+
+    public async Task DisposeAsync()
+    {
+        await _page.DisposeAsync();
+        await (_server?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await _club.DisposeAsync();
+    }
+
+    [BrowserFact]
+    public async Task Money_comes_in_once_despite_double_clicks_lost_replies_reloads_and_restarts()
+    {
+        await StartAsync();
+        await _page.ReviewDepositAsync("ann", "20,00", "2026-05-20", Markup);
+        await LoseReplyAsync("deposit", () => Button("Confirm").DblClickAsync());
+        await RestartAsync();
+        await _page.PressAsync("See what happened");
+        await _page.OnAsync("Deposited");
+        await _page.ReviewDepositAsync("ann", "20", "2026-05-20", "again");
+        await _page.SeeAsync("ann already has a deposit of 20.00");
+
+        await ReviewDownloadAsync();
+        IPage firstTab = _page.Page;
+        await _page.OpenAsync(_page.Origin);
+        await _page.CheckDownloadAsync(Download);
+        await LoseReplyAsync("download", () => Button("Deposit 1").DblClickAsync());
+        await firstTab.GetByRole(AriaRole.Button, new() { Name = "Deposit 1" }).ClickAsync();
+        await firstTab.GetByText("this step deposited nothing").WaitForAsync();
+        await _page.Page.ReloadAsync();
+        await _page.ChooseFileAsync(Download);
+        await _page.SeeAsync("2 rows: 2 deposited before.");
+
+        await _page.CheckDownloadAsync($"{Download}29.05.2026;__proto__;1,00;\n");
+        await _page.SeeAsync("3 rows: 1 ready, 2 held.");
+        await _page.PressAsync("It is a further payment");
+        await _page.TypeAsync("Real money", "900");
+        await _page.PressAsync("Deposit 31.00");
+        await _page.SeeAsync("would not agree with the real money");
+        await _page.TypeAsync("Real money", "881,50");
+        await _page.PressAsync("Deposit 31.00");
+        await _page.SeeAsync("Deposited 31.00.");
+
+        JsonNode report = JsonNode.Parse(await _club.RunAsync("report", _club.Address, "--format", "json"))!;
+        report["accounts"]!.AsArray().Select(each => $"{each!["closingBalance"]}")
+            .Should().Equal("0.00", "81.00", "1200.50");
+        (await _page.Page.Locator("main img").CountAsync()).Should().Be(0);
+        _page.ExpectNoErrors();
+    }
+
+    [BrowserFact]
+    [Trait("Stage", "tabs")]
+    public async Task Every_screen_suits_a_laptop_and_a_phone_and_shows_markup_as_text()
+    {
+        await StartAsync();
+        await CheckAsync("money-in");
+        await _page.ReviewDepositAsync("ann", "20", "2026-05-03", Markup);
+        await CheckAsync("deposit-review");
+        await _page.PressAsync("Change");
+        await CheckAsync("deposit");
+        await _page.TypeAsync("Amount", "30");
+        await _page.PressAsync("Review");
+        await _page.ConfirmAsync("Deposited");
+        await ReviewDownloadAsync(CheckAsync);
+        await _page.TypeAsync("Real money", "830.50");
+        await _page.PressAsync("Change");
+        await CheckAsync("download");
+
+        await _page.GoAsync("Members", "Members");
+        await CheckAsync("members");
+        await _page.PressAsync("Add a member");
+        await _page.TypeAsync("Account name", "cy");
+        await _page.TypeAsync("Display name", "\"Cy\", =1+1");
+        await _page.PressAsync("Review");
+        await _page.SeeAsync("\"Cy\", =1+1");
+        await CheckAsync("add");
+        await _page.GoAsync("Members", "Members");
+        await _page.PressAsync("Import a sheet");
+        await _page.ChooseFileAsync($"name,saldo\ndi,5\nann,1\n{Markup},2\n");
+        await _page.SeeAsync("cannot be an account name");
+        await CheckAsync("import");
+        await _page.ReadLinkAsync("bob");
+        await _page.PressAsync("Close the account");
+        await _page.SeeAsync("can never be opened again");
+        await CheckAsync("member");
+        (await _page.Page.Locator("a[href*=claim]").CountAsync()).Should().Be(0);
+        await _page.GoAsync("Status", "Status");
+        await CheckAsync("status");
+        await _club.StopBankAsync();
+        await _page.GoAsync("Members", "Status");
+        await _page.SeeAsync("The bank does not answer.");
+        _page.ExpectNoErrors();
+    }
+
+    private ILocator Button(string name) => _page.Page.GetByRole(AriaRole.Button, new() { Name = name });
+
+    private async Task CheckAsync(string screen)
+    {
+        (await _page.Page.Locator("main img:not(.qr)").CountAsync()).Should().Be(0, screen);
+        await _page.CheckOnPhoneAsync($"treasurer-{screen}");
+        await _page.CheckAsync($"treasurer-{screen}");
+    }
+
+    private async Task StartAsync()
+    {
+        _server = ProcessRunner.Start(_club.Office, "treasurer", "--web", $"127.0.0.1:{_port}", "--no-browser");
+        await _page.OpenAsync((await _server.WaitForOutputAsync("page: ")).Split(' ')[^1]);
+        await _page.OnAsync("Money in");
+    }
+
+    private async Task RestartAsync()
+    {
+        await _server.DisposeAsync();
+        await _club.StopBankAsync();
+        await _club.StartBankAsync();
+        await StartAsync();
+    }
+
+    private async Task ReviewDownloadAsync(Func<string, Task>? look = null)
+    {
+        await _page.CheckDownloadAsync(Download);
+        await _page.SeeAsync("What do the columns mean?");
+        await (look?.Invoke("columns") ?? Task.CompletedTask);
+        await _page.SelectAsync(("Day", "Date"), ("Payer", "Payer"), ("Sum", "Amount"), ("Text", "Memo"));
+        await _page.PressAsync("Check the file");
+        await _page.SelectAsync(("__proto__", "ann"), ($"{Markup} & Son", "bob"));
+        await (look?.Invoke("payers") ?? Task.CompletedTask);
+        await _page.PressAsync("Continue");
+        await Button("Deposit 1").WaitForAsync();
+    }
+
+    private async Task LoseReplyAsync(string route, Func<Task> press)
+    {
+        await _page.Page.RouteAsync(
+            $"**/page/{route}",
+            async request =>
+            {
+                await request.FetchAsync();
+                await request.AbortAsync();
+            },
+            new() { Times = 1 });
+        await press();
+        await _page.SeeAsync("may or may not be done");
+    }
+}

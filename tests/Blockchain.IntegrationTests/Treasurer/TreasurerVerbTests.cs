@@ -1,0 +1,58 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Blockchain.IntegrationTests.Support;
+using Blockchain.Tests;
+
+namespace Blockchain.IntegrationTests.Treasurer;
+
+public sealed class TreasurerVerbTests
+{
+    [Theory]
+    [InlineData("--web 192.0.2.1:8090", 2, "loopback")]
+    [InlineData("--web-url http://treasurer.test", 2, "https")]
+    [InlineData("--web-url https://bank.test", 2, "host name of its own")]
+    [InlineData("invite", 1, "has never run")]
+    [InlineData("revoke", 1, "has never run")]
+    public async Task An_unsafe_or_mistaken_command_is_refused(string arguments, int exitCode, string cause)
+    {
+        using TempFolder data = new();
+        Directory.CreateDirectory(data.Sub("bank"));
+        await File.WriteAllTextAsync(data.Sub("bank", "web-url"), "https://bank.test/\n");
+
+        $"{await ProcessRunner.RunAsync(data, ["treasurer", .. arguments.Split(' ')])}"
+            .Should().Match($"exit {exitCode}*{cause}*");
+    }
+
+    [Fact]
+    public async Task The_units_command_prints_no_key_and_admits_only_whom_the_operator_invites()
+    {
+        using TempFolder data = new();
+        string unit = await File.ReadAllTextAsync(Repository.PathOf("scripts/systemd/blockchain-treasurer.service"));
+        string address = $"127.0.0.1:{Ports.Free()}", key = new('a', 64);
+        string[] command = Regex.Match(unit, "blockchain (treasurer --web .*) --data").Groups[1].Value
+            .Replace("127.0.0.1:8090", address).Split(' ');
+        Match setting = Regex.Match(unit, @"#\s+Environment=(\w+)=(\S+)");
+        await using ProcessRunner server = ProcessRunner.Start(
+            data, new Dictionary<string, string> { [setting.Groups[1].Value] = setting.Groups[2].Value }, command);
+        (await server.WaitForOutputAsync("page: ")).Should().EndWith(" https://treasurer.example.org/");
+        string link = (await ProcessRunner.RunAsync(data, "treasurer", "invite")).Output.Trim();
+
+        (await SendAsync("sign-in", link[^64..])).Should().Be(HttpStatusCode.NoContent);
+        (await SendAsync("revoke", key)).Should().Be(HttpStatusCode.BadRequest, "it is admitted, but malformed");
+        (await ProcessRunner.RunAsync(data, "treasurer", "revoke")).ExitCode.Should().Be(0);
+        (await SendAsync("revoke", key)).Should().Be(HttpStatusCode.Unauthorized);
+
+        (await ProcessRunner.RunAsync(data, "treasurer", link)).Errors.Should().NotContain(link[^64..]);
+        (await ProcessRunner.RunAsync(data, "treasurer", "--web", "127.0.0.1:0")).Errors.Should().Contain("in use");
+        server.Signal(UnixSignal.Terminate);
+        (await server.WaitForExitAsync()).ExitCode.Should().Be(0);
+
+        async Task<HttpStatusCode> SendAsync(string route, string bearer)
+        {
+            using HttpClient http = new();
+            http.DefaultRequestHeaders.Authorization = new("Bearer", bearer);
+            using StringContent body = new($$"""{"key":"{{key}}"}""", null, "application/json");
+            return (await http.PostAsync($"http://{address}/page/{route}", body)).StatusCode;
+        }
+    }
+}

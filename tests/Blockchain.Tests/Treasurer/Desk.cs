@@ -1,0 +1,124 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text;
+using System.Text.Json;
+using Blockchain.Cli.Treasurer;
+using Blockchain.Commands;
+using Blockchain.Commands.Settings;
+using Blockchain.Host.Http;
+using Blockchain.Tests.Import;
+using Blockchain.Tests.Operations;
+using Microsoft.Extensions.Logging;
+
+namespace Blockchain.Tests.Treasurer;
+
+/// <summary>A bank with three unclaimed accounts, and the treasurer's server behind an imagined proxy.</summary>
+internal sealed class Desk : IAsyncDisposable
+{
+    public const string Origin = "https://treasurer.test";
+
+    public static readonly ColumnChoices Columns = ColumnChoices.None with { Columns = ["to=IBAN"] };
+
+    private readonly HttpClient _http = new();
+    private readonly Logs _logs = new(LogLevel.Information, interactive: true);
+    private readonly int _port = IntegrationTests.Support.Ports.Free();
+
+    public Site Site { get; private init; } = null!;
+
+    public TreasurerServer Server { get; private set; } = null!;
+
+    public TreasurerAccess Access => new(Folder, TimeProvider.System);
+
+    public string Folder => Site.PathOf("treasurer");
+
+    public string Key { get; set; } = new('a', 64);
+
+    public string Invitation { get; private set; } = null!;
+
+    public static async Task<Desk> StartAsync(string? members = "name\nclub\nann\nbob\n")
+    {
+        Desk desk = new() { Site = await Site.StartAsync(options => options.Deposit = default) };
+        await (members is null ? Task.CompletedTask : desk.Site.ImportAsync(members));
+        Directory.CreateDirectory(desk.Folder);
+        await desk.StartServerAsync();
+        (await desk.SignInAsync(desk.Invite(), desk.Key)).Should().Be(HttpStatusCode.NoContent);
+        return desk;
+    }
+
+    public static DownloadRequest Download(string csv, params (string Payer, string Account)[] payers) =>
+        new(Encoding.UTF8.GetBytes(csv), Columns, new RowChoices(payers.ToDictionary(), []), [], null, null);
+
+    public static string[] StatesOf(DownloadAnswer answer) =>
+        [.. answer.Review!.Rows.Select(row => $"{row.Deposit?.Name} {row.Status}".Trim())];
+
+    public string Invite() => Invitation = Access.Invite().Split("#treasurer-")[1];
+
+    public async Task<HttpStatusCode> SignInAsync(string invitation, string key) =>
+        (await SendAsync("POST /page/sign-in", new SignInRequest(key), invitation)).Status;
+
+    public async Task RestartAsync()
+    {
+        await Server.DisposeAsync();
+        await Site.StopBankAsync();
+        await Site.StartBankAsync(options => options.Deposit = default);
+        await StartServerAsync();
+    }
+
+    /// <param name="key">Empty for none.</param>
+    public async Task<(HttpStatusCode Status, string Body)> SendAsync(
+        string request, object? body = null, string? key = null, Action<HttpRequestMessage>? change = null)
+    {
+        string[] words = request.Split(' ');
+        using HttpRequestMessage message = new(new HttpMethod(words[0]), $"http://127.0.0.1:{_port}{words[1]}");
+        message.Content = body is null ? null : JsonContent.Create(body);
+        message.Headers.Host = new Uri(Origin).Host;
+        message.Headers.Add("Origin", Origin);
+        message.Headers.Authorization = key == "" ? null : new("Bearer", key ?? Key);
+        change?.Invoke(message);
+        using HttpResponseMessage response = await _http.SendAsync(message);
+        return (response.StatusCode, await response.Content.ReadAsStringAsync());
+    }
+
+    public async Task<T> PostAsync<T>(string route, object body)
+    {
+        (HttpStatusCode status, string json) = await SendAsync($"POST /page/{route}", body);
+        status.Should().Be(HttpStatusCode.OK, json);
+        return JsonSerializer.Deserialize<T>(json, JsonSerializerOptions.Web)!;
+    }
+
+    /// <returns>The words that the page shows.</returns>
+    public async Task<string> RefuseAsync(string route, object body)
+    {
+        (HttpStatusCode status, string json) = await SendAsync($"POST /page/{route}", body);
+        ((int)status).Should().BeInRange(400, 499, json);
+        return JsonDocument.Parse(json).RootElement.GetProperty("detail").GetString()!;
+    }
+
+    public Task<DownloadAnswer> CheckAsync(DownloadRequest request) => PostAsync<DownloadAnswer>("download", request);
+
+    /// <summary>Reviews a download, and confirms it if it has anything to book.</summary>
+    public async Task<DownloadAnswer> BookAsync(DownloadRequest request) =>
+        await CheckAsync(request with { Reviewed = (await CheckAsync(request)).Digest });
+
+    /// <summary>Runs a script as an unclaimed account.</summary>
+    public async Task<string> ActAsAsync(string name, string script, int exit = 0)
+    {
+        await Club.ManageAsync(Site.InvitationOf(name), Site.Data);
+        Blockchain.Client.ClientHost client = await Club.JoinAsync(name, Site.Data);
+        string output = await client.ScriptAsync(script, exit);
+        await Site.QuitAsync(client);
+        return output;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _http.Dispose();
+        await Server.DisposeAsync();
+        _logs.Dispose();
+        await Site.DisposeAsync();
+    }
+
+    private async Task StartServerAsync() => Server = await TreasurerServer.StartAsync(
+        new TreasurerOptions(new DataFolders(Site.Data), new(IPAddress.Loopback, _port), new Uri(Origin)), _logs,
+        default);
+}
